@@ -1,4 +1,4 @@
-//! What the fuzz targets of this crate are given by ordinary tests: the corpus, and damaged variants of each file in it.
+//! Runs the fuzz targets of this crate on their corpus, and on damaged variants of each file in it.
 //! `VOTING_BLESS=1 cargo test -p voting-core --all-features --test it fuzz::` writes the seeds anew.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -15,16 +15,12 @@ use voting_core::sealed::{
     BallotOpening, Branch, Ciphertext, OpenedOption, Point, RangeProof, Scalar, SealedOption, SealedSelection,
 };
 use voting_core::testing::chain::authority_key;
-use voting_core::testing::fuzz::{CANONICAL_TYPES, Seed, TARGETS, canonical_input, corpus, known};
+use voting_core::testing::fuzz::{CANONICAL_TYPES, Seed, TARGETS, canonical_input, known};
 use voting_core::testing::sealed::{dealers, trustee_key};
 use voting_core::testing::workbooks::{Value as Cell, ods, xlsx};
 use voting_core::testing::{MemoryArchives, ballot, definition, key};
 use voting_core::time::Timestamp;
 use voting_core::{Canonical, ChainId};
-
-fn folder() -> PathBuf {
-    corpus::folder(env!("CARGO_MANIFEST_DIR"))
-}
 
 /// Every value with canonical bytes in the test vectors; of each type a few.
 fn vectors() -> Vec<Seed> {
@@ -226,31 +222,11 @@ fn seeds() -> Vec<Seed> {
 }
 
 #[test]
-fn the_corpus_is_what_the_code_makes() {
-    let seeds = seeds();
-    let types: BTreeSet<u8> = seeds.iter().filter(|seed| seed.target == "core_canonical").map(|seed| seed.bytes[0]).collect();
-    assert_eq!(types.len(), CANONICAL_TYPES, "every type has a seed");
-    corpus::check_seeds(&folder(), &TARGETS, &seeds);
+fn every_canonical_type_has_a_seed() {
+    let types: BTreeSet<u8> = seeds().iter().filter(|seed| seed.target == "core_canonical").map(|seed| seed.bytes[0]).collect();
+    assert_eq!(types.len(), CANONICAL_TYPES);
 }
 
-#[test]
-fn every_target_has_a_corpus_and_every_corpus_a_target() {
-    corpus::check_folders(&folder(), "core_", &TARGETS);
-}
-
-macro_rules! replayed {
-    ($($name:ident)+) => {
-        $(#[test]
-        fn $name() {
-            let target = TARGETS.iter().find(|target| target.name == stringify!($name)).unwrap();
-            corpus::replay(&folder(), target);
-        })+
-
-        #[test]
-        fn every_target_is_replayed() {
-            assert_eq!([$(stringify!($name)),+], TARGETS.map(|target| target.name));
-        }
-    };
-}
-
-replayed!(core_canonical core_entry core_bundle core_receipt core_proof core_handover core_blt core_csv core_text core_table core_ballots core_archive);
+voting_core::corpus_tests!("core_", TARGETS, seeds();
+    core_canonical core_entry core_bundle core_receipt core_proof core_handover
+    core_blt core_csv core_text core_table core_ballots core_archive);

@@ -53,6 +53,40 @@ impl Seed {
     }
 }
 
+/// Declares the tests of a crate's fuzz targets: one replays each corpus, and the others check that the corpus is complete.
+///
+/// It takes the prefix of the targets' names, the array of [`Target`]s, the [`Seed`]s, and the names of the targets.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! corpus_tests {
+    ($prefix:literal, $targets:expr, $seeds:expr; $($name:ident)+) => {
+        fn corpus_folder() -> ::std::path::PathBuf {
+            $crate::testing::fuzz::corpus::folder(env!("CARGO_MANIFEST_DIR"))
+        }
+
+        #[test]
+        fn the_corpus_is_what_the_code_makes() {
+            $crate::testing::fuzz::corpus::check_seeds(&corpus_folder(), &$targets, &$seeds);
+        }
+
+        #[test]
+        fn every_target_has_a_corpus_and_every_corpus_a_target() {
+            $crate::testing::fuzz::corpus::check_folders(&corpus_folder(), $prefix, &$targets);
+        }
+
+        #[test]
+        fn every_target_is_replayed() {
+            assert_eq!([$(stringify!($name)),+], $targets.map(|target| target.name));
+        }
+
+        $(#[test]
+        fn $name() {
+            let target = $targets.iter().find(|target| target.name == stringify!($name)).expect("a target has this name");
+            $crate::testing::fuzz::corpus::replay(&corpus_folder(), target);
+        })+
+    };
+}
+
 /// The project's `fuzz` folder, seen from the folder of one of its crates.
 #[must_use]
 pub fn folder(crate_folder: &str) -> PathBuf {
