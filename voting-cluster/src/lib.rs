@@ -25,6 +25,7 @@ pub mod queue;
 pub mod redis;
 pub mod replica;
 pub mod scratch;
+pub mod shutdown;
 pub mod store;
 #[cfg(feature = "testing")]
 pub mod testing;
