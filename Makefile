@@ -1,5 +1,5 @@
 # Two commands matter: `make run` starts everything, `make test` checks everything.
-# The rest are parts of them, or slow campaigns that stand apart.
+# `make check` and `make test-NAME` are the quick loop; CONTRIBUTING.md explains it.
 
 SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
@@ -9,34 +9,66 @@ CARGO ?= cargo
 PORT ?= 8000
 # Rounds of six faults each, of about forty seconds.
 CHAOS_ROUNDS ?= 45
-# How long nobody may be suspected on a machine whose processors are all busy.
+# Duration of the test that no authority is suspected on a fully loaded machine.
 CALM_SECONDS ?= 600
-# How long administrators click anything, with each vote beside them recorded within a second.
+# Duration of the test that random clicks of administrators delay no ballot beyond a second.
 CLICK_SECONDS ?= 600
-# Steps between states by which each setup of the model checker's long campaign is explored: minutes and gigabytes in all.
+# Transitions that the model checker explores per setup. This takes minutes and gigabytes.
 MODEL_STEPS ?= 15000000
-# Runs of the simulator: a night.
+# Runs of the simulator. They take a night.
 SOAK_SEEDS ?= 200000
 # Tests at a time: more than there are processors, as those that kill and restart processes mostly wait.
 TEST_THREADS ?= $(shell echo $$((2 * $$(nproc))))
 # For each fuzz target.
 FUZZ_SECONDS ?= 60
+# Limits `make test-NAME` to the tests or test files whose names contain this.
+ONLY ?=
 
 WEB := voting-gateway/web
-# Where the web application has the program that counts files.
+# The WebAssembly program that counts ballot files in the browser.
 COUNTER := $(WEB)/src/pages/count/program
 
 .PHONY: help
 help: ## Show this list
-	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | awk -F':.*## ' '{printf "  make %-13s %s\n", $$1, $$2}'
+	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | awk -F':.*## ' '{printf "  make %-15s %s\n", $$1, $$2}'
 
 .PHONY: run
 run: tools ## Start four authorities, the gateway and a demo election at http://localhost:8000
 	$(CARGO) run --release --bin voting -- dev --port $(PORT)
 
-# What the tests compile is linted on the way, and its documentation checked: `make lint` and `make docs` would compile everything once more.
+# .ci/rustc runs clippy and rustdoc while the tests compile, so `lint` and `docs` are not needed here.
 .PHONY: test
-test: tools format unit packages-test machines web ## Everything that must hold before a change lands
+test: tools format structure unit packages-test machines web ## Run all checks and tests
+
+.PHONY: check
+check: lint structure node-modules ## Check formatting, lints, types, imports and links, without tests
+	cd $(WEB) && npm run --silent check
+
+CRATE_TESTS := test-core test-consensus test-cluster test-gateway test-cli test-examples
+
+.PHONY: $(CRATE_TESTS)
+test-core: lint-tools ## Test voting-core; ONLY=TEXT selects tests, here and below
+test-consensus: lint-tools ## Test voting-consensus
+test-cluster: test-tools ## Test voting-cluster
+test-gateway: test-tools ## Test voting-gateway
+test-cli: test-tools ## Test the program
+test-examples: test-tools ## Run the examples
+$(CRATE_TESTS): test-%:
+	RUST_TEST_THREADS=$(TEST_THREADS) $(CARGO_TEST) --package voting-$* $(ONLY)
+
+.PHONY: test-web
+test-web: node-modules ## Run the unit tests of the web application
+	cd $(WEB) && npm test -- $(ONLY)
+
+.PHONY: test-browser
+test-browser: web-tools tested-program ## Test the built web application in Chromium
+	cd $(WEB) && $(BROWSER_ENV) ONLY='$(ONLY)' npm run test:browser
+
+.PHONY: structure
+structure:
+	$(call install,git python3)
+	.ci/rings
+	.ci/links
 
 .PHONY: format
 format: lint-tools
@@ -53,26 +85,31 @@ unit: test-tools ## Lints, and unit, property, integration, simulation and fault
 	VOTING_BIN=target/debug/voting packaging/monitoring/check
 
 .PHONY: web
-web: web-tools ## The web application: types, unit tests, whether what is committed is fresh, and a real browser at a real gateway
+web: web-tools ## All checks of the web application: types, unit tests, a fresh build, browser tests
 	$(TESTED) --no-run
 	cd $(WEB) && npm run check && npm test
 	rm -rf target/web-dist && cd $(WEB) && npx vite build --outDir $(CURDIR)/target/web-dist --logLevel warn
 	diff -r --exclude=source.sha256 $(WEB)/dist target/web-dist || { echo "web/dist is stale; run: make web-dist" >&2; exit 1; }
-	cd $(WEB) && VOTING_BIN=$(CURDIR)/target/debug/voting CHROMIUM="$$(command -v chromium-headless-shell)" npm run test:browser
+	cd $(WEB) && $(BROWSER_ENV) ONLY= npm run test:browser
+
+.PHONY: generate
+generate: lint-tools ## Rewrite the files that are generated from Rust: openapi.json, the web client, the built web application
+	REGENERATE_OPENAPI=1 $(CARGO_TEST) --package voting-gateway --test it -- openapi::the_committed_description openapi::the_forms
+	$(MAKE) web-dist
 
 .PHONY: web-dist
-web-dist: web-tools counter ## Build the web application that the gateway carries, and the client of its API
+web-dist: node-modules counter ## Build the web application that the gateway carries, and the client of its API
 	cd $(WEB) && npm run generate && npm run build
 
-# The program that counts files in browsers is committed as it is built, so that nothing else needs what builds it. A digest beside it tells
-# whether its sources have changed since; a browser test compares what it says with what `voting count` says.
+# The built counter is committed, so most work needs no WebAssembly tools. A digest shows whether its sources have changed.
+# A browser test compares its output with that of `voting count`.
 COUNTER_SOURCES = find $(WEB)/counter voting-core/src voting-core/Cargo.toml -type f -print0 | LC_ALL=C sort -z | xargs -0 sha256sum | sha256sum
 WASM_BINDGEN = $(shell sed -n 's/^wasm-bindgen = "=\(.*\)".*/\1/p' $(WEB)/counter/Cargo.toml)
-# Messages of panics would name the folders of whoever built it.
+# Panic messages would otherwise contain paths of the build machine.
 WITHOUT_PATHS = $$(printf -- '--remap-path-prefix=%s=crates ' $${CARGO_HOME:-$$HOME/.cargo}/registry/src/*)--remap-path-prefix=$(CURDIR)/=
 
 .PHONY: counter
-counter: ## Build what counts files in the browser, if its sources have changed
+counter: ## Build the browser's counter, if its sources have changed
 	@[ "$$($(COUNTER_SOURCES))" = "$$(cat $(COUNTER)/source.sha256)" ] || $(MAKE) counter-anew
 
 .PHONY: counter-anew
@@ -91,7 +128,7 @@ counter-anew: tools
 .PHONY: screenshots
 screenshots: web-tools ## Every page at desktop and phone size, in voting-gateway/web/screenshots
 	$(TESTED) --no-run
-	cd $(WEB) && VOTING_BIN=$(CURDIR)/target/debug/voting CHROMIUM="$$(command -v chromium-headless-shell)" npm run screenshots
+	cd $(WEB) && $(BROWSER_ENV) npm run screenshots
 
 .PHONY: docs
 docs: tools ## API documentation without warnings
@@ -125,7 +162,6 @@ soak: test-tools model ## Slow campaigns: the model; many simulator seeds; ten m
 	VOTING_CLICK_SECONDS=$(CLICK_SECONDS) $(CARGO) test --release --locked -p voting-gateway --all-features --test it -- --nocapture clicks::
 	VOTING_CHAOS_ROUNDS=$(CHAOS_ROUNDS) $(CARGO) test --locked -p voting-cli --test it -- --nocapture an_election_survives
 
-# What packages are made of is in packaging/.
 PACKAGE_TOOLS := dh:debhelper dpkg-buildpackage:dpkg-dev jq mmdebstrap newuidmap:uidmap umoci
 
 .PHONY: packages
@@ -135,7 +171,7 @@ packages: tools ## A Debian package and an OCI image, in target/packages
 	packaging/package target/release/voting target/packages
 	packaging/image target/packages/voting_*.deb target/packages/voting-image.tar
 
-# The program is the one that the tests have, as an optimised one takes long to compile; packing it tightly would take long, too.
+# Uses the tests' debug build, uncompressed: optimising and compressing would take too long.
 .PHONY: packages-test
 packages-test: container-tools tested-program ## Elections held with the Debian package, the image, the Compose file and the Helm chart
 	DPKG_DEB_COMPRESSOR_TYPE=none packaging/package target/debug/voting target/packages-test
@@ -178,13 +214,15 @@ deny: ## Licences, bans and sources of the dependencies
 	$(CARGO) deny check bans licenses sources
 
 .PHONY: fix
-fix: tools ## Format, and apply what the lints can mend
+fix: tools ## Format, and apply clippy's fixes
 	$(CARGO) fmt --all
 	$(CARGO) clippy --workspace --all-targets --all-features --fix --allow-dirty --allow-staged
 
-# Everything as the tests have it, the command `voting` included: `cargo build` would compile the workspace once more.
-# Places in backtraces take time to write down; a panic names its own without them.
-TESTED = CARGO_PROFILE_DEV_DEBUG=false RUSTC_WORKSPACE_WRAPPER=$(CURDIR)/.ci/rustc $(CARGO) test --workspace --all-features --locked
+# Debug information slows the build, and a panic shows its line without it.
+CARGO_TEST = CARGO_PROFILE_DEV_DEBUG=false RUSTC_WORKSPACE_WRAPPER=$(CURDIR)/.ci/rustc $(CARGO) test --all-features --locked
+# This also builds the program `voting`. `cargo build` would compile the workspace a second time.
+TESTED = $(CARGO_TEST) --workspace
+BROWSER_ENV = VOTING_BIN=$(CURDIR)/target/debug/voting CHROMIUM="$$(command -v chromium-headless-shell)"
 
 .PHONY: tools
 tools:
@@ -196,9 +234,9 @@ lint-tools: tools
 	@$(CARGO) clippy --version >/dev/null 2>&1 && $(CARGO) fmt --version >/dev/null 2>&1 \
 	  || { echo "clippy or rustfmt is missing; install them with: rustup component add clippy rustfmt" >&2; exit 1; }
 
-# What the tests run beside the project's own programs; installed if that is allowed.
+# Other programs that the tests run. They are installed if the user may do so.
 TEST_PACKAGES := caddy curl haproxy ip:iproute2 jq nginx:nginx-light openssl promtool:prometheus prometheus-blackbox-exporter prometheus-node-exporter python3 redis-server systemd-analyze:systemd
-WEB_PACKAGES := chromium-headless-shell /usr/share/fonts/truetype/liberation:fonts-liberation node:nodejs npm
+WEB_PACKAGES := chromium-headless-shell /usr/share/fonts/truetype/liberation:fonts-liberation
 
 # Installs the packages of the commands that are missing; COMMAND:PACKAGE where the names differ.
 install = @packaging/install-tools $(1)
@@ -221,15 +259,19 @@ container-tools:
 
 # Debian's Node may be older than the build needs; a newer one is then kept below target/.
 NODE_OWN := $(CURDIR)/target/node/node_modules/node/bin
-# Servers are in /usr/sbin, where only root looks by itself.
+# Servers are in /usr/sbin, which is only on root's PATH.
 export PATH := $(NODE_OWN):$(CONDA_OWN)/bin:$(PATH):/usr/sbin
 
 .PHONY: web-tools
-web-tools: lint-tools
+web-tools: lint-tools node-modules
 	$(call install,$(WEB_PACKAGES))
+
+.PHONY: node-modules
+node-modules:
+	$(call install,node:nodejs npm)
 	@node -e 'const [a, b] = process.versions.node.split(".").map(Number); process.exit(a > 20 || (a === 20 && b >= 19) ? 0 : 1)' \
 	  || npm install --no-audit --no-fund --prefix target/node node@22
-	cd $(WEB) && npm ci --no-audit --no-fund
+	@cd $(WEB) && { [ node_modules/.package-lock.json -nt package-lock.json ] || npm ci --no-audit --no-fund; }
 
 FROM ?= 21d319d
 
