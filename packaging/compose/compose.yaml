@@ -25,7 +25,7 @@ x-voting: &voting
   depends_on:
     redis-cluster: {condition: service_completed_successfully}
 
-# Where authorities reach each other, in place of the addresses that `init` has written.
+# The addresses at which authorities reach each other. They override those that `init` wrote.
 x-links: &links
   VOTING__LINKS__ADDRESSES__AUTHORITY-0: authority-0:7100
   VOTING__LINKS__ADDRESSES__AUTHORITY-1: authority-1:7100
@@ -56,7 +56,7 @@ services:
   redis-5: {<<: *redis, networks: {inside: {ipv4_address: 172.30.53.15}}, volumes: ["redis-5:/data"]}
   redis-6: {<<: *redis, networks: {inside: {ipv4_address: 172.30.53.16}}, volumes: ["redis-6:/data"]}
 
-  # Makes a cluster of them, once, and ends when it is in order.
+  # Joins the Redis servers into a cluster, once, and exits when the cluster is healthy.
   redis-cluster:
     image: redis:7
     networks: [inside]

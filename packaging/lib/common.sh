@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# What the scripts of this folder share.
+# Functions that the packaging scripts share.
 
 packaging=$(realpath "$(dirname "${BASH_SOURCE[0]}")/..")
 PATH=$PATH:/usr/sbin:/sbin
@@ -35,7 +35,7 @@ apart() {
   export NO_PROXY='*' no_proxy='*'
 }
 
-# until_true WHAT COMMAND…: looks until the command succeeds, for two minutes at most.
+# until_true WHAT COMMAND…: retries the command until it succeeds, for two minutes at most.
 until_true() {
   local end=$((SECONDS + 120))
   until "${@:2}" >"$work/looked" 2>&1; do
@@ -45,10 +45,10 @@ $(find "$work" -maxdepth 2 -name '*.log' -exec tail -v -n 5 {} +)"
   done
 }
 
-# holds WHAT JQ_ARGUMENTS…: ends the script unless jq says that it is so.
+# holds WHAT JQ_ARGUMENTS…: ends the script unless the jq expression is true.
 holds() { jq -e "${@:2}" >/dev/null || die "it does not hold that $1"; }
 
-# debian TARGET OPTIONS…: the release of this machine, as the program needs the C library of where it was compiled.
+# debian TARGET OPTIONS…: installs this machine's Debian release, because the program needs the C library that it was built with.
 debian() {
   mmdebstrap --quiet --mode=unshare --dpkgopt=force-unsafe-io "${@:2}" "$(. /etc/os-release && echo "$VERSION_CODENAME")" "$1"
 }

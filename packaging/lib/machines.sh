@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Machines for a script that runs `apart`: network namespaces with a folder each, and one link to the port of the switch that has their name.
 
-# switch ADDRESS: that of the script itself.
+# switch ADDRESS: creates the switch, and gives the script this address on it.
 switch() {
   # Without an address of its own a bridge takes the lowest of its ports, which changes as machines come.
   ip link add switch address 02:00:00:00:00:01 type bridge

@@ -1,4 +1,4 @@
-# What fires, and what does not: promtool test rules alerts.test.yml
+# Tests which alerts fire: promtool test rules alerts.test.yml
 # Each query lists all that fire at that time, so that an alert too many is found as well.
 rule_files: [alerts.yml]
 evaluation_interval: 1m

@@ -1,4 +1,4 @@
-# What somebody has to act on. `next` is the command to begin with; /etc/voting is where the configuration lies.
+# Alerts that need action. `next` is the first command to run; it assumes the configuration in /etc/voting.
 # With `voting serve` the service is called voting, and its authorities run in the same process.
 groups:
   - name: voting-network
@@ -47,7 +47,7 @@ groups:
             'voting-authority-*'. Usual reasons are a slow or full disk and a bad link.
           next: voting cluster status --config /etc/voting/gateway-0.toml
 
-      # What the ledger proves it proves for ever: told for a day, or the alert would never end.
+      # Evidence stays in the ledger for ever, so the alert ends after a day.
       - alert: VotingAuthorityContradictsItself
         expr: |
           probe_failed_due_to_regex{job="voting-probes", probe="honest"} == 1
@@ -113,7 +113,7 @@ groups:
             and cannot read their blocks.
           next: journalctl -u 'voting-gateway-*' -n 100
 
-      # The probes themselves get up to one 503 in five seconds, so that less than one in two says nothing of people.
+      # The probes alone get up to one 503 in five seconds, so the threshold is one in two seconds.
       - alert: VotingRequestsFail
         expr: |
           sum by (instance) (rate(http_requests_total{job="voting", status=~"5.."}[5m]))
@@ -126,7 +126,7 @@ groups:
           description: Something that the gateway needs is away, most often Redis, or slower than people ask. Other alerts name it.
           next: voting doctor --url http://{{ $labels.instance }}
 
-      # 503 tells of something that is away; any other 5xx of the program. A counter that begins has not increased, as far as Prometheus can tell.
+      # 503 means an outage of a dependency; any other 5xx means a bug. Prometheus sees no increase when a counter first appears.
       - alert: VotingInternalError
         expr: |
           increase(http_requests_total{job="voting", status=~"5..", status!="503"}[15m]) > 0

@@ -1,4 +1,4 @@
-# What Prometheus asks, and how often. Change the addresses; see docs/monitoring.md.
+# The targets that Prometheus scrapes. Change the addresses; see docs/monitoring.md.
 global:
   scrape_interval: 15s
   evaluation_interval: 15s
@@ -14,7 +14,7 @@ scrape_configs:
     static_configs:
       - targets: &gateways ["127.0.0.1:8000"] # `listen` of each gateway, or of `voting serve`
 
-  # What gateways say of the network in words: the blackbox exporter reads it with the modules of probes.yml.
+  # The blackbox exporter reads the gateways' status texts with the modules of probes.yml.
   - job_name: voting-probes
     metrics_path: /probe
     static_configs:

@@ -1,4 +1,4 @@
-# The Secret with what `voting cluster init` has written: docs/monitoring.md has the command that makes it.
+# The Secret with the files of `voting cluster init`. docs/monitoring.md shows how to create it.
 network: voting-network
 
 image:
@@ -6,11 +6,11 @@ image:
   tag: "" # appVersion of the chart
   pullPolicy: IfNotPresent
 
-# As many as `voting cluster init` was told.
+# Must match the arguments of `voting cluster init`.
 authorities: 4
 gateways: 2
 
-# Where people reach the gateways; also the host of the Ingress.
+# The public address of the gateways, and the host of the Ingress.
 publicUrl: https://vote.example.org
 
 ingress:
@@ -19,8 +19,8 @@ ingress:
   annotations: {}
   tlsSecret: voting-tls
 
-# Addresses or networks of the Ingress controller's pods, which say where requests come from. A gateway that is asked by way of
-# others names their address in its log. As few as possible: whoever is among them escapes the limits for each caller.
+# Addresses or networks of the Ingress controller's pods. Gateways trust their forwarding headers, and log the address of any
+# other proxy. Keep the list short: these addresses can bypass the limits per caller.
 trustedProxies: [10.0.0.0/8]
 
 redis:

@@ -67,7 +67,7 @@ spec:
   volumeClaimTemplates:
     {{- include "voting.claim" (dict "root" . "size" .Values.storage.authority) | nindent 4 }}
 ---
-# Machines are emptied one after the other, so that a quorum is left.
+# Machines are drained one at a time, so that a quorum remains.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:

@@ -1,5 +1,5 @@
 {{- $labels := include "voting.labels" . }}
-# For people, by way of the Ingress.
+# For users, through the Ingress.
 apiVersion: v1
 kind: Service
 metadata:
@@ -13,7 +13,7 @@ spec:
   ports:
     - {name: http, port: 80, targetPort: http}
 ---
-# For Prometheus, which asks each.
+# For Prometheus, which scrapes each pod.
 apiVersion: v1
 kind: Service
 metadata:
@@ -73,7 +73,7 @@ spec:
             {{- end }}
           ports:
             - {name: http, containerPort: 8000}
-          # Not /readyz: where Redis is away all would be taken out, and nobody could read anything.
+          # Not /readyz: a Redis outage would remove all pods, and nobody could read anything.
           readinessProbe:
             httpGet: {path: /healthz, port: http}
             periodSeconds: 5

@@ -85,7 +85,7 @@ spec:
   volumeClaimTemplates:
     {{- include "voting.claim" (dict "root" . "size" .Values.redis.storage) | nindent 4 }}
 ---
-# Makes a cluster of them, once, and ends when it is in order. A job cannot be changed: each revision has its own.
+# Joins the servers into a cluster, once, and exits when it is healthy. Jobs are immutable, so each revision has its own.
 apiVersion: batch/v1
 kind: Job
 metadata:
