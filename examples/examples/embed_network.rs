@@ -1,7 +1,7 @@
-//! Four authorities inside a program of yours: define an election, cast a ballot, read the result.
+//! Embeds four authorities in a program: defines an election, casts a ballot and reads the tally.
 //!
-//! Everything is what a network of separate machines does: consensus, certificates, ledgers; here the
-//! ledgers are in memory. Give `EmbeddedConfig` a folder to keep them.
+//! Consensus, certificates and ledgers are the same as on separate machines. The ledgers are in memory unless `EmbeddedConfig`
+//! names a data folder.
 #![allow(clippy::print_stdout, reason = "an example shows what it does")]
 
 use std::time::Duration;

@@ -1,5 +1,4 @@
-//! A `Store` of one's own, and the proof that it keeps the trait's promises: the conformance suite
-//! that every backend of the project runs.
+//! Implements a custom `Store`, and checks it with the conformance suite that every backend runs.
 //!
 //! This one is a map behind a lock, which is all that a single process needs.
 #![allow(clippy::print_stdout, reason = "an example shows what it does")]
@@ -41,7 +40,7 @@ fn version_of(rows: &BTreeMap<StoreKey, Row>, key: &StoreKey) -> Option<u64> {
     rows.get(key).filter(|row| row.is_live()).map(|row| row.versioned.version)
 }
 
-/// What the trait asks of every batch, whatever is stored.
+/// Validates a batch, independently of the stored data.
 fn check_batch(ops: &[Op]) -> Result<(), StoreError> {
     let refuse = |what: &str| Err(StoreError::Batch(what.to_owned()));
     if ops.len() > MAX_BATCH_OPS {
@@ -97,7 +96,7 @@ impl Store for MapStore {
                         Condition::Height(height) => height,
                         _ => actual.unwrap_or(0) + 1,
                     };
-                    let expires_at = expires_in.and_then(|after| Instant::now().checked_add(after)); // beyond all time: never
+                    let expires_at = expires_in.and_then(|after| Instant::now().checked_add(after)); // an overflow means no expiry
                     rows.insert(key, Row { versioned: Versioned { value, version }, expires_at });
                 }
             }
@@ -122,7 +121,7 @@ impl Store for MapStore {
     }
 }
 
-/// Lends the suite a runtime, and builds what is tested.
+/// Gives the suite a runtime and builds the store under test.
 struct Builder;
 
 #[async_trait]
@@ -150,7 +149,7 @@ impl StoreBuilder for Builder {
     }
 }
 
-// Time is tokio's and paused: it jumps where the suite waits.
+// With tokio's time paused, the suite's waits finish at once.
 #[tokio::main(flavor = "current_thread", start_paused = true)]
 async fn main() {
     run_all(&Builder).await;

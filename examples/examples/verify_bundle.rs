@@ -1,5 +1,5 @@
-//! Verifying an election without any server: `verify_bundle FILE [GENESIS]`. Without a file it makes
-//! a small election and verifies that, once whole and once with a flipped bit.
+//! Verifies an election offline: `verify_bundle FILE [GENESIS]`. Without a file, it generates a small election and verifies it
+//! twice: intact, and with one bit flipped.
 #![allow(clippy::print_stdout, reason = "an example shows what it does")]
 
 use std::fs::File;

@@ -6,7 +6,7 @@
 //! cargo run -p voting-examples --example own_store
 //! ```
 
-/// The examples of docs/testing.md are compiled and run from here: the package of voting-cluster has no documents.
+/// Runs the examples in docs/testing.md, which is not part of the `voting-cluster` package.
 #[cfg(doctest)]
 #[doc = include_str!("../../docs/testing.md")]
 struct TestingGuide;

@@ -1,4 +1,4 @@
-//! Every example runs, and shows what it promises.
+//! Runs every example and checks its output.
 
 use std::process::Command;
 

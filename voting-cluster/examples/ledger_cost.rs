@@ -1,9 +1,9 @@
-//! What the ledger of many years costs in disk, start time and memory:
+//! Measures the disk space, start-up time and memory of a long ledger:
 //! `cargo run --release -p voting-cluster --features testing --example ledger_cost [BALLOTS]`.
 //!
-//! A hundred open elections, one after the other; everybody votes, a hundred ballots in a block. A process of its own starts from the
-//! ledger as authorities and gateways do. That is measured after ten elections, also without archives, and after all of them.
-//! Ballots bear made-up signatures: a start checks none, and real ones take minutes to make.
+//! The ledger has 100 consecutive open elections with full turnout and 100 ballots per block. A child process starts from it as
+//! authorities and gateways do: after ten elections (with and without archives) and after all of them. Signatures are fake,
+//! because start-up checks none and real ones take minutes to generate.
 
 #![allow(clippy::print_stdout, clippy::unwrap_used, reason = "it prints figures, and ends where something is wrong")]
 
@@ -95,7 +95,7 @@ fn print_cost(path: &Path, ballots: u64, finished: &str) {
     let on_disk = |path: &Path| fs::metadata(path).unwrap().blocks() as f64 * 512.0 / MEGABYTE;
     let files = fs::read_dir(path.with_added_extension("archives")).unwrap().filter(|_| finished == "archived");
     let (ledger, archives) = (on_disk(path), files.fold(0.0, |sum, file| sum + on_disk(&file.unwrap().path())));
-    let [seconds, peak] = measure::apart(finished, path);
+    let [seconds, peak] = measure::in_child_process(finished, path);
     let reading = Instant::now();
     std::io::copy(&mut File::open(path).unwrap(), &mut std::io::sink()).unwrap();
     let (ratio, memory) = (seconds / reading.elapsed().as_secs_f64(), peak / MEGABYTE);

@@ -1,4 +1,4 @@
-//! How long an authority takes from its disk to its state, and a new one from another's blocks to the same state:
+//! Measures how fast an authority replays its own ledger, and how fast a new one catches up:
 //! `cargo run --release -p voting-cluster --features testing --example replay_speed [BALLOTS]`.
 //!
 //! One election, one ballot per voter, a thousand ballots in a block, four authorities; a ledger in a temporary directory. One

@@ -1,9 +1,8 @@
-//! How fast a bundle is verified, and how much memory that takes:
+//! Measures the time and memory needed to verify a bundle:
 //! `cargo run --release -p voting-cluster --features testing --example verify_speed [open|sealed] [BALLOTS]`.
 //!
-//! An election of five options is made up, opened, voted in by everybody, closed, and written to a file; then a process of its own
-//! verifies that file on all cores as `voting verify` does, so that nothing but the verification is in its memory. Twice, with a
-//! tenth of the ballots and with all: what grows with the ballots, and what does not, is told from the difference.
+//! It generates an election with five options and full turnout. A child process verifies the bundle on all cores, as `voting
+//! verify` does. Two runs, with a tenth of the ballots and with all, separate the fixed cost from the cost per ballot.
 
 #![allow(clippy::print_stdout, clippy::unwrap_used, reason = "it prints figures, and ends where something is wrong")]
 
@@ -56,7 +55,7 @@ fn measure(kind: &str, ballots: u64) {
             _ => panic!("`{kind}` is neither open nor sealed"),
         }
         let made = started.elapsed().as_secs_f64();
-        let [seconds, peak] = measure::apart("verify", &file);
+        let [seconds, peak] = measure::in_child_process("verify", &file);
         let size = std::fs::metadata(&file).unwrap().len() as f64 / MEGABYTE;
         std::fs::remove_file(&file).unwrap();
         println!(
@@ -134,7 +133,7 @@ fn sealed(ballots: u64, file: &Path) {
     write(&sealed.chain, id, file);
 }
 
-/// Has everybody vote, block by block, with entries made on all cores.
+/// Casts all ballots block by block, generating the entries on all cores.
 fn cast(chain: &mut TestChain, ballots: u64, made: impl Fn(u64) -> EntryBytes + Sync, checked: impl Fn(&[VerifiedEntry])) {
     let of = chain.chain();
     let numbers: Vec<u64> = (0..ballots).collect();

@@ -1,4 +1,4 @@
-//! The public boards of a chain: for every election the log of its ballots, as far as they are final.
+//! The public boards of a chain: one log of final ballots per election.
 //!
 //! Nodes and followers keep them beside the state, in memory (about 80 bytes a ballot) until the election is archived.
 //! The ballots themselves stay in the ledger.
@@ -22,56 +22,56 @@ pub struct Boards {
 
 /// The log of one election.
 #[derive(Debug, Clone)]
-pub struct Board(Home);
+pub struct Board(Storage);
 
-/// A log, and where each of its entries stands in the ledger.
+/// A log and the ledger position of each of its entries.
 #[derive(Debug, Clone)]
-enum Home {
+enum Storage {
     Memory(ElectionLog, Vec<Position>),
     /// Only [`Board::places`] loads the positions.
     Archive(Arc<Archive>, OnceLock<Vec<Position>>),
 }
 
 impl Boards {
-    /// The boards of a chain without ballots.
+    /// Creates the boards of a chain that has no ballots.
     #[must_use]
     pub const fn new(chain: ChainId) -> Self {
         Self { chain, logs: BTreeMap::new() }
     }
 
-    /// Takes in the entries of the next finalized block.
+    /// Appends the entries of the next final block.
     pub(crate) fn extend<'a>(&mut self, height: Height, entries: impl IntoIterator<Item = &'a VerifiedEntry>) {
         for (index, entry) in (0..).zip(entries) {
             self.push(entry, Position { height, index });
         }
     }
 
-    /// Takes in the next final entry.
+    /// Appends the next final entry, if it is a ballot.
     pub(crate) fn push(&mut self, entry: &VerifiedEntry, at: Position) {
         let Some(election) = entry.entry().election().filter(|_| entry.ballot_hash().is_some()) else { return };
         let board = self.logs.entry(election).or_insert_with(|| Board::empty(self.chain, election));
-        if let Home::Memory(log, places) = &mut board.0 {
+        if let Storage::Memory(log, places) = &mut board.0 {
             places.extend(log.push(entry).map(|_| at));
         }
     }
 
-    /// A copy of an election's board, to be archived without holding up the others.
+    /// Copies an election's board, so that it can be archived without holding the lock.
     pub(crate) fn copy(&self, election: ElectionId) -> Board {
         self.get(election).cloned().unwrap_or_else(|| Board::empty(self.chain, election))
     }
 
     /// Reads an election's board from its archive from now on.
     pub(crate) fn read_from(&mut self, archive: Arc<Archive>) {
-        self.logs.insert(archive.election().id(), Board(Home::Archive(archive, OnceLock::new())));
+        self.logs.insert(archive.election().id(), Board(Storage::Archive(archive, OnceLock::new())));
     }
 
-    /// The board of an election; an empty one if no ballot of it is final.
+    /// Returns an election's board, or `None` if the election has no final ballot and no archive.
     #[must_use]
     pub fn get(&self, election: ElectionId) -> Option<&Board> {
         self.logs.get(&election)
     }
 
-    /// What is to be signed of an election's log as it was with so many entries; `None` if it has not grown to that.
+    /// Returns the unsigned checkpoint of the first `size` entries of an election's log, or `None` if the log is shorter.
     #[must_use]
     pub fn checkpoint(&self, election: ElectionId, size: u64) -> Option<Checkpoint> {
         match self.logs.get(&election) {
@@ -83,20 +83,20 @@ impl Boards {
 
 impl Board {
     fn empty(chain: ChainId, election: ElectionId) -> Self {
-        Self(Home::Memory(ElectionLog::new(chain, election), Vec::new()))
+        Self(Storage::Memory(ElectionLog::new(chain, election), Vec::new()))
     }
 
     pub(crate) fn log(&self) -> &ElectionLog {
         match &self.0 {
-            Home::Memory(log, _) => log,
-            Home::Archive(archive, _) => archive.log(),
+            Storage::Memory(log, _) => log,
+            Storage::Archive(archive, _) => archive.log(),
         }
     }
 
     pub(crate) const fn archive(&self) -> Option<&Arc<Archive>> {
         match &self.0 {
-            Home::Memory(..) => None,
-            Home::Archive(archive, _) => Some(archive),
+            Storage::Memory(..) => None,
+            Storage::Archive(archive, _) => Some(archive),
         }
     }
 
@@ -106,22 +106,22 @@ impl Board {
         self.log().tree().size()
     }
 
-    /// Index of the ballot that stands in this place of the ledger.
+    /// Returns the log index of the ballot at this ledger position.
     #[must_use]
     pub fn index_of(&self, at: Position) -> Option<u64> {
         match &self.0 {
-            Home::Memory(_, places) => places.binary_search(&at).ok().map(|index| index as u64),
-            Home::Archive(archive, _) => archive.index_of(at),
+            Storage::Memory(_, places) => places.binary_search(&at).ok().map(|index| index as u64),
+            Storage::Archive(archive, _) => archive.index_of(at),
         }
     }
 
-    /// Where the entries of a log stand in the ledger, from one index on, at most so many.
+    /// Returns the ledger positions of up to `most` entries, starting at index `from`.
     #[must_use]
     pub fn positions(&self, from: u64, most: usize) -> Vec<Position> {
         let from = usize::try_from(from).unwrap_or(usize::MAX);
         match &self.0 {
-            Home::Memory(_, places) => places.iter().skip(from).take(most).copied().collect(),
-            Home::Archive(archive, _) => archive.places(from).take(most).collect(),
+            Storage::Memory(_, places) => places.iter().skip(from).take(most).copied().collect(),
+            Storage::Archive(archive, _) => archive.places(from).take(most).collect(),
         }
     }
 
@@ -130,20 +130,20 @@ impl Board {
     #[deprecated(note = "use `positions`: this loads all positions of an archived election, and keeps them")]
     pub fn places(&self, from: u64, most: usize) -> &[Position] {
         let places = match &self.0 {
-            Home::Memory(_, places) => places,
-            Home::Archive(archive, loaded) => loaded.get_or_init(|| archive.places(0).collect()),
+            Storage::Memory(_, places) => places,
+            Storage::Archive(archive, loaded) => loaded.get_or_init(|| archive.places(0).collect()),
         };
         let from = usize::try_from(from).unwrap_or(usize::MAX).min(places.len());
         &places[from..][..most.min(places.len() - from)]
     }
 
-    /// That an entry is in the log of this size.
+    /// Proves that entry `index` is in the log of `size` entries.
     #[must_use]
     pub fn prove(&self, index: u64, size: u64) -> Option<InclusionProof> {
         self.log().tree().prove(index, size)
     }
 
-    /// That the log of one size begins with the log of another.
+    /// Proves that the log of size `old` is a prefix of the log of size `new`.
     #[must_use]
     pub fn prove_consistency(&self, old: u64, new: u64) -> Option<ConsistencyProof> {
         self.log().tree().prove_consistency(old, new)

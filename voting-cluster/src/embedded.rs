@@ -1,14 +1,12 @@
-//! A whole network in one process: several authorities, each with its own key and its own durable
-//! ledger, joined by a queue and a network in memory.
+//! A whole network in one process: several authorities, each with its own key and ledger, and an in-memory queue and transport.
 //!
-//! What it proves is everything that does not depend on who runs the machine: the same engine, the
-//! same ledgers, the same certificates as in a network of separate machines. What it cannot give is
-//! independence: one operator holds all the keys.
+//! Engine, ledgers and certificates are the same as on separate machines. The authorities are not independent, though: one
+//! operator holds all the keys.
 //!
 //! ```text
-//! DIR/identity.json      genesis and secret keys (mode 0600)
-//! DIR/authority-0.redb   ledger of the first authority, and so on
-//! DIR/store.redb         accounts, sessions, rolls
+//!  DIR/identity.json      genesis and secret keys (mode 0600)
+//!  DIR/authority-0.redb   ledger of the first authority, and so on
+//!  DIR/store.redb         accounts, sessions, rolls
 //! ```
 
 use std::fs;
@@ -38,30 +36,30 @@ use crate::transport::MemoryNetwork;
 use crate::view::NetworkView;
 
 /// The file with genesis and keys.
-const IDENTITY: &str = "identity.json";
+const IDENTITY_FILE: &str = "identity.json";
 /// The file that says where the network was moved to.
-pub(crate) const MOVED: &str = "moved-to";
+pub(crate) const MOVED_MARKER: &str = "moved-to";
 
 /// Ballots that may wait in the queue: several seconds of work.
 pub const QUEUE_CAPACITY: usize = 20_000;
 
-/// The fewest authorities that survive one that lies or fails.
+/// The smallest network that tolerates one Byzantine authority.
 pub const DEFAULT_AUTHORITIES: usize = 4;
 
-/// What to start.
+/// The configuration of an [`Embedded`] network.
 #[derive(Debug, Clone)]
 pub struct EmbeddedConfig {
-    /// Where keys, ledgers and the store lie; `None` keeps everything in memory.
+    /// The folder for keys, ledgers and the store. `None` keeps everything in memory.
     pub data: Option<PathBuf>,
-    /// Name of the network, where it is founded anew.
+    /// The name of a new network. An existing one keeps its name.
     pub network: String,
-    /// Number of authorities; `None` takes what the folder holds, or [`DEFAULT_AUTHORITIES`] for a new network.
+    /// The number of authorities. `None` accepts an existing network's, or uses [`DEFAULT_AUTHORITIES`].
     pub authorities: Option<usize>,
-    /// Threshold; `None` takes what the folder holds, or the Byzantine rule for a new network.
+    /// The quorum rule. `None` accepts an existing network's, or uses the Byzantine rule.
     pub quorum: Option<QuorumRule>,
-    /// Who leads, where the network is founded anew.
+    /// The leader policy of a new network.
     pub leader: LeaderPolicy,
-    /// Where queue and store are, if not in this process; its namespace is completed by the network's own.
+    /// Puts the queue and the store on Redis. A prefix of the genesis digest is appended to the namespace.
     pub redis: Option<RedisConfig>,
 }
 
@@ -82,49 +80,49 @@ impl Default for EmbeddedConfig {
 #[derive(Debug, Error)]
 #[non_exhaustive]
 pub enum EmbeddedError {
-    /// The configuration is not possible.
+    /// The configuration is invalid.
     #[error(transparent)]
     Config(#[from] EpochError),
     /// A file or folder cannot be read or written.
     #[error("{path}: {source}")]
     File {
-        /// Which one.
+        /// The path.
         path: PathBuf,
-        /// What the system says.
+        /// The I/O error.
         source: io::Error,
     },
-    /// The identity file is not what it should be.
+    /// The identity file is damaged.
     #[error("{path} is damaged: {reason}")]
     Identity {
-        /// Which file.
+        /// The path.
         path: PathBuf,
-        /// What is wrong with it.
+        /// The cause.
         reason: String,
     },
-    /// The data folder was founded with other settings.
+    /// The data folder holds a network with different settings.
     #[error("{path} holds a network with {actual}, not {asked}; choose another data folder or leave the setting out")]
     Mismatch {
         /// The data folder.
         path: PathBuf,
-        /// What it holds.
+        /// The stored value.
         actual: String,
-        /// What was asked for.
+        /// The requested value.
         asked: String,
     },
-    /// The network lives elsewhere now.
+    /// The network was migrated to another folder.
     #[error("the network of {path} was moved to {to}, and cannot run in both places")]
     Moved {
         /// The data folder.
         path: PathBuf,
-        /// Where to.
+        /// The new folder.
         to: String,
     },
     /// A ledger cannot be opened.
     #[error("ledger of authority {name}: {source}")]
     Ledger {
-        /// Whose.
+        /// The authority's name.
         name: String,
-        /// Why.
+        /// The cause.
         source: LedgerError,
     },
     /// Redis does not answer.
@@ -136,9 +134,9 @@ pub enum EmbeddedError {
     /// An authority does not start.
     #[error("authority {name}: {source}")]
     Node {
-        /// Which one.
+        /// The authority's name.
         name: String,
-        /// Why.
+        /// The cause.
         source: NodeError,
     },
     /// The operating system gave no randomness.
@@ -149,7 +147,7 @@ pub enum EmbeddedError {
 /// Every secret of an embedded network.
 #[derive(Clone)]
 pub struct Identity {
-    /// What the network is founded on.
+    /// The genesis of the network.
     pub genesis: Genesis,
     /// Keys of the authorities, in the order of the epoch.
     pub authorities: Vec<SigningKey>,
@@ -167,7 +165,7 @@ impl std::fmt::Debug for Identity {
     }
 }
 
-/// The identity as it lies on disk.
+/// The format of `identity.json`.
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct IdentityFile {
@@ -182,10 +180,10 @@ struct IdentityFile {
 const WARNING: &str = "Secret keys of every authority. Whoever reads this file can forge results of this network.";
 
 impl Identity {
-    /// Draws new keys.
+    /// Generates new keys and a genesis.
     ///
     /// # Errors
-    /// [`EmbeddedError::Config`] if the numbers are not possible, [`EmbeddedError::Randomness`].
+    /// [`EmbeddedError::Config`] for an invalid size or quorum, or [`EmbeddedError::Randomness`].
     pub fn generate(config: &EmbeddedConfig, clock: &dyn Clock) -> Result<Self, EmbeddedError> {
         let n = config.authorities.unwrap_or(DEFAULT_AUTHORITIES);
         let quorum = config.quorum.unwrap_or(QuorumRule::Byzantine).threshold(n)?;
@@ -209,19 +207,19 @@ impl Identity {
         Ok(Self { genesis, authorities, officer, registrar, pseudonym_secret: random_bytes()? })
     }
 
-    /// Reads the identity of a data folder, or draws one and writes it there.
+    /// Reads the identity in a data folder, or generates and writes one if there is none.
     ///
     /// # Errors
     /// [`EmbeddedError`] naming the file.
     pub fn load_or_found(dir: &Path, config: &EmbeddedConfig, clock: &dyn Clock) -> Result<Self, EmbeddedError> {
-        let path = dir.join(IDENTITY);
-        if let Ok(to) = fs::read_to_string(dir.join(MOVED)) {
+        let path = dir.join(IDENTITY_FILE);
+        if let Ok(to) = fs::read_to_string(dir.join(MOVED_MARKER)) {
             return Err(EmbeddedError::Moved { path: dir.to_owned(), to: to.trim().to_owned() });
         }
         match fs::read(&path) {
             Ok(bytes) => {
                 let identity = Self::parse(&path, &bytes)?;
-                identity.check_asked(dir, config)?;
+                identity.check_matches(dir, config)?;
                 Ok(identity)
             }
             Err(error) if error.kind() == io::ErrorKind::NotFound => {
@@ -233,18 +231,18 @@ impl Identity {
         }
     }
 
-    /// Reads the identity of a network that is there.
+    /// Reads the identity of an existing network.
     ///
     /// # Errors
     /// [`EmbeddedError`] naming the file.
     pub fn load(dir: &Path) -> Result<Self, EmbeddedError> {
-        let path = dir.join(IDENTITY);
+        let path = dir.join(IDENTITY_FILE);
         let bytes = fs::read(&path).map_err(|source| EmbeddedError::File { path: path.clone(), source })?;
         Self::parse(&path, &bytes)
     }
 
-    /// A folder is not silently used for a network other than the one asked for.
-    fn check_asked(&self, dir: &Path, config: &EmbeddedConfig) -> Result<(), EmbeddedError> {
+    /// Checks that the stored network has the requested size and quorum.
+    fn check_matches(&self, dir: &Path, config: &EmbeddedConfig) -> Result<(), EmbeddedError> {
         let epoch = &self.genesis.epoch;
         let mismatch = |actual: String, asked: String| EmbeddedError::Mismatch { path: dir.to_owned(), actual, asked };
         if let Some(asked) = config.authorities.filter(|asked| *asked != epoch.len()) {
@@ -278,7 +276,7 @@ impl Identity {
         })
     }
 
-    /// Written whole or not at all: a temporary file, flushed, then renamed.
+    /// Writes atomically: to a temporary file, which is flushed and then renamed.
     fn write(&self, dir: &Path, path: &Path) -> io::Result<()> {
         let hex = |seed: [u8; 32]| seed.iter().map(|byte| format!("{byte:02x}")).collect::<String>();
         let file = IdentityFile {
@@ -302,13 +300,13 @@ impl Identity {
     }
 }
 
-/// Networks that share a Redis do not share keys.
-fn redis_of(config: RedisConfig, genesis: &Genesis) -> RedisConfig {
+/// Extends the namespace with the genesis digest, so that networks on one Redis do not share keys.
+fn namespaced(config: RedisConfig, genesis: &Genesis) -> RedisConfig {
     let digest = genesis.digest().to_string();
     let completed = Namespace::new(format!("{}-{}", config.namespace, digest.get(..8).unwrap_or_default()));
     match completed {
         Ok(namespace) => config.with_namespace(namespace),
-        Err(_) => config, // a namespace at its longest is taken as it is
+        Err(_) => config, // too long to extend
     }
 }
 
@@ -344,15 +342,15 @@ impl Embedded {
     /// Starts every authority; returns once each has recovered from its ledger.
     ///
     /// # Errors
-    /// [`EmbeddedError`] naming what cannot be used.
+    /// [`EmbeddedError`] naming the part that failed.
     pub async fn start(config: EmbeddedConfig) -> Result<Self, EmbeddedError> {
         Self::start_with(config, Arc::new(SystemClock::new()), |_| Arc::new(NoHooks)).await
     }
 
-    /// Starts every authority with a clock and hooks of the caller's.
+    /// Like [`Embedded::start`], with a custom clock and hooks for each authority.
     ///
     /// # Errors
-    /// [`EmbeddedError`] naming what cannot be used.
+    /// [`EmbeddedError`] naming the part that failed.
     pub async fn start_with(
         config: EmbeddedConfig,
         clock: Arc<dyn Clock>,
@@ -367,7 +365,7 @@ impl Embedded {
         };
         let genesis = Arc::new(identity.genesis.clone());
         let redis = match &config.redis {
-            Some(redis) => Some(RedisBackends::connect(redis_of(redis.clone(), &genesis)).await?),
+            Some(redis) => Some(RedisBackends::connect(namespaced(redis.clone(), &genesis)).await?),
             None => None,
         };
         let store: Arc<dyn Store> = match (&redis, &config.data) {
@@ -397,7 +395,7 @@ impl Embedded {
             };
             ledgers.push(ledger);
         }
-        // Nothing is final anywhere: the network is new, or as good as new.
+        // The network counts as new if no ledger has a final block.
         let mut first_start = true;
         for (ledger, authority) in ledgers.iter().zip(&genesis.epoch.authorities) {
             let head = ledger.head().await;
@@ -433,7 +431,7 @@ impl Embedded {
         &self.nodes
     }
 
-    /// What the first authority knows to be final.
+    /// The replica of the first authority.
     #[must_use]
     pub fn replica(&self) -> &Arc<Replica> {
         self.nodes[0].replica()
@@ -445,7 +443,7 @@ impl Embedded {
         &self.ledgers
     }
 
-    /// Tells at any time whether a quorum of the authorities runs.
+    /// Returns a health check that passes while a quorum of the authorities is running.
     #[must_use]
     pub fn health(&self) -> Arc<dyn Fn() -> Result<String, String> + Send + Sync> {
         let status: Vec<_> = self.nodes.iter().map(Node::status).collect();
@@ -458,10 +456,10 @@ impl Embedded {
         })
     }
 
-    /// The authorities as the first one hears of them, and Redis, if queue and store are there.
+    /// Returns the first authority's view of the network.
     #[must_use]
     pub fn view(&self) -> NetworkView {
-        let authorities = Authorities::Here(self.nodes.iter().map(Node::answers).collect());
+        let authorities = Authorities::Local(self.nodes.iter().map(Node::answers).collect());
         NetworkView::embedded(
             self.nodes[0].members(),
             Arc::clone(self.nodes[0].clock()),
@@ -483,14 +481,14 @@ impl Embedded {
         &self.store
     }
 
-    /// The clock that everything goes by.
+    /// The machine clock that all authorities share.
     #[must_use]
     pub const fn clock(&self) -> &Arc<dyn Clock> {
         &self.clock
     }
 
-    /// Submits an entry and waits for its fate: final, refused, or still pending after `timeout`.
-    /// Submitting the same entry again is harmless.
+    /// Submits an entry and waits until it is final or refused. After `timeout` it is reported as pending. Submitting the same
+    /// entry again is harmless.
     ///
     /// # Errors
     /// [`QueueError`] if the queue does not take it.
@@ -514,7 +512,7 @@ impl Embedded {
     /// Stops every authority, waits until the last step of each is durable, and closes all files.
     ///
     /// # Errors
-    /// The first error that had stopped an authority before, or that came up in closing.
+    /// The first fatal error of an authority, or an error while closing.
     pub async fn shutdown(self) -> Result<(), EmbeddedError> {
         let names: Vec<_> = self.identity.genesis.epoch.authorities.iter().map(|authority| &authority.name).collect();
         let mut result = Ok(());

@@ -1,11 +1,11 @@
-//! Proofs of the changes of the authorities, out of a ledger.
+//! Reads handovers, the proofs of epoch changes, from a ledger.
 
 use voting_core::epoch::change::Handover;
 use voting_core::ids::Height;
 use voting_core::seams::{Ledger, LedgerError};
 use voting_core::state::LedgerState;
 
-/// The proof of every change that led to a state, the first one first.
+/// Returns the handover of every epoch change up to `state`, oldest first.
 ///
 /// # Errors
 /// [`LedgerError`] if the ledger fails, or does not lead to the state.

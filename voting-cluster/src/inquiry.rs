@@ -1,12 +1,12 @@
-//! What a follower, such as a gateway, asks every authority, and what each answers for itself.
+//! Requests that a follower sends to every authority, and their responses.
 //!
 //! ```text
 //!  follower ── Inquiry: which of these do you hold? ──▶ every authority
 //!  follower ◀── Response: these ─────────────────────── each that answers
 //! ```
 //!
-//! Answers are unsigned. Who holds an entry is a hint for people who wait: an authority that holds one has not voted for a block
-//! yet, and what is recorded is told by certificates alone. A signature below a checkpoint proves itself.
+//! Responses are unsigned. Holding an entry is only a progress hint for a waiting voter: certificates alone prove that it is
+//! recorded. A checkpoint signature can be verified on its own.
 
 use std::collections::{BTreeSet, HashMap};
 use std::fmt;
@@ -24,23 +24,23 @@ use voting_core::crypto::Signature;
 use voting_core::ids::{AuthorityIndex, ElectionId, EntryHash};
 use voting_core::seams::{Envelope, MessageKind, NodeName, Transport};
 
-/// Entries that one inquiry asks about: one that costs an authority some microseconds.
+/// The maximum number of entries in one inquiry. Answering that many takes microseconds.
 pub const MAX_INQUIRY: usize = 256;
 
-/// Who answers this much later than those who are enough is waited for no longer.
-const GRACE: Duration = Duration::from_millis(50);
+/// How long to wait for the remaining authorities once enough have answered.
+const GRACE_PERIOD: Duration = Duration::from_millis(50);
 
-/// Who does not answer for this long may have lost the question.
-const ROUND: Duration = Duration::from_millis(500);
-/// Who has not come far enough is asked again after this long.
-const AGAIN: Duration = Duration::from_millis(20);
+/// An inquiry is resent after this timeout: it may have been lost.
+const RESEND_TIMEOUT: Duration = Duration::from_millis(500);
+/// The delay before asking again when authorities are behind.
+const RETRY_DELAY: Duration = Duration::from_millis(20);
 
-/// What is asked.
+/// The content of an inquiry.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
 pub(crate) enum Question {
     /// Which of these entries does an authority hold? At most [`MAX_INQUIRY`].
     Holding(Vec<EntryHash>),
-    /// Its signature below the checkpoint of an election's log.
+    /// Requests a signature on the checkpoint of an election's log.
     Checkpoint {
         /// The election.
         election: ElectionId,
@@ -49,12 +49,12 @@ pub(crate) enum Question {
     },
 }
 
-/// What an authority answers.
+/// The content of a response.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
 pub(crate) enum Answer {
-    /// For each entry in the order of the question, whether it holds it.
+    /// Whether the authority holds each entry, in the order of the question.
     Holding(Vec<bool>),
-    /// Over the text of the checkpoint; none if it has not come that far.
+    /// The signature on the checkpoint's text, or `None` if the authority's log is shorter.
     Checkpoint(Option<Signature>),
 }
 
@@ -84,33 +84,34 @@ impl Canonical for Response {
     const MAX_BYTES: usize = 8 + 1 + 4 + MAX_INQUIRY;
 }
 
-/// Asks the node at hand; none if it has stopped.
-pub(crate) type Answers = Arc<dyn Fn(&Question) -> Option<Answer> + Send + Sync>;
+/// Asks a node in this process. Returns `None` if the node has stopped.
+pub(crate) type Responder = Arc<dyn Fn(&Question) -> Option<Answer> + Send + Sync>;
 
-/// The authorities, as they can be asked.
+/// The recipients of inquiries.
 #[derive(Clone)]
 pub(crate) enum Authorities {
-    /// Those of this process, in the order of the epoch.
-    Here(Arc<[Answers]>),
-    /// Elsewhere.
-    Asked(Arc<Inquiries>),
+    /// Nodes in this process, in the order of the epoch.
+    Local(Arc<[Responder]>),
+    /// Nodes reached through a transport.
+    Remote(Arc<Inquiries>),
 }
 
 impl Authorities {
-    /// Asks every authority, and hands on each answer until `take` finds that these are enough. Ends when all have answered or the
-    /// patience is over; [`GRACE`] after there were enough.
+    /// Asks every authority and passes each answer to `take`, which returns `true` once it has enough.
+    ///
+    /// Returns when all have answered, when `patience` expires, or [`GRACE_PERIOD`] after there were enough.
     async fn ask(&self, question: &Question, patience: Duration, mut take: impl FnMut(AuthorityIndex, Answer) -> bool) {
         match self {
-            Self::Here(nodes) => {
+            Self::Local(nodes) => {
                 for (index, node) in (0u16..).zip(nodes.iter()) {
                     node(question).map(|answer| take(AuthorityIndex(index), answer));
                 }
             }
-            Self::Asked(inquiries) => inquiries.ask(question, patience, take).await,
+            Self::Remote(inquiries) => inquiries.ask(question, patience, take).await,
         }
     }
 
-    /// For each entry the authorities that hold it.
+    /// Returns the authorities that hold each entry.
     pub(crate) async fn holders(&self, entries: &[EntryHash], patience: Duration) -> Vec<Vec<AuthorityIndex>> {
         let mut holders = vec![Vec::new(); entries.len()];
         let take = |authority, answer| {
@@ -128,8 +129,8 @@ impl Authorities {
         holders
     }
 
-    /// Has the checkpoint of an election's log signed; `take` looks whether a signature holds, and tells when there are enough.
-    /// An authority may be a moment behind: as long as there are too few, all are asked again.
+    /// Collects signatures on a checkpoint. `take` verifies each one and returns `true` once it has enough. Until then the
+    /// inquiry is repeated, because an authority may be slightly behind.
     pub(crate) async fn sign(
         &self,
         election: ElectionId,
@@ -148,10 +149,10 @@ impl Authorities {
                 }
                 enough
             };
-            let round = (until - Instant::now()).min(ROUND);
+            let round = (until - Instant::now()).min(RESEND_TIMEOUT);
             self.ask(&Question::Checkpoint { election, size }, round, take).await;
             if !enough {
-                tokio::time::sleep(AGAIN).await;
+                tokio::time::sleep(RETRY_DELAY).await;
             }
         }
     }
@@ -160,20 +161,20 @@ impl Authorities {
 impl fmt::Debug for Authorities {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-            Self::Here(_) => "Authorities::Here",
-            Self::Asked(_) => "Authorities::Asked",
+            Self::Local(_) => "Authorities::Local",
+            Self::Remote(_) => "Authorities::Remote",
         })
     }
 }
 
-type Waiting = mpsc::Sender<(AuthorityIndex, Answer)>;
+type AnswerSender = mpsc::Sender<(AuthorityIndex, Answer)>;
 
-/// Inquiries of a follower, and those that wait for answers.
+/// Sends a follower's inquiries and routes the responses to the waiting callers.
 pub(crate) struct Inquiries {
     transport: Arc<dyn Transport>,
     authorities: Mutex<Arc<[NodeName]>>,
     next: AtomicU64,
-    waiting: Mutex<HashMap<u64, Waiting>>,
+    waiting: Mutex<HashMap<u64, AnswerSender>>,
 }
 
 impl Inquiries {
@@ -181,8 +182,8 @@ impl Inquiries {
         Self { transport, authorities: Mutex::new(authorities.into()), next: AtomicU64::new(1), waiting: Mutex::default() }
     }
 
-    /// The authorities have changed.
-    pub(crate) fn ask_these(&self, authorities: &[NodeName]) {
+    /// Replaces the recipients after an epoch change.
+    pub(crate) fn set_authorities(&self, authorities: &[NodeName]) {
         *self.authorities.lock().unwrap_or_else(PoisonError::into_inner) = authorities.into();
     }
 
@@ -196,7 +197,7 @@ impl Inquiries {
         let number = self.next.fetch_add(1, Ordering::Relaxed);
         let (sender, mut answers) = mpsc::channel(authorities.len().max(1));
         self.waiting().insert(number, sender);
-        let _given_up = Forget { inquiries: self, number };
+        let _pending = PendingInquiry { inquiries: self, number };
         let bytes = Bytes::from(Inquiry { number, question: question.clone() }.to_canonical());
         for name in authorities.iter() {
             if let Err(error) = self.transport.send(name, MessageKind::Inquiry, bytes.clone()).await {
@@ -208,36 +209,36 @@ impl Inquiries {
             && let Ok(Some((authority, answer))) = timeout_at(until, answers.recv()).await
         {
             if answered.insert(authority) && take(authority, answer) {
-                until = until.min(Instant::now() + GRACE);
+                until = until.min(Instant::now() + GRACE_PERIOD);
             }
         }
     }
 
-    /// Takes an answer in.
-    pub(crate) fn answered(&self, envelope: &Envelope) {
+    /// Passes a response to the caller that waits for it.
+    pub(crate) fn receive_response(&self, envelope: &Envelope) {
         let Some(from) = self.authorities().iter().position(|name| *name == envelope.from) else { return };
         match Response::from_canonical(&envelope.bytes) {
             Ok(Response { number, answer }) => {
                 if let Some(answers) = self.waiting().get(&number) {
-                    let _ = answers.try_send((AuthorityIndex(from as u16), answer)); // full: one that answers twice
+                    let _ = answers.try_send((AuthorityIndex(from as u16), answer)); // full only if an authority answers twice
                 }
             }
             Err(error) => debug!(from = %envelope.from, %error, "not an answer to an inquiry"),
         }
     }
 
-    fn waiting(&self) -> MutexGuard<'_, HashMap<u64, Waiting>> {
+    fn waiting(&self) -> MutexGuard<'_, HashMap<u64, AnswerSender>> {
         self.waiting.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
-/// Forgets an inquiry when nobody waits for it any more.
-struct Forget<'a> {
+/// Unregisters an inquiry when dropped.
+struct PendingInquiry<'a> {
     inquiries: &'a Inquiries,
     number: u64,
 }
 
-impl Drop for Forget<'_> {
+impl Drop for PendingInquiry<'_> {
     fn drop(&mut self) {
         self.inquiries.waiting().remove(&self.number);
     }
@@ -259,7 +260,7 @@ mod tests {
         authority.send(&envelope.from, MessageKind::Response, answer.to_canonical().into()).await.unwrap();
     }
 
-    /// A gateway among four authorities; what arrives at the gateway is handed on until the future is dropped.
+    /// Sends an inquiry from a gateway to four authorities that give these answers.
     async fn asked(patience: Duration, answers: [Option<&[bool]>; 4]) -> Vec<Vec<AuthorityIndex>> {
         let network = MemoryNetwork::new();
         let names: Vec<NodeName> = (0..4).map(|index| NodeName(format!("a{index}"))).collect();
@@ -270,7 +271,7 @@ mod tests {
         let handed_on = Arc::clone(&inquiries);
         let receive = async move {
             while let Ok(envelope) = gateway.receive().await {
-                handed_on.answered(&envelope);
+                handed_on.receive_response(&envelope);
             }
         };
         let work = async {
@@ -283,7 +284,7 @@ mod tests {
             }
             std::future::pending::<()>().await;
         };
-        let authorities_asked = Authorities::Asked(Arc::clone(&inquiries));
+        let authorities_asked = Authorities::Remote(Arc::clone(&inquiries));
         let found = tokio::select! {
             found = authorities_asked.holders(&ENTRIES, patience) => found,
             () = receive => unreachable!(),
@@ -321,7 +322,7 @@ mod tests {
         let handed_on = Arc::clone(&inquiries);
         let receive = async move {
             while let Ok(envelope) = gateway.receive().await {
-                handed_on.answered(&envelope);
+                handed_on.receive_response(&envelope);
             }
         };
         let work = async {
@@ -339,19 +340,19 @@ mod tests {
             signed.push(authority);
             signed.len() == 3
         };
-        let all = Authorities::Asked(inquiries);
+        let all = Authorities::Remote(inquiries);
         tokio::select! {
             () = all.sign(ElectionId([1; ElectionId::LEN]), 9, Duration::from_secs(5), take) => {}
             () = receive => unreachable!(),
             () = work => unreachable!(),
         }
         assert_eq!(signed, (0..3).map(AuthorityIndex).collect::<Vec<_>>());
-        assert_eq!(began.elapsed(), GRACE);
+        assert_eq!(began.elapsed(), GRACE_PERIOD);
     }
 
-    /// Authorities of this process, of which each signs from its so-manieth question on.
+    /// Local authorities. Authority `i` signs from its question number `from[i]` on.
     fn signing(from: [usize; 4]) -> Authorities {
-        let node = |from: usize| -> Answers {
+        let node = |from: usize| -> Responder {
             let asked = std::sync::atomic::AtomicUsize::new(0);
             Arc::new(move |question| {
                 assert!(matches!(question, Question::Checkpoint { size: 9, .. }));
@@ -359,7 +360,7 @@ mod tests {
                 Some(Answer::Checkpoint(has_come_so_far.then_some(Signature([2; 64]))))
             })
         };
-        Authorities::Here(from.map(node).into())
+        Authorities::Local(from.map(node).into())
     }
 
     #[tokio::test(start_paused = true)]
@@ -377,7 +378,7 @@ mod tests {
             signing(from).sign(ElectionId([1; ElectionId::LEN]), 9, Duration::from_millis(patience), take).await;
             signed.sort_unstable();
             assert_eq!(signed, expected, "{from:?}");
-            assert_eq!(began.elapsed(), AGAIN * rounds, "{from:?}");
+            assert_eq!(began.elapsed(), RETRY_DELAY * rounds, "{from:?}");
         }
     }
 }

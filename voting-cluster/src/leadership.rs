@@ -1,8 +1,7 @@
-//! Who coordinates: one of several candidates at a time, elected by a lease that it renews.
+//! Elects the coordinator: the candidate that holds and renews a lease.
 //!
-//! The coordinator does what only one should do, for efficiency: it keeps the read models, and is
-//! proposed to consensus as the preferred leader. Nothing depends on there being exactly one: a
-//! coordinator that overslept its lease does work twice and no harm.
+//! The coordinator writes the read models and asks consensus to prefer it as leader. Safety does not depend on there being only
+//! one: a coordinator that overruns its lease merely duplicates work.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -14,21 +13,21 @@ use voting_core::seams::{FencingToken, LockError, LockManager};
 
 use crate::lock::LockGuard;
 
-/// How long a leader that died is waited for.
+/// The lease duration, which is how long it takes to replace a dead coordinator.
 pub const DEFAULT_LEASE: Duration = Duration::from_secs(3);
-/// Pause after the locks could not be reached.
-const PAUSE: Duration = Duration::from_millis(200);
-/// A candidate asks anew after this long, so that its place in line does not grow stale.
-const CAMPAIGN: Duration = Duration::from_secs(30);
+/// The delay after the lock manager was unreachable.
+const RETRY_DELAY: Duration = Duration::from_millis(200);
+/// A candidate restarts its wait after this long, so that its place in the queue does not go stale.
+const ACQUIRE_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Whether this process leads.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Leading {
-    /// The term's token, while it leads; terms of other holders have other tokens, later ones higher.
+    /// The fencing token of the current term, or `None` if this process does not lead. Later terms have higher tokens.
     pub token: Option<FencingToken>,
 }
 
-/// A candidate for a leadership, until it is dropped.
+/// A candidacy for a lease. Dropping it withdraws the candidate.
 #[derive(Debug)]
 pub struct Leadership {
     leading: watch::Receiver<Leading>,
@@ -36,7 +35,7 @@ pub struct Leadership {
 }
 
 impl Leadership {
-    /// Runs for a leadership, whenever `fit` says so: a leader that is no longer fit steps down.
+    /// Competes for the lease `name` while `fit` is `true`, and steps down when it turns `false`.
     #[must_use]
     pub fn run_for(locks: Arc<dyn LockManager>, name: impl Into<String>, lease: Duration, fit: watch::Receiver<bool>) -> Self {
         let (sender, leading) = watch::channel(Leading::default());
@@ -44,7 +43,7 @@ impl Leadership {
         Self { leading, task }
     }
 
-    /// Whether this process leads, as it changes.
+    /// Watches whether this process leads.
     #[must_use]
     pub fn leading(&self) -> watch::Receiver<Leading> {
         self.leading.clone()
@@ -65,29 +64,29 @@ async fn campaign(
     sender: watch::Sender<Leading>,
 ) {
     loop {
-        if becomes(&mut fit, true).await.is_err() {
+        if wait_for_value(&mut fit, true).await.is_err() {
             return;
         }
-        match LockGuard::acquire(Arc::clone(&locks), &name, lease, CAMPAIGN).await {
+        match LockGuard::acquire(Arc::clone(&locks), &name, lease, ACQUIRE_TIMEOUT).await {
             Ok(guard) => {
                 info!(%name, token = %guard.token(), "leading from now on");
                 sender.send_replace(Leading { token: Some(guard.token()) });
                 tokio::select! {
                     () = guard.lost() => warn!(%name, "the leadership is lost"),
-                    _ = becomes(&mut fit, false) => info!(%name, "stepping down"),
+                    _ = wait_for_value(&mut fit, false) => info!(%name, "stepping down"),
                 }
                 sender.send_replace(Leading::default());
             }
             Err(LockError::Timeout { .. }) => {}
             Err(error) => {
                 warn!(%name, %error, "no leadership can be had");
-                tokio::time::sleep(PAUSE).await;
+                tokio::time::sleep(RETRY_DELAY).await;
             }
         }
     }
 }
 
-/// Waits for a value; an error when nobody can set it any more.
-async fn becomes(watched: &mut watch::Receiver<bool>, value: bool) -> Result<(), watch::error::RecvError> {
+/// Waits until the channel holds `value`. Fails if the sender is dropped.
+async fn wait_for_value(watched: &mut watch::Receiver<bool>, value: bool) -> Result<(), watch::error::RecvError> {
     watched.wait_for(|now| *now == value).await.map(drop)
 }

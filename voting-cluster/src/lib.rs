@@ -1,5 +1,6 @@
-//! Running an authority: backends for the seams of `voting-core`, and the runtime that feeds the
-//! consensus engine and carries out what it asks for.
+//! The runtime of authorities and followers, and the backends for the seams of `voting-core`.
+//!
+//! Start with [`Embedded`] for a network in one process, [`deploy`] for separate processes, or [`Node`] to use your own backends.
 //!
 //! ```text
 //!  BallotQueue ─▶ node/intake ─▶ mempool ─▶ node/propose ─▶ consensus ─▶ node/finalize ─▶ node/publish ─▶ Replica

@@ -1,13 +1,15 @@
-//! Read models: what dashboards and other programs read from the store without following the ledger.
+//! Read models: summaries in the store for programs that do not follow the ledger, such as dashboards and `voting backup`.
 //!
 //! ```text
-//!  {chain:P}:projection:head       JSON: height, hash and view of the last finalized block
+//!  {chain:P}:projection:head         JSON: height, hash and view of the last final block
 //!  {election:ID}:projection:summary  JSON: an election's phase, turnout and digest
 //! ```
 //!
-//! They are written by the coordinator, a few times a second at most, on condition that the height is
-//! higher than the one they were last written for. If they vanish they come back within
-//! [`REFRESH_EVERY`]. Nothing of ours is decided by them: whoever wants to be sure follows the ledger.
+//! The coordinator runs the [`Projector`]; [`HeadModel::read`] and [`ElectionModel::read`] are the readers. A write applies only
+//! if its height is above the stored one, and a lost model returns within [`REFRESH_EVERY`].
+//!
+//! The models are unsigned and may lag: follow the ledger if you need proof.
+//! `docs/adr/0020-read-models-are-a-public-interface.md` gives the reasons for them.
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -26,36 +28,36 @@ use voting_core::time::Timestamp;
 use crate::leadership::Leading;
 use crate::replica::Replica;
 
-/// Time between two writes: live enough to look at, and independent of the load.
+/// The minimum time between writes, which makes their cost independent of the load.
 pub const WRITE_EVERY: Duration = Duration::from_millis(250);
-/// All models are written anew this often, so that what vanished comes back.
+/// All models are rewritten at this interval, which restores lost ones.
 pub const REFRESH_EVERY: Duration = Duration::from_secs(2);
 
-/// The end of a chain.
+/// The head of a chain.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HeadModel {
     /// Height of the last finalized block; 0 before the first.
     pub height: Height,
-    /// Its identity.
+    /// Its hash.
     pub hash: BlockHash,
     /// Its view.
     pub view: View,
 }
 
-/// An election at a glance.
+/// The summary of an election.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ElectionModel {
-    /// Its identity.
+    /// Its id.
     pub id: ElectionId,
     /// Its title.
     pub title: String,
-    /// Where it stands.
+    /// Its phase.
     pub phase: Phase,
     /// When voting begins.
     pub opens_at: Timestamp,
     /// When voting ends.
     pub closes_at: Timestamp,
-    /// Voters entitled.
+    /// The number of voters on the roll.
     pub entitled: u64,
     /// Voters whose keys are certified.
     pub certified: u64,
@@ -82,23 +84,23 @@ impl ElectionModel {
     }
 }
 
-/// Where the end of a chain is kept.
+/// Returns the store key of a chain's [`HeadModel`].
 ///
 /// # Errors
-/// Never; the signature is that of every key.
+/// None in practice: the key is always valid.
 pub fn head_key(partition: PartitionId) -> Result<StoreKey, StoreError> {
     StoreKey::new(format!("chain:{}", partition.0), KeyClass::Projection, "head")
 }
 
-/// Where an election's model is kept.
+/// Returns the store key of an [`ElectionModel`].
 ///
 /// # Errors
-/// Never; the signature is that of every key.
+/// None in practice: the key is always valid.
 pub fn election_key(election: ElectionId) -> Result<StoreKey, StoreError> {
     StoreKey::new(format!("election:{election}"), KeyClass::Projection, "summary")
 }
 
-/// Every read model that follows from a state.
+/// Computes the key and JSON value of every read model of a state.
 ///
 /// # Errors
 /// [`StoreError::Damaged`] if a value cannot be written as JSON.
@@ -126,20 +128,20 @@ fn json<T: Serialize>(value: &T) -> Result<Vec<u8>, StoreError> {
     serde_json::to_vec(value).map_err(|error| StoreError::Damaged(error.to_string()))
 }
 
-/// Keeps the read models of one chain while this process leads.
+/// Writes the read models of one chain while this process is the coordinator.
 pub struct Projector {
-    /// What is final.
+    /// The source of the final state.
     pub replica: Arc<Replica>,
-    /// Where the models are kept.
+    /// The store to write to.
     pub store: Arc<dyn Store>,
     /// The chain.
     pub partition: PartitionId,
-    /// Whether it is this process that writes.
+    /// Whether this process is the coordinator.
     pub leading: watch::Receiver<Leading>,
 }
 
 impl Projector {
-    /// Runs as long as the leadership is run for.
+    /// Runs until the candidacy is dropped.
     pub async fn run(mut self) {
         loop {
             if self.leading.wait_for(|leading| leading.token.is_some()).await.is_err() {
@@ -149,7 +151,7 @@ impl Projector {
         }
     }
 
-    /// Writes until another leads.
+    /// Writes until this process loses the lease.
     async fn lead(&mut self) {
         let mut written: HashMap<StoreKey, Vec<u8>> = HashMap::new();
         let mut heights = self.replica.heights();

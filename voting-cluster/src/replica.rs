@@ -1,7 +1,7 @@
-//! What is final, for everyone in the process who asks: state, status of entries, a stream of blocks.
+//! The final state of a chain, shared within a process, with entry statuses and a stream of blocks.
 //!
-//! A replica is fed finalized blocks in order, by a node's publish stage or by a follower. It answers
-//! from memory and from the archives of finished elections, and it wakes those who wait for an entry. It never decides anything.
+//! A node or a follower feeds the replica final blocks in order. It answers queries from memory and from archives, and wakes
+//! callers that wait for an entry. It makes no decisions.
 
 use std::borrow::Cow;
 use std::collections::{HashMap, VecDeque};
@@ -21,31 +21,31 @@ use crate::boards::Boards;
 
 /// Blocks a slow subscriber may lag behind before it has to read the ledger instead.
 pub const SUBSCRIPTION_BLOCKS: usize = 1_024;
-/// Entries whose refusal or pending state is remembered; older ones are forgotten first.
+/// The number of entry statuses that are cached. The oldest is evicted first.
 pub const REMEMBERED_ENTRIES: usize = 200_000;
 
-/// A block that just became final, with all that follows from it.
+/// A newly final block and its effects.
 #[derive(Debug, Clone)]
 pub struct Committed {
     /// The block and its certificate.
     pub block: Arc<FinalizedBlock>,
     /// Its entries, decoded.
     pub entries: Arc<[Arc<VerifiedEntry>]>,
-    /// What each entry did.
+    /// The effect of each entry.
     pub applied: Arc<[Applied]>,
-    /// State after it.
+    /// The state after the block.
     pub state: LedgerState,
 }
 
-/// Blocks kept in memory for those who just had an entry made final.
+/// The number of recent blocks cached for building receipts.
 const RECENT_BLOCKS: usize = 64;
 
-/// What became of an entry.
+/// The status of a submitted entry.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum EntryStatus {
-    /// Never heard of, or forgotten.
+    /// Never seen, or evicted from the cache.
     Unknown,
-    /// On its way.
+    /// Submitted, but not yet final or refused.
     Pending,
     /// In a finalized block.
     Final(Position),
@@ -53,7 +53,7 @@ pub enum EntryStatus {
     Refused {
         /// Stable code, as [`voting_core::state::Refusal::code`] or [`voting_core::entry::EntryError::code`] give it.
         code: Cow<'static, str>,
-        /// For people.
+        /// A human-readable explanation.
         reason: String,
     },
 }
@@ -61,30 +61,30 @@ pub enum EntryStatus {
 /// The finalized state of one chain, shared.
 #[derive(Debug)]
 pub struct Replica {
-    view: watch::Sender<View>,
+    snapshot: watch::Sender<Snapshot>,
     height: watch::Sender<Height>,
     epoch: watch::Sender<Arc<Epoch>>,
     blocks: broadcast::Sender<Arc<Committed>>,
     recent: Mutex<VecDeque<Arc<Committed>>>,
     boards: Mutex<Boards>,
-    news: Mutex<News>,
+    entries: Mutex<EntryTracker>,
 }
 
 #[derive(Debug, Clone)]
-struct View {
+struct Snapshot {
     state: LedgerState,
     head: Option<LedgerHead>,
 }
 
-/// Statuses that are not in the state, and those who wait for one.
+/// Recent entry statuses, and the callers that wait for one.
 #[derive(Debug, Default)]
-struct News {
+struct EntryTracker {
     known: HashMap<EntryHash, EntryStatus>,
     order: VecDeque<EntryHash>,
     waiting: HashMap<EntryHash, Vec<oneshot::Sender<EntryStatus>>>,
 }
 
-impl News {
+impl EntryTracker {
     fn remember(&mut self, hash: EntryHash, status: EntryStatus) {
         if self.known.insert(hash, status).is_none() {
             self.order.push_back(hash);
@@ -103,12 +103,12 @@ impl News {
     }
 }
 
-/// Waits for one entry; made before the entry is submitted, so that no news is missed.
+/// Waits for one entry's outcome. Create it before submitting the entry, so that the outcome cannot be missed.
 #[derive(Debug)]
 pub struct Waiter(oneshot::Receiver<EntryStatus>);
 
 impl Waiter {
-    /// The entry's fate, or [`EntryStatus::Pending`] if it is not known in time.
+    /// Returns the entry's outcome, or [`EntryStatus::Pending`] on timeout.
     pub async fn wait(self, timeout: Duration) -> EntryStatus {
         match tokio::time::timeout(timeout, self.0).await {
             Ok(Ok(status)) => status,
@@ -124,60 +124,60 @@ impl Replica {
         Self {
             height: watch::Sender::new(state.height()),
             epoch: watch::Sender::new(Arc::clone(state.epoch())),
-            view: watch::Sender::new(View { state, head }),
+            snapshot: watch::Sender::new(Snapshot { state, head }),
             blocks: broadcast::Sender::new(SUBSCRIPTION_BLOCKS),
             recent: Mutex::default(),
             boards: Mutex::new(boards),
-            news: Mutex::default(),
+            entries: Mutex::default(),
         }
     }
 
     /// The latest finalized state; a cheap clone.
     #[must_use]
     pub fn state(&self) -> LedgerState {
-        self.view.borrow().state.clone()
+        self.snapshot.borrow().state.clone()
     }
 
     /// The last finalized block.
     #[must_use]
     pub fn head(&self) -> Option<LedgerHead> {
-        self.view.borrow().head
+        self.snapshot.borrow().head
     }
 
-    /// Completes once the replica has passed a height.
+    /// Waits until the replica has reached `height`.
     pub async fn reached(&self, height: voting_core::Height) {
-        let mut views = self.view.subscribe();
+        let mut snapshots = self.snapshot.subscribe();
         // The sender lives in `self`, so waiting cannot fail.
-        let _ = views.wait_for(|view| view.state.height() >= height).await;
+        let _ = snapshots.wait_for(|snapshot| snapshot.state.height() >= height).await;
     }
 
-    /// The height of the last finalized block, as it changes: once everything else shows it.
+    /// Watches the final height. It changes last, after state, boards and statuses include the block.
     #[must_use]
     pub fn heights(&self) -> watch::Receiver<Height> {
         self.height.subscribe()
     }
 
-    /// The authorities that decide on the next block, as they change.
+    /// Watches the epoch of the next block.
     #[must_use]
     pub fn epoch(&self) -> watch::Receiver<Arc<Epoch>> {
         self.epoch.subscribe()
     }
 
-    /// Every block from now on, in order. A subscriber that lags too far gets an error from the
-    /// channel and reads what it missed from the ledger.
+    /// Subscribes to all future blocks, in order. A subscriber that lags too far gets an error, and must read the missed blocks
+    /// from the ledger.
     #[must_use]
     pub fn subscribe(&self) -> broadcast::Receiver<Arc<Committed>> {
         self.blocks.subscribe()
     }
 
-    /// The next finalized block. Blocks at or below the head are ignored: they come at least once.
+    /// Adds the next final block. Delivery is at least once, so blocks at or below the head are ignored.
     pub fn publish(&self, committed: Arc<Committed>) {
         let header = &committed.block.block.header;
         let head = LedgerHead::of(header);
-        let is_new = self.view.send_if_modified(|view| {
-            let is_new = head.height > view.state.height();
+        let is_new = self.snapshot.send_if_modified(|snapshot| {
+            let is_new = head.height > snapshot.state.height();
             if is_new {
-                *view = View { state: committed.state.clone(), head: Some(head) };
+                *snapshot = Snapshot { state: committed.state.clone(), head: Some(head) };
             }
             is_new
         });
@@ -200,79 +200,79 @@ impl Replica {
             }
             is_new
         });
-        let mut news = self.news();
+        let mut entries = self.entries();
         for (index, entry) in committed.entries.iter().enumerate() {
             let status = EntryStatus::Final(Position { height: head.height, index: index as u32 });
-            news.wake(&entry.hash(), &status);
-            news.remember(entry.hash(), status);
+            entries.wake(&entry.hash(), &status);
+            entries.remember(entry.hash(), status);
         }
-        drop(news);
-        let _ = self.blocks.send(committed); // nobody may be subscribed
+        drop(entries);
+        let _ = self.blocks.send(committed); // there may be no subscribers
         self.height.send_replace(head.height);
     }
 
-    /// A block that became final a moment ago, without reading the ledger.
+    /// Returns a recent block from memory.
     #[must_use]
     pub fn recent(&self, height: voting_core::Height) -> Option<Arc<Committed>> {
         let recent = self.recent.lock().unwrap_or_else(PoisonError::into_inner);
         recent.iter().rev().find(|committed| committed.block.block.header.height == height).cloned()
     }
 
-    /// Notes that an entry is on its way.
+    /// Marks an entry as pending, unless it is already final.
     pub fn note_pending(&self, hash: EntryHash) {
-        let mut news = self.news();
-        if !matches!(news.known.get(&hash), Some(EntryStatus::Final(_))) {
-            news.remember(hash, EntryStatus::Pending);
+        let mut entries = self.entries();
+        if !matches!(entries.known.get(&hash), Some(EntryStatus::Final(_))) {
+            entries.remember(hash, EntryStatus::Pending);
         }
     }
 
-    /// Notes that an entry will be in no block, and wakes those who wait for it.
+    /// Marks an entry as refused and wakes its waiters.
     pub fn note_refused(&self, hash: EntryHash, code: impl Into<Cow<'static, str>>, reason: String) {
         let code = code.into();
         let status = EntryStatus::Refused { code, reason };
-        let mut news = self.news();
-        news.wake(&hash, &status);
-        news.remember(hash, status);
+        let mut entries = self.entries();
+        entries.wake(&hash, &status);
+        entries.remember(hash, status);
     }
 
-    /// What became of an entry, as far as it is remembered.
+    /// Returns an entry's cached status.
     #[must_use]
     pub fn status(&self, hash: &EntryHash) -> EntryStatus {
-        self.news().known.get(hash).cloned().unwrap_or(EntryStatus::Unknown)
+        self.entries().known.get(hash).cloned().unwrap_or(EntryStatus::Unknown)
     }
 
-    /// Starts waiting for an entry's fate.
+    /// Starts waiting for an entry's outcome.
     #[must_use]
     pub fn watch(&self, hash: EntryHash) -> Waiter {
         let (sender, receiver) = oneshot::channel();
-        let mut news = self.news();
-        if news.waiting.len() >= REMEMBERED_ENTRIES {
-            news.waiting.retain(|_, waiters| waiters.iter().any(|waiter| !waiter.is_closed()));
+        let mut entries = self.entries();
+        if entries.waiting.len() >= REMEMBERED_ENTRIES {
+            entries.waiting.retain(|_, waiters| waiters.iter().any(|waiter| !waiter.is_closed()));
         }
-        let waiting = news.waiting.entry(hash).or_default();
+        let waiting = entries.waiting.entry(hash).or_default();
         waiting.retain(|waiter| !waiter.is_closed());
         waiting.push(sender);
         Waiter(receiver)
     }
 
-    /// Where a ballot stands, in whichever election it was cast.
+    /// Finds a ballot's election and position.
     #[must_use]
     pub fn find_ballot(&self, ballot: BallotHash) -> Option<(ElectionId, Position)> {
-        let view = self.view.borrow();
-        view.state.elections().find_map(|election| Some((election.id(), election.ballot_position(ballot)?)))
+        let snapshot = self.snapshot.borrow();
+        snapshot.state.elections().find_map(|election| Some((election.id(), election.ballot_position(ballot)?)))
     }
 
-    /// The ballot with a code, in whichever election it was cast, and where it stands.
+    /// Finds a ballot's election, hash and position by its code.
     #[must_use]
     pub fn find_code(&self, code: BallotCode) -> Option<(ElectionId, BallotHash, Position)> {
-        let view = self.view.borrow();
-        view.state.elections().find_map(|election| {
+        let snapshot = self.snapshot.borrow();
+        snapshot.state.elections().find_map(|election| {
             let (hash, position) = election.ballot_of_code(code)?;
             Some((election.id(), hash, position))
         })
     }
 
-    /// The ballots of every election, as they are in this moment. Hold it briefly: blocks wait to be told.
+    /// Locks the boards. Hold the guard briefly: it blocks [`Replica::publish`].
     pub fn boards(&self) -> MutexGuard<'_, Boards> {
         self.boards.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -283,18 +283,17 @@ impl Replica {
         self.boards().get(election)?.archive().cloned()
     }
 
-    /// Frees all that an archive holds.
+    /// Switches an election to its archive and frees its records in memory.
     pub(crate) fn read_from(&self, archive: &Arc<Archive>) {
-        // States from before the election finished have records of their own.
+        // Older states hold their own copies of the election's records.
         let finished = *archive.heights().end();
         self.recent.lock().unwrap_or_else(PoisonError::into_inner).retain(|committed| committed.state.height() >= finished);
         self.boards().read_from(Arc::clone(archive));
         archive.take_over(&self.state());
     }
 
-    /// A poisoned lock means that a thread panicked between two map operations, which keep the maps usable.
-    fn news(&self) -> MutexGuard<'_, News> {
-        self.news.lock().unwrap_or_else(PoisonError::into_inner)
+    fn entries(&self) -> MutexGuard<'_, EntryTracker> {
+        self.entries.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -350,7 +349,7 @@ mod tests {
             bytes[..8].copy_from_slice(&n.to_le_bytes());
             replica.note_pending(EntryHash(bytes));
         }
-        assert_eq!(replica.news().known.len(), REMEMBERED_ENTRIES);
+        assert_eq!(replica.entries().known.len(), REMEMBERED_ENTRIES);
         assert_eq!(replica.status(&EntryHash([0; 32])), EntryStatus::Unknown);
     }
 }

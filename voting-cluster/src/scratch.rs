@@ -1,4 +1,4 @@
-//! A disk for what a verifier remembers of elections that are too large for memory.
+//! Temporary disk storage for verifying elections that do not fit in memory.
 
 use std::fmt;
 use std::fs::File;
@@ -11,19 +11,19 @@ use redb::{Builder, Database, ReadOnlyTable, ReadableDatabase as _, StorageBacke
 use voting_core::seams::Scratch;
 use voting_core::seams::scratch::Record;
 
-/// Bytes of pages that redb may keep in memory; the system has the rest of the file, as long as there is room.
+/// The size of redb's page cache. The operating system caches the rest of the file if it can.
 const CACHE_BYTES: usize = 32 << 20;
 
-/// A database in a file without a name, made when there is something to keep and gone with the process, however that ends.
+/// A database in an unnamed file. The first write creates it, and it disappears when the process ends, even in a crash.
 #[derive(Default)]
 pub struct ScratchFile {
     folder: Option<PathBuf>,
-    opened: RwLock<Option<Opened>>,
+    opened: RwLock<Option<OpenDatabase>>,
 }
 
-struct Opened {
+struct OpenDatabase {
     database: Database,
-    /// By number, as of the last write.
+    /// Snapshots of the tables after the last write, by table number.
     tables: Vec<Table>,
 }
 
@@ -36,33 +36,33 @@ impl fmt::Debug for ScratchFile {
 }
 
 impl ScratchFile {
-    /// A file in this folder. By default it is where the system keeps large ones.
+    /// Places the file in `folder` instead of `$TMPDIR` or `/var/tmp`.
     pub fn within(folder: impl Into<PathBuf>) -> Self {
         Self { folder: Some(folder.into()), opened: RwLock::default() }
     }
 
-    fn open(&self) -> io::Result<Opened> {
-        // `/tmp` is often kept in memory, which is what there is too little of.
+    fn open(&self) -> io::Result<OpenDatabase> {
+        // Avoid `/tmp`, which is often in memory.
         let large = std::env::var_os("TMPDIR").is_none().then_some(Path::new("/var/tmp"));
         let file = match (&self.folder, large) {
             (Some(folder), _) => tempfile::tempfile_in(folder),
             (None, Some(large)) => tempfile::tempfile_in(large).or_else(|_| tempfile::tempfile()),
             (None, None) => tempfile::tempfile(),
         };
-        let database = Builder::new().set_cache_size(CACHE_BYTES).create_with_backend(Unflushed(file?)).map_err(told)?;
-        Ok(Opened { database, tables: Vec::new() })
+        let database = Builder::new().set_cache_size(CACHE_BYTES).create_with_backend(UnflushedFile(file?)).map_err(io_error)?;
+        Ok(OpenDatabase { database, tables: Vec::new() })
     }
 
-    fn on<T: Default>(&self, table: u32, read: impl FnOnce(&Table) -> Result<T, redb::StorageError>) -> io::Result<T> {
+    fn read_table<T: Default>(&self, table: u32, read: impl FnOnce(&Table) -> Result<T, redb::StorageError>) -> io::Result<T> {
         let opened = self.opened.read().unwrap_or_else(PoisonError::into_inner);
         let table = opened.as_ref().and_then(|opened| opened.tables.get(table as usize));
-        table.map_or_else(|| Ok(T::default()), |table| read(table).map_err(told))
+        table.map_or_else(|| Ok(T::default()), |table| read(table).map_err(io_error))
     }
 }
 
 impl Scratch for ScratchFile {
     fn get(&self, table: u32, key: &[u8]) -> io::Result<Option<Vec<u8>>> {
-        self.on(table, |table| Ok(table.get(key)?.map(|value| value.value().to_vec())))
+        self.read_table(table, |table| Ok(table.get(key)?.map(|value| value.value().to_vec())))
     }
 
     fn put(&self, table: u32, records: &mut dyn Iterator<Item = Record>) -> io::Result<()> {
@@ -71,22 +71,22 @@ impl Scratch for ScratchFile {
             Some(opened) => opened,
             None => opened.insert(self.open()?),
         };
-        opened.put(table as usize, records).map_err(told)
+        opened.put(table as usize, records).map_err(io_error)
     }
 
     fn scan(&self, table: u32, from: &[u8], most: usize) -> io::Result<Vec<Record>> {
-        self.on(table, |table| {
+        self.read_table(table, |table| {
             let records = table.range(from..)?.take(most);
             records.map(|record| record.map(|(key, value)| (key.value().to_vec(), value.value().to_vec()))).collect()
         })
     }
 }
 
-impl Opened {
+impl OpenDatabase {
     fn put(&mut self, table: usize, records: &mut dyn Iterator<Item = Record>) -> Result<(), redb::Error> {
         let names: Vec<String> = (0..self.tables.len().max(table + 1)).map(|number| number.to_string()).collect();
         let definition = |name| TableDefinition::<&[u8], &[u8]>::new(name);
-        self.tables.clear(); // room that somebody may still read is not used again
+        self.tables.clear(); // redb cannot reuse pages while a snapshot is open
         let written = self.database.begin_write()?;
         for (number, name) in names.iter().enumerate() {
             let mut opened = written.open_table(definition(name))?;
@@ -103,8 +103,8 @@ impl Opened {
     }
 }
 
-/// The system's own words, where there are any.
-fn told(error: impl Into<redb::Error>) -> io::Error {
+/// Converts a redb error, preserving an underlying I/O error.
+fn io_error(error: impl Into<redb::Error>) -> io::Error {
     match error.into() {
         redb::Error::Io(error) => error,
         other => io::Error::other(other),
@@ -113,9 +113,9 @@ fn told(error: impl Into<redb::Error>) -> io::Error {
 
 /// A file that is never flushed: nobody reads it after this process.
 #[derive(Debug)]
-struct Unflushed(File);
+struct UnflushedFile(File);
 
-impl StorageBackend for Unflushed {
+impl StorageBackend for UnflushedFile {
     fn len(&self) -> io::Result<u64> {
         Ok(self.0.metadata()?.len())
     }

@@ -1,4 +1,4 @@
-//! The network as it is right now, for those who only look.
+//! A read-only view of the network's current status.
 
 use std::fmt;
 use std::sync::Arc;
@@ -18,7 +18,7 @@ use crate::membership::Member;
 use crate::redis::{Redis, RedisError, Topology};
 use crate::replica::Replica;
 
-/// Shows authorities as they are heard of here, and what Redis says about itself. Nothing may be decided by it.
+/// The status of the authorities and Redis, as seen from this process. Do not base decisions on it.
 #[derive(Clone)]
 pub struct NetworkView {
     members: watch::Receiver<Vec<Member>>,
@@ -26,7 +26,7 @@ pub struct NetworkView {
     redis: Option<Redis>,
     authorities: Authorities,
     replica: Arc<Replica>,
-    /// Where the coordinator is noted, in a network that has one.
+    /// The store that names the coordinator, if the network has one.
     coordinator: Option<(Arc<dyn Store>, PartitionId)>,
 }
 
@@ -68,14 +68,14 @@ impl NetworkView {
         self.members.borrow().clone()
     }
 
-    /// How the clock here is.
+    /// Returns the status of the local clock.
     #[must_use]
     pub fn clock(&self) -> ClockReport {
         self.clock.report()
     }
 
-    /// For each entry the authorities that have checked it and hold it, as far as they answer within the patience. Not what
-    /// is recorded: an authority may hold an entry for which there never is a quorum.
+    /// Returns the authorities that report holding each entry within `patience`. A held entry is not yet recorded, and may never
+    /// reach a quorum.
     pub async fn holders(&self, entries: &[EntryHash], patience: Duration) -> Vec<Vec<AuthorityIndex>> {
         let mut holders = Vec::with_capacity(entries.len());
         for some in entries.chunks(MAX_INQUIRY) {
@@ -84,11 +84,10 @@ impl NetworkView {
         holders
     }
 
-    /// The checkpoint of an election's log as it is now, with the signatures of all authorities that answer within the patience:
-    /// of a quorum, as soon as one does.
+    /// Collects signatures on the current checkpoint of an election's log. Returns shortly after a quorum has signed.
     ///
     /// # Errors
-    /// [`CheckpointError::Quorum`] if too few do.
+    /// [`CheckpointError::Quorum`] if no quorum signs within `patience`.
     pub async fn checkpoint(&self, election: ElectionId, patience: Duration) -> Result<SignedCheckpoint, CheckpointError> {
         let (epoch, checkpoint) = {
             let state = self.replica.state();
@@ -116,16 +115,16 @@ impl NetworkView {
         Ok(signed)
     }
 
-    /// The authority that coordinates, as far as that can be told.
+    /// Returns the coordinator, if it is known.
     pub async fn coordinator(&self) -> Option<AuthorityIndex> {
         let (store, partition) = self.coordinator.as_ref()?;
         coordinator_of(store.as_ref(), *partition).await.ok().flatten()
     }
 
-    /// The servers of Redis, in a network that has it.
+    /// Returns the Redis topology, or `None` if the network has no Redis.
     ///
     /// # Errors
-    /// [`RedisError`] if none answers within the patience.
+    /// [`RedisError`] if none answers within the timeout.
     pub async fn topology(&self) -> Option<Result<Topology, RedisError>> {
         Some(self.redis.as_ref()?.topology().await)
     }

@@ -1,4 +1,4 @@
-//! A start from a ledger with archives comes to the same state as one without, whatever has happened to them.
+//! Start-up reaches the same state with and without archives, even if they are missing or damaged.
 
 use std::io;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -39,7 +39,7 @@ fn history() -> TestChain {
     chain
 }
 
-/// Notes what is written, and can be full.
+/// An archive backend that records writes and can simulate a full disk.
 #[derive(Debug, Default)]
 struct Disk {
     files: MemoryArchives,
@@ -75,7 +75,7 @@ impl Archives for Disk {
     }
 }
 
-/// A follower that starts from a chain's blocks, has its state, and hears nobody.
+/// Starts an isolated follower from a chain's blocks, and checks its state.
 async fn start(chain: &TestChain, disk: &Arc<Disk>) -> (Follower, tempfile::TempDir) {
     let folder = tempfile::tempdir().unwrap();
     let ledger = RedbLedger::open(folder.path().join("blocks.redb"), chain.chain(), "g").unwrap().with_archives(Some(disk.clone()));
@@ -142,7 +142,7 @@ async fn a_start_writes_the_archives_that_it_cannot_use_and_no_others() {
     disk.files.files().get_mut(&CANCELLED).unwrap().pop();
     assert_eq!(written_by_a_start().await, [CANCELLED]);
 
-    // The same election with another end, as a rehearsal on a copy of the network leaves it.
+    // The same election with a different outcome, as a rehearsal on a copy of the network would leave.
     let mut rehearsal = TestChain::new(4);
     rehearsal.open_election(&definition(1, &["Ada", "Bob"]), 4).unwrap();
     assert_eq!(archived(start(&rehearsal, &disk).await.0.replica()), [], "archives from beyond the ledger's end are not believed");
@@ -172,7 +172,7 @@ async fn an_archive_that_is_damaged_in_use_gives_no_answer_and_is_written_anew()
     assert_eq!(unless_damaged(async { agrees(follower.replica(), &chain) }).await, Some(true));
 }
 
-/// Wants every block again.
+/// Hooks that request every block again and record the heights.
 #[derive(Default)]
 struct Heights(Mutex<Vec<u64>>);
 

@@ -1,4 +1,4 @@
-//! Authorities on machines whose clocks are minutes off: what time their blocks have, and who is found out.
+//! Block timestamps and outlier detection when machine clocks are minutes off.
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -23,8 +23,8 @@ const PATIENCE: Duration = Duration::from_secs(60);
 /// Blocks are accepted if their times are within this of an authority's clock.
 const PRECISION_MS: i64 = 500;
 const MINUTE_MS: i64 = 60_000;
-/// Questions often enough for a test.
-const OFTEN: ClockConfig = ClockConfig {
+/// Settings that poll fast enough for a test.
+const FAST_POLLING: ClockConfig = ClockConfig {
     machine_error_ms: 500,
     drift_ppm: 50,
     holdover_ppm: 15,
@@ -73,13 +73,14 @@ impl Network {
                 hooks: Arc::new(NoHooks),
             };
             let key = network.identity.authorities[index].clone();
-            let config = NodeConfig { first_start: true, clock: OFTEN, ..NodeConfig::new(Arc::clone(&network.genesis), key) };
+            let config =
+                NodeConfig { first_start: true, clock: FAST_POLLING, ..NodeConfig::new(Arc::clone(&network.genesis), key) };
             network.nodes.push(Node::start(config, seams).await.unwrap());
         }
         network
     }
 
-    /// How far a clock is from the truth, in milliseconds, rounded towards it by what passed while it was read.
+    /// Returns a clock's error in milliseconds, less the time that reading it took.
     fn off_ms(&self, clock: &dyn Clock) -> i64 {
         let before = self.truth.now().as_millis() as i64;
         let shown = clock.now().as_millis() as i64;
@@ -147,7 +148,7 @@ impl Network {
         election
     }
 
-    /// A clock shows a time, by itself.
+    /// Waits until a clock reaches `at`.
     async fn until_shown(&self, clock: &dyn Clock, at: Timestamp) {
         let mut look = tokio::time::interval(Duration::from_millis(5));
         while clock.now() < at {
@@ -167,7 +168,7 @@ impl Network {
     }
 }
 
-/// The offsets are in force, no authority goes by them, and what is voted in time counts.
+/// Checks that the offsets do not affect the authorities' time, and that ballots cast in time count.
 async fn an_election_keeps_its_times(offsets_ms: &[i64], state: ClockState) {
     let mut network = Network::start(LeaderPolicy::RoundRobin { term: 1 }, offsets_ms).await;
     network.until_all("a time", |_, report| report.state == state).await;
@@ -188,7 +189,7 @@ async fn an_election_keeps_its_times(offsets_ms: &[i64], state: ClockState) {
     let opens_at = shown.now().saturating_add(Duration::from_secs(3));
     let closes_at = opens_at.saturating_add(Duration::from_secs(3));
     let election = network.schedule(opens_at, closes_at, 40).await;
-    // Opened and closed by another authority's clock each, the two that are furthest apart.
+    // Open and close by the clocks of the two machines that are furthest apart.
     let by = |extreme: &i64| Arc::clone(network.nodes[offsets_ms.iter().position(|by| by == extreme).unwrap()].clock());
     let (fast, slow) = (by(offsets_ms.iter().max().unwrap()), by(offsets_ms.iter().min().unwrap()));
     network.until_shown(fast.as_ref(), opens_at.saturating_add(Duration::from_millis(200))).await;
@@ -215,7 +216,7 @@ async fn an_election_keeps_its_times(offsets_ms: &[i64], state: ClockState) {
         let election = state.election(election.id).unwrap();
         assert_eq!((election.closed_height(), election.voted()), (Some(closed), receipts), "at {index}");
     }
-    // Every authority led, the wrong machines among them: nobody was passed over for its time.
+    // Every authority led: none was skipped because of its clock.
     let epoch = &network.genesis.epoch;
     let mut leaders: Vec<usize> = Vec::new();
     for finalized in network.ledgers[0].blocks(Height(1), 1_000).await.unwrap() {
@@ -261,7 +262,7 @@ async fn a_master_whose_clock_lies_is_named_and_not_followed() {
         let corrected: Vec<i64> = network.nodes.iter().map(|node| network.off_ms(node.clock().as_ref())).collect();
         println!("{policy}: the master lies by ten minutes, corrected times are off by {corrected:?} ms");
         assert!(corrected.iter().all(|off| off.abs() <= PRECISION_MS), "nobody follows it, not even itself: {corrected:?}");
-        // The others hear of it.
+        // Heartbeats report it to the others.
         let mut members = network.nodes[1].members();
         let named = |members: &Vec<Member>| {
             (0..4)
@@ -280,7 +281,7 @@ async fn one_who_only_follows_goes_by_the_authorities_clocks() {
     let network = Network::start(LeaderPolicy::Fixed, &[0, 10, -MINUTE_MS, -10]).await;
     network.until_all("a time", |_, report| report.state == ClockState::Synced).await;
     let machine = Arc::new(OffsetClock::new(Arc::clone(&network.truth), -5 * MINUTE_MS));
-    let config = FollowerConfig { genesis: Arc::clone(&network.genesis), partition: PartitionId(0), clock: OFTEN };
+    let config = FollowerConfig { genesis: Arc::clone(&network.genesis), partition: PartitionId(0), clock: FAST_POLLING };
     let seams = FollowerSeams {
         ledger: Arc::new(MemoryLedger::new()),
         transport: Arc::new(network.net.join("gateway".into())),

@@ -1,7 +1,6 @@
-//! Every backend of every seam keeps the promises of its trait.
+//! Runs the conformance suites on the in-memory and on-disk backends.
 //!
-//! Each suite runs twice: once with tokio's time paused, so that waiting costs nothing and is exact,
-//! and, as far as it is about tasks that race, on several threads.
+//! Each suite runs with tokio's time paused, which makes waits exact and free. Cases about races also run on several threads.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -47,7 +46,7 @@ impl Clock for TokioClock {
     }
 }
 
-/// Lends tokio, with one clock for all that it builds.
+/// The runtime for the suites, with one clock for all backends.
 struct Tokio(Arc<dyn Clock>);
 
 impl Tokio {
@@ -76,7 +75,7 @@ impl Runtime for Tokio {
     }
 }
 
-/// Says which backend is meant and lends the runtime.
+/// Declares one suite builder per backend.
 macro_rules! builders {
     ($($name:ident),+) => {$(
         struct $name(Tokio);
@@ -204,7 +203,7 @@ impl LockBuilder for Memory {
     }
 }
 
-/// Clocks, with what moves them.
+/// The clocks under test.
 enum Clocks {
     System,
     Manual(Arc<ManualClock>),

@@ -26,13 +26,13 @@ struct Image {
 }
 
 /// A folder with a ledger whose content is known.
-struct Ground {
+struct Fixture {
     folder: TempDir,
     blocks: Vec<FinalizedBlock>,
     journal: Vec<JournalRecord>,
 }
 
-impl Ground {
+impl Fixture {
     fn new() -> Self {
         Self { folder: tempfile::tempdir().expect("a temporary folder"), blocks: blocks(CHAIN, 12), journal: Vec::new() }
     }
@@ -71,8 +71,7 @@ impl Ground {
         fs::write(self.identity(), &image.identity).expect("the folder can be written");
     }
 
-    /// Whether the ledger opens and gives everything; if it does not, then an error. Panics if it gives
-    /// anything else.
+    /// Returns `true` if the ledger has all its data, and `false` if it reports an error. Panics on wrong data.
     async fn is_intact(&self, what: &str) -> bool {
         let ledger = match self.open() {
             Ok(ledger) => ledger,
@@ -96,23 +95,23 @@ impl Ground {
 }
 
 /// A filled ledger and its files after it was closed.
-async fn closed() -> (Ground, Image) {
-    let mut ground = Ground::new();
-    let ledger = ground.open().expect("a fresh ledger");
-    ground.fill(&ledger).await;
+async fn closed() -> (Fixture, Image) {
+    let mut fixture = Fixture::new();
+    let ledger = fixture.open().expect("a fresh ledger");
+    fixture.fill(&ledger).await;
     drop(ledger);
-    let image = ground.image();
-    (ground, image)
+    let image = fixture.image();
+    (fixture, image)
 }
 
 /// A filled ledger and its files as they were just after the last write, as a crash leaves them.
-async fn crashed() -> (Ground, Image) {
-    let mut ground = Ground::new();
-    let ledger = ground.open().expect("a fresh ledger");
-    ground.fill(&ledger).await;
-    let image = ground.image();
+async fn crashed() -> (Fixture, Image) {
+    let mut fixture = Fixture::new();
+    let ledger = fixture.open().expect("a fresh ledger");
+    fixture.fill(&ledger).await;
+    let image = fixture.image();
     drop(ledger);
-    (ground, image)
+    (fixture, image)
 }
 
 /// Every byte of the header, and bytes spread over the rest.
@@ -120,13 +119,13 @@ fn positions(length: usize) -> impl Iterator<Item = usize> {
     (0..320).chain((320..length).step_by(length / 250))
 }
 
-async fn flip_everywhere(ground: &Ground, image: &Image) -> (usize, usize) {
+async fn flip_everywhere(fixture: &Fixture, image: &Image) -> (usize, usize) {
     let (mut intact, mut refused) = (0, 0);
     for position in positions(image.database.len()) {
         let mut damaged = image.clone();
         damaged.database[position] ^= 1 << (position % 8);
-        ground.put(&damaged);
-        match ground.is_intact(&format!("byte {position} flipped")).await {
+        fixture.put(&damaged);
+        match fixture.is_intact(&format!("byte {position} flipped")).await {
             true => intact += 1,
             false => refused += 1,
         }
@@ -136,25 +135,25 @@ async fn flip_everywhere(ground: &Ground, image: &Image) -> (usize, usize) {
 
 #[tokio::test]
 async fn flipped_bits_in_a_closed_ledger_are_noticed_or_harmless() {
-    let (ground, image) = closed().await;
-    let (_, refused) = flip_everywhere(&ground, &image).await;
+    let (fixture, image) = closed().await;
+    let (_, refused) = flip_everywhere(&fixture, &image).await;
     assert!(refused > 100, "only {refused} of the flips were noticed");
-    ground.put(&image);
-    assert!(ground.is_intact("undamaged").await);
+    fixture.put(&image);
+    assert!(fixture.is_intact("undamaged").await);
 }
 
 #[tokio::test]
 async fn flipped_bits_in_a_crashed_ledger_are_noticed_or_harmless() {
-    let (ground, image) = crashed().await;
-    ground.put(&image);
-    assert!(ground.is_intact("just crashed").await, "a crash loses nothing that was written");
-    let (_, refused) = flip_everywhere(&ground, &image).await;
+    let (fixture, image) = crashed().await;
+    fixture.put(&image);
+    assert!(fixture.is_intact("just crashed").await, "a crash loses nothing that was written");
+    let (_, refused) = flip_everywhere(&fixture, &image).await;
     assert!(refused > 100, "only {refused} of the flips were noticed");
 }
 
 #[tokio::test]
 async fn overwritten_pages_are_noticed_or_harmless() {
-    let (ground, image) = closed().await;
+    let (fixture, image) = closed().await;
     let page = 4_096;
     for start in (0..image.database.len()).step_by(page) {
         let end = (start + page).min(image.database.len());
@@ -164,119 +163,119 @@ async fn overwritten_pages_are_noticed_or_harmless() {
         for filling in [0, 0xff] {
             let mut damaged = image.clone();
             damaged.database[start..end].fill(filling);
-            ground.put(&damaged);
-            ground.is_intact(&format!("page at {start} filled with {filling}")).await;
+            fixture.put(&damaged);
+            fixture.is_intact(&format!("page at {start} filled with {filling}")).await;
         }
     }
 }
 
 #[tokio::test]
 async fn truncated_and_extended_files_are_noticed_or_harmless() {
-    for (ground, image) in [closed().await, crashed().await] {
+    for (fixture, image) in [closed().await, crashed().await] {
         let length = image.database.len();
         let lengths = [0, 1, 9, 64, 319, 320, 4_095, 4_096, 4_097, length - 4_096, length - 1];
         for cut in lengths.into_iter().chain((0..length).step_by(length / 50)) {
             let mut damaged = image.clone();
             damaged.database.truncate(cut);
-            ground.put(&damaged);
-            let intact = ground.is_intact(&format!("cut to {cut} of {length} bytes")).await;
+            fixture.put(&damaged);
+            let intact = fixture.is_intact(&format!("cut to {cut} of {length} bytes")).await;
             assert!(!intact || cut > length / 2, "{cut} of {length} bytes cannot hold everything");
         }
         let mut extended = image.clone();
         extended.database.extend([0xaa; 10_000]);
-        ground.put(&extended);
-        ground.is_intact("extended").await;
+        fixture.put(&extended);
+        fixture.is_intact("extended").await;
     }
 }
 
 #[tokio::test]
 async fn a_missing_or_fresh_database_is_not_a_fresh_ledger() {
-    let (ground, image) = closed().await;
-    fs::remove_file(ground.database()).unwrap();
-    assert!(matches!(ground.open().err(), Some(LedgerError::Damaged(_))));
-    assert!(!ground.database().exists(), "a refusal creates nothing");
+    let (fixture, image) = closed().await;
+    fs::remove_file(fixture.database()).unwrap();
+    assert!(matches!(fixture.open().err(), Some(LedgerError::Damaged(_))));
+    assert!(!fixture.database().exists(), "a refusal creates nothing");
 
-    let other = Ground::new();
+    let other = Fixture::new();
     drop(other.open().unwrap());
-    ground.put(&Image { database: other.image().database, ..image });
-    assert!(matches!(ground.open().err(), Some(LedgerError::Damaged(_))));
+    fixture.put(&Image { database: other.image().database, ..image });
+    assert!(matches!(fixture.open().err(), Some(LedgerError::Damaged(_))));
 }
 
 #[tokio::test]
 async fn an_older_copy_of_the_database_is_refused() {
-    let mut ground = Ground::new();
-    drop(ground.open().unwrap());
-    let ledger = ground.open().unwrap();
-    let all = ground.blocks.clone();
-    ground.blocks.truncate(11);
-    ground.fill(&ledger).await;
+    let mut fixture = Fixture::new();
+    drop(fixture.open().unwrap());
+    let ledger = fixture.open().unwrap();
+    let all = fixture.blocks.clone();
+    fixture.blocks.truncate(11);
+    fixture.fill(&ledger).await;
     drop(ledger);
-    let older = ground.image();
-    assert!(ground.is_intact("not yet replaced").await);
-    let ledger = ground.open().unwrap();
+    let older = fixture.image();
+    assert!(fixture.is_intact("not yet replaced").await);
+    let ledger = fixture.open().unwrap();
     ledger.write(LedgerBatch { blocks: all[11..].to_vec(), ..LedgerBatch::default() }).await.unwrap();
-    ground.blocks = all;
+    fixture.blocks = all;
     drop(ledger);
-    let newer = ground.image();
-    ground.put(&Image { database: older.database.clone(), identity: newer.identity.clone() });
-    assert!(matches!(ground.open().err(), Some(LedgerError::Damaged(_))));
+    let newer = fixture.image();
+    fixture.put(&Image { database: older.database.clone(), identity: newer.identity.clone() });
+    assert!(matches!(fixture.open().err(), Some(LedgerError::Damaged(_))));
     // A loss of power may leave the identity file behind the database, never the other way round.
-    ground.put(&Image { database: newer.database, identity: older.identity });
-    assert!(ground.is_intact("the identity file is one commit behind").await);
+    fixture.put(&Image { database: newer.database, identity: older.identity });
+    assert!(fixture.is_intact("the identity file is one commit behind").await);
 }
 
 #[tokio::test]
 async fn a_damaged_identity_file_is_noticed_or_harmless() {
-    let (ground, image) = closed().await;
-    fs::remove_file(ground.identity()).unwrap();
-    assert!(matches!(ground.open().err(), Some(LedgerError::Damaged(_))), "nothing says that nothing is missing");
+    let (fixture, image) = closed().await;
+    fs::remove_file(fixture.identity()).unwrap();
+    assert!(matches!(fixture.open().err(), Some(LedgerError::Damaged(_))), "nothing says that nothing is missing");
     for position in 0..image.identity.len() {
         let mut damaged = image.clone();
         damaged.identity[position] ^= 0x10;
-        ground.put(&damaged);
-        ground.is_intact(&format!("byte {position} of the identity flipped")).await;
+        fixture.put(&damaged);
+        fixture.is_intact(&format!("byte {position} of the identity flipped")).await;
     }
     for cut in 0..image.identity.len() {
         let mut damaged = image.clone();
         damaged.identity.truncate(cut);
-        ground.put(&damaged);
-        let intact = ground.is_intact(&format!("identity cut to {cut} bytes")).await;
+        fixture.put(&damaged);
+        let intact = fixture.is_intact(&format!("identity cut to {cut} bytes")).await;
         assert!(!intact || cut > 64, "{cut} bytes cannot name the owner");
     }
-    fs::remove_file(ground.database()).unwrap();
-    fs::write(ground.identity(), "nonsense").unwrap();
-    assert!(matches!(ground.open().err(), Some(LedgerError::Damaged(_))), "with neither file left whole, it is not fresh either");
+    fs::remove_file(fixture.database()).unwrap();
+    fs::write(fixture.identity(), "nonsense").unwrap();
+    assert!(matches!(fixture.open().err(), Some(LedgerError::Damaged(_))), "with neither file left whole, it is not fresh either");
 }
 
 #[tokio::test]
 async fn an_interrupted_creation_is_finished() {
-    let ground = Ground::new();
+    let fixture = Fixture::new();
     // Before the database had its name.
-    fs::write(ground.identity(), []).unwrap();
-    fs::write(ground.folder.path().join("ledger.redb.new"), "half a database").unwrap();
-    drop(ground.open().unwrap());
+    fs::write(fixture.identity(), []).unwrap();
+    fs::write(fixture.folder.path().join("ledger.redb.new"), "half a database").unwrap();
+    drop(fixture.open().unwrap());
     // Before the identity was written, and halfway through.
-    let image = ground.image();
+    let image = fixture.image();
     for length in [0, 1, 20] {
         let mut half = image.clone();
         half.identity.truncate(length);
-        ground.put(&half);
-        drop(ground.open().unwrap());
-        assert_eq!(ground.image().identity[..64], image.identity[..64]);
+        fixture.put(&half);
+        drop(fixture.open().unwrap());
+        assert_eq!(fixture.image().identity[..64], image.identity[..64]);
     }
 }
 
 #[tokio::test]
 async fn the_ledger_of_another_authority_is_refused() {
-    let (ground, _) = closed().await;
-    let opened = RedbLedger::open(ground.database(), CHAIN, "a1");
+    let (fixture, _) = closed().await;
+    let opened = RedbLedger::open(fixture.database(), CHAIN, "a1");
     assert!(matches!(opened.err(), Some(LedgerError::Foreign(owner)) if owner.contains(AUTHORITY)));
-    fs::remove_file(ground.identity()).unwrap();
-    let opened = RedbLedger::open(ground.database(), CHAIN, "a1");
+    fs::remove_file(fixture.identity()).unwrap();
+    let opened = RedbLedger::open(fixture.database(), CHAIN, "a1");
     assert!(matches!(opened.err(), Some(LedgerError::Foreign(owner)) if owner.contains(AUTHORITY)));
 }
 
-/// A store stands on the same ground: one look at each way to lose it.
+/// A store uses the same file format, so one case per kind of damage is enough.
 #[tokio::test]
 async fn a_damaged_store_is_not_a_fresh_store() {
     let folder = tempfile::tempdir().unwrap();
@@ -301,8 +300,8 @@ async fn a_damaged_store_is_not_a_fresh_store() {
     fs::write(&path, bytes).unwrap();
     assert_eq!(open().unwrap().get(&key).await.unwrap().map(|found| found.version), Some(1));
 
-    let (ground, _) = closed().await;
-    let opened = RedbStore::open(ground.database(), Arc::clone(&clock) as Arc<dyn Clock>);
+    let (fixture, _) = closed().await;
+    let opened = RedbStore::open(fixture.database(), Arc::clone(&clock) as Arc<dyn Clock>);
     assert!(matches!(opened.err(), Some(StoreError::Damaged(_))), "a ledger is not a store");
-    assert!(ground.is_intact("after it was taken for a store").await);
+    assert!(fixture.is_intact("after it was taken for a store").await);
 }

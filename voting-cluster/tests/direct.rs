@@ -1,5 +1,4 @@
-//! Direct links: the promises of the transport on real sockets, strangers, half-dead connections, and a
-//! network that reaches finality over them.
+//! Direct links on real sockets: conformance, unknown keys, half-open connections, and consensus over them.
 use std::net::SocketAddr;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
@@ -46,7 +45,7 @@ async fn addresses(n: usize) -> Vec<SocketAddr> {
     listeners.iter().map(|listener| listener.local_addr().unwrap()).collect()
 }
 
-/// Everyone with everyone.
+/// Starts a fully connected network.
 async fn network(nodes: u64) -> Vec<Arc<DirectTransport>> {
     let addresses = addresses(nodes as usize).await;
     let mut ends = Vec::new();
@@ -123,7 +122,7 @@ async fn direct_links_conform() {
     transport::run_all(&Links).await;
 }
 
-/// The queue of a peer that is not there is bounded, and the sender is told.
+/// The queue of an absent peer is bounded, and the sender gets an error.
 #[tokio::test]
 async fn a_full_queue_is_named() {
     let absent = addresses(1).await[0];
@@ -192,9 +191,9 @@ async fn strangers_get_no_connection_on_either_side() {
         let peers = vec![DirectPeer { key: key(expected).public(), ..peer(0, Some(address)) }];
         DirectTransport::start(DirectConfig { name: name(1), key: secret, listen: None, peers })
     };
-    // A key that the server was not told of, under a name that it knows.
+    // An unknown key under a known name.
     let stranger = with_key(key(7), 0).await.unwrap();
-    // A server that does not hold the key that the client was told of.
+    // A client that expects a different server key.
     let deceived = with_key(key(1), 8).await.unwrap();
     for end in [&stranger, &deceived] {
         end.send(&name(0), MessageKind::Consensus, Bytes::from_static(b"let me in")).await.unwrap();
@@ -205,7 +204,7 @@ async fn strangers_get_no_connection_on_either_side() {
     assert!(!is_linked(&deceived, 0));
     assert_eq!(connections(&stranger, 0), 0, "who is refused does not take that for a link");
     assert_eq!(connections(&server, 1), 1, "only the friend's connection counts");
-    // What the stranger wrote never arrives: the next message is the friend's, and nothing else waits.
+    // The stranger's message never arrives: only the friend's does.
     tell(&friend, 0, "again").await_and_receive(&server).await;
 }
 
@@ -229,7 +228,7 @@ async fn noise_ends_its_connection_and_no_other() {
     assert_eq!(connections(&ends[1], 0), 1);
 }
 
-/// A proxy that can stop forwarding without closing anything, as a firewall that forgets would.
+/// A proxy that can stop forwarding without closing, like a firewall that has lost its state.
 struct Proxy {
     address: SocketAddr,
     stopped: Arc<AtomicBool>,

@@ -22,11 +22,11 @@ use voting_core::seams::{BallotQueue, Clock, Ledger, MessageKind, NodeName, Tran
 use voting_core::testing::chain::authority_key;
 use voting_core::testing::{TestChain, ballot, definition, key};
 
-/// Longest that anything here takes; who waits this long has found a standstill.
+/// A wait that reaches this timeout indicates a stall.
 const PATIENCE: Duration = Duration::from_secs(60);
 const VOTERS: u64 = 12;
 
-/// A network of four founders, and whoever joins.
+/// Four founding authorities and the nodes that join later.
 struct Network {
     founding: TestChain,
     net: MemoryNetwork,
@@ -140,7 +140,7 @@ impl Network {
         self.submit(&Entry::Cast(cast)).await
     }
 
-    /// A change approved by a quorum of those in force, whose keys these are.
+    /// Builds a change, approved with the given keys of current authorities.
     fn change(&self, authorities: Vec<Authority>, approving: &[SigningKey]) -> Entry {
         let current = Arc::clone(self.first().replica().state().epoch());
         let quorum = QuorumRule::Byzantine.threshold(authorities.len()).unwrap();
@@ -156,7 +156,7 @@ impl Network {
         }
     }
 
-    /// Who trusts the genesis alone is led to the epochs that the nodes are in.
+    /// Verifies the handovers from the genesis to the current epoch.
     async fn prove(&self, ledger: usize) -> Epochs {
         let state = self.first().replica().state();
         let mut handovers = Vec::new();
@@ -201,7 +201,7 @@ async fn until(node: &Node, wanted: impl Fn(&voting_cluster::NodeStatus) -> bool
     tokio::time::timeout(PATIENCE, reached).await.expect("the status is reached").unwrap();
 }
 
-/// Waits until a node's clock follows what a quorum of these agrees on.
+/// Waits until a node's clock is synchronised with these authorities.
 async fn until_timed_by(node: &Node, numbers: &[u64]) {
     let names: Vec<String> = numbers.iter().map(|number| format!("a{number}")).collect();
     let timed = async {
@@ -221,7 +221,7 @@ async fn until_timed_by(node: &Node, numbers: &[u64]) {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_authority_joins_and_another_leaves() {
     let mut network = Network::start().await;
-    // The one to come follows before it is an authority, without a vote.
+    // The newcomer first observes, without a vote.
     network.join(keys(&[4])).await;
     network.agree().await;
     assert_eq!(network.node(4).status().borrow().authority, None);
@@ -242,7 +242,7 @@ async fn an_authority_joins_and_another_leaves() {
         if block.certificate.is_some() {
             break block;
         }
-        network.vote().await; // a certificate of its own is the rule, and not certain
+        network.vote().await; // a block usually gets its own certificate, but not always
     };
     let signers: Vec<_> = block.certificate.unwrap().signatures.iter().map(|(index, _)| index.0).collect();
     assert_eq!(signers, [0, 2, 3, 4]);
@@ -253,11 +253,11 @@ async fn an_authority_joins_and_another_leaves() {
     network.agree().await;
     until(network.node(0), |status| status.epoch == 2 && status.authority.is_none()).await;
     until(network.node(1), |status| status.epoch == 2 && status.authority == Some(AuthorityIndex(0))).await;
-    // The one that left goes by those that stayed, whose corrected times it asks for.
+    // The one that left takes its time from those that stayed.
     for number in 0..5 {
         until_timed_by(network.node(number), &[1, 2, 3, 4]).await;
     }
-    // Who has left may go.
+    // The removed authority can be stopped.
     network.stop(0).await;
     network.agree().await;
     let epochs = network.prove(1).await;
@@ -280,7 +280,7 @@ async fn an_authority_gets_another_key() {
     network.restart(2, vec![authority_key(22)]).await;
     network.stop(0).await;
     network.agree().await;
-    // Who has the old key only is an authority no more.
+    // A node with only the old key is no longer an authority.
     network.restart(3, vec![authority_key(2)]).await;
     until(network.node(3), |status| status.authority.is_none()).await;
     network.restart(3, keys(&[3])).await;
@@ -314,7 +314,7 @@ async fn followers_follow_whoever_is_in_force() {
     for number in 4..8 {
         network.join(keys(&[number])).await;
     }
-    // All of them are replaced, by and by.
+    // Replace all authorities step by step.
     network.submit(&network.change(named(&[0, 1, 4, 5]), &keys(&[0, 1, 2]))).await;
     network.submit(&network.change(named(&[4, 5, 6, 7]), &keys(&[0, 4, 5]))).await;
     network.agree().await;
@@ -351,7 +351,7 @@ async fn who_has_lost_its_disk_votes_again_when_a_quorum_of_the_others_has_said_
     assert_eq!(waiter.wait(Duration::from_millis(1_500)).await, EntryStatus::Pending, "two of four votes");
     assert!(status.borrow().learning);
     assert_eq!(network.node(0).replica().state().height(), before);
-    // With the third it learns, and goes on where it cannot contradict itself.
+    // With the third it learns a safe view, and votes from there.
     network.restart(3, keys(&[3])).await;
     tokio::time::timeout(PATIENCE, status.wait_for(|status| !status.learning)).await.expect("it learns").unwrap();
     assert!(matches!(in_the_end.wait(PATIENCE).await, EntryStatus::Final(_)), "the ballot was not lost");
@@ -367,12 +367,12 @@ async fn who_has_lost_its_disk_votes_again_when_a_quorum_of_the_others_has_said_
 async fn an_authority_that_contradicts_itself_stands_accused_in_every_ledger() {
     let mut network = Network::start().await;
     network.agree().await;
-    // Whoever runs a3 now has its key, and tells one authority two stories of a view.
+    // A faulty a3 sends one authority two conflicting votes for a view.
     network.stop(3).await;
     let liar = network.net.join(NodeName("a3".to_owned()));
     let mut status = network.node(0).status();
     let written = async {
-        // Votes too far ahead are not looked at: it lies again when the view moves.
+        // Votes too far ahead are ignored, so repeat them as the view advances.
         loop {
             let view = status.borrow_and_update().view.next();
             for block in [1, 2] {

@@ -1,4 +1,4 @@
-//! Single authorities whose disks fail, hang or are full, which stop and come back, while the others go on.
+//! The network continues while single authorities stop, restart, or have failing, hung or full disks.
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
@@ -30,7 +30,7 @@ use voting_core::time::Timestamp;
 /// Far above the time to finality, so that a test that waits this long has found a standstill.
 const PATIENCE: Duration = Duration::from_secs(60);
 
-/// What a disk does with the next write.
+/// How a disk handles the next write.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Disk {
     Works,
@@ -38,7 +38,7 @@ enum Disk {
     Hangs,
 }
 
-/// A ledger whose disk can be told to fail. What was written before stays.
+/// A ledger with injectable write faults. Earlier data is preserved.
 struct FaultyLedger {
     inner: MemoryLedger,
     disk: watch::Sender<Disk>,
@@ -107,7 +107,7 @@ impl Clock for AheadClock {
     }
 }
 
-/// Remembers what it was told.
+/// Hooks that record their calls.
 #[derive(Default)]
 struct Recorder {
     heights: Mutex<Vec<Height>>,
@@ -311,7 +311,7 @@ async fn without_a_quorum_nothing_becomes_final_and_nothing_is_lost() {
     for vote in &waiting {
         cluster.queue.submit(vote.to_bytes()).await.unwrap();
     }
-    // Two of four skip view after view, which shows in the status; that they do, and finalize nothing, is the point.
+    // Two of four must keep skipping views and finalize nothing.
     let mut status = cluster.node(0).status();
     let view = status.borrow().view;
     let moved = status.wait_for(|status| status.view > view || status.ready + status.depth > 0);
@@ -351,7 +351,7 @@ async fn hooks_hear_of_every_block_in_order_and_again_after_a_restart() {
     assert_eq!(heard, expected, "each once, in order, from the first");
     assert_eq!(cluster.ledgers[0].head().await.unwrap().unwrap().height, *heard.last().unwrap(), "and none that is not on disk");
 
-    // The listener had kept what it heard up to height 3 when it went down with the node.
+    // The listener had stored blocks up to height 3 when it went down with the node.
     *cluster.hooks[0].resume_after.lock().unwrap() = Some(Height(3));
     cluster.start_node(0).await;
     cluster.must(0, &cluster.votes(10..20)).await;
@@ -388,7 +388,7 @@ async fn one_wrong_clock_does_not_set_the_time_of_any_block() {
             let tells = heard.wait_for(|members| said(members).is_some_and(|ahead| is_ahead.contains(&ahead)));
             tokio::time::timeout(PATIENCE, tells).await.expect("the heartbeats of the first tell of its clock").unwrap();
             let mut blocks = cluster.ledgers[1].blocks(height.next(), 1_000).await.unwrap();
-            // What was voted for before the clocks changed may become final after.
+            // A block proposed before the clocks changed may become final afterwards.
             blocks.retain(|finalized| finalized.block.entries.iter().any(is_cast));
             assert!(blocks.len() >= 6);
             let slack = Duration::from_secs(1); // the precision that an honest clock grants, and milliseconds to keep order
@@ -420,7 +420,7 @@ impl Cluster {
         tokio::time::timeout(PATIENCE, preferred).await.unwrap_or_else(|_| panic!("nobody is preferred in term {term}"))
     }
 
-    /// Waits until all authorities that run know that it is so late: they ask each other first.
+    /// Waits until the synchronised clocks of all running authorities have reached `time`.
     async fn until_shown(&self, time: Timestamp) {
         let shown = async {
             let mut look = tokio::time::interval(Duration::from_millis(20));
@@ -431,7 +431,7 @@ impl Cluster {
         tokio::time::timeout(PATIENCE, shown).await.expect("clocks that are set forward are followed");
     }
 
-    /// Waits until all authorities that run take one for the leader, with votes to keep views going.
+    /// Waits until all running authorities agree on the leader, casting ballots to advance the views.
     async fn until_led_by(&self, leader: usize) {
         let leads = async {
             for node in self.nodes.iter().flatten() {
@@ -479,7 +479,7 @@ async fn whoever_coordinates_leads_until_it_fails_and_so_does_its_successor() {
     assert_eq!(cluster.until_preferred(2).await.leader, AuthorityIndex(0));
     cluster.until_led_by(0).await;
 
-    // Who was away learns of it, and who no longer coordinates asks no more.
+    // The restarted authority learns the new leader, and does not request the lead again.
     cluster.start_node(2).await;
     cluster.assert_agreement(0, 2).await;
     cluster.until_led_by(0).await;
@@ -498,7 +498,7 @@ async fn a_node_refuses_a_ledger_that_is_not_its_own_or_not_whole() {
     cluster.stop(0).await;
     let blocks = cluster.ledgers[0].blocks(Height(1), 1_000).await.unwrap();
 
-    // The same chain with one state root changed, as a disk could not but a hand could.
+    // The same chain with one forged state root, which checksums cannot detect.
     let forged = FaultyLedger::new();
     let mut chain = blocks;
     chain[4].block.header.state_root.0[0] ^= 1;

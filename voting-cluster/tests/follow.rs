@@ -1,4 +1,4 @@
-//! A follower learns what is final from authorities that it need not trust, and who of them is there.
+//! A follower receives final blocks from untrusted authorities and tracks their health.
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -131,7 +131,7 @@ async fn who_waits_at_a_follower_learns_of_refusals() {
     network.shutdown().await.unwrap();
 }
 
-/// One that answers with blocks of a network of its own, and with garbage, is not believed.
+/// Blocks of another network and garbage are both rejected.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_follower_believes_certificates_only() {
     let network = Embedded::start(EmbeddedConfig::default()).await.unwrap();
@@ -146,7 +146,7 @@ async fn a_follower_believes_certificates_only() {
     let stolen = liar_network.network().join(NodeName::from("thief"));
     let asking = liar_network.network().join(NodeName::from("asker"));
     drop(stolen);
-    // The block is final somewhere; the authority that is asked may be a moment behind, and has nothing to tell until then.
+    // The queried authority may be slightly behind, and sends no blocks until it catches up.
     let asked = Bytes::from(borsh::to_vec(&1u64).unwrap());
     let tells = async {
         loop {

@@ -14,13 +14,13 @@ use voting_cluster::redis::RedisBackends;
 use voting_cluster::testing::RedisServers;
 use voting_core::seams::{FencingToken, Lease, LockError, LockManager};
 
-use crate::support::wire::{BUSY_SECONDS, COMES_IN, TRIES, Wire, lose_the_reply, scripts_run};
+use crate::support::wire::{ARRIVAL_DELAY, BUSY_SECONDS, TRIES, Wire, lose_the_reply, scripts_run};
 
 /// Far above what anything here takes.
 const PATIENCE: Duration = Duration::from_secs(60);
 /// A lease that outlasts what it guards.
 const LONG: Duration = Duration::from_secs(30);
-/// A lease to outlive.
+/// A lease that expires during a test.
 const SHORT: Duration = Duration::from_millis(800);
 
 async fn client(servers: &RedisServers) -> Arc<dyn LockManager> {
@@ -33,7 +33,7 @@ async fn cluster() -> RedisServers {
     tokio::task::spawn_blocking(|| RedisServers::cluster(3)).await.unwrap()
 }
 
-/// A counter somewhere else, which may or may not look at tokens.
+/// A shared counter that optionally checks fencing tokens.
 #[derive(Default)]
 struct Counter {
     value: u64,
@@ -54,8 +54,7 @@ impl Counter {
     }
 }
 
-/// Clients of several processes take several locks in orders of their own: nobody waits for ever, nobody starves, and
-/// no update is lost.
+/// Clients take several locks in different orders, without deadlock, starvation or lost updates.
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn many_clients_take_many_locks_in_any_order() {
     const CLIENTS: usize = 8;
@@ -100,8 +99,7 @@ async fn many_clients_take_many_locks_in_any_order() {
     println!("{CLIENTS} clients, {expected} locks: the longest wait was {longest:.1?}");
 }
 
-/// A holder that stands still beyond its lease between reading and writing undoes what others did, unless its token is
-/// looked at where it writes.
+/// A holder that stalls past its lease overwrites the others' updates, unless the write checks its token.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_update_is_lost_without_fencing_and_none_with_it() {
     let servers = cluster().await;
@@ -111,7 +109,7 @@ async fn an_update_is_lost_without_fencing_and_none_with_it() {
         let mut counter = Counter::default();
         let overslept = sleeper.acquire(name, SHORT, PATIENCE).await.unwrap();
         let read = counter.value;
-        // The sleeper stands still; others get the lock when its lease ends.
+        // The sleeper stalls. Others get the lock when its lease expires.
         for _ in 0..3 {
             let lease = others.acquire(name, LONG, PATIENCE).await.unwrap();
             assert!(lease.token > overslept.token);
@@ -167,7 +165,7 @@ async fn a_guard_keeps_its_lease_and_its_work_ends_with_it() {
     locks.acquire("work", LONG, PATIENCE).await.expect("a dropped guard frees the lock long before its lease ends");
 }
 
-/// The master that keeps a lock is killed: the lock is free, held on, or lost, and the tokens go on growing.
+/// After the lock's master is killed, the lock may be free, held or lost, but tokens keep increasing.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn tokens_grow_across_a_failover() {
     let mut servers = cluster().await;
@@ -193,8 +191,7 @@ async fn tokens_grow_across_a_failover() {
     assert!(anew.token > after.token);
 }
 
-/// The script that takes a lock has run, and its reply is lost: the call that is made again is known for the same owner's,
-/// and gets what it has.
+/// The reply to an acquisition is lost. The retry is recognised as the same owner's and gets the same lock.
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn a_lost_reply_is_asked_for_again_by_the_same_owner() {
     let servers = cluster().await;
@@ -260,7 +257,7 @@ async fn a_failover_between_taking_and_answering_gives_one_lock() {
         if let Some(written) = appears(&mut reader, holder).await
             && !acquiring.is_finished()
         {
-            break (before, acquiring, written); // written, and nobody has been told
+            break (before, acquiring, written); // written, but not yet answered
         }
         assert!(attempt < TRIES, "no call came in while the server was busy");
         locks.release(&acquiring.await.unwrap().unwrap()).await.unwrap();
@@ -286,7 +283,7 @@ async fn a_failover_between_taking_and_answering_gives_one_lock() {
     println!("the lock was given {:.1?} after the master was killed, by another one, at attempt {attempt}", began.elapsed());
 }
 
-/// The value of a key, once a server has it; none if that takes longer than its master stands still.
+/// Waits for a key's value. Returns `None` if that takes longer than the master's pause.
 async fn appears(server: &mut Wire, key: &str) -> Option<String> {
     let began = Instant::now();
     while began.elapsed() < Duration::from_secs(1) {
@@ -294,7 +291,7 @@ async fn appears(server: &mut Wire, key: &str) -> Option<String> {
         if server.hear() != "$-1\r\n" {
             return Some(server.hear());
         }
-        tokio::time::sleep(Duration::from_millis(1)).await; // between two looks
+        tokio::time::sleep(Duration::from_millis(1)).await; // poll interval
     }
     None
 }
@@ -305,7 +302,7 @@ fn follows(servers: &RedisServers, replica: usize, master: usize) -> bool {
     servers.ask::<String>(replica, cmd("CLUSTER").arg("NODES")).lines().any(|line| line.contains("myself") && line.contains(&id))
 }
 
-/// Who gives up while the call is under way leaves no lock behind that nobody knows of.
+/// A cancelled acquisition leaves no orphaned lock.
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn a_call_given_up_under_way_frees_what_it_took() {
     let servers = cluster().await;
@@ -322,7 +319,7 @@ async fn a_call_given_up_under_way_frees_what_it_took() {
         tokio::time::sleep(Duration::from_millis(50)).await; // it sleeps by then
         let locks_too = Arc::clone(&locks);
         let acquiring = tokio::spawn(async move { locks_too.acquire("given-up", LONG, PATIENCE).await });
-        tokio::time::sleep(COMES_IN).await;
+        tokio::time::sleep(ARRIVAL_DELAY).await;
         acquiring.abort();
         assert!(acquiring.await.unwrap_err().is_cancelled(), "the server was busy");
         // The server answers when it has run what came in before.
@@ -341,9 +338,8 @@ async fn a_call_given_up_under_way_frees_what_it_took() {
     }
 }
 
-/// Clocks of servers jump: tokens grow nevertheless, waiters of another time do not stand in the way, and a lease that a
-/// clock has ended early is known to be lost. The clock of the holder's machine is never asked: voting-cluster/clippy.toml
-/// forbids it.
+/// When server clocks jump, tokens still increase, stale waiters block nobody, and a lease that expired early is reported as
+/// lost. The holder's wall clock is never read: voting-cluster/clippy.toml forbids it.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn clocks_that_jump_do_no_harm() {
     const HOUR_US: u64 = 3_600_000_000;
@@ -354,7 +350,7 @@ async fn clocks_that_jump_do_no_harm() {
     let first = locks.acquire("clock", LONG, PATIENCE).await.unwrap();
     locks.release(&first).await.unwrap();
 
-    // As a server leaves it whose clock was an hour ahead: its tokens, and a waiter who is gone.
+    // The state left by a server whose clock was an hour ahead: its tokens, and a dead waiter.
     let ahead = first.token.0 + HOUR_US;
     servers.ask::<u64>(master, cmd("HSET").arg(key("fence")).arg("token").arg(ahead));
     for part in ["line", "alive"] {

@@ -1,5 +1,4 @@
-//! Every backend on Redis keeps the promises of its trait: on a cluster of three masters and three
-//! replicas, and on a single server.
+//! Runs the conformance suites on the Redis backends, against a six-server cluster and a single server.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
@@ -135,7 +134,7 @@ async fn the_backends_on_a_single_server_conform() {
     tokio::join!(store::run_all(&redis), queue::run_all(&redis), lock::run_all(&redis), transport::run_all(&redis));
 }
 
-/// What holds whatever the number of buckets: order and bound are promised per bucket only.
+/// The cases that hold for any number of buckets. Order and capacity apply only per bucket.
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn a_queue_of_several_buckets_conforms_but_for_its_order() {
     let redis = Redis { buckets: 8, ..Redis::on(RedisServers::cluster(3)) };
@@ -149,8 +148,7 @@ async fn a_queue_of_several_buckets_conforms_but_for_its_order() {
     queue::a_dropped_take_loses_nothing(&redis).await;
 }
 
-/// The script that hands out entries has run, and its reply is lost: the look that is made again gets them, and not
-/// whoever looks for abandoned entries much later.
+/// The reply to a poll is lost. The retry gets the same entries, so they need not wait to be reclaimed.
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn entries_whose_delivery_is_lost_on_the_way_are_delivered_by_the_same_call() {
     const SERVER: usize = 0;

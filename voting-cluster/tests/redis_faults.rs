@@ -1,8 +1,7 @@
-//! Four authorities and a Redis Cluster of three masters and three replicas, under load, while servers die, hang,
-//! lose what they had, and slots move.
+//! Four authorities on a six-server Redis Cluster under load, while servers die, hang or lose data, and slots move.
 //!
-//! After every fault: each ballot that was acknowledged is in the ledger, each voter's counts once, all authorities
-//! agree, and the read models are what follows from the ledger.
+//! After every fault, each acknowledged ballot is in the ledger, each voter counts once, all authorities agree, and the read
+//! models match the ledger.
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
@@ -40,9 +39,9 @@ const BALLOTS: usize = 6_000;
 /// Time between two ballots: 500 per second.
 const PACE: Duration = Duration::from_millis(2);
 /// Ballots before the fault, and after it is complete.
-const AROUND: usize = 300;
+const BALLOTS_AROUND_FAULT: usize = 300;
 /// A client asks again after this long without an outcome.
-const ASK_AGAIN: Duration = Duration::from_millis(1_500);
+const RESEND_TIMEOUT: Duration = Duration::from_millis(1_500);
 const PARTITION: PartitionId = PartitionId(0);
 const QUEUE: QueueLayout = QueueLayout { partition: PARTITION, buckets: DEFAULT_BUCKETS, capacity: 20_000 };
 
@@ -65,7 +64,7 @@ struct Scene {
     election: ElectionDefinition,
     /// Ballots not yet cast.
     ballots: Vec<EntryBytes>,
-    /// What clients were told so far.
+    /// The acknowledgements that clients have received.
     acknowledged: Notes,
 }
 
@@ -188,7 +187,7 @@ impl Scene {
                 client.unwrap();
             }
         });
-        while sent.load(Ordering::SeqCst) < AROUND {
+        while sent.load(Ordering::SeqCst) < BALLOTS_AROUND_FAULT {
             tokio::time::sleep(PACE).await;
         }
         let mut servers = std::mem::replace(&mut self.servers, RedisServers::none());
@@ -199,8 +198,8 @@ impl Scene {
         .await
         .unwrap();
         let at_fault = sent.load(Ordering::SeqCst);
-        assert!(at_fault + AROUND < BALLOTS, "{what}: the load was over before the fault was");
-        enough.store(at_fault + AROUND, Ordering::SeqCst);
+        assert!(at_fault + BALLOTS_AROUND_FAULT < BALLOTS, "{what}: the load was over before the fault was");
+        enough.store(at_fault + BALLOTS_AROUND_FAULT, Ordering::SeqCst);
         tokio::time::timeout(PATIENCE, load).await.unwrap_or_else(|_| panic!("{what}: ballots are never acknowledged")).unwrap();
         self.servers = tokio::task::spawn_blocking(move || {
             let mut servers = servers_back;
@@ -227,7 +226,7 @@ impl Scene {
         self.check(what).await;
     }
 
-    /// What must hold whatever happened.
+    /// Checks the invariants that every fault must preserve.
     async fn check(&self, what: &str) {
         let height = self.authorities.iter().map(|a| a.node.replica().state().height()).max().unwrap();
         for (index, authority) in self.authorities.iter().enumerate() {
@@ -250,7 +249,7 @@ impl Scene {
         self.queue_empties(what).await;
     }
 
-    /// The coordinator brings the read models to what follows from the ledger.
+    /// Waits until the read models match the ledger.
     async fn projections_match(&self, what: &str) {
         let replica = self.authorities[0].node.replica();
         let matching = async {
@@ -271,7 +270,7 @@ impl Scene {
         assert_eq!(models, 2, "the chain's head and one election");
     }
 
-    /// Nothing is left that would be handed out forever.
+    /// Waits until the queue is empty.
     async fn queue_empties(&self, what: &str) {
         let emptying = async {
             loop {
@@ -295,7 +294,7 @@ impl Scene {
     }
 }
 
-/// Casts a ballot as a gateway does, until its outcome is known; returns where it stands, and how often it was sent.
+/// Resends a ballot, as a gateway does, until it is final. Returns its position and the number of attempts.
 async fn cast(queue: &dyn BallotQueue, replica: &voting_cluster::Replica, bytes: &EntryBytes) -> (Position, usize) {
     for times in 1.. {
         let waiter = replica.watch(bytes.hash());
@@ -303,7 +302,7 @@ async fn cast(queue: &dyn BallotQueue, replica: &voting_cluster::Replica, bytes:
             return (position, times);
         }
         match queue.submit(bytes.clone()).await {
-            Ok(_) => match waiter.wait(ASK_AGAIN).await {
+            Ok(_) => match waiter.wait(RESEND_TIMEOUT).await {
                 EntryStatus::Final(position) => return (position, times),
                 EntryStatus::Refused { code, reason } => panic!("refused: {code}: {reason}"),
                 EntryStatus::Pending | EntryStatus::Unknown => {}

@@ -1,4 +1,4 @@
-//! What the manual of Redis says a server may do, done by real ones.
+//! Provokes behaviour that the Redis manual documents, on real servers.
 
 use std::process::Command;
 use std::time::Duration;

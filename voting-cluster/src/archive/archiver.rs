@@ -1,4 +1,4 @@
-//! Writes archives, opens them, and writes damaged ones anew.
+//! Writes, opens and repairs the archives of one ledger.
 
 use std::io;
 use std::sync::Arc;
@@ -10,32 +10,37 @@ use voting_core::ids::{ElectionId, Height};
 use voting_core::seams::{Archives, Ledger};
 use voting_core::state::{ElectionState, LedgerState};
 
-use super::faults::{Damaged, note_in};
+use super::faults::{DamagedArchives, fault_reporter};
 use crate::boards::{Board, Boards};
 use crate::node::{blocking, replay_election};
 use crate::replica::Replica;
 
-/// The wait after a failure doubles from the first to the last: a disk stays full for a while, and each try fills it again.
-const RETRY_FIRST: Duration = Duration::from_secs(1);
-const RETRY_LAST: Duration = Duration::from_secs(600);
+/// The retry delay doubles from the minimum to the maximum: a disk stays full for a while, and each attempt fills it again.
+const MIN_RETRY_DELAY: Duration = Duration::from_secs(1);
+const MAX_RETRY_DELAY: Duration = Duration::from_secs(600);
 
-/// Keeps the archives of one ledger. Its failures stop nothing: the election then stays in memory.
+/// Maintains the archives of one ledger. A failure is not fatal: the election stays in memory.
 #[derive(Clone)]
 pub(crate) struct Archiver {
     ledger: Arc<dyn Ledger>,
     archives: Arc<dyn Archives>,
     /// The state before the first block.
     origin: LedgerState,
-    damaged: Damaged,
+    damaged: DamagedArchives,
 }
 
 impl Archiver {
-    /// `None` if the ledger has no place for archives.
+    /// Returns `None` if the ledger does not support archives.
     pub(crate) fn of(ledger: &Arc<dyn Ledger>, origin: &LedgerState) -> Option<Self> {
-        Some(Self { archives: ledger.archives()?, ledger: Arc::clone(ledger), origin: origin.clone(), damaged: Damaged::default() })
+        Some(Self {
+            archives: ledger.archives()?,
+            ledger: Arc::clone(ledger),
+            origin: origin.clone(),
+            damaged: DamagedArchives::default(),
+        })
     }
 
-    /// The archives that blocks of the ledger vouch for. The others are replaced when their elections finish.
+    /// Opens the archives that match a certified block of the ledger. The others are rewritten when their elections finish.
     pub(crate) async fn open_all(&self) -> Vec<Arc<Archive>> {
         let listed =
             self.archives.list().inspect_err(|error| warn!(archives = ?self.archives, %error, "archives cannot be listed"));
@@ -49,7 +54,7 @@ impl Archiver {
         usable
     }
 
-    /// Archives what is finished in a state that a start has come to, whose last block has a certificate.
+    /// Archives the finished elections during start-up. The last block of `state` must have a certificate.
     pub(crate) async fn archive_replayed(&self, state: &LedgerState, boards: &mut Boards) -> io::Result<()> {
         for (election, anchor) in due(state, state.height()) {
             let board = boards.copy(election.id());
@@ -62,16 +67,16 @@ impl Archiver {
 
     /// Archives elections as they finish, as long as it is polled.
     pub(crate) async fn run(self, replica: Arc<Replica>) {
-        let (mut heights, mut damaged, mut retry) = (replica.heights(), self.damaged.subscribe(), RETRY_FIRST);
+        let (mut heights, mut damaged, mut retry) = (replica.heights(), self.damaged.subscribe(), MIN_RETRY_DELAY);
         loop {
             let height = *heights.borrow_and_update();
             if let Err(error) = self.repair(&replica).await.and(self.archive_finished(&replica, height).await) {
                 warn!(archives = ?self.archives, %error, ?retry, "an archive cannot be written");
                 tokio::time::sleep(retry).await;
-                retry = RETRY_LAST.min(2 * retry);
+                retry = MAX_RETRY_DELAY.min(2 * retry);
                 continue;
             }
-            retry = RETRY_FIRST;
+            retry = MIN_RETRY_DELAY;
             tokio::select! {
                 _ = heights.changed() => {}
                 _ = damaged.changed() => {}
@@ -79,14 +84,14 @@ impl Archiver {
         }
     }
 
-    /// `height` is how far the replica's boards have come; its state may be a block ahead.
+    /// `height` is the height of the replica's boards; its state may be one block ahead.
     async fn archive_finished(&self, replica: &Arc<Replica>, height: Height) -> io::Result<()> {
         let due = due(&replica.state(), height);
         for (election, anchor) in due {
-            // A bundle ends with a certificate. If this block has none, one that has is about to follow.
+            // A bundle ends with a certificate. If this block has none, a certified block follows soon.
             if self.ledger.block(anchor.height).await.map_err(io::Error::other)?.is_some_and(|block| block.certificate.is_some()) {
                 let board = replica.boards().copy(election.id());
-                hand_over(self.write(election, board, anchor).await?, replica).await;
+                switch_to_archive(self.write(election, board, anchor).await?, replica).await;
             }
         }
         Ok(())
@@ -97,7 +102,7 @@ impl Archiver {
         for old in damaged.into_iter().filter_map(|election| replica.archive(election)) {
             let replayed = replay_election(self.ledger.as_ref(), self.origin.clone(), &old).await;
             let (election, board) = replayed.map_err(io::Error::other)?;
-            hand_over(self.write(election, board, old.anchor().clone()).await?, replica).await;
+            switch_to_archive(self.write(election, board, old.anchor().clone()).await?, replica).await;
             self.damaged.send_if_modified(|damaged| damaged.remove(&old.election().id()));
         }
         Ok(())
@@ -112,7 +117,7 @@ impl Archiver {
     }
 
     async fn open(&self, election: ElectionId) -> io::Result<Arc<Archive>> {
-        let (archives, chain, on_fault) = (Arc::clone(&self.archives), self.origin.chain(), note_in(self.damaged.clone()));
+        let (archives, chain, on_fault) = (Arc::clone(&self.archives), self.origin.chain(), fault_reporter(self.damaged.clone()));
         let archive = blocking(move || Archive::open(archives, chain, election, on_fault)).await?;
         let (height, root) = (archive.anchor().height, archive.anchor().state_root(archive.election()));
         let block = self.ledger.block(height).await.map_err(io::Error::other)?;
@@ -123,15 +128,15 @@ impl Archiver {
     }
 }
 
-/// The elections that finished up to a height and are still in memory.
+/// Returns the elections that finished at or below `height` and are still in memory.
 fn due(state: &LedgerState, height: Height) -> Vec<(Arc<ElectionState>, Anchor)> {
     let waiting = state.elections().filter(|election| election.phase().is_finished() && !election.is_archived());
     let due = waiting.filter(|election| election.acts().last().is_some_and(|act| act.position.height <= height));
     due.filter_map(|election| Some((Arc::clone(election), Anchor::at(state, election.id())?))).collect()
 }
 
-/// On a thread of its own, as freeing a large election takes a while.
-async fn hand_over(archive: Arc<Archive>, replica: &Arc<Replica>) {
+/// Switches the replica to the archive. This runs on a blocking thread, because freeing a large election is slow.
+async fn switch_to_archive(archive: Arc<Archive>, replica: &Arc<Replica>) {
     let replica = Arc::clone(replica);
     blocking(move || replica.read_from(&archive)).await;
 }

@@ -1,4 +1,4 @@
-//! Who learns that a page of an archive cannot be read: the task that asked, and the archiver.
+//! Reports an unreadable archive page to the task that read it and to the archiver.
 
 use std::cell::Cell;
 use std::collections::BTreeSet;
@@ -13,18 +13,20 @@ tokio::task_local! {
     static MET_DAMAGE: Cell<bool>;
 }
 
-/// The elections whose archives have to be written anew.
-pub(super) type Damaged = watch::Sender<BTreeSet<ElectionId>>;
+/// The elections whose archives must be rewritten.
+pub(super) type DamagedArchives = watch::Sender<BTreeSet<ElectionId>>;
 
-/// The result of some work, unless it met a damaged archive. It then found records missing that are there, so that its result would
-/// be untrue. Try again later: the archive is being written anew. Tasks that the work spawns are not watched.
+/// Runs `work` and returns its result, or `None` if it read a damaged archive.
+///
+/// Damage makes records look missing, so the result would be wrong. Retry later: the archive is being rewritten. Tasks that
+/// `work` spawns are not covered.
 pub async fn unless_damaged<T>(work: impl Future<Output = T>) -> Option<T> {
     MET_DAMAGE.scope(Cell::new(false), async { Some(work.await).filter(|_| !MET_DAMAGE.with(Cell::get)) }).await
 }
 
-pub(super) fn note_in(damaged: Damaged) -> OnFault {
+pub(super) fn fault_reporter(damaged: DamagedArchives) -> OnFault {
     Arc::new(move |election, error| {
-        let _ = MET_DAMAGE.try_with(|met| met.set(true)); // not every task asks
+        let _ = MET_DAMAGE.try_with(|met| met.set(true)); // fails outside `unless_damaged`
         if damaged.send_if_modified(|damaged| damaged.insert(election)) {
             warn!(%election, %error, "an archive cannot be read; it is written anew from the ledger");
         }

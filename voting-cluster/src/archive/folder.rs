@@ -7,22 +7,22 @@ use std::path::PathBuf;
 use voting_core::ids::ElectionId;
 use voting_core::seams::archives::{Archives, Contents};
 
-const ENDING: &str = ".archive";
-/// Begins the name of a file until it is whole.
-const UNFINISHED: &str = ".unfinished-";
+const SUFFIX: &str = ".archive";
+/// The name prefix of a file that is still being written.
+const TEMPORARY_PREFIX: &str = ".unfinished-";
 
-/// A folder with a file `ELECTION.archive` for each election. It is made when the first one is written.
+/// A folder with one file `ELECTION.archive` per election. The first write creates it.
 ///
-/// No file stays open, so that thousands of elections take no descriptors away from connections.
+/// No file stays open, so thousands of elections do not use up the file descriptors that connections need.
 #[derive(Debug)]
 pub struct ArchiveFolder(PathBuf);
 
 impl ArchiveFolder {
-    /// Takes a folder that no other process uses, and deletes what a crash has left half written there.
+    /// Opens the folder and deletes files that a crash left half written. No other process may use the folder.
     pub fn open(path: impl Into<PathBuf>) -> Self {
         let folder = Self(path.into());
-        for name in folder.names().unwrap_or_default().iter().filter(|name| name.starts_with(UNFINISHED)) {
-            let _ = fs::remove_file(folder.0.join(name)); // it only takes room
+        for name in folder.names().unwrap_or_default().iter().filter(|name| name.starts_with(TEMPORARY_PREFIX)) {
+            let _ = fs::remove_file(folder.0.join(name)); // a leftover only wastes space
         }
         folder
     }
@@ -35,24 +35,24 @@ impl ArchiveFolder {
     }
 
     fn path(&self, election: ElectionId) -> PathBuf {
-        self.0.join(format!("{election}{ENDING}"))
+        self.0.join(format!("{election}{SUFFIX}"))
     }
 }
 
 impl Archives for ArchiveFolder {
     fn list(&self) -> io::Result<Vec<ElectionId>> {
-        Ok(self.names()?.iter().filter_map(|name| name.strip_suffix(ENDING)?.parse().ok()).collect())
+        Ok(self.names()?.iter().filter_map(|name| name.strip_suffix(SUFFIX)?.parse().ok()).collect())
     }
 
     fn write(&self, election: ElectionId, contents: &mut Contents<'_>) -> io::Result<()> {
         if !self.0.is_dir() {
             fs::create_dir(&self.0)?;
         }
-        let mut out = BufWriter::new(tempfile::Builder::new().prefix(UNFINISHED).tempfile_in(&self.0)?);
+        let mut out = BufWriter::new(tempfile::Builder::new().prefix(TEMPORARY_PREFIX).tempfile_in(&self.0)?);
         contents(&mut out)?;
         let file = out.into_inner()?;
         file.as_file().sync_all()?;
-        // The new name is not flushed: a file that a loss of power takes is written anew.
+        // The rename is not flushed: an archive lost in a power failure is written again.
         file.persist(self.path(election))?;
         Ok(())
     }

@@ -1,9 +1,9 @@
-//! Finished elections leave memory for [archives](voting_core::archive), wherever the ledger has a place for them.
+//! Moves finished elections from memory into [archives](voting_core::archive), if the ledger supports them.
 //!
 //! ```text
 //!  published or cancelled ─▶ archiver writes the file ─▶ states and boards read from it ─▶ a start skips its entries
 //!                                   ▲                              │ a page cannot be read
-//!                                   └────── computed anew from the ledger
+//!                                   └────── recomputed from the ledger
 //! ```
 
 mod archiver;

@@ -1,4 +1,4 @@
-//! Asking for the time, and answering.
+//! The messages of clock synchronisation.
 
 use borsh::{BorshDeserialize, BorshSerialize};
 use voting_consensus::clock::{Answer, Corrected};
@@ -7,10 +7,10 @@ use voting_core::crypto::{Signature, SigningKey};
 use voting_core::epoch::Epoch;
 use voting_core::ids::{AuthorityIndex, ChainId};
 
-/// What a message of kind [`Clock`](voting_core::seams::MessageKind::Clock) says.
+/// The payload of a [`Clock`](voting_core::seams::MessageKind::Clock) message.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
 pub(crate) enum ClockMessage {
-    /// What time is it? The number is random: nobody can answer before the question is there.
+    /// A time request. Its number is random, so nobody can answer in advance.
     Question(u64),
     /// The answer.
     Answer(SignedClockAnswer),
@@ -21,11 +21,11 @@ impl Canonical for ClockMessage {
     const MAX_BYTES: usize = 1 + SignedClockAnswer::MAX_BYTES;
 }
 
-/// What an authority says of its clock. Times are microseconds since 1970, by its machine's clock.
+/// An authority's clock reading. Times are microseconds since 1970 on its machine's clock.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
 pub(crate) struct ClockAnswer {
     pub(crate) chain: ChainId,
-    /// Number of the epoch that it is in.
+    /// The number of the authority's current epoch.
     pub(crate) epoch: u32,
     pub(crate) authority: AuthorityIndex,
     /// Number of the question.
@@ -34,7 +34,7 @@ pub(crate) struct ClockAnswer {
     pub(crate) received_us: i64,
     /// When the answer left.
     pub(crate) answered_us: i64,
-    /// How far its corrected time is ahead of its machine's and the bound of its error, in microseconds; none while it has none.
+    /// The offset of corrected time from machine time and its error bound, in microseconds. `None` until it is synchronised.
     pub(crate) corrected: Option<(i64, i64)>,
 }
 
@@ -44,7 +44,7 @@ impl Canonical for ClockAnswer {
 }
 
 impl ClockAnswer {
-    /// The times in it.
+    /// Returns the times that the synchronisation algorithm needs.
     pub(crate) fn times(&self) -> Answer {
         let corrected = self.corrected.map(|(ahead_us, bound_us)| Corrected { ahead_us, bound_us });
         Answer { received_us: self.received_us, answered_us: self.answered_us, corrected }
@@ -67,7 +67,7 @@ impl SignedClockAnswer {
         Self { answer, signature }
     }
 
-    /// The answer, if the authority that it names signed it for this chain and epoch.
+    /// Returns the answer if the named authority signed it for this chain and epoch.
     pub(crate) fn verify(self, chain: ChainId, epoch: &Epoch) -> Option<ClockAnswer> {
         let author = epoch.authority(self.answer.authority)?;
         let is_ours = self.answer.chain == chain && self.answer.epoch == epoch.number;

@@ -6,14 +6,14 @@
 //!        answers of the others ─┘   └─▶ whom to ask      (voting_consensus::clock decides)
 //! ```
 
-mod asking;
+mod exchange;
 mod messages;
 mod offset;
 mod summary;
 mod synced;
 mod system;
 
-pub(crate) use asking::{ask, take};
+pub(crate) use exchange::{handle_time_response, request_time};
 pub(crate) use messages::{ClockAnswer, ClockMessage, SignedClockAnswer};
 pub use offset::OffsetClock;
 pub use summary::{ClockSummary, MAX_OUTLIERS_NAMED};
@@ -23,5 +23,5 @@ pub use voting_consensus::clock::{
     ClockAlarm, ClockConfig, ClockConfigError, ClockReport, ClockState, NothingAgreed, SourceReport, Standing,
 };
 
-/// How often a node looks whom to ask for the time, and judges what it has heard.
+/// How often a node sends due time requests and evaluates the responses.
 pub(crate) const TICK: std::time::Duration = std::time::Duration::from_millis(250);

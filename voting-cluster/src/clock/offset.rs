@@ -1,4 +1,4 @@
-//! A wrong clock, to see what becomes of it.
+//! A deliberately wrong clock, for testing clock synchronisation.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicI64, Ordering};
@@ -6,25 +6,25 @@ use std::time::Duration;
 
 use voting_core::seams::{Clock, ClockReading};
 
-/// A clock whose time of day is off from another's by so much; its monotonic time is that one's.
+/// Shifts another clock's wall time by an offset. Monotonic time is unchanged.
 pub struct OffsetClock {
     of: Arc<dyn Clock>,
     by_ms: AtomicI64,
 }
 
 impl OffsetClock {
-    /// Ahead of a clock by so many milliseconds, or behind it.
+    /// Creates a clock that is `by_ms` milliseconds ahead of `of`, or behind it if negative.
     #[must_use]
     pub fn new(of: Arc<dyn Clock>, by_ms: i64) -> Self {
         Self { of, by_ms: AtomicI64::new(by_ms) }
     }
 
-    /// Sets it further ahead, or back.
+    /// Adds `by_ms` to the offset.
     pub fn shift(&self, by_ms: i64) {
         self.by_ms.fetch_add(by_ms, Ordering::SeqCst);
     }
 
-    /// By how many milliseconds it is ahead.
+    /// Returns the offset in milliseconds.
     #[must_use]
     pub fn ahead_ms(&self) -> i64 {
         self.by_ms.load(Ordering::SeqCst)

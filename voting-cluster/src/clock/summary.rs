@@ -1,31 +1,31 @@
-//! What an authority tells the others of its clock.
+//! The clock status that an authority sends in its heartbeats.
 
 use borsh::{BorshDeserialize, BorshSerialize};
 use serde::{Deserialize, Serialize};
 use voting_consensus::clock::{ClockReport, ClockState, Standing};
 use voting_core::ids::AuthorityIndex;
 
-/// Authorities with wrong clocks that a heartbeat names: more than can be borne by a network of thirty.
+/// The maximum number of outliers in a heartbeat: more than a network of thirty tolerates.
 pub const MAX_OUTLIERS_NAMED: usize = 16;
 
-/// The clock of an authority in short.
+/// A summary of an authority's clock.
 #[derive(Debug, Clone, Default, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 pub struct ClockSummary {
-    /// How far it can be relied on.
+    /// How reliable the clock is.
     pub state: ClockState,
-    /// Whose clock it would follow.
+    /// The authority chosen as time source.
     pub master: Option<AuthorityIndex>,
-    /// What it follows minus its corrected time, in microseconds; none where it follows nothing.
+    /// The source's time minus the corrected time, in microseconds. `None` without a source.
     pub offset_us: Option<i64>,
-    /// The true time is within this of its corrected time, in microseconds.
+    /// The error bound of the corrected time, in microseconds.
     pub bound_us: i64,
-    /// The way to the master and back, in microseconds.
+    /// The round-trip time to the master, in microseconds.
     pub delay_us: Option<i64>,
     /// The correction of its machine's rate, in parts per billion.
     pub rate_ppb: i32,
     /// Its machine's clock minus its corrected time, in microseconds; none while there is no corrected time.
     pub machine_us: Option<i64>,
-    /// Authorities whose machines' clocks are outside of what a quorum agrees on, as it sees it; [`MAX_OUTLIERS_NAMED`] at most.
+    /// Up to [`MAX_OUTLIERS_NAMED`] authorities whose machine clocks lie outside the interval that a quorum agrees on.
     pub outliers: Vec<AuthorityIndex>,
 }
 
@@ -33,7 +33,7 @@ impl ClockSummary {
     /// Longest encoding in bytes.
     pub(crate) const MAX_BYTES: usize = 1 + 3 + 9 + 8 + 9 + 4 + 9 + 4 + 2 * MAX_OUTLIERS_NAMED;
 
-    /// Whether the master is among the outliers: it is not followed.
+    /// Whether the master is an outlier, and therefore not followed.
     #[must_use]
     pub fn is_master_outlier(&self) -> bool {
         self.master.is_some_and(|master| self.outliers.contains(&master))

@@ -15,14 +15,15 @@ use voting_core::time::Timestamp;
 
 const MICROS_PER_MILLI: u64 = 1_000;
 
-/// Corrected time on top of a machine's clock. Until something is agreed on it shows the machine's time; from then on it
-/// never goes back. Monotonic time is the machine's.
+/// Corrected time on top of a machine's clock.
+///
+/// It shows machine time until the authorities first agree, and never goes back after that. Monotonic time is the machine's.
 pub struct SyncedClock {
     machine: Arc<dyn Clock>,
     sync: Mutex<ClockSync>,
     state: watch::Sender<ClockState>,
-    /// What people have been told of.
-    told: Mutex<Vec<ClockAlarm>>,
+    /// The alarms that have been logged.
+    logged_alarms: Mutex<Vec<ClockAlarm>>,
 }
 
 impl std::fmt::Debug for SyncedClock {
@@ -39,120 +40,127 @@ fn seats(epoch: &Epoch, me: Option<AuthorityIndex>) -> Seats {
     }
 }
 
-/// A reading in whole milliseconds, taken for the middle of its millisecond.
+/// Converts a millisecond timestamp to microseconds, at the middle of that millisecond.
 fn micros_of(wall: Timestamp) -> i64 {
     let us = wall.as_millis().saturating_mul(MICROS_PER_MILLI).saturating_add(MICROS_PER_MILLI / 2);
     i64::try_from(us).unwrap_or(i64::MAX)
 }
 
 impl SyncedClock {
-    /// The clock of one of the authorities of an epoch, or of one who only follows them.
+    /// Creates the clock of authority `me`, or of a follower if `me` is `None`.
     #[must_use]
     pub fn new(machine: Arc<dyn Clock>, config: ClockConfig, epoch: &Epoch, me: Option<AuthorityIndex>) -> Self {
         let (now, wall) = (machine.monotonic(), micros_of(machine.now()));
         let sync = ClockSync::new(config, &seats(epoch, me), now, wall);
         let state = watch::Sender::new(sync.read(now).state);
-        Self { machine, sync: Mutex::new(sync), state, told: Mutex::default() }
+        Self { machine, sync: Mutex::new(sync), state, logged_alarms: Mutex::default() }
     }
 
-    // A poisoned lock means that a thread panicked; the node is then stopping.
     fn sync(&self) -> MutexGuard<'_, ClockSync> {
         self.sync.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Others are the authorities now.
+    /// Switches to the authorities of a new epoch.
     pub fn reseat(&self, epoch: &Epoch, me: Option<AuthorityIndex>) {
         let now = self.machine.monotonic();
         self.sync().reseat(&seats(epoch, me), now);
-        self.note();
+        self.publish_state();
     }
 
-    /// Whose clock is followed, as long as the others agree with it.
+    /// Chooses the master clock. It is followed only while the others agree with it.
     pub fn follow(&self, master: Option<AuthorityIndex>) {
         let now = self.machine.monotonic();
         self.sync().follow(master.map(|master| usize::from(master.0)), now);
     }
 
-    /// Looks at the machine's clock; returns who is to be asked for the time now.
+    /// Reads the machine's clock and returns the authorities that are due for a time request.
     pub(crate) fn tick(&self) -> Vec<usize> {
         let (now, wall) = (self.machine.monotonic(), micros_of(self.machine.now()));
         let due = self.sync().tick(now, wall);
-        self.note();
+        self.publish_state();
         due
     }
 
-    /// A question leaves for an authority now.
-    pub(crate) fn asked(&self, authority: usize, number: u64) {
+    /// Records that a request is being sent to an authority.
+    pub(crate) fn record_request(&self, authority: usize, number: u64) {
         let now = self.machine.monotonic();
         self.sync().asked(authority, number, now);
     }
 
-    /// An answer arrived at this monotonic time.
-    pub(crate) fn hear(&self, authority: usize, number: u64, answer: &Answer, heard: Duration) -> Result<(), Unasked> {
-        let result = self.sync().hear(authority, number, answer, heard);
-        self.note();
+    /// Records a response that arrived at the given monotonic time.
+    pub(crate) fn record_response(
+        &self,
+        authority: usize,
+        number: u64,
+        answer: &Answer,
+        received_at: Duration,
+    ) -> Result<(), Unasked> {
+        let result = self.sync().hear(authority, number, answer, received_at);
+        self.publish_state();
         result
     }
 
-    /// What to say to somebody whose question arrived at this monotonic time: an authority, or somebody else.
+    /// Answers a request that arrived at the given monotonic time. `from` is `None` for a follower.
     pub(crate) fn answer(&self, from: Option<usize>, arrived: Duration) -> Answer {
         let mut sync = self.sync();
         let (now, wall) = (self.machine.monotonic(), micros_of(self.machine.now()));
         sync.answer(from, arrived, now, wall)
     }
 
-    /// The operator sets the clock to what a quorum agrees on; by how much it was moved, in microseconds. Back it stands
-    /// still until it is caught up with: where that is long, a restart is the better way.
+    /// Steps the clock to the time that a quorum agrees on, and returns the step in microseconds.
+    ///
+    /// After a backward step the clock pauses until real time catches up. For a large one, restart the process instead.
     ///
     /// # Errors
     /// [`NothingAgreed`].
     pub fn step(&self) -> Result<i64, NothingAgreed> {
         let now = self.machine.monotonic();
         let moved = self.sync().step(now);
-        self.note();
+        self.publish_state();
         if let Ok(by_us) = moved {
             warn!(by_us, "the clock was stepped by the operator");
         }
         moved
     }
 
-    /// How far it can be relied on, as it changes.
+    /// Watches how reliable the clock is.
     #[must_use]
     pub fn state(&self) -> watch::Receiver<ClockState> {
         self.state.subscribe()
     }
 
-    /// How it is.
+    /// Returns the clock's current status.
     #[must_use]
     pub fn report(&self) -> ClockReport {
         let now = self.machine.monotonic();
         self.sync().report(now)
     }
 
-    /// Waits until times may be taken from it; false if that takes longer than the patience.
+    /// Waits until the clock is usable. Returns `false` on timeout.
     pub(crate) async fn is_usable_within(&self, patience: Duration) -> bool {
         let mut state = self.state();
         let usable = state.wait_for(|state| state.is_usable());
         tokio::time::timeout(patience, usable).await.is_ok_and(|found| found.is_ok())
     }
 
-    /// Tells people what has changed.
-    fn note(&self) {
+    /// Publishes the current state, and logs state changes and new alarms.
+    fn publish_state(&self) {
         let (reading, alarms) = {
             let sync = self.sync();
             (sync.read(self.machine.monotonic()), sync.alarms().to_vec())
         };
         let Reading { state, bound_us, .. } = reading;
         let has_changed = self.state.send_if_modified(|known| std::mem::replace(known, state) != state);
-        let mut told = self.told.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut logged_alarms = self.logged_alarms.lock().unwrap_or_else(PoisonError::into_inner);
         if has_changed {
             info!(%state, bound_us, "the clock");
         }
         if state.is_usable() {
-            let is_new =
-                |alarm: &&ClockAlarm| told.iter().all(|known| std::mem::discriminant(known) != std::mem::discriminant(*alarm));
+            let is_new = |alarm: &&ClockAlarm| {
+                logged_alarms.iter().all(|known| std::mem::discriminant(known) != std::mem::discriminant(*alarm))
+            };
             alarms.iter().filter(is_new).for_each(|alarm| warn!(%alarm, "the clock"));
-            *told = alarms;
+            *logged_alarms = alarms;
         }
     }
 }

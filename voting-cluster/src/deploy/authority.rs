@@ -26,27 +26,27 @@ use crate::queue::{DEFAULT_BUCKETS, QueueLayout, Share};
 use crate::redis::{RedisBackends, RedisError};
 use crate::transport::{DirectError, DirectTransport};
 
-/// The one partition that processes work on.
+/// The only partition that deployed processes use.
 pub(super) const PARTITION: PartitionId = PartitionId(0);
 
-/// How the queue is laid out in a network of processes.
+/// The queue layout that all processes of a network share.
 pub(super) const QUEUE: QueueLayout = QueueLayout { partition: PARTITION, buckets: DEFAULT_BUCKETS, capacity: QUEUE_CAPACITY };
 
-/// A file in the data folder of an authority whose key has never voted; `voting cluster init` makes it, and it is gone after
-/// the first start.
+/// The marker file in the data folder of an authority whose key has never voted. `voting cluster init` creates it, and the first
+/// start deletes it.
 pub(super) const FIRST_START: &str = "first-start";
 
 /// Why a process does not start, or why it stopped.
 #[derive(Debug, Error)]
 #[non_exhaustive]
 pub enum DeployError {
-    /// The configuration.
+    /// The configuration is invalid.
     #[error(transparent)]
     Config(#[from] ConfigError),
-    /// A key file.
+    /// A key file cannot be used.
     #[error(transparent)]
     Key(#[from] KeyFileError),
-    /// A key that is not a founding authority's, and no name.
+    /// The key is not in the genesis, and the configuration has no `name`.
     #[error("the key in {path} ({key}) is not the key of an authority in the genesis; one that joins later states its `name`")]
     NotAnAuthority {
         /// The key file.
@@ -54,44 +54,44 @@ pub enum DeployError {
         /// The public key.
         key: PublicKey,
     },
-    /// A folder that cannot be made.
+    /// A folder cannot be created or changed.
     #[error("the folder {path}: {source}")]
     Folder {
-        /// Which one.
+        /// The path.
         path: PathBuf,
-        /// What the system says.
+        /// The I/O error.
         source: std::io::Error,
     },
-    /// The ledger.
+    /// The ledger cannot be opened.
     #[error("the ledger in {path}: {source}")]
     Ledger {
-        /// Where it is.
+        /// The ledger file.
         path: PathBuf,
-        /// What is wrong with it.
+        /// The cause.
         source: LedgerError,
     },
     /// An authority without an address.
     #[error("links.addresses has no address of {name}")]
     NoAddress {
-        /// Which one.
+        /// The authority's name.
         name: String,
     },
-    /// An address of nobody.
+    /// An address is configured for an unknown authority.
     #[error("links.addresses names `{name}`, which is neither an authority of the genesis nor in links.joined")]
     UnknownAuthority {
         /// The name.
         name: String,
     },
-    /// Direct links.
+    /// The direct links cannot be set up.
     #[error(transparent)]
     Links(#[from] DirectError),
-    /// Redis.
+    /// Redis failed.
     #[error(transparent)]
     Redis(#[from] RedisError),
-    /// The authority itself.
+    /// The node failed.
     #[error(transparent)]
     Node(#[from] NodeError),
-    /// Following the authorities.
+    /// The follower failed.
     #[error(transparent)]
     Follow(#[from] crate::follow::FollowerError),
 }
@@ -105,15 +105,15 @@ pub struct Authority {
     ledger: Arc<RedbLedger>,
     leading: watch::Receiver<Leading>,
     redis: RedisBackends,
-    beside: JoinSet<()>,
+    background: JoinSet<()>,
     _leadership: Leadership,
 }
 
 impl Authority {
-    /// Starts an authority: returns once it has recovered from its ledger and is heard by the others.
+    /// Starts an authority. Returns once it has recovered from its ledger and its transport is running.
     ///
     /// # Errors
-    /// [`DeployError`] naming what cannot be used.
+    /// [`DeployError`] naming the part that failed.
     pub async fn start(settings: &NodeSettings) -> Result<Self, DeployError> {
         let genesis = Arc::new(read_genesis(&settings.genesis)?);
         let key = read_key(&settings.key)?;
@@ -132,14 +132,14 @@ impl Authority {
         let opened = RedbLedger::open(&path, genesis.chain_id(PARTITION), &name);
         let ledger = Arc::new(opened.map_err(|source| DeployError::Ledger { path, source })?);
 
-        // With direct links an authority needs Redis for nothing but its queue, and starts without it.
+        // With direct links, consensus does not need Redis, so the authority starts even if Redis is down.
         let redis = RedisBackends::lazy(settings.redis.to_config()?)?;
         let transport: Arc<dyn Transport> = match &settings.links {
             Some(links) => Arc::new(DirectTransport::start(links::of_authority(&genesis, &name, key.clone(), links)?).await?),
             None => Arc::new(redis.transport(NodeName(name.clone())).await?),
         };
         let store: Arc<dyn Store> = Arc::new(redis.store());
-        // Who joined later has no share of its own, and looks after those of the others.
+        // An authority that joined later owns no queue buckets. It only polls those of the others.
         let founders = genesis.epoch.len();
         let index = genesis.epoch.authorities.iter().position(|authority| authority.name == name).unwrap_or(founders);
         let share = Share { index, of: founders };
@@ -160,28 +160,28 @@ impl Authority {
             NodeConfig { keys: keys.clone(), first_start, clock: settings.clock, ..NodeConfig::new(Arc::clone(&genesis), key) };
         let node = Node::start(config, seams).await?;
         if first_start {
-            // The ledger says so itself by now. Where the marker outlived it, a lost ledger would be taken for a new one.
+            // The ledger now records the first start. If the marker stayed, a lost ledger would be mistaken for a new one.
             let removed = std::fs::remove_file(&marker).and_then(|()| std::fs::File::open(&settings.data)?.sync_all());
             removed.map_err(|source| DeployError::Folder { path: marker, source })?;
         }
 
-        let mut beside = JoinSet::new();
+        let mut background = JoinSet::new();
         let (fitness, fit) = watch::channel(false);
-        beside.spawn(judge_fitness(node.members(), node.replica().epoch(), name.clone(), fitness));
+        background.spawn(track_fitness(node.members(), node.replica().epoch(), name.clone(), fitness));
         let leadership = Leadership::run_for(Arc::new(redis.locks()?), "coordinator", DEFAULT_LEASE, fit);
         let leading = leadership.leading();
-        beside.spawn(node.campaign(leadership.leading()));
-        let (kept, replica) = (Arc::clone(&ledger) as _, Arc::clone(node.replica()));
-        beside.spawn(directory::publish(Arc::clone(&store), PARTITION, kept, replica, keys, node.members(), leading));
+        background.spawn(node.campaign(leadership.leading()));
+        let (blocks, replica) = (Arc::clone(&ledger) as _, Arc::clone(node.replica()));
+        background.spawn(directory::publish(Arc::clone(&store), PARTITION, blocks, replica, keys, node.members(), leading));
         let replica = Arc::clone(node.replica());
-        beside.spawn(Projector { replica, store, partition: PARTITION, leading: leadership.leading() }.run());
+        background.spawn(Projector { replica, store, partition: PARTITION, leading: leadership.leading() }.run());
         info!(%name, height = %node.replica().state().height(), "the authority runs");
-        Ok(Self { name, genesis, node, ledger, leading: leadership.leading(), redis, beside, _leadership: leadership })
+        Ok(Self { name, genesis, node, ledger, leading: leadership.leading(), redis, background, _leadership: leadership })
     }
 
-    /// Tells whoever looks which program this authority runs, until it stops.
+    /// Publishes this authority's program version in the store until it stops.
     pub fn announce(&mut self, build: Build) {
-        self.beside.spawn(Announcement { name: self.name.clone(), build }.keep(Arc::new(self.redis.store()), PARTITION));
+        self.background.spawn(Announcement { name: self.name.clone(), build }.keep(Arc::new(self.redis.store()), PARTITION));
     }
 
     /// Its name.
@@ -190,7 +190,7 @@ impl Authority {
         &self.name
     }
 
-    /// What the network is founded on.
+    /// The genesis of the network.
     #[must_use]
     pub const fn genesis(&self) -> &Arc<Genesis> {
         &self.genesis
@@ -202,26 +202,26 @@ impl Authority {
         &self.node
     }
 
-    /// Whether it coordinates, as it changes.
+    /// Watches whether this authority is the coordinator.
     #[must_use]
     pub fn leading(&self) -> watch::Receiver<Leading> {
         self.leading.clone()
     }
 
-    /// Stops after the step at hand is durable.
+    /// Stops after the current step is durable.
     ///
     /// # Errors
-    /// The error that had stopped it before, or that came up in closing.
+    /// An earlier fatal error, or an error while closing.
     pub async fn shutdown(mut self) -> Result<(), DeployError> {
-        self.beside.shutdown().await;
+        self.background.shutdown().await;
         self.node.shutdown().await?;
         self.ledger.close().await.map_err(NodeError::Ledger)?;
         Ok(())
     }
 }
 
-/// Who hears fewer than a quorum is cut off, and should not coordinate; nor should who is no authority.
-async fn judge_fitness(
+/// Tracks whether this node may coordinate: it must be an authority and receive heartbeats from a quorum.
+async fn track_fitness(
     mut members: watch::Receiver<Vec<Member>>,
     epochs: watch::Receiver<Arc<Epoch>>,
     name: String,
@@ -229,12 +229,12 @@ async fn judge_fitness(
 ) {
     loop {
         let quorum = usize::from(epochs.borrow().quorum);
-        let (alive, is_one) = {
+        let (alive, is_authority) = {
             let members = members.borrow_and_update();
             let alive = members.iter().filter(|member| member.health == Health::Alive).count();
             (alive, members.iter().any(|member| member.name == name))
         };
-        let quorum = if is_one { quorum } else { usize::MAX };
+        let quorum = if is_authority { quorum } else { usize::MAX };
         fitness.send_if_modified(|fit| std::mem::replace(fit, alive >= quorum) != (alive >= quorum));
         if members.changed().await.is_err() {
             return;

@@ -1,24 +1,24 @@
-//! Settings of the backups that gateways make by themselves.
+//! Settings for automatic backups.
 
 use std::path::PathBuf;
 
 use serde::{Deserialize, Serialize};
 
-/// Most hours between two backups: a year.
+/// The longest interval between backups: one year.
 const MAX_BACKUP_HOURS: u32 = 366 * 24;
-/// Most backups kept: the folder is read at every look, each file's first line included.
+/// The maximum number of retained backups: each check reads the first line of every file.
 const MAX_BACKUPS_KEPT: usize = 1_000;
 
-/// Backups that gateways make by themselves.
+/// Automatic backups: the `[backup]` section of a configuration.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct BackupSettings {
-    /// Where they are written; made if it is missing.
+    /// The destination folder. It is created if it is missing.
     pub folder: PathBuf,
-    /// Hours from one to the next.
+    /// Hours between backups.
     #[serde(default = "default_backup_hours")]
     pub every_hours: u32,
-    /// How many are kept; older ones are deleted once a new one is complete.
+    /// The number of backups to retain. Older ones are deleted once a new one is complete.
     #[serde(default = "default_backups_kept")]
     pub keep: usize,
 }
@@ -32,7 +32,7 @@ fn default_backups_kept() -> usize {
 }
 
 impl BackupSettings {
-    /// What is wrong with them, by setting.
+    /// Validates the settings. The error names the invalid one.
     pub(super) fn check(&self) -> Result<(), String> {
         if self.folder.as_os_str().is_empty() {
             return Err("backup.folder is empty; name a folder".to_owned());

@@ -1,8 +1,6 @@
-//! Configuration of processes: flags before environment before file before defaults.
+//! The settings of authorities and gateways. `docs/configuration.md` lists them all.
 //!
-//! A file is TOML. Every setting can also come from the environment (`VOTING__REDIS__NAMESPACE` is
-//! `redis.namespace`) or from a flag (`--set redis.namespace=x`). Secrets stand in files of their own,
-//! of which only the paths stand here. Relative paths are relative to the configuration file.
+//! Secrets live in separate files; the settings hold only their paths.
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
@@ -38,12 +36,12 @@ pub enum ConfigError {
     /// The file cannot be read.
     #[error("the configuration {path}: {source}")]
     File {
-        /// Which one.
+        /// The path.
         path: PathBuf,
-        /// What the system says.
+        /// The I/O error.
         source: std::io::Error,
     },
-    /// A setting is missing, unknown or of another form.
+    /// A setting is missing, unknown or invalid.
     #[error("the configuration {path}: {reason}")]
     Setting {
         /// The file.
@@ -54,15 +52,15 @@ pub enum ConfigError {
     /// An override that is not of the form KEY=VALUE.
     #[error("`{0}` sets nothing: write KEY=VALUE, as in redis.namespace=voting")]
     Override(String),
-    /// The servers or the namespace of Redis.
+    /// The Redis addresses or the namespace are invalid.
     #[error("redis: {0}")]
     Redis(#[from] RedisConfigError),
-    /// The genesis is not one.
+    /// The genesis is unreadable or invalid.
     #[error("the genesis {path}: {reason}")]
     Genesis {
-        /// Which file.
+        /// The path.
         path: PathBuf,
-        /// What is wrong with it.
+        /// The cause.
         reason: String,
     },
 }
@@ -72,10 +70,10 @@ pub enum ConfigError {
 pub struct Overrides(Vec<(String, String)>);
 
 impl Overrides {
-    /// Reads `KEY=VALUE` pairs.
+    /// Parses `KEY=VALUE` pairs.
     ///
     /// # Errors
-    /// [`ConfigError::Override`] naming the first that is not one.
+    /// [`ConfigError::Override`] with the first malformed pair.
     pub fn parse<S: AsRef<str>>(pairs: impl IntoIterator<Item = S>) -> Result<Self, ConfigError> {
         let split = |pair: S| {
             let pair = pair.as_ref();
@@ -87,16 +85,16 @@ impl Overrides {
     }
 }
 
-/// Where Redis is.
+/// The `[redis]` section of a configuration.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct RedisSettings {
     /// Some or all servers, as `redis://[USER:PASSWORD@]HOST:PORT`.
     pub servers: Vec<String>,
-    /// Stands before every key, so that several networks can share one Redis.
+    /// The prefix of every key, so that several networks can share one Redis.
     #[serde(default = "default_namespace")]
     pub namespace: String,
-    /// How long a call may take in all, in milliseconds.
+    /// The timeout of a call including retries, in milliseconds.
     #[serde(default = "default_patience")]
     pub patience_ms: u64,
 }
@@ -126,7 +124,7 @@ impl Default for RedisSettings {
     }
 }
 
-/// What the configurations of authorities and gateways have in common: where the network is.
+/// The settings that locate a network. Authorities and gateways both have them.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
 pub struct ClusterSettings {
     /// The genesis of the network.
@@ -139,15 +137,14 @@ pub struct ClusterSettings {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct AuthorityLinks {
-    /// Where it accepts connections.
+    /// The address to listen on.
     pub listen: SocketAddr,
     /// Addresses of the other authorities, `HOST:PORT` by name.
     pub addresses: BTreeMap<String, String>,
-    /// Public keys of the gateways, by name; they dial.
+    /// Public keys of the gateways, by name. Gateways dial in, so they need no address.
     #[serde(default)]
     pub gateways: BTreeMap<String, PublicKey>,
-    /// Public keys of authorities that have joined since the genesis or have another key by now, by name; their addresses
-    /// stand among the others.
+    /// Public keys of authorities that joined or changed their key after the genesis, by name. Their addresses go in `addresses`.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub joined: BTreeMap<String, PublicKey>,
 }
@@ -156,11 +153,11 @@ pub struct AuthorityLinks {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct GatewayLinks {
-    /// The file of the key that it shows to the authorities.
+    /// The key file with which the gateway authenticates to the authorities.
     pub key: PathBuf,
     /// Addresses of the authorities, `HOST:PORT` by name.
     pub addresses: BTreeMap<String, String>,
-    /// Public keys of authorities that have joined since the genesis or have another key by now, by name.
+    /// Public keys of authorities that joined or changed their key after the genesis, by name.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub joined: BTreeMap<String, PublicKey>,
 }
@@ -174,19 +171,19 @@ pub struct NodeSettings {
     /// Name of an authority that joins later; those of the genesis are known by their keys.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// The file of this authority's secret key, which says which authority it is.
+    /// The file of the secret key that identifies this authority.
     pub key: PathBuf,
-    /// The file of the key that is to follow, once the others know it.
+    /// The file of the key that replaces `key` once the change is in force.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub next_key: Option<PathBuf>,
-    /// Where its ledger is kept.
+    /// The folder of its ledger.
     pub data: PathBuf,
     /// Shared state and the queue.
     pub redis: RedisSettings,
     /// How its clock is synchronised with the other authorities'.
     #[serde(default, skip_serializing_if = "is_default")]
     pub clock: ClockConfig,
-    /// Shows the machine's clock wrong by so many milliseconds. For trials: to see what becomes of a wrong clock.
+    /// Shifts the machine's clock by this many milliseconds. For testing only.
     #[serde(default, skip_serializing_if = "is_default")]
     pub clock_offset_ms: i64,
     /// Direct links; without them messages go through Redis.
@@ -213,19 +210,19 @@ pub struct GatewaySettings {
     pub registrar_key: PathBuf,
     /// The file of the secret that voters' pseudonyms are derived from.
     pub pseudonym_secret: PathBuf,
-    /// Whether cookies are marked `Secure`; only on loopback may they not be.
+    /// Whether cookies are marked `Secure`. It may be `false` only on loopback.
     #[serde(default = "yes")]
     pub secure_cookies: bool,
     /// Web origins, besides its own, that may call the API from a browser.
     #[serde(default)]
     pub allowed_origins: Vec<String>,
-    /// Addresses and networks of the proxies in front, whose word on where a request comes from is taken. Without it those on the same machine.
+    /// Addresses and networks of the proxies that may report a client's address. The default is loopback.
     #[serde(default = "proxies_here")]
     pub trusted_proxies: Vec<String>,
-    /// Whether their connections begin with the caller's address, by the PROXY protocol.
+    /// Whether trusted proxies use the PROXY protocol.
     #[serde(default, skip_serializing_if = "is_default")]
     pub proxy_protocol: bool,
-    /// Keys of witnesses, `NAME+ID+KEY` as `voting witness key` prints them: their cosignatures are kept below checkpoints.
+    /// Keys of the witnesses that may co-sign checkpoints: `NAME+ID+KEY`, as `voting witness key` prints them.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub witnesses: Vec<VerifierKey>,
     /// The office's trustees: they decrypt elections that name none of their own.
@@ -234,16 +231,16 @@ pub struct GatewaySettings {
     /// Name shown to voters as the creator of elections.
     #[serde(default = "default_office")]
     pub office: String,
-    /// Connections at a time; more are closed at once.
+    /// The maximum number of open connections. Further ones are closed at once.
     #[serde(default = "default_connections")]
     pub connections: usize,
-    /// Connections from one address at a time; those of trusted proxies are not counted so.
+    /// The maximum number of connections from one address. Trusted proxies are exempt.
     #[serde(default = "default_connections_per_address")]
     pub connections_per_address: usize,
-    /// Live connections (WebSockets) at a time; more are refused.
+    /// The maximum number of WebSockets. Further ones are refused.
     #[serde(default = "default_sockets")]
     pub sockets: usize,
-    /// The same from one address: a hall full of voters may have one.
+    /// The maximum number of WebSockets from one address.
     #[serde(default = "default_sockets_per_address")]
     pub sockets_per_address: usize,
     /// Whether to set up the demonstration, with passwords that everyone knows.
@@ -254,22 +251,22 @@ pub struct GatewaySettings {
     /// How its clock is synchronised with the authorities'.
     #[serde(default, skip_serializing_if = "is_default")]
     pub clock: ClockConfig,
-    /// Shows the machine's clock wrong by so many milliseconds. For trials: to see what becomes of a wrong clock.
+    /// Shifts the machine's clock by this many milliseconds. For testing only.
     #[serde(default, skip_serializing_if = "is_default")]
     pub clock_offset_ms: i64,
     /// Direct links; without them messages go through Redis.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub links: Option<GatewayLinks>,
-    /// Where this gateway's audit log is kept. Without it the log is in memory, and gone when the gateway stops.
+    /// The audit log file. Without it the log is in memory and is lost when the gateway stops.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub audit_log: Option<PathBuf>,
-    /// The address under which people reach the gateways, without a path: voting links and links in mails begin with it.
+    /// The public URL of the gateways, optionally with a path. Voting links and links in mails start with it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub public_url: Option<String>,
-    /// The mail server through which people are reached; needs `public_url`.
+    /// The outgoing mail server. It requires `public_url`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub mail: Option<SmtpSettings>,
-    /// Backups of accounts and rolls; without it this gateway makes none by itself.
+    /// Automatic backups of accounts and rolls; off by default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub backup: Option<BackupSettings>,
 }
@@ -278,18 +275,18 @@ pub struct GatewaySettings {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct TrusteesSettings {
-    /// How many of them it takes to decrypt; more than half if left out.
+    /// The number of trustees needed to decrypt. The default is a majority.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub threshold: Option<u16>,
-    /// Fewest ballots whose sums are decrypted; [`Trustees::USUAL_MIN_BALLOTS`] if left out.
+    /// The minimum number of ballots whose sums may be decrypted. The default is [`Trustees::USUAL_MIN_BALLOTS`].
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub min_ballots: Option<u64>,
-    /// Who they are, each with the key that `voting trustee keygen` printed.
+    /// The trustees, each with the key that `voting trustee keygen` printed.
     pub members: Vec<Trustee>,
 }
 
 impl TrusteesSettings {
-    /// The trustees, as a definition names them.
+    /// Returns the trustees in the form that an election definition uses.
     #[must_use]
     pub fn trustees(&self) -> Trustees {
         Trustees::of(self.members.clone(), self.threshold, self.min_ballots)
@@ -300,14 +297,12 @@ fn is_default<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()
 }
 
-/// Whether clocks can be synchronised by these values.
 fn check_clock(path: &Path, clock: &ClockConfig) -> Result<(), ConfigError> {
     clock.check().map_err(|error| ConfigError::Setting { path: path.to_owned(), reason: error.to_string() })
 }
 
-/// What gateways and servers have in common: whether trustees can decrypt, people can be reached, and backups be made. Paths are taken as
-/// relative to the file.
-pub(super) fn settle(
+/// Validates the settings that gateways and single servers share, and resolves their paths relative to the file.
+pub(super) fn check_and_resolve(
     path: &Path,
     public_url: Option<&str>,
     trustees: Option<&TrusteesSettings>,
@@ -366,7 +361,7 @@ fn default_office() -> String {
     "Election office".to_owned()
 }
 
-/// A file's settings, with environment and overrides on top.
+/// Reads a settings file, then applies the environment and the overrides.
 pub(super) fn load<T: DeserializeOwned>(path: &Path, overrides: &Overrides) -> Result<T, ConfigError> {
     let text = std::fs::read_to_string(path).map_err(|source| ConfigError::File { path: path.to_owned(), source })?;
     let setting = |error: config::ConfigError| ConfigError::Setting { path: path.to_owned(), reason: error.to_string() };
@@ -387,7 +382,7 @@ pub(super) fn load<T: DeserializeOwned>(path: &Path, overrides: &Overrides) -> R
     builder.build().and_then(Config::try_deserialize).map_err(setting)
 }
 
-/// Paths are meant relative to the file that they stand in.
+/// Resolves `paths` relative to the folder of `file`.
 pub(super) fn resolve(file: &Path, paths: &mut [&mut PathBuf]) {
     let folder = file.parent().unwrap_or(Path::new("."));
     for path in paths {
@@ -449,7 +444,7 @@ impl GatewaySettings {
             resolve(path, &mut [audit_log]);
         }
         let GatewaySettings { public_url, trustees, mail, backup, .. } = &mut settings;
-        settle(path, public_url.as_deref(), trustees.as_ref(), mail.as_mut(), backup.as_mut())?;
+        check_and_resolve(path, public_url.as_deref(), trustees.as_ref(), mail.as_mut(), backup.as_mut())?;
         Ok(settings)
     }
 }

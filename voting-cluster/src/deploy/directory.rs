@@ -1,4 +1,4 @@
-//! Heartbeats in the store, for those who only look: an authority's latest, signed, gone when it is.
+//! A directory of the authorities in the store, for status displays: signed heartbeats, handovers and the coordinator.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -20,9 +20,9 @@ use crate::membership::{Heartbeat, Member, SignedHeartbeat};
 use crate::replica::Replica;
 
 /// Time between two writes.
-const WRITE_EVERY: Duration = Duration::from_secs(1);
-/// An entry that is not renewed for this long is gone.
-const KEPT: Duration = Duration::from_secs(5);
+const WRITE_INTERVAL: Duration = Duration::from_secs(1);
+/// An entry expires unless it is renewed within this time.
+const ENTRY_TTL: Duration = Duration::from_secs(5);
 
 fn key(partition: PartitionId, authority: AuthorityIndex) -> Result<StoreKey, StoreError> {
     StoreKey::new(format!("members:{}", partition.0), KeyClass::Ephemeral, format!("{authority}"))
@@ -36,7 +36,7 @@ fn epochs_key(partition: PartitionId) -> Result<StoreKey, StoreError> {
     StoreKey::new(format!("members:{}", partition.0), KeyClass::Ephemeral, "epochs")
 }
 
-/// Proofs of the changes of the authorities, as the store has them; not checked yet.
+/// Returns the handovers in the store. The caller must verify them.
 ///
 /// # Errors
 /// [`StoreError`].
@@ -45,7 +45,7 @@ pub async fn handovers_of(store: &dyn Store, partition: PartitionId) -> Result<V
     serde_json::from_slice(&found.value).map_err(|error| StoreError::Damaged(format!("the list of epochs: {error}")))
 }
 
-/// The authority that coordinates, as it says; for show only.
+/// Returns the authority that claims to coordinate. The claim is unsigned: use it for display only.
 ///
 /// # Errors
 /// [`StoreError`].
@@ -54,7 +54,7 @@ pub async fn coordinator_of(store: &dyn Store, partition: PartitionId) -> Result
     Ok(found.and_then(|found| String::from_utf8(found.value).ok()?.parse().ok().map(AuthorityIndex)))
 }
 
-/// Writes an authority's own heartbeats until it is dropped, and who the authorities are if they have changed.
+/// Writes this authority's directory entries until the future is dropped.
 pub(super) async fn publish(
     store: Arc<dyn Store>,
     partition: PartitionId,
@@ -64,7 +64,7 @@ pub(super) async fn publish(
     members: watch::Receiver<Vec<Member>>,
     leading: watch::Receiver<Leading>,
 ) {
-    let mut tick = interval(WRITE_EVERY);
+    let mut tick = interval(WRITE_INTERVAL);
     tick.set_missed_tick_behavior(MissedTickBehavior::Delay);
     loop {
         tick.tick().await;
@@ -75,18 +75,19 @@ pub(super) async fn publish(
         let own = members.borrow().get(usize::from(me.0)).and_then(|member| member.heartbeat.clone());
         let Some(heartbeat) = own else { continue };
         let bytes = SignedHeartbeat::sign(heartbeat, signing).to_canonical();
-        let written = async { store.put(key(partition, me)?, bytes, Condition::Any, Some(KEPT)).await };
+        let written = async { store.put(key(partition, me)?, bytes, Condition::Any, Some(ENTRY_TTL)).await };
         if let Err(error) = written.await {
             debug!(%error, "a heartbeat was not written to the store");
         }
         if epoch.number > 0
-            && let Err(error) = note_epochs(store.as_ref(), partition, ledger.as_ref(), &state).await
+            && let Err(error) = write_handovers(store.as_ref(), partition, ledger.as_ref(), &state).await
         {
             debug!(%error, "the authorities were not noted in the store");
         }
         if leading.borrow().token.is_some() {
-            let noted =
-                async { store.put(coordinator_key(partition)?, me.to_string().into_bytes(), Condition::Any, Some(KEPT)).await };
+            let noted = async {
+                store.put(coordinator_key(partition)?, me.to_string().into_bytes(), Condition::Any, Some(ENTRY_TTL)).await
+            };
             if let Err(error) = noted.await {
                 debug!(%error, "the coordinator was not noted in the store");
             }
@@ -94,7 +95,7 @@ pub(super) async fn publish(
     }
 }
 
-async fn note_epochs(
+async fn write_handovers(
     store: &dyn Store,
     partition: PartitionId,
     ledger: &dyn Ledger,
@@ -103,19 +104,19 @@ async fn note_epochs(
     let damaged = |error: &dyn std::fmt::Display| StoreError::Damaged(error.to_string());
     let proofs = handovers(ledger, state).await.map_err(|error| damaged(&error))?;
     let bytes = serde_json::to_vec(&proofs).map_err(|error| damaged(&error))?;
-    store.put(epochs_key(partition)?, bytes, Condition::Any, Some(KEPT)).await.map(|_| ())
+    store.put(epochs_key(partition)?, bytes, Condition::Any, Some(ENTRY_TTL)).await.map(|_| ())
 }
 
-/// An authority, with what it said last if that is not long ago.
+/// An authority and its recent heartbeat.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Listed {
+pub struct DirectoryEntry {
     /// Its name.
     pub name: String,
-    /// Its latest heartbeat, if it has one and its signature holds.
+    /// Its latest heartbeat, if the store has one with a valid signature.
     pub heartbeat: Option<Heartbeat>,
 }
 
-/// The latest heartbeats of all authorities of an epoch, as the store has them.
+/// Returns the latest stored heartbeat of each authority of an epoch.
 ///
 /// # Errors
 /// [`StoreError`].
@@ -124,14 +125,14 @@ pub async fn heartbeats_of(
     chain: ChainId,
     partition: PartitionId,
     epoch: &Epoch,
-) -> Result<Vec<Listed>, StoreError> {
+) -> Result<Vec<DirectoryEntry>, StoreError> {
     let mut listed = Vec::with_capacity(epoch.len());
     for (index, authority) in (0u16..).zip(&epoch.authorities) {
         let found = store.get(&key(partition, AuthorityIndex(index))?).await?;
         let signed = found.and_then(|found| SignedHeartbeat::from_canonical(&found.value).ok());
         let heartbeat = signed.and_then(|signed| signed.verify(chain, epoch));
         let heartbeat = heartbeat.filter(|heartbeat| heartbeat.authority == AuthorityIndex(index));
-        listed.push(Listed { name: authority.name.clone(), heartbeat });
+        listed.push(DirectoryEntry { name: authority.name.clone(), heartbeat });
     }
     Ok(listed)
 }

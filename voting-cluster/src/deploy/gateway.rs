@@ -1,4 +1,4 @@
-//! What a gateway process stands on.
+//! Assembles the follower and the backends of a gateway process.
 
 use std::sync::Arc;
 
@@ -20,21 +20,21 @@ use crate::view::NetworkView;
 
 /// A follower of the authorities, and the seams that a gateway works with.
 pub struct GatewayParts {
-    /// What the network is founded on.
+    /// The genesis of the network.
     pub genesis: Arc<Genesis>,
     /// The chain served.
     pub partition: PartitionId,
-    /// Follows what is final.
+    /// Receives final blocks from the authorities.
     pub follower: Follower,
     /// Its cache of blocks.
     pub ledger: Arc<dyn Ledger>,
-    /// Where entries go.
+    /// The queue that carries entries to the authorities.
     pub queue: Arc<dyn BallotQueue>,
     /// Accounts, sessions, rolls.
     pub store: Arc<dyn Store>,
     /// Locks among gateways.
     pub locks: Arc<dyn LockManager>,
-    /// What time the authorities agree it is.
+    /// The clock, synchronised with the authorities.
     pub clock: Arc<SyncedClock>,
     /// Signs officers' acts.
     pub officer: SigningKey,
@@ -46,10 +46,10 @@ pub struct GatewayParts {
 }
 
 impl GatewayParts {
-    /// Connects, and starts to follow. What is final is known once the follower has caught up.
+    /// Connects to Redis and starts the follower. It does not wait for the follower to catch up.
     ///
     /// # Errors
-    /// [`DeployError`] naming what cannot be used.
+    /// [`DeployError`] naming the part that failed.
     pub async fn start(settings: &GatewaySettings) -> Result<Self, DeployError> {
         let genesis = Arc::new(read_genesis(&settings.genesis)?);
         let officer = read_key(&settings.officer_key)?;
@@ -89,7 +89,7 @@ impl GatewayParts {
         })
     }
 
-    /// The authorities as they are heard of here, and Redis.
+    /// Returns this gateway's view of the authorities and Redis.
     #[must_use]
     pub fn view(&self) -> NetworkView {
         let follower = &self.follower;
@@ -105,7 +105,7 @@ impl GatewayParts {
         )
     }
 
-    /// Tells at any time whether a quorum of the authorities is heard of, and whether the one followed answers.
+    /// Returns a health check. It passes while a quorum is alive and the followed authority responds.
     #[must_use]
     pub fn health(&self) -> Arc<dyn Fn() -> Result<String, String> + Send + Sync> {
         let (members, source) = (self.follower.members(), self.follower.source());

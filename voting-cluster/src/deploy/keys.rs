@@ -1,4 +1,4 @@
-//! Secret keys in files: one key a file, in hexadecimal, for the owner's eyes only.
+//! Secret key files: one hexadecimal key per file, readable only by its owner.
 
 use std::fs;
 use std::io::{self, Write as _};
@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use thiserror::Error;
 use voting_core::crypto::SigningKey;
 
-/// A key file holds 64 digits and a line end; what is much longer is something else.
+/// A key file holds 64 digits and a newline. A much larger file is refused unread.
 const MAX_BYTES: u64 = 1_024;
 
 /// Why a key file cannot be used.
@@ -17,15 +17,15 @@ pub enum KeyFileError {
     /// The file cannot be read or written.
     #[error("the key file {path}: {source}")]
     File {
-        /// Which one.
+        /// The path.
         path: PathBuf,
-        /// What the system says.
+        /// The I/O error.
         source: io::Error,
     },
     /// Others may read it.
     #[error("the key file {path} can be read by others (mode {mode:03o}); run: chmod 600 {path}")]
     Readable {
-        /// Which one.
+        /// The path.
         path: PathBuf,
         /// Its permissions.
         mode: u32,
@@ -33,7 +33,7 @@ pub enum KeyFileError {
     /// It does not hold a key.
     #[error("the key file {path} does not hold a secret key: write 64 hexadecimal digits")]
     Malformed {
-        /// Which one.
+        /// The path.
         path: PathBuf,
     },
     /// The operating system gave no randomness.
@@ -41,7 +41,7 @@ pub enum KeyFileError {
     Randomness(String),
 }
 
-/// Draws a key.
+/// Generates a random key.
 ///
 /// # Errors
 /// [`KeyFileError::Randomness`].
@@ -76,7 +76,7 @@ pub fn read_key(path: &Path) -> Result<SigningKey, KeyFileError> {
 /// Writes a key into a new file.
 ///
 /// # Errors
-/// [`KeyFileError::File`]; a file that is there already is left as it is.
+/// [`KeyFileError::File`]; an existing file is never overwritten.
 pub fn write_key(path: &Path, key: &SigningKey) -> Result<(), KeyFileError> {
     let write = || {
         let mut options = fs::OpenOptions::new();

@@ -1,4 +1,4 @@
-//! Who is linked to whom: authorities with each other, gateways with the authorities.
+//! Builds the peer lists for direct links: authorities link to each other, and gateways link to all authorities.
 
 use std::collections::BTreeMap;
 
@@ -33,7 +33,7 @@ pub(super) fn of_gateway(
     Ok(DirectConfig { name: NodeName(name.to_owned()), key, listen: None, peers })
 }
 
-/// The authorities to be linked to: those of the genesis, with the keys and names that came later.
+/// Returns the authorities of the genesis, updated with those in `joined`.
 fn authorities(
     genesis: &Genesis,
     except: Option<&str>,
@@ -43,7 +43,7 @@ fn authorities(
     let founders = genesis.epoch.authorities.iter().map(|authority| (authority.name.as_str(), authority.key));
     let mut known: BTreeMap<&str, PublicKey> = founders.collect();
     known.extend(joined.iter().map(|(name, key)| (name.as_str(), *key)));
-    // A name that is no authority's is a slip of the pen.
+    // An unknown name is probably a typo.
     if let Some(name) = addresses.keys().find(|name| !known.contains_key(name.as_str())) {
         return Err(DeployError::UnknownAuthority { name: name.clone() });
     }

@@ -1,7 +1,7 @@
-//! A plan for a network of processes, written as files: keys, genesis, configurations, services.
+//! Writes the files of a new network: keys, genesis, configurations and systemd units.
 //!
 //! ```text
-//!  DIR/genesis.json            what the network is founded on; the same everywhere
+//!  DIR/genesis.json            the genesis, identical on every machine
 //!  DIR/keys/NAME.key           secret keys (mode 0600): each goes to its own machine only
 //!  DIR/NAME.toml               configuration of each authority and gateway
 //!  DIR/data/NAME/first-start   says that an authority has never voted
@@ -23,17 +23,17 @@ use voting_core::seams::Clock;
 use super::authority::FIRST_START;
 use super::config::{AuthorityLinks, ConfigError, GatewayLinks, GatewaySettings, NodeSettings, RedisSettings, proxies_here};
 use super::keys::{KeyFileError, generate_key, write_key};
-use super::moving::Moving;
+use super::migration::Migration;
 use crate::clock::ClockConfig;
 use crate::embedded::EmbeddedError;
 
-/// What the marker of a first start says.
-const FIRST_START_WORDS: &str = "\
+/// The content of the first-start marker.
+const FIRST_START_TEXT: &str = "\
 The key of this authority has never voted. It removes this file at its first start. Never put it back: an authority that has
 lost its ledger must not take it for a new one.
 ";
 
-/// What to write.
+/// The parameters of a new network.
 #[derive(Debug, Clone)]
 pub struct Plan {
     /// Name of the network.
@@ -44,11 +44,11 @@ pub struct Plan {
     pub gateways: usize,
     /// How many authorities make a quorum.
     pub quorum: QuorumRule,
-    /// Who leads.
+    /// How leaders are chosen.
     pub leader: LeaderPolicy,
-    /// Where Redis is.
+    /// The Redis connection.
     pub redis: RedisSettings,
-    /// Port of the first gateway; the others follow.
+    /// The port of the first gateway. The others use the following ports.
     pub port: u16,
     /// How messages travel.
     pub messages: Messages,
@@ -72,22 +72,22 @@ pub enum Messages {
 #[derive(Debug, Error)]
 #[non_exhaustive]
 pub enum PlanError {
-    /// The numbers are not possible.
+    /// The number of authorities or the quorum is invalid.
     #[error(transparent)]
     Epoch(#[from] EpochError),
-    /// A network without a way in.
+    /// The number of gateways is out of range.
     #[error("a network has between 1 and 100 gateways, not {0}")]
     Gateways(usize),
-    /// Redis cannot be addressed like this.
+    /// A setting, such as a Redis address, is invalid.
     #[error(transparent)]
     Redis(#[from] ConfigError),
-    /// A key cannot be drawn or written.
+    /// A key cannot be generated or written.
     #[error(transparent)]
     Key(#[from] KeyFileError),
-    /// The network has direct links, and the newcomer no address.
+    /// The network uses direct links, but the newcomer has no listen address.
     #[error("the network has direct links: say where the newcomer accepts them")]
     NoListen,
-    /// The folder has something in it.
+    /// The folder is not empty.
     #[error("{0} is not empty; choose a new folder, so that no key is overwritten")]
     NotEmpty(PathBuf),
     /// The network that is to be moved cannot be read, or still runs.
@@ -99,17 +99,17 @@ pub enum PlanError {
     /// A file cannot be written.
     #[error("{path}: {source}")]
     File {
-        /// Which one.
+        /// The path.
         path: PathBuf,
-        /// What the system says.
+        /// The I/O error.
         source: io::Error,
     },
 }
 
-/// What was written.
+/// The files that a [`Plan`] wrote.
 #[derive(Debug, Clone)]
-pub struct Written {
-    /// What the network is founded on.
+pub struct NetworkFiles {
+    /// The genesis of the network.
     pub genesis: Genesis,
     /// Configurations of the authorities, in the order of the epoch.
     pub nodes: Vec<PathBuf>,
@@ -118,29 +118,30 @@ pub struct Written {
 }
 
 impl Plan {
-    /// Draws keys and writes everything into an empty folder.
+    /// Generates keys and writes all files into an empty folder.
     ///
     /// # Errors
-    /// [`PlanError`] naming what is not possible.
-    pub fn write(&self, dir: &Path, clock: &dyn Clock) -> Result<Written, PlanError> {
-        self.write_network(dir, || self.found(clock), |_, _| Ok(()))
+    /// [`PlanError`] naming the parameter or the file.
+    pub fn write(&self, dir: &Path, clock: &dyn Clock) -> Result<NetworkFiles, PlanError> {
+        self.write_network(dir, || self.generate_keys(clock), |_, _| Ok(()))
     }
 
-    /// Writes everything for a network that has run in one process until now, with its genesis and its keys, into an empty folder: its
-    /// ledgers go with it. What the plan says of authorities, quorum, leaders and name stays as it is. The process must have
-    /// stopped, and cannot start again in `data`: the same authorities in two places would contradict themselves.
+    /// Migrates the embedded network in `data` into the empty folder `dir`, with its genesis, keys and ledgers.
+    ///
+    /// The plan's authorities, quorum, leader policy and name are ignored. The old process must have stopped, and cannot start
+    /// again in `data`: the same authorities in two places would contradict themselves.
     ///
     /// # Errors
-    /// [`PlanError`] naming what is not possible.
-    pub fn write_moved(&self, dir: &Path, data: &Path) -> Result<Written, PlanError> {
-        let moving = Moving::begin(data, dir)?;
-        let written = self.write_network(dir, || Ok(moving.network()), |name, to| moving.copy_ledger(name, to))?;
-        moving.end();
+    /// [`PlanError`] naming the parameter or the file.
+    pub fn write_moved(&self, dir: &Path, data: &Path) -> Result<NetworkFiles, PlanError> {
+        let migration = Migration::begin(data, dir)?;
+        let written = self.write_network(dir, || Ok(migration.network()), |name, to| migration.copy_ledger(name, to))?;
+        migration.finish();
         Ok(written)
     }
 
-    /// Draws the keys of a new network.
-    fn found(&self, clock: &dyn Clock) -> Result<Network, PlanError> {
+    /// Generates the keys and the genesis of a new network.
+    fn generate_keys(&self, clock: &dyn Clock) -> Result<NetworkKeys, PlanError> {
         let quorum = self.quorum.threshold(self.authorities)?;
         let authorities = (0..self.authorities).map(|n| named_key(format!("authority-{n}"))).collect::<Result<Vec<_>, _>>()?;
         let [officer, registrar, pseudonyms] = [generate_key()?, generate_key()?, generate_key()?];
@@ -158,16 +159,16 @@ impl Plan {
             partitions: 1,
         };
         genesis.check()?;
-        Ok(Network { genesis, authorities, officer, registrar, pseudonyms })
+        Ok(NetworkKeys { genesis, authorities, officer, registrar, pseudonyms })
     }
 
-    /// `fill` puts into the data folder of each authority what it begins with.
+    /// `fill` writes the initial content of each authority's data folder.
     fn write_network(
         &self,
         dir: &Path,
-        found: impl FnOnce() -> Result<Network, PlanError>,
+        generate_keys: impl FnOnce() -> Result<NetworkKeys, PlanError>,
         fill: impl Fn(&str, &Path) -> Result<(), PlanError>,
-    ) -> Result<Written, PlanError> {
+    ) -> Result<NetworkFiles, PlanError> {
         if self.gateways == 0 || self.gateways > 100 {
             return Err(PlanError::Gateways(self.gateways));
         }
@@ -184,7 +185,7 @@ impl Plan {
         for folder in [&keys, &services] {
             fs::create_dir(folder).map_err(file(folder))?;
         }
-        let Network { genesis, authorities, officer, registrar, pseudonyms } = found()?;
+        let NetworkKeys { genesis, authorities, officer, registrar, pseudonyms } = generate_keys()?;
         let office =
             [("officer", officer), ("registrar", registrar), ("pseudonyms", pseudonyms)].map(|(name, key)| (name.to_owned(), key));
         let office_name = genesis.network.clone();
@@ -198,7 +199,7 @@ impl Plan {
             serde_json::to_vec_pretty(&genesis).map_err(|error| PlanError::File { path: path.clone(), source: error.into() })?;
         fs::write(&path, json).map_err(file(&path))?;
 
-        let mut written = Written { genesis, nodes: Vec::new(), gateways: Vec::new() };
+        let mut written = NetworkFiles { genesis, nodes: Vec::new(), gateways: Vec::new() };
         let addresses = |except: &str| -> BTreeMap<String, String> {
             let others = authorities.iter().enumerate().filter(|(_, (name, _))| name != except);
             others.filter_map(|(n, (name, _))| Some((name.clone(), self.messages.address(n)?.to_string()))).collect()
@@ -272,7 +273,7 @@ impl Plan {
 }
 
 /// What a network is founded on, with all of its secret keys.
-pub(super) struct Network {
+pub(super) struct NetworkKeys {
     pub(super) genesis: Genesis,
     pub(super) authorities: Vec<(String, SigningKey)>,
     pub(super) officer: SigningKey,
@@ -294,11 +295,11 @@ fn named_key(name: String) -> Result<(String, SigningKey), KeyFileError> {
     Ok((name, generate_key()?))
 }
 
-/// Makes the data folder of an authority that has never voted, and says so in it.
+/// Creates the data folder of an authority that has never voted, with the first-start marker in it.
 pub(super) fn mark_first_start(data: &Path) -> Result<(), PlanError> {
     let marker = data.join(FIRST_START);
     fs::create_dir_all(data).map_err(|source| PlanError::File { path: data.to_owned(), source })?;
-    fs::write(&marker, FIRST_START_WORDS).map_err(|source| PlanError::File { path: marker, source })
+    fs::write(&marker, FIRST_START_TEXT).map_err(|source| PlanError::File { path: marker, source })
 }
 
 /// Writes a configuration and its service; returns the path of the configuration.
@@ -324,8 +325,10 @@ pub(super) fn write_settings<T: serde::Serialize>(
     Ok(path)
 }
 
-/// A systemd service with few rights, that comes back after a crash, however often. A folder that it may write to has to be there before it
-/// starts (systemd.exec, `ReadWritePaths=`), so the first steps make it, with the rights that the service itself lacks.
+/// An unprivileged systemd service that restarts after every crash.
+///
+/// Its writable folder must exist before it starts (systemd.exec, `ReadWritePaths=`), so privileged `ExecStartPre` steps create
+/// it.
 pub(super) struct Service {
     pub(super) description: String,
     /// The program and its arguments.
@@ -335,20 +338,20 @@ pub(super) struct Service {
     pub(super) writes: String,
 }
 
-/// A word as systemd reads it back (systemd.syntax, "Quoting"); `%` stands for itself when doubled.
+/// Quotes a word for a unit file (systemd.syntax, "Quoting"). `%%` is a literal `%`.
 fn unit_word(word: &str) -> String {
     let escaped = word.replace('\\', r"\\").replace('"', "\\\"").replace('%', "%%");
     if word.contains([' ', '\t', '\'', '"', ';']) { format!("\"{escaped}\"") } else { escaped }
 }
 
-/// An argument of a command: only there `$` begins a variable.
+/// Quotes a command argument. Only arguments expand `$`.
 fn unit_argument(word: &str) -> String {
     unit_word(word).replace('$', "$$")
 }
 
 impl Service {
-    /// Whether some folders can be hidden from it: not if it is kept there, or its program is, as after `cargo install`.
-    fn does_without(&self, hidden: &[&str]) -> &'static str {
+    /// Returns `yes` unless the service's data or program is in one of these folders, as it is after `cargo install`.
+    fn can_hide(&self, hidden: &[&str]) -> &'static str {
         let mut needed = self.command.iter().chain([&self.folder, &self.writes]).map(Path::new);
         if needed.any(|path| hidden.iter().any(|folder| path.starts_with(folder))) { "no" } else { "yes" }
     }
@@ -362,8 +365,8 @@ impl fmt::Display for Service {
         let program = command.iter().take(1).map(|word| unit_word(word));
         let command = program.chain(command.iter().skip(1).map(|word| unit_argument(word))).collect::<Vec<_>>().join(" ");
         let (made, writes, place) = (unit_argument(writes), unit_word(writes), folder.replace('%', "%%"));
-        let protect_home = self.does_without(&["/home", "/root", "/run/user"]);
-        let private_tmp = self.does_without(&["/tmp", "/var/tmp"]);
+        let protect_home = self.can_hide(&["/home", "/root", "/run/user"]);
+        let private_tmp = self.can_hide(&["/tmp", "/var/tmp"]);
         write!(
             f,
             "[Unit]\n\
@@ -426,7 +429,7 @@ mod tests {
         fs::copy("/bin/true", &program).unwrap();
         fs::write(&service, unit(&program, folder)).unwrap();
         let mut verify = std::process::Command::new("systemd-analyze");
-        // At this level it prints what it has understood.
+        // At debug level it prints the parsed unit.
         let output = verify.arg("verify").arg(&service).env("SYSTEMD_LOG_LEVEL", "debug").output().expect("systemd is installed");
         let (read, said) = (String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
         assert!(output.status.success() && !said.contains(&format!("{}:", service.display())), "{said}");

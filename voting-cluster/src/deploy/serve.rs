@@ -1,4 +1,4 @@
-//! Settings of a server that runs the whole network by itself, and the files that a new one begins with.
+//! The settings and initial files of `voting serve`, which runs a whole network in one process.
 //!
 //! ```text
 //!  DIR/voting.toml      the settings, each explained
@@ -15,12 +15,12 @@ use serde::{Deserialize, Serialize};
 use voting_core::board::VerifierKey;
 
 use super::backup::BackupSettings;
-use super::config::{ConfigError, Overrides, TrusteesSettings, load, proxies_here, resolve, settle};
+use super::config::{ConfigError, Overrides, TrusteesSettings, check_and_resolve, load, proxies_here, resolve};
 use super::mail::SmtpSettings;
 use super::plan::{PlanError, Service};
 
-/// What the settings are called in the folder of a server.
-const CONFIG: &str = "voting.toml";
+/// The name of the settings file.
+const CONFIG_FILE: &str = "voting.toml";
 const TEMPLATE: &str = include_str!("serve.toml");
 
 /// Settings of a server that runs the whole network by itself.
@@ -28,34 +28,33 @@ const TEMPLATE: &str = include_str!("serve.toml");
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct ServeSettings {
-    /// Who holds the elections, as voters read it.
+    /// The name of the organisation, as shown to voters.
     pub organisation: String,
-    /// The address under which people reach the server, without a path.
+    /// The public URL of the server, optionally with a path.
     pub public_url: String,
-    /// Where it listens.
+    /// The address to listen on.
     pub listen: SocketAddr,
-    /// Where everything is kept.
+    /// The folder for ledgers, accounts, rolls and keys.
     pub data: PathBuf,
-    /// Addresses and networks of the proxies in front, whose word on where a request comes from is taken; those on the same machine if
-    /// left out.
+    /// Addresses and networks of the proxies that may report a client's address. The default is loopback.
     #[serde(default = "proxies_here")]
     pub trusted_proxies: Vec<String>,
-    /// Whether their connections begin with the caller's address, by the PROXY protocol.
+    /// Whether trusted proxies use the PROXY protocol.
     #[serde(default)]
     pub proxy_protocol: bool,
-    /// Connections at a time.
+    /// The maximum number of open connections.
     #[serde(default = "default_connections")]
     pub connections: usize,
-    /// Live connections (WebSockets) at a time.
+    /// The maximum number of WebSockets.
     #[serde(default = "default_sockets")]
     pub sockets: usize,
-    /// Keys of witnesses whose cosignatures are kept below checkpoints.
+    /// Keys of the witnesses that may co-sign checkpoints.
     #[serde(default)]
     pub witnesses: Vec<VerifierKey>,
     /// The office's trustees: they decrypt elections that name none of their own.
     #[serde(default)]
     pub trustees: Option<TrusteesSettings>,
-    /// The mail server through which people are reached.
+    /// The outgoing mail server.
     #[serde(default)]
     pub mail: Option<SmtpSettings>,
     /// Backups of accounts and rolls.
@@ -80,7 +79,7 @@ impl ServeSettings {
         let mut settings: Self = load(path, overrides)?;
         resolve(path, &mut [&mut settings.data]);
         let Self { public_url, trustees, mail, backup, .. } = &mut settings;
-        settle(path, Some(public_url), trustees.as_ref(), mail.as_mut(), backup.as_mut())?;
+        check_and_resolve(path, Some(public_url), trustees.as_ref(), mail.as_mut(), backup.as_mut())?;
         Ok(settings)
     }
 
@@ -91,15 +90,15 @@ impl ServeSettings {
     }
 }
 
-/// What is wrong with an address under which people are to reach a service, after the name of the setting.
+/// Checks that `url` has a host, at most a plain path, and uses HTTPS unless the host is loopback.
 ///
 /// # Errors
-/// The reason.
+/// The reason, worded to follow the name of the setting.
 pub fn check_public_url(url: &str) -> Result<(), String> {
     let example = "as https://vote.example.org";
     let place = match (url.strip_prefix("https://"), url.strip_prefix("http://")) {
         (Some(place), _) => place,
-        (_, Some(place)) if is_this_machine(place) => place,
+        (_, Some(place)) if is_loopback(place) => place,
         (_, Some(_)) => {
             return Err(format!(
                 "begins with http://, and browsers make ballots on secure pages only: give one with https://, {example}"
@@ -123,8 +122,8 @@ pub fn check_public_url(url: &str) -> Result<(), String> {
     Ok(())
 }
 
-/// Whether a host, perhaps with a port and a path, is the machine that asks.
-fn is_this_machine(place: &str) -> bool {
+/// Whether `HOST[:PORT][/PATH]` names a loopback host.
+fn is_loopback(place: &str) -> bool {
     let host = place.split('/').next().unwrap_or_default();
     let name = host
         .strip_prefix('[')
@@ -136,11 +135,11 @@ fn is_this_machine(place: &str) -> bool {
 /// A server to be set up.
 #[derive(Debug, Clone)]
 pub struct NewServer {
-    /// Who holds the elections.
+    /// The name of the organisation that holds the elections.
     pub organisation: String,
-    /// The address under which people reach it; this machine's own if left out.
+    /// The public URL. The default is `http://localhost:PORT`.
     pub public_url: Option<String>,
-    /// Where it listens.
+    /// The address to listen on.
     pub listen: SocketAddr,
 }
 
@@ -154,7 +153,7 @@ pub struct ServerFiles {
 }
 
 impl NewServer {
-    /// Writes the files of a new server; none that is there is overwritten.
+    /// Writes the files of a new server. It never overwrites a file.
     ///
     /// # Errors
     /// [`PlanError`] naming the file or the setting.
@@ -165,7 +164,7 @@ impl NewServer {
         };
         fs::create_dir_all(dir).map_err(file(dir))?;
         let dir = fs::canonicalize(dir).map_err(file(dir))?;
-        let (config, service) = (dir.join(CONFIG), dir.join("voting.service"));
+        let (config, service) = (dir.join(CONFIG_FILE), dir.join("voting.service"));
         let public_url = self.public_url.clone().unwrap_or_else(|| format!("http://localhost:{}", self.listen.port()));
         check_public_url(&public_url)
             .map_err(|reason| ConfigError::Setting { path: config.clone(), reason: format!("public_url {reason}") })?;
@@ -174,7 +173,7 @@ impl NewServer {
             .replace("@LISTEN@", &quoted(&self.listen.to_string()))
             .replace("@PUBLIC_URL@", &quoted(public_url.trim_end_matches('/')))
             .replace("@CONFIG@", &config.display().to_string())
-            // Last, as people may call themselves anything.
+            // Last, because the name may itself contain a placeholder.
             .replace("@ORGANISATION@", &quoted(&self.organisation));
         let unit = Service {
             description: format!("Voting server of {}", self.organisation.replace(['\n', '\r', '%'], " ")),

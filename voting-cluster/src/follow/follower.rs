@@ -1,4 +1,4 @@
-//! The follower's side: asks, checks, applies, and keeps what it has in a ledger of its own.
+//! The follower: requests blocks, verifies and applies them, and caches them in its own ledger.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -16,23 +16,23 @@ use voting_core::ids::{BlockHash, ChainId, Height, PartitionId};
 use voting_core::seams::{Clock, Envelope, Ledger, LedgerBatch, LedgerError, MessageKind, NodeName, Transport, TransportError};
 use voting_core::state::LedgerState;
 
-use super::{ASK_EVERY, Blocks, Follow, RefusedEntries, WINDOW};
-use crate::clock::{ClockConfig, ClockMessage, SyncedClock, TICK, ask, take};
+use super::{Blocks, Follow, REQUEST_INTERVAL, RefusedEntries, WINDOW_BLOCKS};
+use crate::clock::{ClockConfig, ClockMessage, SyncedClock, TICK, handle_time_response, request_time};
 use crate::inquiry::{Authorities, Inquiries};
 use crate::membership::{Member, Membership};
 use crate::mempool::Tip;
-use crate::node::{Replayed, blocking, names_of, replay};
+use crate::node::{RecoveredState, blocking, names_of, replay};
 use crate::replica::{Committed, Replica};
 
-/// An authority that does not answer for this long is not asked any more for the time being.
-const SILENCE: Duration = Duration::from_millis(1_500);
-/// A follower confirms what it has after this many blocks, without waiting for the next request.
-const CONFIRM_AFTER: u64 = WINDOW / 4;
+/// The follower switches to the next authority after this long without a response.
+const SOURCE_TIMEOUT: Duration = Duration::from_millis(1_500);
+/// The follower confirms its height after this many blocks, without waiting for the next periodic request.
+const CONFIRM_AFTER_BLOCKS: u64 = WINDOW_BLOCKS / 4;
 
-/// Whom to follow.
+/// The configuration of a [`Follower`].
 #[derive(Debug, Clone)]
 pub struct FollowerConfig {
-    /// What the network is founded on.
+    /// The genesis of the network.
     pub genesis: Arc<Genesis>,
     /// The chain to follow.
     pub partition: PartitionId,
@@ -43,11 +43,11 @@ pub struct FollowerConfig {
 /// The seams that a follower works with.
 #[derive(Clone)]
 pub struct FollowerSeams {
-    /// Keeps the blocks; it may be lost, and is then fetched anew.
+    /// The block cache. If it is lost, the blocks are fetched again.
     pub ledger: Arc<dyn Ledger>,
-    /// Its end of the network.
+    /// Its network endpoint.
     pub transport: Arc<dyn Transport>,
-    /// What its machine says the time is.
+    /// The machine's clock.
     pub clock: Arc<dyn Clock>,
 }
 
@@ -69,12 +69,12 @@ pub enum FollowerError {
     Diverged {
         /// Its height.
         height: Height,
-        /// Its identity.
+        /// Its hash.
         hash: BlockHash,
-        /// What is wrong with it.
+        /// The cause.
         reason: String,
     },
-    /// The transport was closed under it.
+    /// The transport was closed.
     #[error("the transport is closed")]
     Transport,
 }
@@ -103,7 +103,7 @@ pub struct Source {
     pub name: NodeName,
     /// Whether it has answered lately.
     pub answers: bool,
-    /// Height of its last finalized block, as it says.
+    /// The final height that it reports.
     pub head: Height,
 }
 
@@ -114,41 +114,41 @@ impl Follower {
     /// [`FollowerError::Ledger`].
     pub async fn start(config: FollowerConfig, seams: FollowerSeams) -> Result<Self, FollowerError> {
         let origin = LedgerState::genesis(&config.genesis, config.partition);
-        let Replayed { tip, head, boards, archiver } = replay(&seams.ledger, origin, &crate::node::NoHooks).await?;
+        let RecoveredState { tip, head, boards, archiver } = replay(&seams.ledger, origin, &crate::node::NoHooks).await?;
         let replica = Arc::new(Replica::new(tip.state.clone(), head, boards));
         let names = names_of(tip.state.epoch());
         let first = first_source(seams.transport.name(), names.len());
         let source = Source { name: names[first].clone(), answers: false, head: Height(0) };
         let (sender, source) = watch::channel(source);
-        let (heartbeats, heard) = mpsc::channel(1_024);
+        let (heartbeats, heartbeat_inbox) = mpsc::channel(1_024);
         let chain = config.genesis.chain_id(config.partition);
         let clock = Arc::new(SyncedClock::new(Arc::clone(&seams.clock), config.clock, tip.state.epoch(), None));
         let (membership, members) = Membership::new(chain, replica.epoch(), Arc::clone(&clock) as _);
         let inquiries = Arc::new(Inquiries::new(Arc::clone(&seams.transport), names.clone()));
-        let follow = Following {
+        let follow = FollowerTask {
             chain,
             seams,
             replica: Arc::clone(&replica),
             epoch: tip.state.epoch().number,
             tip,
             names,
-            at: first,
+            source_index: first,
             source: sender,
             heartbeats,
             inquiries: Arc::clone(&inquiries),
             clock: Arc::clone(&clock),
-            answered: Instant::now(),
+            last_response: Instant::now(),
             confirmed: Height(0),
         };
         let (stop, stopping) = watch::channel(false);
-        let mut beside = JoinSet::new();
-        beside.spawn(membership.run(heard));
+        let mut background = JoinSet::new();
+        background.spawn(membership.run(heartbeat_inbox));
         if let Some(archiver) = archiver {
-            beside.spawn(archiver.run(Arc::clone(&replica)));
+            background.spawn(archiver.run(Arc::clone(&replica)));
         }
         let task = tokio::spawn(async move {
             let result = follow.run(stopping).await;
-            beside.shutdown().await;
+            background.shutdown().await;
             if let Err(error) = &result {
                 warn!(%error, "following has ended");
             }
@@ -157,33 +157,33 @@ impl Follower {
         Ok(Self { replica, members, source, inquiries, clock, stop, task })
     }
 
-    /// What is final, as far as this follower has come.
+    /// The final state, up to the last block received.
     #[must_use]
     pub const fn replica(&self) -> &Arc<Replica> {
         &self.replica
     }
 
-    /// The authorities, as they are heard of.
+    /// Watches the health of the authorities.
     #[must_use]
     pub fn members(&self) -> watch::Receiver<Vec<Member>> {
         self.members.clone()
     }
 
-    /// What time the authorities agree it is.
+    /// The clock, synchronised with the authorities.
     #[must_use]
     pub const fn clock(&self) -> &Arc<SyncedClock> {
         &self.clock
     }
 
-    /// Who is followed, as it changes.
+    /// Watches which authority is followed.
     #[must_use]
     pub fn source(&self) -> watch::Receiver<Source> {
         self.source.clone()
     }
 
-    /// The authorities, to be asked.
+    /// Returns a handle for sending inquiries to the authorities.
     pub(crate) fn authorities(&self) -> Authorities {
-        Authorities::Asked(Arc::clone(&self.inquiries))
+        Authorities::Remote(Arc::clone(&self.inquiries))
     }
 
     /// Whether it has stopped by itself.
@@ -195,7 +195,7 @@ impl Follower {
     /// Stops, and waits until it has.
     ///
     /// # Errors
-    /// The [`FollowerError`] that had stopped it before.
+    /// The [`FollowerError`] that stopped it earlier, if any.
     pub async fn shutdown(self) -> Result<(), FollowerError> {
         let _ = self.stop.send(true); // it may have stopped by itself
         match self.task.await {
@@ -212,31 +212,31 @@ async fn told_to_stop(stopping: &mut watch::Receiver<bool>) {
     let _ = stopping.wait_for(|stop| *stop).await; // the handle is gone: nobody wants this follower any more
 }
 
-/// Followers begin with different authorities, so that none serves them all.
+/// Spreads followers over the authorities by name, so that no authority serves them all.
 fn first_source(name: &NodeName, authorities: usize) -> usize {
     let sum: usize = name.0.bytes().map(usize::from).sum();
     sum % authorities.max(1)
 }
 
-struct Following {
+struct FollowerTask {
     chain: ChainId,
     seams: FollowerSeams,
     replica: Arc<Replica>,
     tip: Tip,
-    /// Number of the epoch that its clock goes by.
+    /// The number of the epoch that the clock uses.
     epoch: u32,
     names: Vec<NodeName>,
-    at: usize,
+    source_index: usize,
     source: watch::Sender<Source>,
     heartbeats: mpsc::Sender<Envelope>,
     inquiries: Arc<Inquiries>,
     clock: Arc<SyncedClock>,
-    answered: Instant,
-    /// The height last said to the source.
+    last_response: Instant,
+    /// The height last requested from the source.
     confirmed: Height,
 }
 
-impl Following {
+impl FollowerTask {
     async fn run(mut self, mut stopping: watch::Receiver<bool>) -> Result<(), FollowerError> {
         let mut ask_at = Instant::now();
         let mut tick = interval(TICK);
@@ -245,14 +245,14 @@ impl Following {
             tokio::select! {
                 () = told_to_stop(&mut stopping) => return Ok(()),
                 () = tokio::time::sleep_until(ask_at) => {
-                    ask_at = Instant::now() + ASK_EVERY;
-                    if self.answered.elapsed() > SILENCE {
-                        self.turn_to_next();
+                    ask_at = Instant::now() + REQUEST_INTERVAL;
+                    if self.last_response.elapsed() > SOURCE_TIMEOUT {
+                        self.switch_source();
                     }
-                    self.ask().await?;
+                    self.request_blocks().await?;
                 }
-                // Their corrected times are compared: whom they follow is their business.
-                _ = tick.tick() => ask(&self.clock, self.seams.transport.as_ref(), self.tip.state.epoch()).await,
+                // A follower compares the authorities' corrected times, so it needs no master.
+                _ = tick.tick() => request_time(&self.clock, self.seams.transport.as_ref(), self.tip.state.epoch()).await,
                 received = self.seams.transport.receive() => {
                     let envelope = received.map_err(|_| FollowerError::Transport)?;
                     self.receive(envelope).await?;
@@ -262,19 +262,19 @@ impl Following {
     }
 
     /// Asks the next authority from now on.
-    fn turn_to_next(&mut self) {
-        self.at = (self.at + 1) % self.names.len();
-        self.answered = Instant::now();
-        let name = self.names[self.at].clone();
+    fn switch_source(&mut self) {
+        self.source_index = (self.source_index + 1) % self.names.len();
+        self.last_response = Instant::now();
+        let name = self.names[self.source_index].clone();
         debug!(%name, "following another authority");
         self.source.send_modify(|source| *source = Source { name, answers: false, head: source.head });
     }
 
-    async fn ask(&mut self) -> Result<(), FollowerError> {
+    async fn request_blocks(&mut self) -> Result<(), FollowerError> {
         let from = self.tip.state.height().next();
         self.confirmed = from;
         let bytes = Bytes::from(Follow { from }.to_canonical());
-        match self.seams.transport.send(&self.names[self.at], MessageKind::Follow, bytes).await {
+        match self.seams.transport.send(&self.names[self.source_index], MessageKind::Follow, bytes).await {
             Err(TransportError::Closed) => Err(FollowerError::Transport),
             Err(error) => {
                 debug!(%error, "an authority cannot be asked");
@@ -287,7 +287,7 @@ impl Following {
     async fn receive(&mut self, envelope: Envelope) -> Result<(), FollowerError> {
         match envelope.kind {
             MessageKind::Blocks => match Blocks::from_canonical(&envelope.bytes) {
-                Ok(blocks) => self.take(&envelope.from, blocks).await?,
+                Ok(blocks) => self.receive_blocks(&envelope.from, blocks).await?,
                 Err(error) => debug!(from = %envelope.from, %error, "not blocks"),
             },
             MessageKind::Status => match RefusedEntries::from_canonical(&envelope.bytes) {
@@ -299,30 +299,30 @@ impl Following {
                 Err(error) => debug!(from = %envelope.from, %error, "not refused entries"),
             },
             MessageKind::Heartbeat => drop(self.heartbeats.try_send(envelope)), // full: dropped
-            MessageKind::Response => self.inquiries.answered(&envelope),
-            MessageKind::Clock => self.hear_time(envelope),
+            MessageKind::Response => self.inquiries.receive_response(&envelope),
+            MessageKind::Clock => self.receive_time(envelope),
             MessageKind::Consensus | MessageKind::Entries | MessageKind::Follow | MessageKind::Inquiry => {}
         }
         Ok(())
     }
 
-    fn hear_time(&self, envelope: Envelope) {
-        let heard = self.seams.clock.monotonic();
-        let said = ClockMessage::from_canonical(&envelope.bytes);
-        let Ok(ClockMessage::Answer(signed)) = said else { return debug!(from = %envelope.from, "not what time it is") };
-        take(&self.clock, (self.chain, self.tip.state.epoch()), &envelope.from, signed, heard);
+    fn receive_time(&self, envelope: Envelope) {
+        let received_at = self.seams.clock.monotonic();
+        let message = ClockMessage::from_canonical(&envelope.bytes);
+        let Ok(ClockMessage::Answer(signed)) = message else { return debug!(from = %envelope.from, "not what time it is") };
+        handle_time_response(&self.clock, (self.chain, self.tip.state.epoch()), &envelope.from, signed, received_at);
     }
 
-    /// Takes blocks in, as far as certificates and parent hashes carry.
-    async fn take(&mut self, from: &NodeName, Blocks { head, blocks }: Blocks) -> Result<(), FollowerError> {
-        if *from == self.names[self.at] {
-            self.answered = Instant::now();
+    /// Applies the received blocks that certificates and parent hashes prove final.
+    async fn receive_blocks(&mut self, from: &NodeName, Blocks { head, blocks }: Blocks) -> Result<(), FollowerError> {
+        if *from == self.names[self.source_index] {
+            self.last_response = Instant::now();
             let answering = Source { name: from.clone(), answers: true, head };
             self.source.send_if_modified(|source| std::mem::replace(source, answering.clone()) != answering);
         }
         let mut rest = blocks;
         loop {
-            let chain = self.certain(&mut rest);
+            let chain = self.take_certified(&mut rest);
             if chain.is_empty() {
                 break;
             }
@@ -334,16 +334,16 @@ impl Following {
             for committed in committed {
                 self.replica.publish(Arc::new(committed));
             }
-            self.follow_authorities();
+            self.enter_epoch();
         }
-        if self.tip.state.height().0 >= self.confirmed.0.saturating_add(CONFIRM_AFTER) {
-            self.ask().await?;
+        if self.tip.state.height().0 >= self.confirmed.0.saturating_add(CONFIRM_AFTER_BLOCKS) {
+            self.request_blocks().await?;
         }
         Ok(())
     }
 
-    /// After a change of the authorities it is the new ones who are asked.
-    fn follow_authorities(&mut self) {
+    /// Switches clock, inquiries and source to the authorities of the current epoch.
+    fn enter_epoch(&mut self) {
         let epoch = self.tip.state.epoch();
         if std::mem::replace(&mut self.epoch, epoch.number) != epoch.number {
             self.clock.reseat(epoch, None);
@@ -352,24 +352,24 @@ impl Following {
         if names == self.names {
             return;
         }
-        let followed = self.names[self.at].clone();
-        self.at = names.iter().position(|name| *name == followed).unwrap_or(0);
+        let followed = self.names[self.source_index].clone();
+        self.source_index = names.iter().position(|name| *name == followed).unwrap_or(0);
         self.names = names;
-        self.inquiries.ask_these(&self.names);
-        if self.names[self.at] != followed {
-            self.answered = Instant::now();
-            let name = self.names[self.at].clone();
+        self.inquiries.set_authorities(&self.names);
+        if self.names[self.source_index] != followed {
+            self.last_response = Instant::now();
+            let name = self.names[self.source_index].clone();
             self.source.send_modify(|source| *source = Source { name, answers: false, head: source.head });
         }
     }
 
-    /// Takes out the blocks that follow the tip, up to the last one of its epoch with a valid certificate, or of the epoch.
-    fn certain(&self, blocks: &mut Vec<FinalizedBlock>) -> Vec<FinalizedBlock> {
+    /// Removes and returns the blocks that extend the tip, up to the last valid certificate within the current epoch.
+    fn take_certified(&self, blocks: &mut Vec<FinalizedBlock>) -> Vec<FinalizedBlock> {
         let epoch = self.tip.state.epoch();
         let (mut parent, mut height) = (self.tip.hash, self.tip.state.height());
         let known = height;
         blocks.retain(|finalized| finalized.block.header.height > known);
-        let (mut linked, mut certain) = (0, 0);
+        let (mut linked, mut certified) = (0, 0);
         for finalized in blocks.iter_mut() {
             let (header, hash) = (&finalized.block.header, finalized.block.hash());
             let is_next = header.parent.hash == parent && header.height == height.next();
@@ -379,9 +379,9 @@ impl Following {
             (parent, height) = (hash, header.height);
             linked += 1;
             let ends = header.successor.is_some();
-            let holds = finalized.proof().map(|certificate| certificate.verify(self.chain, epoch).is_ok());
-            if holds == Some(true) {
-                certain = linked;
+            let is_valid = finalized.proof().map(|certificate| certificate.verify(self.chain, epoch).is_ok());
+            if is_valid == Some(true) {
+                certified = linked;
             } else {
                 if finalized.certificate.take().is_some() {
                     info!(height = %height, "a certificate that does not hold was sent");
@@ -389,16 +389,16 @@ impl Following {
                 finalized.tail.clear();
             }
             if ends {
-                break; // what follows is for others to decide
+                break; // the next epoch certifies later blocks
             }
         }
-        blocks.drain(..certain).collect()
+        blocks.drain(..certified).collect()
     }
 
     async fn apply(&mut self, finalized: FinalizedBlock) -> Result<Committed, FollowerError> {
         let (height, hash) = (finalized.block.header.height, finalized.block.hash());
         let tip = self.tip.clone();
-        let applied = blocking(move || crate::node::follow(&tip, finalized)).await;
+        let applied = blocking(move || crate::node::apply_block(&tip, finalized)).await;
         let committed = applied.map_err(|error| FollowerError::Diverged { height, hash, reason: error.to_string() })?;
         self.tip = Tip { hash, state: committed.state.clone() };
         Ok(committed)

@@ -1,4 +1,4 @@
-//! Following the authorities: how a gateway, or anyone else, learns what is final.
+//! The protocol by which a gateway, or any other follower, receives final blocks.
 //!
 //! ```text
 //!  follower ── Follow{from} every half second ──▶ authority (any, in turn)
@@ -7,7 +7,7 @@
 //!  follower ── Inquiry, Holding ──────────────── every authority, if somebody waits for an entry
 //! ```
 //!
-//! A follower believes certificates of a quorum and nothing else: not the authority that it happens to
+//! A follower trusts certificates of a quorum and nothing else: not the authority that it happens to
 //! ask, not the transport. It applies each block to its own state and compares the state root. It runs
 //! over any [`voting_core::seams::Transport`].
 
@@ -25,10 +25,10 @@ use voting_core::codec::Canonical;
 use voting_core::ids::{EntryHash, Height};
 use voting_core::seams::transport::MAX_MESSAGE_BYTES;
 
-/// A follower asks anew this often: it says how far it is, and that it is still there.
-const ASK_EVERY: Duration = Duration::from_millis(500);
-/// Blocks sent ahead of what a follower has confirmed.
-const WINDOW: u64 = 512;
+/// How often a follower repeats its request, which reports its height and keeps it registered.
+const REQUEST_INTERVAL: Duration = Duration::from_millis(500);
+/// The maximum number of blocks sent beyond a follower's confirmed height.
+const WINDOW_BLOCKS: u64 = 512;
 
 /// A follower's request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
@@ -42,7 +42,7 @@ impl Canonical for Follow {
     const MAX_BYTES: usize = 8;
 }
 
-/// Consecutive finalized blocks, ending in one with its own certificate; none if there are none yet.
+/// Consecutive final blocks, the last of which has its own certificate. Empty if the follower is up to date.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
 pub(crate) struct Blocks {
     /// Height of the sender's last finalized block.
@@ -56,11 +56,11 @@ impl Canonical for Blocks {
     const MAX_BYTES: usize = MAX_MESSAGE_BYTES;
 }
 
-/// Entries that will be in no block, as the authority that took them from the queue says.
+/// Entries that were refused, reported by the authority that took them from the queue.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
 pub(crate) struct RefusedEntries(pub(crate) Vec<RefusedEntry>);
 
-/// One of them.
+/// A refused entry and the reason.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
 pub(crate) struct RefusedEntry {
     pub(crate) entry: EntryHash,

@@ -1,4 +1,4 @@
-//! The authority's side: sends blocks to those who follow it.
+//! The authority's side of the protocol: sends final blocks to followers.
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -12,15 +12,15 @@ use voting_core::codec::Canonical;
 use voting_core::ids::Height;
 use voting_core::seams::{Envelope, Ledger, LedgerError, MessageKind, NodeName, Transport};
 
-use super::{Blocks, Follow, WINDOW};
+use super::{Blocks, Follow, WINDOW_BLOCKS};
 use crate::replica::Replica;
 
-/// A follower not heard of for this long is forgotten.
-const FORGOTTEN: Duration = Duration::from_secs(3);
-/// Followers at a time; each costs a copy of every block.
+/// A follower is dropped after this long without a request.
+const FOLLOWER_TIMEOUT: Duration = Duration::from_secs(3);
+/// Each follower costs a copy of every block.
 const MAX_FOLLOWERS: usize = 256;
 /// Blocks read at a time.
-const PAGE: usize = voting_consensus::MAX_CATCH_UP_BLOCKS;
+const PAGE_BLOCKS: usize = voting_consensus::MAX_CATCH_UP_BLOCKS;
 
 /// Sends finalized blocks to followers.
 pub(crate) struct Server {
@@ -29,16 +29,16 @@ pub(crate) struct Server {
     pub(crate) replica: Arc<Replica>,
 }
 
-struct Place {
+struct Progress {
     /// The next height to send.
     next: Height,
-    /// What the follower said that it needs next.
-    asked: Height,
-    heard: Instant,
+    /// The height in the follower's last request.
+    requested: Height,
+    last_request: Instant,
 }
 
-/// The last message made: followers mostly need the same.
-struct Made {
+/// The last encoded message. It is cached because followers mostly need the same blocks.
+struct EncodedBlocks {
     from: Height,
     next: Height,
     bytes: Bytes,
@@ -48,27 +48,27 @@ impl Server {
     /// Runs until requests end.
     pub(crate) async fn run(self, mut requests: mpsc::Receiver<Envelope>) {
         let mut heights = self.replica.heights();
-        let mut followers: HashMap<NodeName, Place> = HashMap::new();
-        let mut made = None;
+        let mut followers: HashMap<NodeName, Progress> = HashMap::new();
+        let mut cached = None;
         loop {
             let mut answer_at_once = None;
             tokio::select! {
                 request = requests.recv() => match request {
-                    Some(envelope) => answer_at_once = note(&mut followers, envelope),
+                    Some(envelope) => answer_at_once = record_request(&mut followers, envelope),
                     None => return,
                 },
                 changed = heights.changed() => if changed.is_err() { return },
             }
             let now = Instant::now();
-            followers.retain(|_, place| now.saturating_duration_since(place.heard) < FORGOTTEN);
+            followers.retain(|_, progress| now.saturating_duration_since(progress.last_request) < FOLLOWER_TIMEOUT);
             let head = *heights.borrow_and_update();
             if let Some(name) = answer_at_once
-                && followers.get(&name).is_some_and(|place| place.next > head)
+                && followers.get(&name).is_some_and(|progress| progress.next > head)
             {
                 self.send(&name, Bytes::from(Blocks { head, blocks: Vec::new() }.to_canonical())).await;
             }
-            for (name, place) in &mut followers {
-                if let Err(error) = self.advance(name, place, head, &mut made).await {
+            for (name, progress) in &mut followers {
+                if let Err(error) = self.advance(name, progress, head, &mut cached).await {
                     warn!(%error, "blocks for a follower cannot be read");
                     return;
                 }
@@ -76,35 +76,41 @@ impl Server {
         }
     }
 
-    /// Sends a follower what it lacks, within its window.
-    async fn advance(&self, name: &NodeName, place: &mut Place, head: Height, made: &mut Option<Made>) -> Result<(), LedgerError> {
-        while place.next <= head && place.next.0 < place.asked.0.saturating_add(WINDOW) {
-            let (next, bytes) = match made {
-                Some(made) if made.from == place.next => (made.next, made.bytes.clone()),
-                _ => match self.make(place.next, head).await? {
+    /// Sends a follower its missing blocks, within its window.
+    async fn advance(
+        &self,
+        name: &NodeName,
+        progress: &mut Progress,
+        head: Height,
+        cached: &mut Option<EncodedBlocks>,
+    ) -> Result<(), LedgerError> {
+        while progress.next <= head && progress.next.0 < progress.requested.0.saturating_add(WINDOW_BLOCKS) {
+            let (next, bytes) = match cached {
+                Some(cached) if cached.from == progress.next => (cached.next, cached.bytes.clone()),
+                _ => match self.encode(progress.next, head).await? {
                     Some(fresh) => {
                         let result = (fresh.next, fresh.bytes.clone());
-                        *made = Some(fresh);
+                        *cached = Some(fresh);
                         result
                     }
                     None => return Ok(()),
                 },
             };
             self.send(name, bytes).await;
-            place.next = next;
+            progress.next = next;
         }
         Ok(())
     }
 
-    async fn make(&self, from: Height, head: Height) -> Result<Option<Made>, LedgerError> {
+    async fn encode(&self, from: Height, head: Height) -> Result<Option<EncodedBlocks>, LedgerError> {
         let mut blocks = match self.replica.recent(from) {
             Some(first) if from == head => vec![first.block.as_ref().clone()],
-            _ => self.ledger.blocks(from, PAGE).await?,
+            _ => self.ledger.blocks(from, PAGE_BLOCKS).await?,
         };
         voting_consensus::trim_to_message(&mut blocks);
         let Some(last) = blocks.last() else { return Ok(None) };
         let next = last.block.header.height.next();
-        Ok(Some(Made { from, next, bytes: Bytes::from(Blocks { head, blocks }.to_canonical()) }))
+        Ok(Some(EncodedBlocks { from, next, bytes: Bytes::from(Blocks { head, blocks }.to_canonical()) }))
     }
 
     async fn send(&self, to: &NodeName, bytes: Bytes) {
@@ -114,8 +120,8 @@ impl Server {
     }
 }
 
-/// Notes a request. A follower that asks for the same as before has lost what was sent since.
-fn note(followers: &mut HashMap<NodeName, Place>, envelope: Envelope) -> Option<NodeName> {
+/// Records a request. A repeated height means that the blocks sent since were lost, so they are sent again.
+fn record_request(followers: &mut HashMap<NodeName, Progress>, envelope: Envelope) -> Option<NodeName> {
     let Follow { from } = match Follow::from_canonical(&envelope.bytes) {
         Ok(follow) => follow,
         Err(error) => {
@@ -123,16 +129,16 @@ fn note(followers: &mut HashMap<NodeName, Place>, envelope: Envelope) -> Option<
             return None;
         }
     };
-    let heard = Instant::now();
-    if let Some(place) = followers.get_mut(&envelope.from) {
-        let is_stuck = from == place.asked;
-        if is_stuck || from > place.next {
-            place.next = from;
+    let last_request = Instant::now();
+    if let Some(progress) = followers.get_mut(&envelope.from) {
+        let is_stuck = from == progress.requested;
+        if is_stuck || from > progress.next {
+            progress.next = from;
         }
-        place.asked = from;
-        place.heard = heard;
+        progress.requested = from;
+        progress.last_request = last_request;
     } else if followers.len() < MAX_FOLLOWERS {
-        followers.insert(envelope.from.clone(), Place { next: from, asked: from, heard });
+        followers.insert(envelope.from.clone(), Progress { next: from, requested: from, last_request });
     } else {
         return None;
     }

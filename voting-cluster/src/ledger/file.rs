@@ -1,18 +1,17 @@
-//! A redb file that never passes for another: not for a fresh one, nor for its own past.
+//! A redb file that detects when it was lost, swapped, damaged or rolled back.
 //!
 //! ```text
-//! PATH            the database
-//! PATH.identity   whose it is, and the number of its last commit; locked while it is open
+//!  PATH            the database
+//!  PATH.identity   its owner and its last commit number; locked while open
 //! ```
 //!
-//! * The identity is written and flushed when the database is created, before its first commit. If it
-//!   is there and the database is missing, empty or unreadable, that is damage, never a fresh start.
-//! * Each commit has a number, in the database and, after it is durable, in the identity file. That
-//!   second write is not flushed: a loss of power may take it, which does no harm. But a database
-//!   whose number is lower than the identity file's has lost commits (redb falls back to its former
-//!   state when the latest is damaged, and people restore old copies), and is refused.
-//! * Each value carries a checksum over table, key and value: redb's own are checked when the file
-//!   is opened, ours at every read. A panic of redb over a damaged file is caught and is damage too.
+//! * The identity file is flushed when the database is created, before the first commit. If it exists and the database is
+//!   missing, empty or unreadable, that is damage, never a fresh start.
+//! * Each commit number is written to the database and, once durable, to the identity file. The second write is not flushed,
+//!   because losing it is harmless. A database with a lower number than its identity file has lost commits and is refused. This
+//!   happens when redb falls back from a damaged commit, or when someone restores an old copy.
+//! * Each value has a checksum over table, key and value, verified on every read; redb verifies its own on opening. A redb panic
+//!   on a damaged file is caught and reported as damage.
 
 use std::any::Any;
 use std::fs::{self, File, OpenOptions, TryLockError};
@@ -25,16 +24,16 @@ use redb::{Builder, Database, Durability, ReadTransaction, ReadableDatabase as _
 use thiserror::Error;
 use voting_core::ids::Digest;
 
-/// Pages that redb may keep in memory: the hot end of a ledger, not its history.
+/// The size of redb's page cache: enough for the recent blocks of a ledger.
 const CACHE_BYTES: usize = 64 * 1024 * 1024;
 /// Longest identity.
 const MAX_IDENTITY_BYTES: usize = 512;
-/// Bytes of SHA-256 that guard a value: enough against accidents, and against forgery by who fills the ledger.
+/// The length of the truncated SHA-256 checksum. It resists accidents and collisions crafted by the authors of entries.
 const CHECKSUM_BYTES: usize = 16;
-/// Places in the identity file, a disk sector each, so that a torn write spoils one at most.
-const SECTOR: u64 = 512;
+/// Each field of the identity file has its own disk sector, so a torn write damages at most one.
+const SECTOR_BYTES: u64 = 512;
 const IDENTITY_AT: u64 = 0;
-const COMMITS_AT: u64 = 2 * SECTOR;
+const COMMITS_AT: u64 = 2 * SECTOR_BYTES;
 
 const META: TableDefinition<'_, &str, &[u8]> = TableDefinition::new("meta");
 const IDENTITY: &str = "identity";
@@ -46,7 +45,7 @@ pub(crate) enum FileError {
     /// The bytes are not those that were written.
     #[error("{0}")]
     Damaged(String),
-    /// Somebody else's: its identity.
+    /// The file belongs to this other owner.
     #[error("{0}")]
     Foreign(String),
     /// The operating system or the database refused.
@@ -59,15 +58,15 @@ pub(crate) enum FileError {
 pub(crate) struct DatabaseFile {
     path: PathBuf,
     /// Each read and write shares the lock; closing waits for them.
-    open: RwLock<Option<Open>>,
+    open: RwLock<Option<OpenDatabase>>,
     failed: Mutex<Option<String>>,
 }
 
 #[derive(Debug)]
-struct Open {
+struct OpenDatabase {
     // Before `marker`, which holds the lock: the database is closed first.
     database: Database,
-    marker: Mutex<Marker>,
+    marker: Mutex<IdentityFile>,
 }
 
 impl DatabaseFile {
@@ -75,9 +74,9 @@ impl DatabaseFile {
     pub(crate) fn open(
         path: &Path,
         identity: &str,
-        create: impl FnOnce(&WriteTransaction) -> Result<(), Failure>,
+        create: impl FnOnce(&WriteTransaction) -> Result<(), TransactionError>,
     ) -> Result<Self, FileError> {
-        let mut marker = Marker::open(path)?;
+        let mut marker = IdentityFile::open(path)?;
         let exists = match fs::metadata(path) {
             Ok(_) => true,
             Err(error) if error.kind() == ErrorKind::NotFound => false,
@@ -96,12 +95,13 @@ impl DatabaseFile {
             _ if !exists => Self::create(path, identity, create)?,
             _ => {}
         }
-        let database = caught(path, || Builder::new().set_cache_size(CACHE_BYTES).set_check_integrity_on_open(true).open(path))?;
-        let open = RwLock::new(Some(Open { database, marker: Mutex::new(marker) }));
+        let database =
+            catch_damage(path, || Builder::new().set_cache_size(CACHE_BYTES).set_check_integrity_on_open(true).open(path))?;
+        let open = RwLock::new(Some(OpenDatabase { database, marker: Mutex::new(marker) }));
         let file = Self { path: path.to_owned(), open, failed: Mutex::new(None) };
         let (owner, commits) = file.read(|tx| {
             let meta = tx.open_table(META)?;
-            Ok((sealed_text(&meta, IDENTITY)?, sealed_number(&meta, COMMITS)?))
+            Ok((read_meta_text(&meta, IDENTITY)?, read_meta_number(&meta, COMMITS)?))
         })?;
         if owner != identity {
             return Err(FileError::Foreign(owner));
@@ -121,50 +121,55 @@ impl DatabaseFile {
         Ok(file)
     }
 
-    /// Under another name first, so that a crash leaves either nothing or a whole database.
-    fn create(path: &Path, identity: &str, create: impl FnOnce(&WriteTransaction) -> Result<(), Failure>) -> Result<(), FileError> {
+    /// Creates the database under a temporary name, so that a crash leaves either nothing or a complete file.
+    fn create(
+        path: &Path,
+        identity: &str,
+        create: impl FnOnce(&WriteTransaction) -> Result<(), TransactionError>,
+    ) -> Result<(), FileError> {
         if identity.len() > MAX_IDENTITY_BYTES - 2 - CHECKSUM_BYTES {
             return Err(FileError::Io(format!("an identity of {} bytes is too long", identity.len())));
         }
-        let draft = beside(path, "new");
+        let draft = with_suffix(path, "new");
         match fs::remove_file(&draft) {
             Err(error) if error.kind() != ErrorKind::NotFound => return Err(io_error(&draft, &error)),
             _ => {}
         }
-        caught(path, || {
+        catch_damage(path, || {
             let database = Builder::new().create(&draft)?;
             let mut tx = database.begin_write()?;
             tx.set_durability(Durability::Immediate)?;
             {
                 let mut meta = tx.open_table(META)?;
-                insert_sealed(&mut meta, IDENTITY, identity.as_bytes())?;
-                insert_sealed(&mut meta, COMMITS, &0u64.to_le_bytes())?;
+                write_meta(&mut meta, IDENTITY, identity.as_bytes())?;
+                write_meta(&mut meta, COMMITS, &0u64.to_le_bytes())?;
             }
             create(&tx)?;
             tx.commit()?;
-            Ok::<_, Failure>(())
+            Ok::<_, TransactionError>(())
         })?;
         fs::rename(&draft, path).map_err(|error| io_error(path, &error))?;
         sync_folder(path)
     }
 
     /// Reads one consistent state. Blocks on the disk.
-    pub(crate) fn read<T>(&self, read: impl FnOnce(&ReadTransaction) -> Result<T, Failure>) -> Result<T, FileError> {
-        self.with(|open| caught(&self.path, || read(&open.database.begin_read()?)))
+    pub(crate) fn read<T>(&self, read: impl FnOnce(&ReadTransaction) -> Result<T, TransactionError>) -> Result<T, FileError> {
+        self.with(|open| catch_damage(&self.path, || read(&open.database.begin_read()?)))
     }
 
-    /// Writes durably, with one flush; on `Err` nothing may be relied on and nothing more is
-    /// written, unless it is `Ok(Err(_))`: then `write` itself refused and nothing has changed.
-    /// Blocks on the disk.
+    /// Runs a write transaction and commits it with one flush. Blocks on the disk.
+    ///
+    /// `Ok(Err(_))` means that the closure refused and nothing changed. After `Err` the outcome is unknown, and all later writes
+    /// fail.
     pub(crate) fn write<T, E>(
         &self,
-        write: impl FnOnce(&WriteTransaction) -> Result<Result<T, E>, Failure>,
+        write: impl FnOnce(&WriteTransaction) -> Result<Result<T, E>, TransactionError>,
     ) -> Result<Result<T, E>, FileError> {
         if let Some(reason) = self.failed.lock().unwrap_or_else(PoisonError::into_inner).clone() {
             return Err(FileError::Io(format!("{}: an earlier write failed: {reason}", self.path.display())));
         }
         let written = self.with(|open| {
-            let written = caught(&self.path, || {
+            let written = catch_damage(&self.path, || {
                 let mut tx = open.database.begin_write()?;
                 tx.set_durability(Durability::Immediate)?;
                 let value = match write(&tx)? {
@@ -176,12 +181,12 @@ impl DatabaseFile {
                 };
                 let commit = {
                     let mut meta = tx.open_table(META)?;
-                    let commit = sealed_number(&meta, COMMITS)? + 1;
-                    insert_sealed(&mut meta, COMMITS, &commit.to_le_bytes())?;
+                    let commit = read_meta_number(&meta, COMMITS)? + 1;
+                    write_meta(&mut meta, COMMITS, &commit.to_le_bytes())?;
                     commit
                 };
                 tx.commit()?;
-                Ok::<_, Failure>(Ok((value, commit)))
+                Ok::<_, TransactionError>(Ok((value, commit)))
             })?;
             match written {
                 Ok((value, commit)) => open.marker().write_commit(commit).map(|()| Ok(value)),
@@ -198,15 +203,17 @@ impl DatabaseFile {
         FileError::Damaged(format!("{}: {what}", self.path.display()))
     }
 
-    /// Waits for the reads and writes under way, then closes the file and frees it for others.
+    /// Waits for running reads and writes, then closes and unlocks the file.
     pub(crate) fn close(&self) {
-        let Some(Open { database, marker }) = self.open.write().unwrap_or_else(PoisonError::into_inner).take() else { return };
+        let Some(OpenDatabase { database, marker }) = self.open.write().unwrap_or_else(PoisonError::into_inner).take() else {
+            return;
+        };
         // Closing writes too; over a damaged file it may panic, and the next opening will report it.
         let _ = catch_unwind(AssertUnwindSafe(move || drop(database)));
         drop(marker);
     }
 
-    fn with<T>(&self, run: impl FnOnce(&Open) -> Result<T, FileError>) -> Result<T, FileError> {
+    fn with<T>(&self, run: impl FnOnce(&OpenDatabase) -> Result<T, FileError>) -> Result<T, FileError> {
         match &*self.open.read().unwrap_or_else(PoisonError::into_inner) {
             Some(open) => run(open),
             None => Err(FileError::Io(format!("{} is closed", self.path.display()))),
@@ -214,8 +221,8 @@ impl DatabaseFile {
     }
 }
 
-impl Open {
-    fn marker(&self) -> MutexGuard<'_, Marker> {
+impl OpenDatabase {
+    fn marker(&self) -> MutexGuard<'_, IdentityFile> {
         self.marker.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
@@ -226,22 +233,22 @@ impl Drop for DatabaseFile {
     }
 }
 
-/// What goes wrong inside a transaction.
+/// An error inside a transaction.
 #[derive(Debug)]
-pub(crate) enum Failure {
-    /// The database says so; it may be damage or the disk.
+pub(crate) enum TransactionError {
+    /// A redb error, caused by damage or by the disk.
     Database(Box<redb::Error>),
     /// A value is not what was written.
     Damaged(String),
 }
 
-impl<E: Into<redb::Error>> From<E> for Failure {
+impl<E: Into<redb::Error>> From<E> for TransactionError {
     fn from(error: E) -> Self {
         Self::Database(Box::new(error.into()))
     }
 }
 
-impl Failure {
+impl TransactionError {
     fn at(self, path: &Path) -> FileError {
         use redb::Error as E;
         let path = path.display();
@@ -262,8 +269,8 @@ impl Failure {
     }
 }
 
-/// Runs code that reads a file which may be damaged.
-fn caught<T, E: Into<Failure>>(path: &Path, run: impl FnOnce() -> Result<T, E>) -> Result<T, FileError> {
+/// Runs code that reads the file, and reports a panic as damage.
+fn catch_damage<T, E: Into<TransactionError>>(path: &Path, run: impl FnOnce() -> Result<T, E>) -> Result<T, FileError> {
     match catch_unwind(AssertUnwindSafe(run)) {
         Ok(result) => result.map_err(|error| error.into().at(path)),
         Err(panic) => Err(FileError::Damaged(format!("{}: the database gave up: {}", path.display(), message(panic.as_ref())))),
@@ -275,19 +282,19 @@ fn message(panic: &(dyn Any + Send)) -> &str {
     text.or_else(|| panic.downcast_ref::<&str>().copied()).unwrap_or("no reason given")
 }
 
-/// A value followed by its checksum.
-pub(crate) fn seal(table: &str, key: &[u8], mut value: Vec<u8>) -> Vec<u8> {
+/// Appends a checksum to a value.
+pub(crate) fn append_checksum(table: &str, key: &[u8], mut value: Vec<u8>) -> Vec<u8> {
     let sum = checksum(table, key, &value);
     value.extend_from_slice(&sum);
     value
 }
 
-/// The value that [`seal`] was given.
-pub(crate) fn unseal<'a>(table: &str, key: &[u8], sealed: &'a [u8]) -> Result<&'a [u8], Failure> {
-    let parts = sealed.len().checked_sub(CHECKSUM_BYTES).and_then(|at| sealed.split_at_checked(at));
+/// Verifies and removes the checksum that [`append_checksum`] added.
+pub(crate) fn strip_checksum<'a>(table: &str, key: &[u8], stored: &'a [u8]) -> Result<&'a [u8], TransactionError> {
+    let parts = stored.len().checked_sub(CHECKSUM_BYTES).and_then(|at| stored.split_at_checked(at));
     match parts {
         Some((value, sum)) if checksum(table, key, value) == sum => Ok(value),
-        _ => Err(Failure::Damaged(format!("a value in the table `{table}` does not match its checksum"))),
+        _ => Err(TransactionError::Damaged(format!("a value in the table `{table}` does not match its checksum"))),
     }
 }
 
@@ -299,38 +306,37 @@ fn checksum(table: &str, key: &[u8], value: &[u8]) -> [u8; CHECKSUM_BYTES] {
 }
 
 /// Writes a value of the table `meta`.
-fn insert_sealed(meta: &mut redb::Table<'_, &'static str, &'static [u8]>, key: &str, value: &[u8]) -> Result<(), Failure> {
-    meta.insert(key, seal("meta", key.as_bytes(), value.to_vec()).as_slice())?;
+fn write_meta(meta: &mut redb::Table<'_, &'static str, &'static [u8]>, key: &str, value: &[u8]) -> Result<(), TransactionError> {
+    meta.insert(key, append_checksum("meta", key.as_bytes(), value.to_vec()).as_slice())?;
     Ok(())
 }
 
-fn sealed_value(meta: &impl redb::ReadableTable<&'static str, &'static [u8]>, key: &str) -> Result<Vec<u8>, Failure> {
-    let missing = || Failure::Damaged(format!("the record `{key}` is missing"));
-    let sealed = meta.get(key)?.ok_or_else(missing)?;
-    Ok(unseal("meta", key.as_bytes(), sealed.value())?.to_vec())
+fn read_meta(meta: &impl redb::ReadableTable<&'static str, &'static [u8]>, key: &str) -> Result<Vec<u8>, TransactionError> {
+    let missing = || TransactionError::Damaged(format!("the record `{key}` is missing"));
+    let stored = meta.get(key)?.ok_or_else(missing)?;
+    Ok(strip_checksum("meta", key.as_bytes(), stored.value())?.to_vec())
 }
 
-fn sealed_text(meta: &impl redb::ReadableTable<&'static str, &'static [u8]>, key: &str) -> Result<String, Failure> {
-    String::from_utf8(sealed_value(meta, key)?).map_err(|_| Failure::Damaged(format!("the record `{key}` is not text")))
+fn read_meta_text(meta: &impl redb::ReadableTable<&'static str, &'static [u8]>, key: &str) -> Result<String, TransactionError> {
+    String::from_utf8(read_meta(meta, key)?).map_err(|_| TransactionError::Damaged(format!("the record `{key}` is not text")))
 }
 
-fn sealed_number(meta: &impl redb::ReadableTable<&'static str, &'static [u8]>, key: &str) -> Result<u64, Failure> {
-    let bytes = sealed_value(meta, key)?.try_into();
-    bytes.map(u64::from_le_bytes).map_err(|_| Failure::Damaged(format!("the record `{key}` is not a number")))
+fn read_meta_number(meta: &impl redb::ReadableTable<&'static str, &'static [u8]>, key: &str) -> Result<u64, TransactionError> {
+    let bytes = read_meta(meta, key)?.try_into();
+    bytes.map(u64::from_le_bytes).map_err(|_| TransactionError::Damaged(format!("the record `{key}` is not a number")))
 }
 
-/// The identity file: who the database belongs to, and two places that take turns to hold the
-/// number of its last commit.
+/// The identity file. It holds the database's owner, and the last commit number in two alternating slots.
 #[derive(Debug)]
-struct Marker {
+struct IdentityFile {
     path: PathBuf,
     file: File,
     was_written: bool,
 }
 
-impl Marker {
+impl IdentityFile {
     fn open(database: &Path) -> Result<Self, FileError> {
-        let path = beside(database, "identity");
+        let path = with_suffix(database, "identity");
         let file = OpenOptions::new().read(true).write(true).create(true).truncate(false).open(&path);
         let file = file.map_err(|error| io_error(&path, &error))?;
         match file.try_lock() {
@@ -344,37 +350,37 @@ impl Marker {
         Ok(Self { path, file, was_written: length > 0 })
     }
 
-    /// Owner and last commit; no owner if it was never written, or not to the end.
+    /// Returns the owner and the last commit number. The owner is `None` if it was never completely written.
     fn read(&mut self) -> Result<(Option<String>, u64), FileError> {
         let mut bytes = Vec::new();
-        let whole = COMMITS_AT + 2 * SECTOR;
+        let whole = COMMITS_AT + 2 * SECTOR_BYTES;
         let read = self.file.seek(SeekFrom::Start(0)).and_then(|_| (&self.file).take(whole).read_to_end(&mut bytes));
         read.map_err(|error| io_error(&self.path, &error))?;
         let at = |start: u64, length: usize| bytes.get(start as usize..start as usize + length);
         let owner = at(IDENTITY_AT, 2).and_then(|length| {
             let length = usize::from(u16::from_le_bytes([length[0], length[1]]));
-            let sealed = at(IDENTITY_AT + 2, length + CHECKSUM_BYTES)?;
-            String::from_utf8(unseal("marker", b"identity", sealed).ok()?.to_vec()).ok()
+            let stored = at(IDENTITY_AT + 2, length + CHECKSUM_BYTES)?;
+            String::from_utf8(strip_checksum("marker", b"identity", stored).ok()?.to_vec()).ok()
         });
         let commit = |start: u64| {
-            let sealed = at(start, 8 + CHECKSUM_BYTES)?;
-            Some(u64::from_le_bytes(unseal("marker", b"commit", sealed).ok()?.try_into().ok()?))
+            let stored = at(start, 8 + CHECKSUM_BYTES)?;
+            Some(u64::from_le_bytes(strip_checksum("marker", b"commit", stored).ok()?.try_into().ok()?))
         };
-        let last = commit(COMMITS_AT).max(commit(COMMITS_AT + SECTOR)).unwrap_or(0);
+        let last = commit(COMMITS_AT).max(commit(COMMITS_AT + SECTOR_BYTES)).unwrap_or(0);
         Ok((owner, last))
     }
 
     fn write_identity(&mut self, identity: &str) -> Result<(), FileError> {
         let mut bytes = (identity.len() as u16).to_le_bytes().to_vec();
-        bytes.extend(seal("marker", b"identity", identity.as_bytes().to_vec()));
+        bytes.extend(append_checksum("marker", b"identity", identity.as_bytes().to_vec()));
         let written = self.write_at(IDENTITY_AT, &bytes).and_then(|()| self.file.sync_all());
         written.map_err(|error| io_error(&self.path, &error))?;
         sync_folder(&self.path)
     }
 
     fn write_commit(&mut self, commit: u64) -> Result<(), FileError> {
-        let bytes = seal("marker", b"commit", commit.to_le_bytes().to_vec());
-        self.write_at(COMMITS_AT + commit % 2 * SECTOR, &bytes).map_err(|error| io_error(&self.path, &error))
+        let bytes = append_checksum("marker", b"commit", commit.to_le_bytes().to_vec());
+        self.write_at(COMMITS_AT + commit % 2 * SECTOR_BYTES, &bytes).map_err(|error| io_error(&self.path, &error))
     }
 
     fn write_at(&mut self, start: u64, bytes: &[u8]) -> io::Result<()> {
@@ -383,7 +389,7 @@ impl Marker {
     }
 }
 
-pub(super) fn beside(path: &Path, ending: &str) -> PathBuf {
+pub(super) fn with_suffix(path: &Path, ending: &str) -> PathBuf {
     let mut name = path.as_os_str().to_owned();
     name.push(".");
     name.push(ending);
@@ -394,7 +400,7 @@ fn io_error(path: &Path, error: &io::Error) -> FileError {
     FileError::Io(format!("{}: {error}", path.display()))
 }
 
-/// A new name in a folder survives a loss of power once the folder is flushed.
+/// Flushes the parent folder, so that a new file name survives a power failure.
 fn sync_folder(path: &Path) -> Result<(), FileError> {
     if !cfg!(unix) {
         return Ok(()); // elsewhere folders cannot be opened as files

@@ -1,5 +1,5 @@
-//! A ledger in memory: for simulations and tests of what stands above it. It forgets everything with
-//! the process, so an authority that restarts with it may contradict its own votes.
+//! An in-memory ledger for simulations and tests. It is not durable, so an authority that restarts with it may contradict its own
+//! votes.
 
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
@@ -10,7 +10,7 @@ use voting_core::seams::{JournalRecord, Ledger, LedgerBatch, LedgerError, Ledger
 
 use super::rules::{check_next, is_above, not_next};
 
-/// A ledger in memory, of the chain of its first block.
+/// An in-memory [`Ledger`]. Its first block determines the chain.
 #[derive(Debug, Default)]
 pub struct MemoryLedger {
     inner: Mutex<Inner>,

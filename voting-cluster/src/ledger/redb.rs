@@ -1,16 +1,15 @@
 //! A ledger on disk: one redb file, one flush per commit.
 //!
 //! ```text
-//!  write ─▶ [bounded channel] ─▶ writer thread: all batches that wait ─▶ one commit ─▶ each caller
-//!  journal, blocks ─▶ a snapshot, on a thread for blocking work
+//!  write ─▶ [bounded channel] ─▶ writer thread: all waiting batches ─▶ one commit ─▶ each caller
+//!  journal, blocks ─▶ a snapshot, on a blocking thread
 //! ```
 //!
-//! A thread of its own takes the batches, so that those which arrive during one flush share the next.
-//! Each batch is checked by itself: a refused one changes nothing and does not harm its neighbours.
+//! Batches that arrive during one flush share the next (group commit). Each batch is validated separately, so a refused one does
+//! not affect the others.
 //!
-//! Invariant: the record `state` names the head, the number of journal records and the sum of their
-//! checksums, and is written with them. What a reader finds in one snapshot must agree with it, so
-//! that a record which went missing is damage, not an empty journal.
+//! Invariant: every commit updates the `state` record with the head, the number of journal records and the sum of their
+//! checksums. Readers compare their snapshot with it, so a missing record is detected as damage.
 
 use std::collections::VecDeque;
 use std::path::Path;
@@ -26,12 +25,12 @@ use voting_core::codec::Canonical;
 use voting_core::ids::{BlockHash, ChainId, Height, View};
 use voting_core::seams::{Archives, JournalRecord, Ledger, LedgerBatch, LedgerError, LedgerHead};
 
-use super::file::{DatabaseFile, Failure, FileError, beside, seal, unseal};
+use super::file::{DatabaseFile, FileError, TransactionError, append_checksum, strip_checksum, with_suffix};
 use super::rules::{check_next, is_above, not_next};
 use crate::archive::ArchiveFolder;
 
-/// Batches that wait for the writer; then callers wait.
-const WAITING_BATCHES: usize = 64;
+/// The capacity of the writer's queue. Callers wait when it is full.
+const MAX_WAITING_BATCHES: usize = 64;
 
 const STATE: TableDefinition<'_, (), &[u8]> = TableDefinition::new("state");
 const JOURNAL: TableDefinition<'_, u64, &[u8]> = TableDefinition::new("journal");
@@ -47,13 +46,13 @@ impl From<FileError> for LedgerError {
     }
 }
 
-/// What the rest of the file must agree with.
+/// A summary that the other tables must match.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
 struct State {
     head: Option<(Height, View, BlockHash)>,
     next_record: u64,
     records: u64,
-    /// Sum of the records' checksums, modulo 2^128: it can be kept up to date while records come and go.
+    /// The sum of the records' checksums modulo 2^128, which can be updated incrementally.
     sum: u128,
 }
 
@@ -71,25 +70,26 @@ impl State {
         self.head.map_or(Height(0), |(height, ..)| height)
     }
 
-    fn read(table: &impl ReadableTable<(), &'static [u8]>) -> Result<Self, Failure> {
-        let missing = || Failure::Damaged("the record of its state is missing".to_owned());
-        let sealed = table.get(())?.ok_or_else(missing)?;
-        Self::from_canonical(unseal("state", &[], sealed.value())?).map_err(|error| Failure::Damaged(error.to_string()))
+    fn read(table: &impl ReadableTable<(), &'static [u8]>) -> Result<Self, TransactionError> {
+        let missing = || TransactionError::Damaged("the record of its state is missing".to_owned());
+        let stored = table.get(())?.ok_or_else(missing)?;
+        Self::from_canonical(strip_checksum("state", &[], stored.value())?)
+            .map_err(|error| TransactionError::Damaged(error.to_string()))
     }
 
-    fn write(&self, table: &mut Table<'_, (), &'static [u8]>) -> Result<(), Failure> {
-        table.insert((), seal("state", &[], self.to_canonical()).as_slice())?;
+    fn write(&self, table: &mut Table<'_, (), &'static [u8]>) -> Result<(), TransactionError> {
+        table.insert((), append_checksum("state", &[], self.to_canonical()).as_slice())?;
         Ok(())
     }
 }
 
-/// A durable ledger of one authority in one chain. Its archives lie beside it, in the folder `PATH.archives`.
+/// The durable ledger of one authority in one chain. Its archives are in the folder `PATH.archives`.
 #[derive(Debug)]
 pub struct RedbLedger {
     file: Arc<DatabaseFile>,
     head: Arc<Mutex<Option<LedgerHead>>>,
     archives: Option<Arc<dyn Archives>>,
-    // Both are there until the ledger is dropped.
+    // Both are `Some` until the ledger is dropped.
     jobs: Option<mpsc::Sender<Job>>,
     writer: Option<JoinHandle<()>>,
 }
@@ -101,12 +101,11 @@ struct Job {
 }
 
 impl RedbLedger {
-    /// Opens the ledger of an authority in a chain, or founds it. Reads and checks the whole file:
-    /// about a second per gigabyte.
+    /// Opens or creates an authority's ledger. This verifies the whole file, at about one second per gigabyte.
     ///
     /// # Errors
-    /// [`LedgerError::Foreign`] if it is another's, [`LedgerError::Damaged`] if it is not what was
-    /// written, [`LedgerError::Io`] if it is open elsewhere or the disk fails.
+    /// [`LedgerError::Foreign`] if it belongs to another authority or chain, [`LedgerError::Damaged`] if it is corrupt,
+    /// [`LedgerError::Io`] if it is open elsewhere or the disk fails.
     pub fn open(path: impl AsRef<Path>, chain: ChainId, authority: &str) -> Result<Self, LedgerError> {
         let identity = format!("authority {authority} in chain {chain}");
         let file = DatabaseFile::open(path.as_ref(), &identity, |tx| {
@@ -124,24 +123,24 @@ impl RedbLedger {
         let file = Arc::new(file);
         let head = Arc::new(Mutex::new(state.head()));
         let writer = Writer { chain, file: Arc::clone(&file), state, index, head: Arc::clone(&head) };
-        let (jobs, waiting) = mpsc::channel(WAITING_BATCHES);
+        let (jobs, waiting) = mpsc::channel(MAX_WAITING_BATCHES);
         let thread = std::thread::Builder::new().name(format!("ledger-{authority}"));
         let thread = thread.spawn(move || writer.run(waiting)).map_err(|error| LedgerError::Io(error.to_string()))?;
-        let archives = Arc::new(ArchiveFolder::open(beside(path.as_ref(), "archives")));
+        let archives = Arc::new(ArchiveFolder::open(with_suffix(path.as_ref(), "archives")));
         Ok(Self { file, head, archives: Some(archives), jobs: Some(jobs), writer: Some(thread) })
     }
 
-    /// The same ledger with another place for its archives. With none, finished elections stay in memory.
+    /// Replaces the archive backend. With `None`, finished elections stay in memory.
     #[must_use]
     pub fn with_archives(mut self, archives: Option<Arc<dyn Archives>>) -> Self {
         self.archives = archives;
         self
     }
 
-    /// Reads one snapshot where it may block.
+    /// Reads one snapshot on a blocking thread.
     async fn read<T: Send + 'static>(
         &self,
-        read: impl FnOnce(&redb::ReadTransaction) -> Result<T, Failure> + Send + 'static,
+        read: impl FnOnce(&redb::ReadTransaction) -> Result<T, TransactionError> + Send + 'static,
     ) -> Result<T, LedgerError> {
         let file = Arc::clone(&self.file);
         let read = tokio::task::spawn_blocking(move || file.read(read)).await;
@@ -198,12 +197,12 @@ impl Drop for RedbLedger {
     fn drop(&mut self) {
         self.jobs = None;
         if let Some(writer) = self.writer.take() {
-            let _ = writer.join(); // it finishes what it was given; a panic of it has been reported
+            let _ = writer.join(); // it drains its queue first; a panic was already reported
         }
     }
 }
 
-/// Owns the right to write.
+/// The state of the only thread that writes.
 struct Writer {
     chain: ChainId,
     file: Arc<DatabaseFile>,
@@ -215,8 +214,8 @@ struct Writer {
 
 impl Writer {
     fn run(mut self, mut waiting: mpsc::Receiver<Job>) {
-        let mut jobs = Vec::with_capacity(WAITING_BATCHES);
-        while waiting.blocking_recv_many(&mut jobs, WAITING_BATCHES) > 0 {
+        let mut jobs = Vec::with_capacity(MAX_WAITING_BATCHES);
+        while waiting.blocking_recv_many(&mut jobs, MAX_WAITING_BATCHES) > 0 {
             self.commit(std::mem::take(&mut jobs));
         }
     }
@@ -252,7 +251,7 @@ impl Writer {
 
     /// Applies a batch, or refuses it before anything has changed. On a failure of the database the
     /// file refuses all further writes, so that state and index no longer matter.
-    fn apply(&mut self, tables: &mut Tables<'_>, batch: LedgerBatch) -> Result<Result<(), LedgerError>, Failure> {
+    fn apply(&mut self, tables: &mut Tables<'_>, batch: LedgerBatch) -> Result<Result<(), LedgerError>, TransactionError> {
         let mut head = self.state.head();
         let mut fresh: Vec<FinalizedBlock> = Vec::with_capacity(batch.blocks.len());
         for block in batch.blocks {
@@ -272,7 +271,7 @@ impl Writer {
         }
         for block in fresh {
             let height = block.block.header.height.0;
-            tables.blocks.insert(height, seal("blocks", &height.to_le_bytes(), block.to_canonical()).as_slice())?;
+            tables.blocks.insert(height, append_checksum("blocks", &height.to_le_bytes(), block.to_canonical()).as_slice())?;
         }
         self.state.head = head.map(|head| (head.height, head.view, head.hash));
         for record in batch.journal {
@@ -284,13 +283,13 @@ impl Writer {
         Ok(Ok(()))
     }
 
-    fn append_record(&mut self, tables: &mut Tables<'_>, record: JournalRecord) -> Result<(), Failure> {
+    fn append_record(&mut self, tables: &mut Tables<'_>, record: JournalRecord) -> Result<(), TransactionError> {
         let number = self.state.next_record;
         let mut value = record.view.0.to_le_bytes().to_vec();
         value.extend_from_slice(&record.bytes);
-        let sealed = seal("journal", &number.to_le_bytes(), value);
-        let sum = record_sum(&sealed);
-        tables.journal.insert(number, sealed.as_slice())?;
+        let stored = append_checksum("journal", &number.to_le_bytes(), value);
+        let sum = record_sum(&stored);
+        tables.journal.insert(number, stored.as_slice())?;
         self.index.push_back((number, sum, record.view));
         self.state.next_record += 1;
         self.state.records += 1;
@@ -298,7 +297,7 @@ impl Writer {
         Ok(())
     }
 
-    fn prune(&mut self, tables: &mut Tables<'_>, below: View) -> Result<(), Failure> {
+    fn prune(&mut self, tables: &mut Tables<'_>, below: View) -> Result<(), TransactionError> {
         for (number, sum, _) in self.index.iter().filter(|(.., view)| *view < below) {
             tables.journal.remove(number)?;
             self.state.records -= 1;
@@ -315,46 +314,53 @@ struct Tables<'tx> {
     blocks: Table<'tx, u64, &'static [u8]>,
 }
 
-/// The end of a sealed record is its checksum.
-fn record_sum(sealed: &[u8]) -> u128 {
-    sealed.last_chunk().map_or(0, |sum| u128::from_le_bytes(*sum))
+/// Returns the checksum at the end of a stored record.
+fn record_sum(stored: &[u8]) -> u128 {
+    stored.last_chunk().map_or(0, |sum| u128::from_le_bytes(*sum))
 }
 
-/// Number, checksum and content of every record, which must be those the state speaks of.
-fn read_journal(table: &impl ReadableTable<u64, &'static [u8]>, state: &State) -> Result<Vec<(u64, u128, JournalRecord)>, Failure> {
+/// Returns the number, checksum and content of every journal record, after checking them against `state`.
+fn read_journal(
+    table: &impl ReadableTable<u64, &'static [u8]>,
+    state: &State,
+) -> Result<Vec<(u64, u128, JournalRecord)>, TransactionError> {
     let mut records = Vec::new();
     let mut sum = 0u128;
     for row in table.iter()? {
-        let (number, sealed) = row?;
-        let (number, sealed) = (number.value(), sealed.value());
-        let value = unseal("journal", &number.to_le_bytes(), sealed)?;
+        let (number, stored) = row?;
+        let (number, stored) = (number.value(), stored.value());
+        let value = strip_checksum("journal", &number.to_le_bytes(), stored)?;
         let (view, bytes) =
-            value.split_first_chunk().ok_or_else(|| Failure::Damaged(format!("journal record {number} has no view")))?;
+            value.split_first_chunk().ok_or_else(|| TransactionError::Damaged(format!("journal record {number} has no view")))?;
         let record = JournalRecord { view: View(u64::from_le_bytes(*view)), bytes: bytes.to_vec() };
-        sum = sum.wrapping_add(record_sum(sealed));
-        records.push((number, record_sum(sealed), record));
+        sum = sum.wrapping_add(record_sum(stored));
+        records.push((number, record_sum(stored), record));
     }
     if records.len() as u64 != state.records || sum != state.sum {
-        return Err(Failure::Damaged(format!("the journal has {} records, but should have {}", records.len(), state.records)));
+        return Err(TransactionError::Damaged(format!(
+            "the journal has {} records, but should have {}",
+            records.len(),
+            state.records
+        )));
     }
     Ok(records)
 }
 
-fn read_block(table: &impl ReadableTable<u64, &'static [u8]>, height: u64) -> Result<FinalizedBlock, Failure> {
-    let sealed = table.get(height)?.ok_or_else(|| Failure::Damaged(format!("block {height} is missing")))?;
-    let bytes = unseal("blocks", &height.to_le_bytes(), sealed.value())?;
-    FinalizedBlock::from_canonical(bytes).map_err(|error| Failure::Damaged(format!("block {height}: {error}")))
+fn read_block(table: &impl ReadableTable<u64, &'static [u8]>, height: u64) -> Result<FinalizedBlock, TransactionError> {
+    let stored = table.get(height)?.ok_or_else(|| TransactionError::Damaged(format!("block {height} is missing")))?;
+    let bytes = strip_checksum("blocks", &height.to_le_bytes(), stored.value())?;
+    FinalizedBlock::from_canonical(bytes).map_err(|error| TransactionError::Damaged(format!("block {height}: {error}")))
 }
 
-/// The last block must be the head, and there must be as many as its height says.
-fn check_head(table: &redb::ReadOnlyTable<u64, &'static [u8]>, state: &State) -> Result<(), Failure> {
+/// Checks that the last block is the head, and that the number of blocks equals its height.
+fn check_head(table: &redb::ReadOnlyTable<u64, &'static [u8]>, state: &State) -> Result<(), TransactionError> {
     let (length, height) = (table.len()?, state.height().0);
     if length != height {
-        return Err(Failure::Damaged(format!("there are {length} blocks, but should be {height}")));
+        return Err(TransactionError::Damaged(format!("there are {length} blocks, but should be {height}")));
     }
     let last = if height > 0 { Some(LedgerHead::of(&read_block(table, height)?.block.header)) } else { None };
     if last != state.head() {
-        return Err(Failure::Damaged(format!("block {height} is not the head")));
+        return Err(TransactionError::Damaged(format!("block {height} is not the head")));
     }
     Ok(())
 }

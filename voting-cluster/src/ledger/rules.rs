@@ -1,10 +1,10 @@
-//! What may be appended to a ledger: the same for every backend.
+//! The rules for appending blocks, shared by all ledger backends.
 
 use voting_core::block::{FinalizedBlock, Parent};
 use voting_core::ids::{ChainId, Height};
 use voting_core::seams::{LedgerError, LedgerHead};
 
-/// Whether a block lies above the head, where [`check_next`] decides; else it must be in the chain already.
+/// Whether a block is above the head. If so, [`check_next`] applies; otherwise it must already be stored.
 pub(super) fn is_above(head: Option<LedgerHead>, block: &FinalizedBlock) -> bool {
     block.block.header.height > height_of(head)
 }

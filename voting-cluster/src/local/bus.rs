@@ -1,8 +1,6 @@
-//! The bus of a Redis Cluster, led through relays that can be cut: what one server says to another
-//! passes here, so that a server can be isolated while clients still reach it.
+//! Relays for the Redis Cluster bus, so that a test can isolate a server from its peers while clients still reach it.
 //!
-//! Each server announces its relay's port in place of its own and dials from a loopback address of its
-//! own, by which the relays know who is calling.
+//! Each server announces its relay's port and dials from its own loopback address, which identifies it to the relays.
 
 use std::collections::BTreeSet;
 use std::io::{self, ErrorKind, Read as _, Write as _};
@@ -12,12 +10,12 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::thread;
 use std::time::Duration;
 
-/// How often a relay that has nothing to carry looks whether it is cut or at its end.
-const LOOK: Duration = Duration::from_millis(20);
+/// How often an idle relay checks whether it was cut or stopped.
+const POLL_INTERVAL: Duration = Duration::from_millis(20);
 /// Servers dial from 127.0.1.0 plus their number.
-const CALLERS: [u8; 3] = [127, 0, 1];
+const CALLER_SUBNET: [u8; 3] = [127, 0, 1];
 
-/// Relays between servers; end with this value.
+/// The relays between the servers. Dropping this stops them.
 #[derive(Debug, Default)]
 pub(super) struct Bus(Arc<State>);
 
@@ -38,7 +36,7 @@ impl State {
 impl Bus {
     /// The address from which a server dials.
     pub(super) fn caller(server: usize) -> Ipv4Addr {
-        let [a, b, c] = CALLERS;
+        let [a, b, c] = CALLER_SUBNET;
         Ipv4Addr::new(a, b, c, server as u8 + 1)
     }
 
@@ -51,7 +49,7 @@ impl Bus {
                 match listener.accept() {
                     Ok((stream, from)) => {
                         let caller = match from.ip() {
-                            IpAddr::V4(ip) if ip.octets()[..3] == CALLERS => usize::from(ip.octets()[3]).wrapping_sub(1),
+                            IpAddr::V4(ip) if ip.octets()[..3] == CALLER_SUBNET => usize::from(ip.octets()[3]).wrapping_sub(1),
                             _ => usize::MAX,
                         };
                         if state.is_cut(caller, server) {
@@ -61,7 +59,7 @@ impl Bus {
                         let Ok(onward) = TcpStream::connect((Ipv4Addr::LOCALHOST, target)) else { continue };
                         carry(&state, (caller, server), stream, onward);
                     }
-                    Err(error) if error.kind() == ErrorKind::WouldBlock => thread::sleep(LOOK),
+                    Err(error) if error.kind() == ErrorKind::WouldBlock => thread::sleep(POLL_INTERVAL),
                     Err(_) => return,
                 }
             }
@@ -73,7 +71,7 @@ impl Bus {
         self.0.isolated.lock().unwrap_or_else(PoisonError::into_inner).insert(server);
     }
 
-    /// Restores what [`Bus::isolate`] cut.
+    /// Undoes [`Bus::isolate`].
     pub(super) fn restore(&self, server: usize) {
         self.0.isolated.lock().unwrap_or_else(PoisonError::into_inner).remove(&server);
     }
@@ -96,7 +94,7 @@ fn carry(state: &Arc<State>, ends: (usize, usize), one: TcpStream, other: TcpStr
     for (from, to) in [(one, other_too), (other, one_too)] {
         let state = Arc::clone(state);
         thread::spawn(move || {
-            let _ = pump(&state, ends, &from, &to); // whichever way it ends, both ends learn of it
+            let _ = pump(&state, ends, &from, &to); // any outcome closes both ends
             let _ = from.shutdown(std::net::Shutdown::Both);
             let _ = to.shutdown(std::net::Shutdown::Both);
         });
@@ -105,7 +103,7 @@ fn carry(state: &Arc<State>, ends: (usize, usize), one: TcpStream, other: TcpStr
 
 fn pump(state: &State, (one, other): (usize, usize), mut from: &TcpStream, mut to: &TcpStream) -> io::Result<()> {
     from.set_nonblocking(false)?;
-    from.set_read_timeout(Some(LOOK))?;
+    from.set_read_timeout(Some(POLL_INTERVAL))?;
     to.set_nodelay(true)?;
     let mut buffer = [0; 16 * 1024];
     while !state.is_cut(one, other) {

@@ -1,5 +1,4 @@
-//! Processes and Redis servers on this machine: for tests, demonstrations and benchmarks. What cannot be
-//! started panics with the reason: there is nothing to go on with.
+//! Local processes and Redis servers for tests, demonstrations and benchmarks. A failure to start one panics.
 
 mod bus;
 mod part;

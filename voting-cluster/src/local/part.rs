@@ -4,8 +4,8 @@ use std::path::Path;
 
 use super::{Process, Spawn};
 
-/// Starts an authority (`node`) or a gateway (`gateway`) with its configuration and further settings (`KEY=VALUE`).
-/// The log stands beside the configuration.
+/// Starts `voting node` or `voting gateway` with a configuration and `KEY=VALUE` overrides. The log is written next to the
+/// configuration.
 ///
 /// # Panics
 /// If it cannot be started.

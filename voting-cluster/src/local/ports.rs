@@ -4,12 +4,12 @@ use std::net::{Ipv4Addr, TcpListener};
 use std::ops::Range;
 use std::sync::{Mutex, PoisonError};
 
-/// Below those that the system hands out to callers, and those of Redis servers.
+/// Below the system's ephemeral ports and the ports of local Redis servers.
 const PORTS: Range<u16> = 10_000..19_000;
-/// Processes begin at different places, so that they do not race for the same ports.
-const APART: u16 = 20;
+/// Processes start their search this far apart, so that they do not race for the same ports.
+const START_SPACING: u16 = 20;
 
-/// The first of so many consecutive ports that are free, and that nobody else in this process was given.
+/// Finds `count` consecutive free ports that this process has not handed out before, and returns the first.
 ///
 /// # Panics
 /// If there are none.
@@ -18,8 +18,8 @@ pub fn free_ports(count: u16) -> u16 {
     static NEXT: Mutex<Option<u16>> = Mutex::new(None);
     let is_free = |port: u16| TcpListener::bind((Ipv4Addr::LOCALHOST, port)).is_ok();
     let mut next = NEXT.lock().unwrap_or_else(PoisonError::into_inner);
-    let places = PORTS.end.saturating_sub(PORTS.start) / APART;
-    let first = PORTS.start + (std::process::id() % u32::from(places)) as u16 * APART;
+    let places = PORTS.end.saturating_sub(PORTS.start) / START_SPACING;
+    let first = PORTS.start + (std::process::id() % u32::from(places)) as u16 * START_SPACING;
     let start = next.unwrap_or(first);
     let last = PORTS.end - count;
     let found = (start..last).chain(PORTS.start..last).find(|base| (*base..*base + count).all(is_free));

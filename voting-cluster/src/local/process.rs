@@ -11,9 +11,9 @@ use std::time::{Duration, Instant};
 
 use rustix::process::{Pid, Signal, kill_process, test_kill_process};
 
-/// The child is started in the background, its number is told, and it is killed when the pipe ends.
-/// The shell waits for it, so that it leaves no zombie, and says so.
-const KEEPER: &str = r#"
+/// A shell script that starts the child, prints its process id, and kills it when the pipe closes. It waits for the child, so no
+/// zombie remains.
+const SUPERVISOR_SCRIPT: &str = r#"
 exec 3>&2 4<&0 </dev/null
 "$@" 1>&3 3>&- 4<&- &
 child=$!
@@ -26,21 +26,21 @@ wait "$child"
 kill "$guard"
 "#;
 
-/// Longest wait for a process to end that was killed.
-const ENDS_WITHIN: Duration = Duration::from_secs(10);
-/// Longest wait for one to stand still: a write to a busy disk ends first.
-const STOPS_WITHIN: Duration = Duration::from_secs(60);
+/// How long to wait for a process to exit.
+const EXIT_TIMEOUT: Duration = Duration::from_secs(10);
+/// How long to wait for a process to pause. A write to a busy disk must finish first.
+const PAUSE_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// A program to start.
 #[derive(Debug)]
 pub struct Spawn<'a> {
-    /// What to call it in messages.
+    /// Its name in messages.
     pub name: String,
     /// The program.
     pub program: &'a Path,
     /// Its arguments.
     pub args: Vec<String>,
-    /// Variables of its environment, beside those of the test.
+    /// Additional environment variables.
     pub env: Vec<(String, String)>,
     /// Where its output goes, appended.
     pub log: &'a Path,
@@ -51,7 +51,7 @@ pub struct Spawn<'a> {
 pub struct Process {
     name: String,
     pid: Pid,
-    keeper: Child,
+    supervisor: Child,
     _pipe: ChildStdin,
 }
 
@@ -63,8 +63,8 @@ impl Process {
     #[must_use]
     pub fn start(spawn: Spawn<'_>) -> Self {
         let log = File::options().create(true).append(true).open(spawn.log).expect("the log can be written");
-        let mut keeper = Command::new("sh")
-            .args(["-c", KEEPER, "keeper"])
+        let mut supervisor = Command::new("sh")
+            .args(["-c", SUPERVISOR_SCRIPT, "keeper"])
             .arg(spawn.program)
             .args(&spawn.args)
             .envs(spawn.env)
@@ -73,28 +73,28 @@ impl Process {
             .stderr(log)
             .spawn()
             .unwrap_or_else(|error| panic!("{} cannot be started: {error}", spawn.name));
-        let pipe = keeper.stdin.take().expect("stdin is piped");
-        let mut told = String::new();
-        let output = keeper.stdout.take().expect("stdout is piped");
-        BufReader::new(output).read_line(&mut told).expect("the shell tells the number of its child");
-        let number: i32 = told.trim().parse().unwrap_or_else(|_| panic!("{}: the shell said `{told}`", spawn.name));
+        let pipe = supervisor.stdin.take().expect("stdin is piped");
+        let mut pid_line = String::new();
+        let output = supervisor.stdout.take().expect("stdout is piped");
+        BufReader::new(output).read_line(&mut pid_line).expect("the shell tells the number of its child");
+        let number: i32 = pid_line.trim().parse().unwrap_or_else(|_| panic!("{}: the shell said `{pid_line}`", spawn.name));
         let pid = Pid::from_raw(number).expect("a process has a number");
-        Self { name: spawn.name, pid, keeper, _pipe: pipe }
+        Self { name: spawn.name, pid, supervisor, _pipe: pipe }
     }
 
-    /// Its number in the system.
+    /// The process id.
     #[must_use]
     pub fn id(&self) -> u32 {
         self.pid.as_raw_nonzero().get().unsigned_abs()
     }
 
-    /// Whether it runs, or is stopped.
+    /// Whether the process exists, running or paused.
     #[must_use]
     pub fn is_alive(&mut self) -> bool {
-        matches!(self.keeper.try_wait(), Ok(None)) && test_kill_process(self.pid).is_ok()
+        matches!(self.supervisor.try_wait(), Ok(None)) && test_kill_process(self.pid).is_ok()
     }
 
-    /// Kills it as a loss of power would, and waits until it is gone.
+    /// Sends SIGKILL and waits for the process to exit.
     ///
     /// # Panics
     /// If it does not end, or had ended before.
@@ -104,7 +104,7 @@ impl Process {
         self.wait();
     }
 
-    /// Asks it to end, and waits until it has.
+    /// Sends SIGTERM and waits for the process to exit.
     ///
     /// # Panics
     /// If it does not end in time.
@@ -113,28 +113,28 @@ impl Process {
         self.wait();
     }
 
-    /// Stops it where it stands, as a machine that hangs would, and waits until all of its threads stand.
+    /// Sends SIGSTOP to simulate a hung machine, and waits until all threads have stopped.
     ///
     /// # Panics
     /// If it is not running, or does not stop.
     pub fn pause(&self) {
         self.signal(Signal::STOP);
-        // One thread gets the signal and stops the others. They work on while that one waits for a processor or for the disk.
+        // One thread receives the signal and stops the others. They keep running while it waits for a processor or the disk.
         let started = Instant::now();
         while self.has_running_thread() {
-            assert!(started.elapsed() < STOPS_WITHIN, "{} does not stop", self.name);
+            assert!(started.elapsed() < PAUSE_TIMEOUT, "{} does not stop", self.name);
             std::thread::sleep(Duration::from_millis(1));
         }
     }
 
-    /// By proc_pid_stat(5); never on a system without it.
+    /// Reads the thread states from proc_pid_stat(5). Always `false` on a system without `/proc`.
     fn has_running_thread(&self) -> bool {
         let threads = std::fs::read_dir(format!("/proc/{}/task", self.id())).into_iter().flatten().flatten();
         let mut stats = threads.filter_map(|thread| std::fs::read_to_string(thread.path().join("stat")).ok());
         stats.any(|stat| stat.rsplit_once(") ").is_some_and(|(_, state)| !state.starts_with(['T', 't', 'Z', 'X'])))
     }
 
-    /// Lets it go on.
+    /// Sends SIGCONT.
     ///
     /// # Panics
     /// If it is gone.
@@ -142,7 +142,7 @@ impl Process {
         self.signal(Signal::CONT);
     }
 
-    /// Sends it SIGUSR1, by which an authority is told to step its clock.
+    /// Sends SIGUSR1, which makes an authority step its clock.
     ///
     /// # Panics
     /// If it is gone.
@@ -161,7 +161,7 @@ impl Process {
     pub fn wait(&mut self) {
         let started = Instant::now();
         while self.is_alive() {
-            assert!(started.elapsed() < ENDS_WITHIN, "{} does not end", self.name);
+            assert!(started.elapsed() < EXIT_TIMEOUT, "{} does not end", self.name);
             std::thread::sleep(Duration::from_millis(5));
         }
     }
@@ -170,8 +170,8 @@ impl Process {
 impl Drop for Process {
     fn drop(&mut self) {
         if self.is_alive() {
-            let _ = kill_process(self.pid, Signal::KILL); // a stopped one dies of this, too
+            let _ = kill_process(self.pid, Signal::KILL); // also kills a paused process
         }
-        let _ = self.keeper.wait();
+        let _ = self.supervisor.wait();
     }
 }

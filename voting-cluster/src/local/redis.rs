@@ -13,22 +13,21 @@ use super::bus::Bus;
 use super::{Process, Spawn};
 use crate::redis::{Namespace, RedisConfig, Topology};
 
-/// A server that does not answer after this long has not started.
-const STARTS_WITHIN: Duration = Duration::from_secs(20);
-/// The cluster has formed, or recovered, within this.
-const FORMS_WITHIN: Duration = Duration::from_secs(40);
-/// Pause between two looks at a condition.
-const LOOK: Duration = Duration::from_millis(20);
-/// Ports of servers, for clients and for each other: below those that the system hands out to callers, or a server that
-/// was killed might find its port taken when it is started again.
+/// How long a server may take to start.
+const START_TIMEOUT: Duration = Duration::from_secs(20);
+/// How long the cluster may take to form or recover.
+const CLUSTER_TIMEOUT: Duration = Duration::from_secs(40);
+/// The interval at which a condition is polled.
+const POLL_INTERVAL: Duration = Duration::from_millis(20);
+/// Client and bus ports. They are below the system's ephemeral ports, so a killed server finds its port free when it restarts.
 const PORTS: std::ops::Range<u16> = 20_000..32_000;
-/// Time after which members count each other as failed.
+/// The servers' `cluster-node-timeout`.
 pub const NODE_TIMEOUT: Duration = Duration::from_millis(2_000);
 
 /// A server by its number.
 pub type ServerId = usize;
 
-/// Servers that end with this value.
+/// Local Redis servers. Dropping this kills them.
 #[derive(Debug)]
 pub struct RedisServers {
     folder: TempDir,
@@ -40,21 +39,21 @@ pub struct RedisServers {
 #[derive(Debug)]
 struct Server {
     port: u16,
-    /// Where it listens for the others, behind its relay.
+    /// Its real bus port, behind the relay.
     bus: u16,
-    /// Where the others reach it.
+    /// The bus port that it announces.
     relay: u16,
     process: Option<Process>,
 }
 
 /// Ports given out in this process, so that parallel tests do not take each other's.
-static TAKEN: Mutex<BTreeSet<u16>> = Mutex::new(BTreeSet::new());
+static ASSIGNED_PORTS: Mutex<BTreeSet<u16>> = Mutex::new(BTreeSet::new());
 
 /// A port that is free.
 fn free_port() -> u16 {
     let is_free = |port: u16| TcpListener::bind((Ipv4Addr::LOCALHOST, port)).is_ok();
-    let mut taken = TAKEN.lock().expect("no test panicked while it took a port");
-    // Where to begin differs between processes, so that those do not race for the same ports.
+    let mut taken = ASSIGNED_PORTS.lock().expect("no test panicked while it took a port");
+    // Each process starts at a different port, to avoid races.
     let offset = (std::process::id() * 97 + taken.len() as u32 * 7) % u32::from(PORTS.end - PORTS.start);
     let from = PORTS.start + offset as u16;
     let port = (from..PORTS.end).chain(PORTS.start..from).find(|port| !taken.contains(port) && is_free(*port));
@@ -76,7 +75,7 @@ fn program() -> PathBuf {
 }
 
 impl RedisServers {
-    /// A cluster of so many masters with a replica each, formed and healthy.
+    /// Starts a cluster with one replica per master, and waits until it is healthy.
     ///
     /// # Panics
     /// If redis-server is not installed, or the cluster does not form.
@@ -87,7 +86,7 @@ impl RedisServers {
         servers
     }
 
-    /// One server that is no cluster.
+    /// Starts one standalone server.
     ///
     /// # Panics
     /// If redis-server is not installed, or does not start.
@@ -96,7 +95,7 @@ impl RedisServers {
         Self::start(1, false)
     }
 
-    /// No servers: a place to put others.
+    /// Returns a placeholder without servers.
     ///
     /// # Panics
     /// If there is no temporary folder.
@@ -125,7 +124,7 @@ impl RedisServers {
         servers
     }
 
-    /// Starts a server that is not running, with what it had on disk.
+    /// Starts a stopped server with its existing data.
     ///
     /// # Panics
     /// If it does not start.
@@ -178,8 +177,8 @@ impl RedisServers {
         server.process = Some(Process::start(spawn));
         let started = Instant::now();
         while self.try_ask::<String>(id, &cmd("PING")).is_err() {
-            assert!(started.elapsed() < STARTS_WITHIN, "server {id} does not start:\n{}", self.log(id));
-            std::thread::sleep(LOOK);
+            assert!(started.elapsed() < START_TIMEOUT, "server {id} does not start:\n{}", self.log(id));
+            std::thread::sleep(POLL_INTERVAL);
         }
     }
 
@@ -208,7 +207,7 @@ impl RedisServers {
     /// Waits until all slots are served and every running replica follows its master.
     ///
     /// # Panics
-    /// If that does not come true.
+    /// On timeout.
     pub fn settle(&self) {
         self.until("the cluster to be healthy", |servers| {
             servers.running().into_iter().all(|id| {
@@ -224,12 +223,12 @@ impl RedisServers {
     /// Waits for a condition.
     ///
     /// # Panics
-    /// If it does not come true.
+    /// On timeout.
     pub fn until(&self, what: &str, condition: impl Fn(&Self) -> bool) {
         let started = Instant::now();
         while !condition(self) {
-            assert!(started.elapsed() < FORMS_WITHIN, "waited in vain for {what}");
-            std::thread::sleep(LOOK);
+            assert!(started.elapsed() < CLUSTER_TIMEOUT, "waited in vain for {what}");
+            std::thread::sleep(POLL_INTERVAL);
         }
     }
 
@@ -239,7 +238,7 @@ impl RedisServers {
         self.servers.len()
     }
 
-    /// Whether there is none.
+    /// Whether there are no servers.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.servers.is_empty()
@@ -266,7 +265,7 @@ impl RedisServers {
         (0..self.len()).filter(|id| self.try_ask::<Value>(*id, &cmd("PING")).is_ok()).collect()
     }
 
-    /// Running servers that say that they are masters with slots.
+    /// Returns the running servers that report being masters with slots.
     #[must_use]
     pub fn masters(&self) -> Vec<ServerId> {
         let is_master = |id: &ServerId| {
@@ -277,7 +276,7 @@ impl RedisServers {
         if self.is_cluster { self.running().into_iter().filter(is_master).collect() } else { self.running() }
     }
 
-    /// Running servers that say that they are replicas.
+    /// Returns the other running servers: the replicas.
     #[must_use]
     pub fn replicas(&self) -> Vec<ServerId> {
         let masters = self.masters();
@@ -307,7 +306,7 @@ impl RedisServers {
         self.servers.iter().position(|server| server.port == port).expect("it is one of ours")
     }
 
-    /// What the cluster says about itself.
+    /// Returns the topology that the cluster reports.
     ///
     /// # Panics
     /// If no server answers.
@@ -317,7 +316,7 @@ impl RedisServers {
         Topology::parse(self.ask(id, cmd("CLUSTER").arg("SHARDS"))).expect("the shards can be read")
     }
 
-    /// Kills a server as a loss of power would.
+    /// Kills a server with SIGKILL.
     ///
     /// # Panics
     /// If it is not running.
@@ -325,7 +324,7 @@ impl RedisServers {
         self.process(id).kill();
     }
 
-    /// Stops a server where it stands: it keeps its connections and says nothing.
+    /// Pauses a server. Its connections stay open, but it does not respond.
     ///
     /// # Panics
     /// If it is not running.
@@ -333,7 +332,7 @@ impl RedisServers {
         self.process(id).pause();
     }
 
-    /// Lets a paused server go on.
+    /// Resumes a paused server.
     ///
     /// # Panics
     /// If it is gone.
@@ -341,13 +340,13 @@ impl RedisServers {
         self.process(id).resume();
     }
 
-    /// Cuts a server off from the other servers, while clients still reach it: a master then goes on accepting writes
-    /// that will be lost, until it notices.
+    /// Isolates a server from its peers while clients still reach it. Until it notices, a master accepts writes that will be
+    /// lost.
     pub fn cut_off(&self, id: ServerId) {
         self.bus.isolate(id);
     }
 
-    /// Ends what [`RedisServers::cut_off`] began.
+    /// Undoes [`RedisServers::cut_off`].
     ///
     /// # Panics
     /// If nothing was cut.
@@ -356,10 +355,10 @@ impl RedisServers {
         self.bus.restore(id);
     }
 
-    /// Forgets everything on all masters.
+    /// Deletes all keys on all masters.
     ///
     /// # Panics
-    /// If a master does not do as told.
+    /// If a master returns an error.
     pub fn flush(&self) {
         for id in self.masters() {
             self.ask::<()>(id, &cmd("FLUSHALL"));
@@ -369,7 +368,7 @@ impl RedisServers {
     /// Deletes all keys that match a pattern of Redis, on all masters; returns how many there were.
     ///
     /// # Panics
-    /// If a master does not do as told.
+    /// If a master returns an error.
     pub fn delete(&self, pattern: &str) -> usize {
         let mut deleted = 0;
         for id in self.masters() {
@@ -384,7 +383,7 @@ impl RedisServers {
     /// Moves a slot with its keys to another master, as an operator would; clients see ASK, then MOVED.
     ///
     /// # Panics
-    /// If a server does not do as told.
+    /// If a server returns an error.
     pub fn migrate_slot(&self, slot: u16, to: ServerId) {
         let from = self.master_of_slot(slot);
         assert_ne!(from, to, "the slot is there already");
@@ -409,7 +408,7 @@ impl RedisServers {
     /// Sends a command to one server.
     ///
     /// # Panics
-    /// If it does not answer, or says no.
+    /// If it does not respond, or returns an error.
     pub fn ask<T: FromRedisValue>(&self, id: ServerId, command: &Cmd) -> T {
         self.try_ask(id, command).unwrap_or_else(|error| panic!("server {id}: {error}"))
     }
@@ -417,7 +416,7 @@ impl RedisServers {
     /// Sends a command to one server.
     ///
     /// # Errors
-    /// Whatever it says, or that it does not answer within a second.
+    /// The server's error, or a timeout.
     pub fn try_ask<T: FromRedisValue>(&self, id: ServerId, command: &Cmd) -> RedisResult<T> {
         let second = Duration::from_secs(1);
         let client = Client::open(format!("redis://127.0.0.1:{}", self.servers[id].port))?;
@@ -427,7 +426,7 @@ impl RedisServers {
         command.query(&mut connection)
     }
 
-    /// The server's own words.
+    /// Returns a server's log.
     #[must_use]
     pub fn log(&self, id: ServerId) -> String {
         std::fs::read_to_string(self.folder.path().join(id.to_string()).join("server.log")).unwrap_or_default()

@@ -1,5 +1,4 @@
-//! Holding locks while work goes on: renewed at a third of the lease, released in the background, and
-//! the work is dropped when the lease is lost.
+//! A guard that renews a lock's lease in the background, and cancels the protected work if the lease is lost.
 
 use std::future::Future;
 use std::sync::Arc;
@@ -10,15 +9,15 @@ use tokio::task::JoinHandle;
 use tokio::time::{Instant, sleep_until, timeout_at};
 use voting_core::seams::{FencingToken, Lease, LockError, LockManager};
 
-/// Part of the lease that is left unused: for clocks that run at slightly different rates, and for the way.
-const MARGIN: u32 = 10;
+/// One tenth of the lease is left unused, to allow for clock drift and network delay.
+const MARGIN_DIVISOR: u32 = 10;
 
-/// A lock that is held as long as this value lives and Redis, or whoever keeps the locks, agrees.
+/// Holds a lock until it is dropped or the lease is lost. It renews after each third of the lease.
 pub struct LockGuard {
     lease: Lease,
     is_released: bool,
     lost: watch::Receiver<bool>,
-    keeper: JoinHandle<()>,
+    renewal: JoinHandle<()>,
     locks: Arc<dyn LockManager>,
 }
 
@@ -29,27 +28,27 @@ impl std::fmt::Debug for LockGuard {
 }
 
 impl LockGuard {
-    /// Waits for a lock, at most so long, and keeps it.
+    /// Waits up to `timeout` for a lock, and starts renewing it.
     ///
     /// # Errors
     /// As [`LockManager::acquire`].
     pub async fn acquire(locks: Arc<dyn LockManager>, name: &str, lease: Duration, timeout: Duration) -> Result<Self, LockError> {
         let began = Instant::now();
         loop {
-            let asked = Instant::now();
-            let granted = locks.acquire(name, lease, timeout.saturating_sub(asked - began)).await?;
-            // The lease runs from some moment after it was asked for. After a wait, or an answer that came late, nobody
-            // here knows from which: it is renewed, and runs from before that at the earliest.
-            if asked.elapsed() < lease / MARGIN {
-                return Ok(Self::keep(locks, granted, asked));
+            let requested_at = Instant::now();
+            let granted = locks.acquire(name, lease, timeout.saturating_sub(requested_at - began)).await?;
+            // The lease began at an unknown moment after the request. If the response was slow, renew it to get a recent lower
+            // bound for its start.
+            if requested_at.elapsed() < lease / MARGIN_DIVISOR {
+                return Ok(Self::hold(locks, granted, requested_at));
             }
             let renewed = Instant::now();
             match locks.renew(&granted).await {
-                Ok(()) => return Ok(Self::keep(locks, granted, renewed)),
-                Err(LockError::Lost { .. }) if began.elapsed() < timeout => {} // it had ended on the way
+                Ok(()) => return Ok(Self::hold(locks, granted, renewed)),
+                Err(LockError::Lost { .. }) if began.elapsed() < timeout => {} // it expired in transit
                 Err(LockError::Lost { .. }) => return Err(LockError::Timeout { name: name.to_owned(), waited: timeout }),
                 Err(error) => {
-                    // If this does not get through, the lease ends by itself.
+                    // If the release fails, the lease expires.
                     tokio::spawn(async move { locks.release(&granted).await });
                     return Err(error);
                 }
@@ -57,11 +56,10 @@ impl LockGuard {
         }
     }
 
-    /// Waits for several locks, all or none. They are taken in the order of their names, so that two who
-    /// want the same ones never wait for each other.
+    /// Acquires all of the locks or none. They are taken in name order, which prevents deadlock.
     ///
     /// # Errors
-    /// As [`LockManager::acquire`]; what was acquired before is released.
+    /// As [`LockManager::acquire`]. Locks already acquired are released.
     pub async fn acquire_all(
         locks: &Arc<dyn LockManager>,
         names: &[&str],
@@ -80,13 +78,13 @@ impl LockGuard {
         Ok(guards)
     }
 
-    fn keep(locks: Arc<dyn LockManager>, lease: Lease, granted: Instant) -> Self {
+    fn hold(locks: Arc<dyn LockManager>, lease: Lease, granted: Instant) -> Self {
         let (lose, lost) = watch::channel(false);
-        let keeper = tokio::spawn(keep(Arc::clone(&locks), lease.clone(), granted, lose));
-        Self { lease, is_released: false, lost, keeper, locks }
+        let renewal = tokio::spawn(renew_until_lost(Arc::clone(&locks), lease.clone(), granted, lose));
+        Self { lease, is_released: false, lost, renewal, locks }
     }
 
-    /// To be checked where the effect happens.
+    /// The fencing token, for the protected resource to check.
     #[must_use]
     pub const fn token(&self) -> FencingToken {
         self.lease.token
@@ -100,10 +98,10 @@ impl LockGuard {
 
     /// Completes when the lease is lost.
     pub async fn lost(&self) {
-        let _ = self.lost.clone().wait_for(|lost| *lost).await; // the keeper is gone: so is the lease
+        let _ = self.lost.clone().wait_for(|lost| *lost).await; // without the renewal task the lease is lost too
     }
 
-    /// Does work as long as the lease is held; the work is dropped when it is lost.
+    /// Runs `work`, and cancels it if the lease is lost.
     ///
     /// # Errors
     /// [`LockError::Lost`].
@@ -120,7 +118,7 @@ impl LockGuard {
     /// # Errors
     /// As [`LockManager::release`].
     pub async fn release(mut self) -> Result<(), LockError> {
-        self.keeper.abort();
+        self.renewal.abort();
         self.is_released = true;
         self.locks.release(&self.lease).await
     }
@@ -128,33 +126,33 @@ impl LockGuard {
 
 impl Drop for LockGuard {
     fn drop(&mut self) {
-        self.keeper.abort();
+        self.renewal.abort();
         if self.is_released {
             return;
         }
         let (locks, lease) = (Arc::clone(&self.locks), self.lease.clone());
         if let Ok(runtime) = tokio::runtime::Handle::try_current() {
-            // If this does not get through, the lease ends by itself.
+            // If the release fails, the lease expires.
             runtime.spawn(async move { locks.release(&lease).await });
         }
     }
 }
 
-/// Renews until the lease is lost, or cannot be known to be held.
-async fn keep(locks: Arc<dyn LockManager>, lease: Lease, granted: Instant, lose: watch::Sender<bool>) {
-    let usable = lease.duration - lease.duration / MARGIN;
+/// Renews the lease until it is lost or may have expired.
+async fn renew_until_lost(locks: Arc<dyn LockManager>, lease: Lease, granted: Instant, lose: watch::Sender<bool>) {
+    let usable = lease.duration - lease.duration / MARGIN_DIVISOR;
     let mut ends = granted + usable;
     let mut renew_at = granted + lease.duration / 3;
     loop {
         sleep_until(renew_at.min(ends)).await;
-        let asked = Instant::now();
-        if asked >= ends {
+        let requested_at = Instant::now();
+        if requested_at >= ends {
             break;
         }
         match timeout_at(ends, locks.renew(&lease)).await {
             Ok(Ok(())) => {
-                ends = asked + usable;
-                renew_at = asked + lease.duration / 3;
+                ends = requested_at + usable;
+                renew_at = requested_at + lease.duration / 3;
             }
             Ok(Err(LockError::Lost { .. })) | Err(_) => break,
             Ok(Err(_)) => renew_at = Instant::now() + lease.duration / 20, // it may be reachable again in time
@@ -174,27 +172,27 @@ mod tests {
     const LEASE: Duration = Duration::from_secs(10);
     const PATIENCE: Duration = Duration::from_secs(60);
 
-    /// A lock whose answers are late: the first by so long.
+    /// A lock manager that delays its responses.
     #[derive(Default)]
-    struct Late {
+    struct SlowLocks {
         answers: Mutex<Vec<Duration>>,
         granted: Mutex<Vec<Instant>>,
     }
 
-    impl Late {
+    impl SlowLocks {
         fn by(seconds: &[u64]) -> Arc<Self> {
             let answers = seconds.iter().rev().map(|seconds| Duration::from_secs(*seconds)).collect();
             Arc::new(Self { answers: Mutex::new(answers), ..Self::default() })
         }
 
-        /// Until when the last lease lasts.
+        /// When the last lease expires.
         fn ends(&self) -> Instant {
             *self.granted.lock().unwrap().last().unwrap() + LEASE
         }
     }
 
     #[async_trait]
-    impl LockManager for Late {
+    impl LockManager for SlowLocks {
         async fn acquire(&self, name: &str, lease: Duration, _: Duration) -> Result<Lease, LockError> {
             let token = {
                 let mut granted = self.granted.lock().unwrap();
@@ -221,7 +219,7 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn a_late_answer_does_not_prolong_the_lease() {
-        let locks = Late::by(&[9]);
+        let locks = SlowLocks::by(&[9]);
         let guard = LockGuard::acquire(Arc::clone(&locks) as _, "a", LEASE, PATIENCE).await.unwrap();
         assert_eq!((guard.token(), locks.granted.lock().unwrap().len()), (FencingToken(1), 2), "it was renewed at once");
         assert!(locks.ends() >= Instant::now() + LEASE, "and lasts");
@@ -229,12 +227,12 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn an_answer_after_the_end_of_the_lease_is_none() {
-        let locks = Late::by(&[11, 0]);
+        let locks = SlowLocks::by(&[11, 0]);
         let guard = LockGuard::acquire(Arc::clone(&locks) as _, "a", LEASE, PATIENCE).await.unwrap();
         assert_eq!(guard.token(), FencingToken(2), "acquired anew");
         assert!(guard.is_held() && locks.ends() >= Instant::now() + LEASE);
         let timeout = Duration::from_secs(5);
-        let never = LockGuard::acquire(Late::by(&[11]), "a", LEASE, timeout).await.unwrap_err();
+        let never = LockGuard::acquire(SlowLocks::by(&[11]), "a", LEASE, timeout).await.unwrap_err();
         assert_eq!(never, LockError::Timeout { name: "a".to_owned(), waited: timeout });
     }
 }

@@ -1,8 +1,7 @@
-//! Locks in memory: for one process, and as the reference for the others.
+//! In-memory locks: the backend for one process, and the reference for other backends.
 //!
-//! Waiters stand in a line per lock. Only the first one watches the lease of the holder; whoever
-//! changes what the first one sees (release, a waiter leaving, an arrival that finds the lease
-//! ended) wakes it.
+//! Each lock has a queue of waiters. Only the first one watches the holder's lease. It is woken by a release, by a waiter that
+//! leaves, and by a newcomer that finds the lease expired.
 
 use std::collections::{HashMap, VecDeque};
 use std::fmt;
@@ -15,13 +14,12 @@ use tokio::time::{Instant, timeout_at};
 use voting_core::seams::lock::MAX_LOCK_NAME_BYTES;
 use voting_core::seams::{Clock, FencingToken, Lease, LockError, LockManager};
 
-/// Waiters in one line: more than that is a mistake, or an attack.
+/// The maximum number of waiters per lock. More indicates a bug or an attack.
 pub const MAX_WAITERS: usize = 10_000;
-/// Longest single wait: keeps deadlines far from the end of time.
-const LONGEST_WAIT: Duration = Duration::from_secs(86_400);
+/// Caps a wait, so that its deadline cannot overflow.
+const MAX_WAIT: Duration = Duration::from_secs(86_400);
 
-/// Named locks in memory. Fencing tokens are counted over all of them, so that a forgotten lock
-/// needs no memory.
+/// An in-memory [`LockManager`]. All locks share one counter for fencing tokens, so an unused lock takes no memory.
 pub struct MemoryLocks {
     clock: Arc<dyn Clock>,
     inner: Mutex<Inner>,
@@ -29,13 +27,13 @@ pub struct MemoryLocks {
 
 #[derive(Default)]
 struct Inner {
-    locks: HashMap<String, Line>,
+    locks: HashMap<String, LockState>,
     tokens: u64,
     tickets: u64,
 }
 
 #[derive(Default)]
-struct Line {
+struct LockState {
     holder: Option<Holder>,
     waiters: VecDeque<(u64, Arc<Notify>)>,
 }
@@ -46,7 +44,7 @@ struct Holder {
     until: Duration,
 }
 
-impl Line {
+impl LockState {
     /// Time until the lease ends, or `None` when the lock is free.
     fn held_for(&mut self, now: Duration) -> Option<Duration> {
         self.holder.take_if(|holder| holder.until <= now);
@@ -61,8 +59,8 @@ impl Line {
 }
 
 impl Inner {
-    /// The holder under this lease, if it still is one.
-    fn holder(&mut self, lease: &Lease, now: Duration) -> Result<&mut Line, LockError> {
+    /// Returns the lock's state if `lease` still holds it.
+    fn holder(&mut self, lease: &Lease, now: Duration) -> Result<&mut LockState, LockError> {
         let line = self
             .locks
             .get_mut(&lease.name)
@@ -85,12 +83,12 @@ impl Inner {
     }
 }
 
-/// A place in line; leaves it when dropped.
+/// A place in a lock's queue. Dropping it leaves the queue.
 struct Ticket<'a> {
     locks: &'a MemoryLocks,
     name: &'a str,
     number: u64,
-    called: Arc<Notify>,
+    wakeup: Arc<Notify>,
 }
 
 impl Drop for Ticket<'_> {
@@ -105,27 +103,27 @@ impl Drop for Ticket<'_> {
 }
 
 impl MemoryLocks {
-    /// No locks, with leases measured by the clock's monotonic time.
+    /// Creates a lock manager that measures leases in the clock's monotonic time.
     #[must_use]
     pub fn new(clock: Arc<dyn Clock>) -> Self {
         Self { clock, inner: Mutex::default() }
     }
 
     fn queue_up<'a>(&'a self, name: &'a str) -> Result<Ticket<'a>, LockError> {
-        let called = Arc::new(Notify::new());
+        let wakeup = Arc::new(Notify::new());
         let mut inner = self.inner();
-        self.forget_ended(&mut inner);
+        self.sweep_expired(&mut inner);
         inner.tickets += 1;
         let number = inner.tickets;
         let line = inner.locks.entry(name.to_owned()).or_default();
         if line.waiters.len() >= MAX_WAITERS {
             return Err(LockError::Unavailable(format!("{MAX_WAITERS} already wait for the lock `{name}`")));
         }
-        line.waiters.push_back((number, Arc::clone(&called)));
-        Ok(Ticket { locks: self, name, number, called })
+        line.waiters.push_back((number, Arc::clone(&wakeup)));
+        Ok(Ticket { locks: self, name, number, wakeup })
     }
 
-    /// The lease if it is this ticket's turn, else how long to sleep at most.
+    /// Grants the lease if it is this ticket's turn. Otherwise returns the longest time to sleep.
     fn try_grant(&self, ticket: &Ticket<'_>, lease: Duration) -> Result<Lease, Duration> {
         let now = self.clock.monotonic();
         let mut inner = self.inner();
@@ -136,15 +134,15 @@ impl MemoryLocks {
             None if is_first => Ok(inner.grant(ticket.name, lease, now)),
             None => {
                 line.wake_first();
-                Err(LONGEST_WAIT)
+                Err(MAX_WAIT)
             }
             Some(remaining) if is_first => Err(remaining),
-            Some(_) => Err(LONGEST_WAIT),
+            Some(_) => Err(MAX_WAIT),
         }
     }
 
-    /// Locks whose holders died and that nobody asked for again.
-    fn forget_ended(&self, inner: &mut Inner) {
+    /// Occasionally removes expired locks that have no waiters.
+    fn sweep_expired(&self, inner: &mut Inner) {
         const SWEEP_ABOVE: usize = 1_024;
         if inner.locks.len() > SWEEP_ABOVE && inner.tickets.is_multiple_of(SWEEP_ABOVE as u64) {
             let now = self.clock.monotonic();
@@ -152,7 +150,6 @@ impl MemoryLocks {
         }
     }
 
-    /// No step between two changes of the maps can panic, so a poisoned lock still guards good maps.
     fn inner(&self) -> MutexGuard<'_, Inner> {
         self.inner.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -167,7 +164,7 @@ impl LockManager for MemoryLocks {
         if lease.is_zero() {
             return Err(LockError::Invalid("a lease of no duration".to_owned()));
         }
-        let deadline = Instant::now() + timeout.min(LONGEST_WAIT);
+        let deadline = Instant::now() + timeout.min(MAX_WAIT);
         let ticket = self.queue_up(name)?;
         loop {
             let pause = match self.try_grant(&ticket, lease) {
@@ -178,8 +175,8 @@ impl LockManager for MemoryLocks {
             if now >= deadline {
                 return Err(LockError::Timeout { name: name.to_owned(), waited: timeout });
             }
-            // Woken or not: look again.
-            let _ = timeout_at(deadline.min(now + pause.min(LONGEST_WAIT)), ticket.called.notified()).await;
+            // Try again after a wake-up or the timeout.
+            let _ = timeout_at(deadline.min(now + pause.min(MAX_WAIT)), ticket.wakeup.notified()).await;
         }
     }
 
@@ -262,7 +259,7 @@ mod tests {
         while waiters(&locks) == 0 {
             tokio::task::yield_now().await;
         }
-        clock.advance(LONG); // no timer has fired: only the next to come sees it
+        clock.advance(LONG); // no timer has fired, so only the next caller notices
         assert!(matches!(locks.acquire("a", LONG, Duration::ZERO).await, Err(LockError::Timeout { .. })));
         assert!(first.await.unwrap().is_ok());
     }

@@ -4,13 +4,13 @@
 //!  NS:{lock:NAME}:ephemeral:holder   string: owner and token, gone when the lease ends
 //!  NS:{lock:NAME}:ephemeral:fence    hash: the last token, the last release
 //!  NS:{lock:NAME}:ephemeral:line     sorted set: waiters by arrival
-//!  NS:{lock:NAME}:ephemeral:alive    sorted set: waiters by when they were last heard of
+//!  NS:{lock:NAME}:ephemeral:alive    sorted set: waiters by the time of their last poll
 //!  NS:{client:ID}:ephemeral:turn     channel: a lock that this process waits for is free
 //! ```
 //!
 //! A token is the server's time in microseconds, or one more than the last token if that is higher: it
-//! grows even if a failover loses the counter, as long as the servers' clocks are not far apart. What
-//! must be exclusive whatever happens takes its token from a finalized height instead.
+//! grows even if a failover loses the counter, as long as the servers' clocks are not far apart. For
+//! unconditional exclusion, use a final block height as the token instead.
 
 use std::fmt;
 use std::sync::Arc;
@@ -24,18 +24,18 @@ use voting_core::seams::{FencingToken, Lease, LockError, LockManager};
 
 use crate::redis::{Redis, RedisError, Script, Subscriber, Subscription, convert, random_number};
 
-/// A waiter looks again after this long although nobody woke it.
-const LOOK_EVERY: Duration = Duration::from_millis(400);
-/// A waiter not heard of for this long has lost its place in line.
-const FORGOTTEN: Duration = Duration::from_millis(1_500);
-/// Longest single wait or lease: keeps deadlines far from the end of time.
-const LONGEST: Duration = Duration::from_secs(86_400);
-/// What a lock leaves behind is forgotten after this long without use.
-const KEPT: Duration = Duration::from_secs(2 * 86_400);
+/// A waiter polls at this interval, in case a wake-up was lost.
+const POLL_INTERVAL: Duration = Duration::from_millis(400);
+/// A waiter that has not polled for this long loses its place.
+const WAITER_TTL: Duration = Duration::from_millis(1_500);
+/// Caps waits and leases, so that deadlines cannot overflow.
+const MAX_WAIT: Duration = Duration::from_secs(86_400);
+/// A lock's fencing state expires after this long without use.
+const FENCE_TTL: Duration = Duration::from_secs(2 * 86_400);
 
-/// KEYS: holder, fence, line, alive. ARGV: owner and channel of the waiter, lease in ms, whether to wait,
-/// how long a waiter is remembered in ms, how long the lock is remembered in ms, owner.
-/// Answers the token, or how long the lease still lasts (-1: free, but others come first).
+/// KEYS: holder, fence, line, alive. ARGV: waiter (owner and channel), lease in ms, whether to wait, waiter TTL in ms, fence TTL
+/// in ms, owner.
+/// Returns the token, or the remaining lease (-1 if the lock is free but others are ahead).
 static ACQUIRE: Script = Script::new(
     r"
 local waiter, lease, waits, forgotten, kept, owner = ARGV[1], ARGV[2], ARGV[3], tonumber(ARGV[4]), ARGV[5], ARGV[6]
@@ -79,7 +79,7 @@ return redis.call('PEXPIRE', KEYS[1], ARGV[2])
 ",
 );
 
-/// KEYS: holder, fence, line. ARGV: owner and token, this call. Answers whether it was held, and who is next.
+/// KEYS: holder, fence, line. ARGV: owner and token, call id. Returns whether the lock was held, and the next waiter.
 static RELEASE: Script = Script::new(
     r"
 local next = redis.call('ZRANGE', KEYS[3], 0, 0)[1] or ''
@@ -93,8 +93,8 @@ return {0, ''}
 ",
 );
 
-/// KEYS: holder, line, alive. ARGV: waiter. Frees what its call took without learning of it; answers who is next if
-/// the lock is free.
+/// KEYS: holder, line, alive. ARGV: waiter. Also releases a lock that the waiter acquired without seeing the response. Returns
+/// the next waiter if the lock is free.
 static LEAVE: Script = Script::new(
     r"
 redis.call('ZREM', KEYS[2], ARGV[1])
@@ -106,7 +106,7 @@ return redis.call('ZRANGE', KEYS[2], 0, 0)[1] or ''
 ",
 );
 
-/// A [`LockManager`] on a Redis Cluster or a single server; clones share one place to be woken at.
+/// A [`LockManager`] on a Redis Cluster or a single server. Clones share one wake-up channel.
 #[derive(Clone)]
 pub struct RedisLocks(Arc<Inner>);
 
@@ -129,7 +129,7 @@ impl RedisLocks {
         parts.map(|part| self.0.redis.keys().lock(name, part))
     }
 
-    /// Everybody of this process who waits looks again when one of them is called.
+    /// Subscribes to the wake-up channel. Each message wakes all waiters of this process.
     async fn listen(&self) {
         let inner = &self.0;
         let listening = inner.woken.get_or_init(|| async {
@@ -142,7 +142,7 @@ impl RedisLocks {
     async fn wake(&self, waiter: &str) {
         let Some((_, client)) = waiter.split_once(':') else { return };
         let channel = self.0.redis.keys().lock_client(client);
-        // A call that is lost is made up for by the next look.
+        // The next poll makes up for a lost wake-up.
         let _ = self.0.redis.ask(::redis::cmd("SPUBLISH").arg(channel).arg("")).await;
     }
 
@@ -153,22 +153,22 @@ impl RedisLocks {
     }
 }
 
-/// Leaves the line, and frees what a call that was given up may have acquired.
-struct InLine<'a> {
+/// Cleans up after a cancelled `acquire`: leaves the queue, and releases the lock if it was granted.
+struct PendingAcquire<'a> {
     locks: &'a RedisLocks,
     name: &'a str,
     waiter: &'a str,
     is_done: bool,
 }
 
-impl Drop for InLine<'_> {
+impl Drop for PendingAcquire<'_> {
     fn drop(&mut self) {
         if self.is_done {
             return;
         }
         let (locks, name, waiter) = (self.locks.clone(), self.name.to_owned(), self.waiter.to_owned());
         if let Ok(runtime) = tokio::runtime::Handle::try_current() {
-            // If this does not get through, line and lease end by themselves.
+            // If this fails, the queue entry and the lease expire.
             runtime.spawn(async move { locks.leave(&name, &waiter).await });
         }
     }
@@ -180,12 +180,12 @@ impl From<RedisError> for LockError {
     }
 }
 
-/// Time in milliseconds as a script takes it.
+/// Formats a duration as a script argument in milliseconds.
 fn millis(time: Duration) -> String {
-    time.min(LONGEST * 365).as_millis().max(1).to_string()
+    time.min(MAX_WAIT * 365).as_millis().max(1).to_string()
 }
 
-fn held_as(lease: &Lease) -> String {
+fn holder_value(lease: &Lease) -> String {
     format!("{:032x}:{}", lease.owner, lease.token)
 }
 
@@ -198,7 +198,7 @@ impl LockManager for RedisLocks {
         if lease.is_zero() {
             return Err(LockError::Invalid("a lease of no duration".to_owned()));
         }
-        let deadline = Instant::now() + timeout.min(LONGEST);
+        let deadline = Instant::now() + timeout.min(MAX_WAIT);
         let owner = random_number()?;
         let waiter = format!("{owner:032x}:{}", self.0.client);
         let keys = self.keys(name, ["holder", "fence", "line", "alive"]);
@@ -206,16 +206,22 @@ impl LockManager for RedisLocks {
         if waits {
             self.listen().await;
         }
-        let mut in_line = InLine { locks: self, name, waiter: &waiter, is_done: false };
-        let args =
-            [waiter.clone(), millis(lease), u8::from(waits).to_string(), millis(FORGOTTEN), millis(KEPT), format!("{owner:032x}")];
+        let mut pending = PendingAcquire { locks: self, name, waiter: &waiter, is_done: false };
+        let args = [
+            waiter.clone(),
+            millis(lease),
+            u8::from(waits).to_string(),
+            millis(WAITER_TTL),
+            millis(FENCE_TTL),
+            format!("{owner:032x}"),
+        ];
         loop {
-            // Registered before looking, so that no call is missed in between.
-            let mut called = std::pin::pin!(self.0.turn.notified());
-            called.as_mut().enable();
+            // Register before polling, so that no wake-up is missed.
+            let mut wakeup = std::pin::pin!(self.0.turn.notified());
+            wakeup.as_mut().enable();
             let (state, number): (String, i64) = convert(ACQUIRE.run(&self.0.redis, &keys, &args).await?)?;
             if state == "held" {
-                in_line.is_done = true;
+                pending.is_done = true;
                 let token = FencingToken(u64::try_from(number).unwrap_or_default());
                 return Ok(Lease { name: name.to_owned(), owner, token, duration: lease });
             }
@@ -224,25 +230,25 @@ impl LockManager for RedisLocks {
                 if waits {
                     self.leave(name, &waiter).await?;
                 }
-                in_line.is_done = true;
+                pending.is_done = true;
                 return Err(LockError::Timeout { name: name.to_owned(), waited: timeout });
             }
-            let lease_ends = u64::try_from(number).map_or(LOOK_EVERY, Duration::from_millis) + Duration::from_millis(1);
-            let next_look = now + lease_ends.min(LOOK_EVERY);
-            let _ = timeout_at(deadline.min(next_look), called).await; // called or not: look again
+            let lease_ends = u64::try_from(number).map_or(POLL_INTERVAL, Duration::from_millis) + Duration::from_millis(1);
+            let next_poll = now + lease_ends.min(POLL_INTERVAL);
+            let _ = timeout_at(deadline.min(next_poll), wakeup).await; // poll again either way
         }
     }
 
     async fn renew(&self, lease: &Lease) -> Result<(), LockError> {
         let keys = self.keys(&lease.name, ["holder"]);
-        let renewed: i64 = convert(RENEW.run(&self.0.redis, &keys, &[held_as(lease), millis(lease.duration)]).await?)?;
+        let renewed: i64 = convert(RENEW.run(&self.0.redis, &keys, &[holder_value(lease), millis(lease.duration)]).await?)?;
         if renewed == 1 { Ok(()) } else { Err(LockError::Lost { name: lease.name.clone() }) }
     }
 
     async fn release(&self, lease: &Lease) -> Result<(), LockError> {
         let keys = self.keys(&lease.name, ["holder", "fence", "line"]);
         let this_call = format!("{:032x}", random_number()?);
-        let (released, next): (i64, String) = convert(RELEASE.run(&self.0.redis, &keys, &[held_as(lease), this_call]).await?)?;
+        let (released, next): (i64, String) = convert(RELEASE.run(&self.0.redis, &keys, &[holder_value(lease), this_call]).await?)?;
         if released != 1 {
             return Err(LockError::Lost { name: lease.name.clone() });
         }

@@ -1,4 +1,4 @@
-//! When silence means failure. Plain data and arithmetic: time is given, nothing is awaited.
+//! A timeout-based failure detector. It does no I/O: the caller passes in the time.
 
 use std::fmt;
 use std::time::Duration;
@@ -9,22 +9,22 @@ use serde::{Deserialize, Serialize};
 pub const HEARTBEAT_EVERY: Duration = Duration::from_millis(250);
 /// Silence after which a member is suspected: five heartbeats.
 pub const SUSPECT_AFTER: Duration = Duration::from_millis(1_400);
-/// Silence after which a member is taken for down.
+/// Silence after which a member is considered down.
 pub const DOWN_AFTER: Duration = Duration::from_millis(2_900);
-/// How often members are judged; the bounds above leave room for one.
+/// How often health is evaluated. The timeouts above allow for one tick of delay.
 pub(super) const TICK: Duration = Duration::from_millis(100);
 
-/// Whether a member is there.
+/// A member's health, judged by its heartbeats.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Health {
-    /// Never heard of, and not waited for long enough to say more.
+    /// No heartbeat yet, and [`DOWN_AFTER`] has not passed.
     Unknown,
-    /// Heard of lately.
+    /// A heartbeat arrived recently.
     Alive,
-    /// Silent for longer than usual.
+    /// Silent for [`SUSPECT_AFTER`].
     Suspect,
-    /// Silent for long.
+    /// Silent for [`DOWN_AFTER`].
     Down,
 }
 
@@ -42,7 +42,7 @@ impl fmt::Display for Health {
 /// A member's health has changed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Change {
-    /// Which member.
+    /// The member's index.
     pub member: usize,
     /// Its health before.
     pub from: Health,
@@ -50,44 +50,50 @@ pub struct Change {
     pub to: Health,
 }
 
-/// Judges members by the times of their heartbeats.
+/// Derives the members' health from the arrival times of their heartbeats.
 ///
-/// A detector that stood still itself (a busy machine, a suspended process) has heard nobody, and
-/// that is nobody's fault: the time by which its own ticks come late counts for none of the members.
+/// A stalled detector (busy machine, suspended process) receives nothing, so the delay of its own ticks does not count as
+/// silence.
 #[derive(Debug, Clone)]
 pub struct Detector {
     last_tick: Duration,
-    members: Vec<Heard>,
+    members: Vec<MemberState>,
 }
 
 #[derive(Debug, Clone, Copy)]
-struct Heard {
-    /// Since when it is silent.
+struct MemberState {
+    /// The start of its current silence.
     since: Duration,
     health: Health,
 }
 
 impl Detector {
-    /// Members of whom nothing is known at a time.
+    /// Creates a detector whose members are all [`Health::Unknown`].
     #[must_use]
     pub fn new(members: usize, now: Duration) -> Self {
-        Self { last_tick: now, members: vec![Heard { since: now, health: Health::Unknown }; members] }
+        Self { last_tick: now, members: vec![MemberState { since: now, health: Health::Unknown }; members] }
     }
 
-    /// A heartbeat of a member was heard.
-    pub fn heard(&mut self, member: usize, now: Duration) {
+    /// Records a heartbeat.
+    pub fn record_heartbeat(&mut self, member: usize, now: Duration) {
         if let Some(member) = self.members.get_mut(member) {
-            *member = Heard { since: member.since.max(now), health: Health::Alive };
+            *member = MemberState { since: member.since.max(now), health: Health::Alive };
         }
     }
 
-    /// The last judgement on a member.
+    /// The former name of [`Self::record_heartbeat`].
+    #[deprecated(note = "renamed to `record_heartbeat`")]
+    pub fn heard(&mut self, member: usize, now: Duration) {
+        self.record_heartbeat(member, now);
+    }
+
+    /// Returns a member's current health.
     #[must_use]
     pub fn health(&self, member: usize) -> Health {
         self.members.get(member).map_or(Health::Unknown, |member| member.health)
     }
 
-    /// Judges all members; to be called every 100 ms. Returns whose health has changed.
+    /// Updates every member's health and returns the changes. Call it every 100 ms.
     pub fn tick(&mut self, now: Duration) -> Vec<Change> {
         let late = now.saturating_sub(self.last_tick).saturating_sub(2 * TICK);
         self.last_tick = self.last_tick.max(now);
@@ -129,7 +135,7 @@ mod tests {
         let (mut now, mut changes) = (from, Vec::new());
         while now <= until {
             if heartbeats(now) {
-                detector.heard(0, now);
+                detector.record_heartbeat(0, now);
             }
             changes.extend(detector.tick(now).into_iter().map(|change| (now, change)));
             now += TICK;
@@ -140,13 +146,13 @@ mod tests {
     #[test]
     fn silence_is_suspected_and_then_taken_for_failure_within_its_bounds() {
         let mut detector = Detector::new(1, START);
-        detector.heard(0, START);
+        detector.record_heartbeat(0, START);
         let died = START + Duration::from_secs(10);
         let changes = run(&mut detector, START, START + Duration::from_secs(20), |now| now <= died);
         assert_eq!(changes.iter().map(|(_, change)| change.to).collect::<Vec<_>>(), [Health::Suspect, Health::Down]);
         assert!(changes[0].0 - died <= Duration::from_millis(1_500), "{changes:?}");
         assert!(changes[1].0 - died <= Duration::from_secs(3), "{changes:?}");
-        detector.heard(0, START + Duration::from_secs(21));
+        detector.record_heartbeat(0, START + Duration::from_secs(21));
         assert_eq!(detector.health(0), Health::Alive, "a heartbeat is enough");
     }
 
@@ -161,7 +167,7 @@ mod tests {
     #[test]
     fn standing_still_is_held_against_nobody() {
         let mut detector = Detector::new(1, START);
-        detector.heard(0, START);
+        detector.record_heartbeat(0, START);
         assert_eq!(detector.tick(START + TICK), []);
         let woken = START + TICK + Duration::from_secs(60);
         assert_eq!(detector.tick(woken), [], "it is we who slept");
@@ -174,15 +180,15 @@ mod tests {
         #[test]
         fn a_busy_machine_raises_no_alarm(delays in proptest::collection::vec((0u64..5_000, 0u64..1_000), 1..200)) {
             let mut detector = Detector::new(1, START);
-            detector.heard(0, START);
+            detector.record_heartbeat(0, START);
             let mut now = START;
             for (tick_late, heartbeat_late) in delays {
                 now += HEARTBEAT_EVERY + Duration::from_millis(heartbeat_late);
                 prop_assert_eq!(detector.tick(now), []);
-                detector.heard(0, now);
+                detector.record_heartbeat(0, now);
                 now += TICK + Duration::from_millis(tick_late);
                 prop_assert_eq!(detector.tick(now), []);
-                detector.heard(0, now); // what had piled up
+                detector.record_heartbeat(0, now); // the queued heartbeats
             }
         }
 
@@ -193,7 +199,7 @@ mod tests {
             for (is_heartbeat, at) in times {
                 let now = START + Duration::from_millis(at);
                 if is_heartbeat {
-                    detector.heard(0, now);
+                    detector.record_heartbeat(0, now);
                     prop_assert_eq!(detector.health(0), Health::Alive);
                 } else {
                     for change in detector.tick(now) {

@@ -1,4 +1,4 @@
-//! What an authority says about itself, signed.
+//! The signed status message that each authority broadcasts.
 
 use borsh::{BorshDeserialize, BorshSerialize};
 use serde::{Deserialize, Serialize};
@@ -21,24 +21,24 @@ pub struct Load {
     pub write_p99_us: u32,
     /// Entries that wait for a block.
     pub waiting: u32,
-    /// Entries taken from the queue and not settled.
+    /// Entries taken from the queue and not yet acknowledged.
     pub taken: u32,
 }
 
-/// What an authority says about itself.
+/// An authority's report of its own status.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 pub struct Heartbeat {
     /// The chain it works on.
     pub chain: ChainId,
     /// Number of the epoch that it is in.
     pub epoch: u32,
-    /// Who says so.
+    /// The sender.
     pub authority: AuthorityIndex,
     /// When its process started.
     pub started: Timestamp,
-    /// Counts its heartbeats since then.
+    /// The number of this heartbeat since the process started.
     pub sequence: u64,
-    /// Its corrected time when it said so.
+    /// The sender's corrected time.
     pub at: Timestamp,
     /// The view that it is in.
     pub view: View,
@@ -46,9 +46,9 @@ pub struct Heartbeat {
     pub leader: AuthorityIndex,
     /// Height of its last finalized block.
     pub height: Height,
-    /// That block.
+    /// The hash of that block.
     pub head: BlockHash,
-    /// How its clock is.
+    /// The status of its clock.
     pub clock: ClockSummary,
     /// How busy it is.
     pub load: Load,
@@ -60,15 +60,14 @@ impl Canonical for Heartbeat {
 }
 
 impl Heartbeat {
-    /// By how many milliseconds its machine's clock is ahead of what the authorities agree on, negative when behind; none while
-    /// nothing is agreed on.
+    /// Returns how many milliseconds the sender's machine clock is ahead of the agreed time, or `None` if it is not synchronised.
     #[must_use]
     pub fn clock_ahead_ms(&self) -> Option<i32> {
         let ms = self.clock.machine_us? / 1_000;
         Some(i32::try_from(ms).unwrap_or(if ms < 0 { i32::MIN } else { i32::MAX }))
     }
 
-    /// Later heartbeats are higher, also across a restart.
+    /// Returns a sort key that increases with each heartbeat, even across restarts.
     #[must_use]
     pub const fn order(&self) -> (Timestamp, u64) {
         (self.started, self.sequence)
@@ -95,13 +94,13 @@ impl SignedHeartbeat {
         Self { heartbeat, signature }
     }
 
-    /// Number of the epoch that it is said to be of.
+    /// The claimed epoch number, not yet verified.
     #[must_use]
     pub const fn epoch(&self) -> u32 {
         self.heartbeat.epoch
     }
 
-    /// The heartbeat, if the authority that it names signed it for this chain and epoch.
+    /// Returns the heartbeat if the named authority signed it for this chain and epoch.
     #[must_use]
     pub fn verify(self, chain: ChainId, epoch: &Epoch) -> Option<Heartbeat> {
         let author = epoch.authority(self.heartbeat.authority)?;

@@ -1,4 +1,4 @@
-//! How busy this process is.
+//! Measures the load of this process for its heartbeats.
 
 use std::collections::VecDeque;
 use std::sync::{Mutex, PoisonError};
@@ -6,12 +6,12 @@ use std::time::Duration;
 
 use sysinfo::{Pid, ProcessRefreshKind, ProcessesToUpdate, System};
 
-/// Durable writes looked back upon.
-const WRITES: usize = 512;
+/// The number of recent writes in the latency sample.
+const SAMPLED_WRITES: usize = 512;
 
 /// Measures the process and its durable writes.
 pub(crate) struct LoadMeter {
-    /// Where the system tells.
+    /// `None` if the system provides no process statistics.
     system: Mutex<Option<System>>,
     writes: Mutex<VecDeque<Duration>>,
 }
@@ -21,11 +21,11 @@ impl LoadMeter {
         Self { system: Mutex::new(System::new().ok()), writes: Mutex::default() }
     }
 
-    /// A durable write took so long.
+    /// Records the duration of a durable write.
     pub(crate) fn note_write(&self, took: Duration) {
         let mut writes = self.writes.lock().unwrap_or_else(PoisonError::into_inner);
         writes.push_back(took);
-        if writes.len() > WRITES {
+        if writes.len() > SAMPLED_WRITES {
             writes.pop_front();
         }
     }
@@ -38,7 +38,7 @@ impl LoadMeter {
         sorted.get(at.min(sorted.len().saturating_sub(1))).map_or(0, |took| u32::try_from(took.as_micros()).unwrap_or(u32::MAX))
     }
 
-    /// Thousandths of a core since the last call, and resident bytes; zeros where the system does not tell.
+    /// Returns CPU use since the last call in thousandths of a core, and resident bytes. Both are 0 if unavailable.
     pub(crate) fn process(&self) -> (u32, u64) {
         let pid = Pid::from_u32(std::process::id());
         let mut system = self.system.lock().unwrap_or_else(PoisonError::into_inner);

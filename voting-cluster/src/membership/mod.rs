@@ -1,8 +1,7 @@
-//! Who is there: signed heartbeats and the detector that judges by them.
+//! Tracks which authorities are alive, using signed heartbeats.
 //!
-//! Every authority says four times a second how it is. Whoever hears no heartbeat of an authority for
-//! 1.5 s suspects it, and takes it for down after 3 s. Nothing that must be exact depends on this:
-//! consensus has its own timers, and a wrong suspicion costs a detour.
+//! Each authority sends four heartbeats a second. It is suspected after 1.5 s of silence and considered down after 3 s. Safety
+//! does not depend on this: consensus has its own timers, and a false suspicion only costs time.
 
 mod detector;
 mod heartbeat;
@@ -28,31 +27,30 @@ use voting_core::seams::{Clock, Envelope};
 
 use detector::TICK;
 
-/// An authority as it is heard of.
+/// An authority's status, as seen from this process.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Member {
     /// Its name.
     pub name: String,
-    /// Whether it is there.
+    /// Whether it is alive.
     pub health: Health,
-    /// What it said last.
+    /// Its latest heartbeat.
     pub heartbeat: Option<Heartbeat>,
-    /// When that was heard.
+    /// When that heartbeat arrived.
     pub heard: Option<Instant>,
-    /// Its corrected time against ours in milliseconds, the way of the message included: positive when
-    /// theirs is ahead.
+    /// Its corrected time minus ours in milliseconds, not adjusted for network delay.
     pub clock_offset_ms: Option<i64>,
 }
 
 impl Member {
-    /// How long ago it was heard of.
+    /// Returns the time since its last heartbeat.
     #[must_use]
     pub fn silent_for(&self) -> Option<Duration> {
         self.heard.map(|at| at.elapsed())
     }
 }
 
-/// Judges heartbeats, and keeps a list of members that everyone can watch.
+/// Verifies heartbeats and publishes the list of members.
 pub struct Membership {
     chain: ChainId,
     epochs: watch::Receiver<Arc<Epoch>>,
@@ -63,7 +61,7 @@ pub struct Membership {
 }
 
 impl Membership {
-    /// The authorities of each epoch as it comes into force; of all of them nothing is known yet.
+    /// Creates a tracker for the authorities of the current epoch, and a receiver for the member list.
     #[must_use]
     pub fn new(
         chain: ChainId,
@@ -76,42 +74,42 @@ impl Membership {
         (Self { chain, epochs, epoch, clock, detector, members: sender }, receiver)
     }
 
-    /// Runs until no more heartbeats can come.
+    /// Runs until the heartbeat channel closes.
     pub async fn run(mut self, mut heartbeats: mpsc::Receiver<Envelope>) {
         let mut tick = interval(TICK);
         tick.set_missed_tick_behavior(MissedTickBehavior::Delay);
         loop {
             tokio::select! {
                 biased;
-                // Heartbeats first: those that piled up while this process stood still count before anyone is judged.
+                // Heartbeats first: those queued during a stall must be handled before health is evaluated.
                 received = heartbeats.recv() => match received {
-                    Some(envelope) => self.hear(&envelope),
+                    Some(envelope) => self.receive(&envelope),
                     None => return,
                 },
                 _ = tick.tick() => {
                     if self.epochs.has_changed().unwrap_or(false) {
                         self.begin_epoch();
                     }
-                    self.judge();
+                    self.update_health();
                 }
             }
         }
     }
 
-    /// Others are the authorities now; they are judged anew.
+    /// Resets the member list for a new epoch.
     fn begin_epoch(&mut self) {
         self.epoch = Arc::clone(&self.epochs.borrow_and_update());
         self.detector = Detector::new(self.epoch.len(), self.clock.monotonic());
         self.members.send_replace(self.epoch.authorities.iter().map(unknown).collect());
     }
 
-    fn hear(&mut self, envelope: &Envelope) {
+    fn receive(&mut self, envelope: &Envelope) {
         let signed = match SignedHeartbeat::from_canonical(&envelope.bytes) {
             Ok(signed) => signed,
             Err(error) => return debug!(from = %envelope.from, %error, "not a heartbeat"),
         };
         if signed.epoch() != self.epoch.number {
-            return; // of one that has ended, or that is not known here yet
+            return; // a past or future epoch
         }
         let Some(heartbeat) = signed.verify(self.chain, &self.epoch) else {
             return warn!(from = %envelope.from, "a heartbeat whose signature does not hold");
@@ -119,9 +117,9 @@ impl Membership {
         let index = usize::from(heartbeat.authority.0);
         let known = self.members.borrow().get(index).and_then(|member| member.heartbeat.as_ref().map(Heartbeat::order));
         if known.is_some_and(|known| heartbeat.order() <= known) {
-            return; // a repetition
+            return; // a duplicate or replay
         }
-        self.detector.heard(index, self.clock.monotonic());
+        self.detector.record_heartbeat(index, self.clock.monotonic());
         let (now, health) = (self.clock.now(), self.detector.health(index));
         let offset =
             i64::try_from(heartbeat.at.as_millis()).unwrap_or(i64::MAX) - i64::try_from(now.as_millis()).unwrap_or(i64::MAX);
@@ -138,7 +136,7 @@ impl Membership {
         });
     }
 
-    fn judge(&mut self) {
+    fn update_health(&mut self) {
         for change in self.detector.tick(self.clock.monotonic()) {
             self.members.send_modify(|members| {
                 if let Some(member) = members.get_mut(change.member) {

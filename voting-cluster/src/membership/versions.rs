@@ -1,7 +1,7 @@
-//! Which version each process runs, so that an upgrade forgets no machine.
+//! Publishes each process's version, so that an upgrade misses no machine.
 //!
-//! Heartbeats have one encoding that older peers insist on, so this stands beside them in the store, where those never look. It is not
-//! signed: nothing may be decided by it.
+//! Versions go in the store because older peers would reject a changed heartbeat encoding. They are unsigned: use them for
+//! display only.
 
 use std::fmt;
 use std::sync::Arc;
@@ -13,14 +13,14 @@ use tracing::debug;
 use voting_core::ids::{Digest, PartitionId};
 use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
 
-const WRITE_EVERY: Duration = Duration::from_secs(1);
-/// Longer than a heartbeat is kept: an authority that has just died is not taken for one that tells no version.
-const KEPT: Duration = Duration::from_secs(10);
+const WRITE_INTERVAL: Duration = Duration::from_secs(1);
+/// Outlasts a stored heartbeat, so an authority that just died is not mistaken for one too old to report a version.
+const ANNOUNCEMENT_TTL: Duration = Duration::from_secs(10);
 const PREFIX: &str = "version:";
 /// More processes than any network has.
 const MAX_LISTED: usize = 1_000;
 
-/// What a program was built from.
+/// The version and commit of a program.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Build {
     /// Its version, as `0.1.0`.
@@ -51,7 +51,7 @@ impl fmt::Display for Build {
     }
 }
 
-/// An authority or a gateway, and what it runs.
+/// The name and version of a running authority or gateway.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Announcement {
     /// Its name in the network.
@@ -61,9 +61,9 @@ pub struct Announcement {
 }
 
 impl Announcement {
-    /// Keeps it in the store until the future is dropped.
+    /// Refreshes the announcement in the store until the future is dropped.
     pub async fn keep(self, store: Arc<dyn Store>, partition: PartitionId) {
-        let mut tick = interval(WRITE_EVERY);
+        let mut tick = interval(WRITE_INTERVAL);
         tick.set_missed_tick_behavior(MissedTickBehavior::Delay);
         loop {
             tick.tick().await;
@@ -73,7 +73,7 @@ impl Announcement {
         }
     }
 
-    /// Those of the last seconds, by name.
+    /// Returns the announcements that have not expired, sorted by name.
     ///
     /// # Errors
     /// [`StoreError`].
@@ -85,11 +85,11 @@ impl Announcement {
     }
 
     async fn write(&self, store: &dyn Store, partition: PartitionId) -> Result<(), StoreError> {
-        // Names may have letters that keys may not.
+        // The name is hashed, because it may contain characters that keys do not allow.
         let name = Digest::of_parts("voting/process-name/v1", &[self.name.as_bytes()]);
         let key = StoreKey::new(tag(partition), KeyClass::Ephemeral, format!("{PREFIX}{name}"))?;
         let bytes = serde_json::to_vec(self).map_err(|error| StoreError::Damaged(error.to_string()))?;
-        store.put(key, bytes, Condition::Any, Some(KEPT)).await
+        store.put(key, bytes, Condition::Any, Some(ANNOUNCEMENT_TTL)).await
     }
 }
 

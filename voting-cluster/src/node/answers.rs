@@ -1,4 +1,4 @@
-//! Answers those who follow: which entries this authority holds, and its signatures below checkpoints.
+//! Answers followers' inquiries about held entries and checkpoint signatures.
 
 use bytes::Bytes;
 use tracing::debug;
@@ -11,7 +11,7 @@ use super::Shared;
 use crate::inquiry::{Answer, Inquiry, MAX_INQUIRY, Question, Response};
 use crate::replica::EntryStatus;
 
-/// What this authority answers; none if it is not to be asked that.
+/// Returns the answer, or `None` if the question is too large.
 pub(super) fn answer(shared: &Shared, question: &Question) -> Option<Answer> {
     match question {
         Question::Holding(entries) if entries.len() > MAX_INQUIRY => None,
@@ -29,8 +29,8 @@ fn holds(shared: &Shared, entries: &[EntryHash]) -> Vec<bool> {
     entries.iter().map(|entry| mempool.is_ready(entry) || tree.holds(entry) || is_final(entry)).collect()
 }
 
-/// Signs the checkpoint of a log as it is in this authority's own ledger, whatever the other has in its: all final ballots, in
-/// their order, and so no two that do not agree.
+/// Signs a checkpoint computed from this authority's own ledger. The requester supplies only the size, so no two signed
+/// checkpoints can conflict.
 fn sign(shared: &Shared, election: ElectionId, size: u64) -> Option<Signature> {
     let seat = shared.seat();
     seat.me?;

@@ -1,9 +1,8 @@
-//! Beside the stages: an authority that coordinates asks the ledger for the lead.
+//! Background task: the coordinator asks to become the consensus leader.
 //!
-//! A lease outside consensus says who coordinates ([`crate::leadership`]). Under the elected leader policy its
-//! holder puts a wish to lead before the others, as an entry like any other, and asks again when its
-//! time runs out or when it was passed over. What consensus makes of it is for the ledger's rules to say:
-//! nothing here is trusted, and a wrong or a second coordinator costs a skipped view at most.
+//! A lease outside consensus chooses the coordinator ([`crate::leadership`]). Under the elected leader policy, it submits a
+//! [`PreferLeader`] entry, and repeats it when the term nears its end or it was skipped. The ledger's rules decide the outcome,
+//! so a wrong or second coordinator costs at most one skipped view.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -20,15 +19,14 @@ use super::{NodeStatus, Shared, intake};
 use crate::leadership::Leading;
 use crate::replica::EntryStatus;
 
-/// Views asked for: several seconds of blocks under load, so that a coordinator without power is soon forgotten.
-const VIEWS: u32 = 10_000;
-/// Time between two looks.
-const LOOK_EVERY: Duration = Duration::from_millis(500);
-/// A wish is final within this, or it is asked for anew.
-const PATIENCE: Duration = Duration::from_secs(3);
+/// The requested term: several seconds of blocks under load, so a dead coordinator's term soon ends.
+const TERM_VIEWS: u32 = 10_000;
+/// How often the coordinator checks whether it leads.
+const POLL_INTERVAL: Duration = Duration::from_millis(500);
+/// The request is repeated if it is not final within this time.
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(3);
 
-/// Asks for the lead whenever this authority coordinates and does not lead, where leaders are elected; until the authority stops coordinating
-/// for good.
+/// Requests the lead whenever this authority coordinates but does not lead. Ends when the candidacy is dropped.
 pub(super) async fn run(shared: Arc<Shared>, status: watch::Receiver<NodeStatus>, mut leading: watch::Receiver<Leading>) {
     while leading.wait_for(|now| now.token.is_some()).await.is_ok() {
         let state = shared.replica.state();
@@ -36,29 +34,30 @@ pub(super) async fn run(shared: Arc<Shared>, status: watch::Receiver<NodeStatus>
         let may_ask = last.is_none_or(|last| last.next_at() <= state.timestamp());
         let seat = shared.seat();
         let me = seat.me.filter(|_| seat.epoch.leader == LeaderPolicy::Elected);
-        // A preference that other authorities have made is none.
+        // A preference from an earlier epoch is void.
         let in_force = last.filter(|last| last.height >= seat.first);
-        if may_ask && me.is_some_and(|me| wants(in_force, me, *status.borrow())) {
-            ask(&shared, &seat.key, last).await;
+        if may_ask && me.is_some_and(|me| needs_lead(in_force, me, *status.borrow())) {
+            request_lead(&shared, &seat.key, last).await;
         }
-        if let Ok(Err(_)) = tokio::time::timeout(LOOK_EVERY, leading.changed()).await {
+        if let Ok(Err(_)) = tokio::time::timeout(POLL_INTERVAL, leading.changed()).await {
             return;
         }
     }
 }
 
-/// Whether the lead is another's, or soon will be.
-fn wants(last: Option<Preference>, me: AuthorityIndex, now: NodeStatus) -> bool {
+/// Whether another authority leads, or more than half of this one's term is over.
+fn needs_lead(last: Option<Preference>, me: AuthorityIndex, now: NodeStatus) -> bool {
     let mine = last.filter(|last| last.leader == me && now.leader == me);
-    mine.is_none_or(|last| last.until.0.saturating_sub(now.view.0) < u64::from(VIEWS) / 2)
+    mine.is_none_or(|last| last.until.0.saturating_sub(now.view.0) < u64::from(TERM_VIEWS) / 2)
 }
 
-async fn ask(shared: &Shared, key: &SigningKey, last: Option<Preference>) {
+async fn request_lead(shared: &Shared, key: &SigningKey, last: Option<Preference>) {
     let term = last.map_or(0, |last| last.term).saturating_add(1);
-    let wish = Entry::prefer(PreferLeader { chain: shared.chain, term, views: VIEWS, authority: key.public() }, key).to_bytes();
-    let waiter = shared.replica.watch(wish.hash());
-    intake::offer(shared, wish).await;
-    match waiter.wait(PATIENCE).await {
+    let request =
+        Entry::prefer(PreferLeader { chain: shared.chain, term, views: TERM_VIEWS, authority: key.public() }, key).to_bytes();
+    let waiter = shared.replica.watch(request.hash());
+    intake::offer(shared, request).await;
+    match waiter.wait(REQUEST_TIMEOUT).await {
         EntryStatus::Final(at) => info!(term, height = %at.height, "preferred as leader"),
         EntryStatus::Refused { reason, .. } => debug!(term, reason, "not preferred as leader"),
         EntryStatus::Pending | EntryStatus::Unknown => debug!(term, "nothing became of the wish to lead yet"),
@@ -88,17 +87,17 @@ mod tests {
                 silenced: false,
             }
         };
-        let until = View(u64::from(VIEWS));
+        let until = View(u64::from(TERM_VIEWS));
         let of = |leader| {
             let (since, height, at) = (View(1), Height(1), Timestamp::default());
             Some(Preference { term: 1, leader, since, height, at, until })
         };
-        let half = u64::from(VIEWS) / 2;
-        assert!(wants(None, me, status(me, 1)), "nobody is preferred");
-        assert!(wants(of(other), me, status(other, 2)), "another is");
-        assert!(wants(of(me), me, status(other, 2)), "passed over");
-        assert!(!wants(of(me), me, status(me, half)), "half of the views are left");
-        assert!(wants(of(me), me, status(me, half + 1)), "fewer are");
-        assert!(wants(of(me), me, status(me, until.0 + 7)), "it has ended");
+        let half = u64::from(TERM_VIEWS) / 2;
+        assert!(needs_lead(None, me, status(me, 1)), "nobody is preferred");
+        assert!(needs_lead(of(other), me, status(other, 2)), "another is");
+        assert!(needs_lead(of(me), me, status(other, 2)), "passed over");
+        assert!(!needs_lead(of(me), me, status(me, half)), "half of the views are left");
+        assert!(needs_lead(of(me), me, status(me, half + 1)), "fewer are");
+        assert!(needs_lead(of(me), me, status(me, until.0 + 7)), "it has ended");
     }
 }

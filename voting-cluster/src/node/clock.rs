@@ -1,8 +1,6 @@
-//! Beside the stages: asks the other authorities for the time, and answers whoever asks.
+//! Background task: sends time requests to the other authorities and answers theirs.
 //!
-//! What is made of the answers is decided in [`voting_consensus::clock`]. Here: whom to follow (the preferred leader where
-//! leaders are elected and one is preferred, else the first authority in order that is not silent), who are the
-//! authorities, and signatures.
+//! [`voting_consensus::clock`] evaluates the responses. This module tracks the epoch, chooses the master and signs.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -18,14 +16,14 @@ use voting_core::seams::{Envelope, MessageKind, NodeName};
 
 use super::Shared;
 use super::seat::Seat;
-use crate::clock::{ClockAnswer, ClockMessage, SignedClockAnswer, TICK, ask, take};
+use crate::clock::{ClockAnswer, ClockMessage, SignedClockAnswer, TICK, handle_time_response, request_time};
 use crate::membership::{Health, Member};
 
-/// A message about time, and when it arrived, by monotonic time.
-pub(super) type Arrived = (Envelope, Duration);
+/// A clock message and its monotonic arrival time.
+pub(super) type TimedEnvelope = (Envelope, Duration);
 
 /// Runs until the node stops.
-pub(super) async fn run(shared: Arc<Shared>, members: watch::Receiver<Vec<Member>>, mut arrived: mpsc::Receiver<Arrived>) {
+pub(super) async fn run(shared: Arc<Shared>, members: watch::Receiver<Vec<Member>>, mut arrived: mpsc::Receiver<TimedEnvelope>) {
     let mut tick = interval(TICK);
     tick.set_missed_tick_behavior(MissedTickBehavior::Delay);
     let mut seats = shared.seat.subscribe();
@@ -36,7 +34,7 @@ pub(super) async fn run(shared: Arc<Shared>, members: watch::Receiver<Vec<Member
         }
         let seat = shared.seat();
         shared.synced.follow(master(&shared, &seat, &members.borrow()));
-        ask(&shared.synced, shared.transport.as_ref(), &seat.epoch).await;
+        request_time(&shared.synced, shared.transport.as_ref(), &seat.epoch).await;
         tokio::select! {
             biased;
             message = arrived.recv() => match message {
@@ -49,7 +47,7 @@ pub(super) async fn run(shared: Arc<Shared>, members: watch::Receiver<Vec<Member
     }
 }
 
-/// Whose clock to follow.
+/// Chooses the master clock: the elected leader if it is alive, otherwise the first authority that is not silent.
 fn master(shared: &Shared, seat: &Seat, members: &[Member]) -> Option<AuthorityIndex> {
     let silent = |index: usize| members.get(index).is_some_and(|member| matches!(member.health, Health::Suspect | Health::Down));
     let preferred = || {
@@ -65,24 +63,24 @@ async fn receive(shared: &Shared, seat: &Seat, envelope: Envelope, at: Duration)
     let from = &envelope.from;
     match ClockMessage::from_canonical(&envelope.bytes) {
         Ok(ClockMessage::Question(number)) => answer(shared, seat, from, number, at).await,
-        Ok(ClockMessage::Answer(signed)) => take(&shared.synced, (shared.chain, &seat.epoch), from, signed, at),
+        Ok(ClockMessage::Answer(signed)) => handle_time_response(&shared.synced, (shared.chain, &seat.epoch), from, signed, at),
         Err(error) => debug!(%from, %error, "not about time"),
     }
 }
 
-/// Only authorities answer: a question to another goes unanswered, as if it had been lost.
+/// Answers a time request. An observer ignores it.
 async fn answer(shared: &Shared, seat: &Seat, to: &NodeName, number: u64, arrived: Duration) {
     let Some(authority) = seat.me else { return };
-    let asking = seat.epoch.authorities.iter().position(|authority| authority.name == to.0);
-    let said = shared.synced.answer(asking, arrived);
+    let requester = seat.epoch.authorities.iter().position(|authority| authority.name == to.0);
+    let times = shared.synced.answer(requester, arrived);
     let answer = ClockAnswer {
         chain: shared.chain,
         epoch: seat.epoch.number,
         authority,
         number,
-        received_us: said.received_us,
-        answered_us: said.answered_us,
-        corrected: said.corrected.map(|corrected| (corrected.ahead_us, corrected.bound_us)),
+        received_us: times.received_us,
+        answered_us: times.answered_us,
+        corrected: times.corrected.map(|corrected| (corrected.ahead_us, corrected.bound_us)),
     };
     let bytes = Bytes::from(ClockMessage::Answer(SignedClockAnswer::sign(answer, &seat.key)).to_canonical());
     if let Err(error) = shared.transport.send(to, MessageKind::Clock, bytes).await {

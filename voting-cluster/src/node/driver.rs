@@ -1,9 +1,7 @@
 //! Third stage: drives the consensus engine.
 //!
-//! Inputs that have piled up are handled together: the journal records of all of them and the blocks
-//! that became final go to disk in one write, and only then is anything sent or told. The engine's
-//! order of outputs (persist, send, commit) is thereby kept at one flush per round, however many
-//! messages a round has.
+//! Queued inputs are handled as one step. Their journal records and final blocks go to disk in one write, before anything is sent
+//! or published. This preserves the engine's output order (persist, send, commit) with one flush per step.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
@@ -27,18 +25,18 @@ use voting_core::seams::{Envelope, JournalRecord, LedgerHead, MessageKind, NodeN
 use super::seat::Seat;
 use super::{NodeError, NodeStatus, Routes, Shared, answers, finalize, intake, propose, publish};
 
-/// Events waiting for the driver; more consensus messages than this are dropped, which the protocol survives.
-const EVENTS: usize = 4_096;
-/// Messages kept while an epoch is about to end: those that others, who are a moment ahead, have sent in the next.
-const EARLY: usize = 256;
-/// Nodes that are no authorities and may be answered all the same: those of the epochs before and after.
-const STRANGERS: usize = 64;
+/// The capacity of the event queue. Further consensus messages are dropped, which the protocol tolerates.
+const MAX_QUEUED_EVENTS: usize = 4_096;
+/// Messages buffered at the end of an epoch, because their senders may already be in the next.
+const MAX_EARLY_MESSAGES: usize = 256;
+/// Senders outside the epoch that still get responses, such as authorities of the previous or next epoch.
+const MAX_OUTSIDERS: usize = 64;
 /// Shared batches waiting for verification; more are dropped and seen again in a proposal.
-const SHARED_BATCHES: usize = 64;
+const MAX_QUEUED_BATCHES: usize = 64;
 /// Followers' inquiries waiting for an answer; more are dropped, and asked again.
-const INQUIRIES: usize = 64;
-/// Events handled in one round, so that one round's write stays small.
-const ROUND: usize = 256;
+const MAX_QUEUED_INQUIRIES: usize = 64;
+/// Limits the inputs per step, so that its write stays small.
+const MAX_INPUTS_PER_STEP: usize = 256;
 
 enum Event {
     Message { from: NodeName, message: Message },
@@ -52,9 +50,9 @@ pub(super) struct Driver {
     events: mpsc::Receiver<Event>,
     sender: mpsc::Sender<Event>,
     timers: BTreeMap<TimerId, Instant>,
-    /// Nodes by the index that the engine knows them by: the authorities, then those of other epochs that spoke to us.
+    /// Node names by engine index: first the authorities, then other senders.
     names: Vec<NodeName>,
-    /// What was said while the epoch was about to end, and may be meant for the next.
+    /// Messages received at the end of the epoch, to be replayed in the next.
     early: VecDeque<(NodeName, Message)>,
     building: Option<AbortHandle>,
     tasks: JoinSet<()>,
@@ -76,7 +74,7 @@ impl Driver {
         let seat = shared.seat();
         let recovered = Engine::recover(seat.engine(shared.chain), head, &journal);
         let engine = recovered.map_err(|error| NodeError::Journal(error.to_string()))?;
-        let (sender, events) = mpsc::channel(EVENTS);
+        let (sender, events) = mpsc::channel(MAX_QUEUED_EVENTS);
         let mut driver = Self {
             status: watch::Sender::new(status_of(&shared, &engine)),
             shared,
@@ -94,7 +92,7 @@ impl Driver {
         Ok((driver, status))
     }
 
-    /// Runs until told to stop; the step at hand is finished first, and no task is left behind.
+    /// Runs until shutdown. It finishes the current step and stops all its tasks.
     pub(super) async fn run(mut self, stopping: watch::Receiver<bool>) -> Result<(), NodeError> {
         let result = self.run_steps(stopping).await;
         self.tasks.shutdown().await;
@@ -128,7 +126,7 @@ impl Driver {
                     }
                 }
             }
-            while inputs.len() < ROUND
+            while inputs.len() < MAX_INPUTS_PER_STEP
                 && let Ok(event) = self.events.try_recv()
             {
                 inputs.extend(self.input_of(event));
@@ -142,7 +140,7 @@ impl Driver {
         }
     }
 
-    /// The last block of the epoch is final: this node takes its place in the next, or follows it without one.
+    /// Starts the engine of the next epoch, as an authority or as an observer.
     async fn enter_next_epoch(&mut self) -> Result<Vec<Input>, NodeError> {
         let seat = Arc::new(Seat::take(&self.shared.tree().finalized().state, &self.shared.config)?);
         let head = match self.shared.ledger.head().await? {
@@ -176,7 +174,7 @@ impl Driver {
         Some(match event {
             Event::Message { from, message } => {
                 if self.engine.is_ending() {
-                    if self.early.len() >= EARLY {
+                    if self.early.len() >= MAX_EARLY_MESSAGES {
                         self.early.pop_front();
                     }
                     self.early.push_back((from.clone(), message.clone()));
@@ -189,12 +187,12 @@ impl Driver {
         })
     }
 
-    /// A message with its sender's index; nobody knows more nodes of other epochs than [`STRANGERS`].
+    /// Turns a message into an engine input. A new sender gets the next index, up to [`MAX_OUTSIDERS`].
     fn message(&mut self, from: &NodeName, message: Message) -> Option<Input> {
         let known = self.names.iter().position(|name| name == from);
         let index = match known {
             Some(index) => index,
-            None if self.names.len() < self.shared.seat().epoch.len() + STRANGERS => {
+            None if self.names.len() < self.shared.seat().epoch.len() + MAX_OUTSIDERS => {
                 self.names.push(from.clone());
                 self.names.len() - 1
             }
@@ -203,7 +201,7 @@ impl Driver {
         Some(Input::Message { from: AuthorityIndex(index as u16), message })
     }
 
-    /// Handles inputs and carries out what they lead to: disk first, then the rest.
+    /// Feeds inputs to the engine and executes its outputs, disk writes first.
     async fn step(&mut self, inputs: Vec<Input>) -> Result<(), NodeError> {
         let now = self.shared.clock.monotonic();
         let mut outputs: Vec<Output> = Vec::new();
@@ -221,7 +219,7 @@ impl Driver {
         }
         let candidates = self.write(journal, &commits, prune_below).await?;
         for output in rest {
-            self.carry_out(output).await?;
+            self.execute(output).await?;
         }
         for (finalized, candidate) in commits.into_iter().zip(candidates) {
             publish::publish(&self.shared, Arc::new(finalized), &candidate).await;
@@ -254,13 +252,13 @@ impl Driver {
         Ok(candidates)
     }
 
-    async fn carry_out(&mut self, output: Output) -> Result<(), NodeError> {
+    async fn execute(&mut self, output: Output) -> Result<(), NodeError> {
         match output {
             Output::Persist(_) | Output::Commit(_) | Output::Prune { .. } => {} // carried out before everything else
             Output::Send { to, message } => self.send(to, &message).await?,
             Output::Broadcast(message) => {
                 let bytes = Bytes::from(message.to_canonical());
-                closed(self.shared.transport.broadcast(MessageKind::Consensus, bytes).await)?;
+                fail_if_closed(self.shared.transport.broadcast(MessageKind::Consensus, bytes).await)?;
             }
             Output::Build { view, parent, empty } => self.build(view, parent, empty),
             Output::Validate { block } => self.validate(block),
@@ -277,7 +275,7 @@ impl Driver {
         Ok(())
     }
 
-    /// Puts the proof into the ledger, for everyone to see.
+    /// Submits the evidence to the ledger, where everyone can see it.
     async fn accuse(&self, evidence: Evidence) {
         let epoch = Arc::clone(&self.shared.seat().epoch);
         let Some(accused) = epoch.authority(evidence.authority()) else { return };
@@ -288,10 +286,10 @@ impl Driver {
     async fn send(&self, to: AuthorityIndex, message: &Message) -> Result<(), NodeError> {
         let Some(name) = self.names.get(usize::from(to.0)) else { return Ok(()) };
         let bytes = Bytes::from(message.to_canonical());
-        closed(self.shared.transport.send(name, MessageKind::Consensus, bytes).await)
+        fail_if_closed(self.shared.transport.send(name, MessageKind::Consensus, bytes).await)
     }
 
-    /// Starts building a block; a block being built for an earlier view is given up.
+    /// Starts building a block, and cancels the build for any earlier view.
     fn build(&mut self, view: View, parent: Parent, empty: bool) {
         if let Some(building) = self.building.take() {
             building.abort();
@@ -342,7 +340,7 @@ impl Driver {
     }
 }
 
-/// Header and Finalize certificate of the head. A ledger is only ever appended up to a block that has one.
+/// Returns the head's header and Finalize certificate. A ledger always ends with a certified block.
 async fn head_block(shared: &Shared, head: LedgerHead) -> Result<(BlockHeader, Certificate), NodeError> {
     let block = shared.ledger.block(head.height).await?;
     block
@@ -381,8 +379,8 @@ async fn sleep_until(at: Option<Instant>) {
     }
 }
 
-/// Lost messages are the protocol's business; a closed transport is the end.
-fn closed(result: Result<(), TransportError>) -> Result<(), NodeError> {
+/// Ignores send errors, which the protocol tolerates, unless the transport is closed.
+fn fail_if_closed(result: Result<(), TransportError>) -> Result<(), NodeError> {
     match result {
         Err(TransportError::Closed) => Err(NodeError::Transport),
         Err(error) => {
@@ -395,8 +393,8 @@ fn closed(result: Result<(), TransportError>) -> Result<(), NodeError> {
 
 /// Receives and routes by kind until the transport is closed.
 async fn receive(shared: Arc<Shared>, events: mpsc::Sender<Event>, routes: Routes) {
-    let (batches, mut waiting) = mpsc::channel::<Bytes>(SHARED_BATCHES);
-    let (inquiries, mut asked) = mpsc::channel::<Envelope>(INQUIRIES);
+    let (batches, mut waiting) = mpsc::channel::<Bytes>(MAX_QUEUED_BATCHES);
+    let (inquiries, mut asked) = mpsc::channel::<Envelope>(MAX_QUEUED_INQUIRIES);
     let admitting = Arc::clone(&shared);
     let admit = async move {
         while let Some(bytes) = waiting.recv().await {
@@ -420,10 +418,10 @@ async fn receive(shared: Arc<Shared>, events: mpsc::Sender<Event>, routes: Route
                         Err(error) => debug!(from = %envelope.from, %error, "not a consensus message"),
                     }
                 }
-                // What finds no room is dropped: all of these are repeated.
+                // A full queue drops the message. Senders repeat all of these.
                 MessageKind::Entries => drop(batches.try_send(envelope.bytes)),
                 MessageKind::Follow => drop(routes.follow.try_send(envelope)),
-                // Its time of arrival counts.
+                // Clock synchronisation needs the arrival time.
                 MessageKind::Clock => drop(routes.clock.try_send((envelope, shared.clock.monotonic()))),
                 MessageKind::Heartbeat => drop(routes.heartbeats.try_send(envelope)),
                 MessageKind::Inquiry => drop(inquiries.try_send(envelope)),

@@ -1,7 +1,7 @@
-//! Fourth stage: finalized blocks are written to the ledger and become the trunk.
+//! Fourth stage: writes final blocks to the ledger.
 //!
-//! A step's journal records and its finalized blocks go to disk in one write with one flush. Nothing
-//! leaves this node, and nobody is told, before that write has returned.
+//! A step's journal records and final blocks go to disk in one write with one flush. Nothing is sent or published before that
+//! write returns.
 
 use std::sync::Arc;
 
@@ -10,7 +10,7 @@ use voting_core::block::FinalizedBlock;
 use voting_core::ids::View;
 use voting_core::seams::{JournalRecord, LedgerBatch, LedgerError};
 
-use super::propose::{Invalid, validate};
+use super::propose::{InvalidBlock, validate};
 use super::tree::Candidate;
 use super::{NodeError, Shared};
 
@@ -31,18 +31,18 @@ pub(super) async fn write(
     written
 }
 
-/// The applied form of a finalized block. It is validated first if this node never did: a finalized
-/// block that is not valid means that a quorum disagrees with this node about the rules, and then
-/// this node stops rather than follow or contradict it.
+/// Returns the applied form of a final block, validating it first if necessary.
+///
+/// An invalid final block means that a quorum runs different rules. The node then stops rather than follow or contradict it.
 pub(super) async fn applied(shared: &Arc<Shared>, finalized: &FinalizedBlock) -> Result<Arc<Candidate>, NodeError> {
     let hash = finalized.block.hash();
     if let Some(candidate) = shared.tree().candidate(&hash) {
         return Ok(candidate);
     }
-    let diverged = |reason: Invalid| {
+    let diverged = |reason: InvalidBlock| {
         error!(height = %finalized.block.header.height, %hash, %reason, "a finalized block is not valid here");
         NodeError::Diverged { height: finalized.block.header.height, hash, reason: reason.to_string() }
     };
     validate(shared, Arc::new(finalized.block.clone())).await.map_err(diverged)?;
-    shared.tree().candidate(&hash).ok_or_else(|| diverged(Invalid::Parent))
+    shared.tree().candidate(&hash).ok_or_else(|| diverged(InvalidBlock::Parent))
 }

@@ -1,4 +1,4 @@
-//! Beside the stages: says how this authority is, four times a second.
+//! Background task: broadcasts this authority's heartbeats.
 
 use std::sync::Arc;
 
@@ -14,7 +14,7 @@ use super::{NodeStatus, Shared};
 use crate::clock::ClockSummary;
 use crate::membership::{HEARTBEAT_EVERY, Heartbeat, Load, SignedHeartbeat};
 
-/// Broadcasts heartbeats until the node stops. Its own go to its own membership, too.
+/// Broadcasts heartbeats until the node stops. `own` delivers a copy to the local membership.
 pub(super) async fn run(shared: Arc<Shared>, status: watch::Receiver<NodeStatus>, own: mpsc::Sender<Envelope>) {
     let started = shared.clock.now();
     let mut tick = interval(HEARTBEAT_EVERY);
@@ -47,7 +47,7 @@ pub(super) async fn run(shared: Arc<Shared>, status: watch::Receiver<NodeStatus>
             },
         };
         let bytes = Bytes::from(SignedHeartbeat::sign(heartbeat, &seat.key).to_canonical());
-        let _ = own.try_send(Envelope { from: shared.name.clone(), kind: MessageKind::Heartbeat, bytes: bytes.clone() }); // full: the next one
+        let _ = own.try_send(Envelope { from: shared.name.clone(), kind: MessageKind::Heartbeat, bytes: bytes.clone() }); // if full, the next one will do
         if let Err(error) = shared.transport.broadcast(MessageKind::Heartbeat, bytes).await {
             debug!(%error, "a heartbeat was not sent");
         }

@@ -1,8 +1,8 @@
-//! First stage: entries come in from the queue and from other authorities, are verified in parallel,
-//! shared, and admitted to the mempool.
+//! First stage: takes entries from the queue and from other authorities, verifies them, shares them and admits them to the
+//! mempool.
 //!
-//! An entry from the queue is acknowledged once it is final or refused, by whoever took it. If this
-//! node dies first, the queue hands it to another.
+//! The node that took an entry acknowledges it once it is final or refused. If that node dies first, the queue redelivers the
+//! entry.
 
 use std::collections::HashSet;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -26,28 +26,28 @@ use crate::follow::{RefusedEntries, RefusedEntry};
 use crate::mempool::Admission;
 
 /// Entries taken at a time: some 20 ms of verification on one core.
-const BATCH: usize = 512;
-/// How long to wait for the queue before looking after abandoned entries.
+const BATCH_ENTRIES: usize = 512;
+/// How long to wait for the queue before checking for abandoned entries.
 const TAKE_WAIT: Duration = Duration::from_millis(500);
-/// Taken by another node and not settled for this long: many times the time to finality.
+/// An entry that stays unacknowledged this long is reclaimed. This is many times the time to finality.
 const ABANDONED_AFTER: Duration = Duration::from_secs(3);
-/// An authority that has had work for this long and saw nothing become final is probably cut off from
-/// the others: it takes no more from the queue, so that those who can finish entries get them.
+/// An authority whose work makes no progress for this long is probably partitioned. It stops taking entries, so that others get
+/// them.
 const CUT_OFF_AFTER: Duration = Duration::from_millis(1_500);
-/// Above this many waiting entries, no more are taken from the queue: it is the queue that refuses.
+/// Intake pauses at this mempool size, so that back-pressure reaches clients through the queue.
 const MEMPOOL_HIGH_WATER: usize = crate::mempool::MAX_ENTRIES / 2;
-/// How long to pause when there is no room or the queue is away.
-const PAUSE: Duration = Duration::from_millis(50);
+/// The delay while intake is paused or the queue is unavailable.
+const RETRY_DELAY: Duration = Duration::from_millis(50);
 
-/// Entries acknowledged by one call, when many have piled up.
-const SETTLED_AT_ONCE: usize = 4_096;
-/// Calls under way to acknowledge entries.
-const SETTLING: usize = 16;
+/// The target size of one acknowledgement call when there is a backlog.
+const ACK_BATCH_ENTRIES: usize = 4_096;
+/// The maximum number of concurrent acknowledgement calls.
+const MAX_ACKS_IN_FLIGHT: usize = 16;
 
-/// With so many entries waiting for a block, another few need not hurry.
-const BUSY: usize = 64;
-/// How long they are then left to gather: what is shared in larger batches costs less.
-const GATHER: Duration = Duration::from_millis(15);
+/// With this many entries ready, a short delay of further ones costs nothing.
+const BUSY_ENTRIES: usize = 64;
+/// How long a busy node lets entries accumulate: larger batches are cheaper to share.
+const BATCHING_DELAY: Duration = Duration::from_millis(15);
 
 /// Verified entries on their way to the other authorities.
 #[derive(Debug, BorshSerialize, BorshDeserialize)]
@@ -60,19 +60,18 @@ impl Canonical for SharedEntries {
 
 /// Entries that this node took from the queue and has not settled yet.
 #[derive(Debug, Default)]
-pub(super) struct Taken(Mutex<HashSet<EntryHash>>);
+pub(super) struct TakenEntries(Mutex<HashSet<EntryHash>>);
 
-impl Taken {
+impl TakenEntries {
     fn insert(&self, hashes: impl Iterator<Item = EntryHash>) {
         self.0.lock().unwrap_or_else(PoisonError::into_inner).extend(hashes);
     }
 
-    /// How many they are.
     pub(super) fn len(&self) -> usize {
         self.0.lock().unwrap_or_else(PoisonError::into_inner).len()
     }
 
-    /// Those of the given entries that are this node's to acknowledge, which it then no longer is.
+    /// Removes the given entries, and returns those that this node took.
     pub(super) fn settle(&self, hashes: impl Iterator<Item = EntryHash>) -> Vec<EntryHash> {
         let mut taken = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         hashes.filter(|hash| taken.remove(hash)).collect()
@@ -83,38 +82,38 @@ impl Taken {
 pub(super) async fn run(shared: Arc<Shared>) {
     let mut reclaimed_at = shared.clock.monotonic();
     loop {
-        // Who has no vote leaves the entries to those who have.
+        // An observer leaves the queue to the authorities.
         let has_vote = shared.seat().me.is_some();
         if !has_vote || shared.mempool().len() >= MEMPOOL_HIGH_WATER || shared.stalled_for() >= CUT_OFF_AFTER {
-            tokio::time::sleep(PAUSE).await;
+            tokio::time::sleep(RETRY_DELAY).await;
             continue;
         }
         let now = shared.clock.monotonic();
         let reclaims = now.saturating_sub(reclaimed_at) >= ABANDONED_AFTER / 2;
         let taken = if reclaims {
             reclaimed_at = now;
-            shared.queue.reclaim(&shared.name.0, BATCH, ABANDONED_AFTER).await
+            shared.queue.reclaim(&shared.name.0, BATCH_ENTRIES, ABANDONED_AFTER).await
         } else {
-            shared.queue.take(&shared.name.0, BATCH, TAKE_WAIT).await
+            shared.queue.take(&shared.name.0, BATCH_ENTRIES, TAKE_WAIT).await
         };
         match taken {
             Ok(deliveries) if deliveries.is_empty() => {}
             Ok(deliveries) => {
                 admit_deliveries(&shared, deliveries).await;
-                if shared.mempool().ready() >= BUSY {
-                    tokio::time::sleep(GATHER).await;
+                if shared.mempool().ready() >= BUSY_ENTRIES {
+                    tokio::time::sleep(BATCHING_DELAY).await;
                 }
             }
             Err(error) => {
                 warn!(%error, "the queue cannot be read");
-                tokio::time::sleep(PAUSE).await;
+                tokio::time::sleep(RETRY_DELAY).await;
             }
         }
     }
 }
 
 impl Shared {
-    /// Verifies entries by what is final.
+    /// Verifies entries against the final state.
     async fn verify_all(&self, entries: Vec<EntryBytes>) -> Vec<Result<Arc<VerifiedEntry>, EntryError>> {
         let state = self.tree().finalized().state.clone();
         self.verifier.verify_all(entries, &state).await
@@ -136,15 +135,14 @@ async fn admit_deliveries(shared: &Shared, deliveries: Vec<Delivery>) {
     admit(shared, verified).await;
 }
 
-/// An entry of this authority's own: shared with the others and admitted here. It is in no queue, and who offers it
-/// looks what becomes of it.
+/// Shares and admits an entry that this authority created. It bypasses the queue, so the caller must watch its outcome.
 pub(super) async fn offer(shared: &Shared, entry: EntryBytes) {
     let verified: Vec<_> = shared.verify_all(vec![entry]).await.into_iter().flatten().collect();
     share(shared, &verified).await;
     admit(shared, verified).await;
 }
 
-/// Entries that another authority has verified; its word counts for nothing.
+/// Verifies and admits entries from another authority, whose own verification is not trusted.
 pub(super) async fn receive_shared(shared: &Shared, bytes: &[u8]) {
     let SharedEntries(entries) = match SharedEntries::from_canonical(bytes) {
         Ok(entries) => entries,
@@ -155,7 +153,7 @@ pub(super) async fn receive_shared(shared: &Shared, bytes: &[u8]) {
     };
     let unknown: Vec<_> = {
         let mempool = shared.mempool();
-        entries.into_iter().take(BATCH).filter(|entry| mempool.get(&entry.hash()).is_none()).collect()
+        entries.into_iter().take(BATCH_ENTRIES).filter(|entry| mempool.get(&entry.hash()).is_none()).collect()
     };
     let verified = shared.verify_all(unknown).await.into_iter().flatten().collect();
     admit(shared, verified).await;
@@ -205,7 +203,7 @@ async fn admit(shared: &Shared, entries: Vec<Arc<VerifiedEntry>>) {
     refuse(shared, refused).await;
 }
 
-/// Refuses what the ledger will never contain.
+/// Reports entries that the ledger's rules refuse.
 pub(super) async fn refuse(shared: &Shared, refused: Vec<(EntryHash, Refusal)>) {
     refuse_all(shared, refused.into_iter().map(|(hash, refusal)| (hash, refusal.code(), refusal.to_string())).collect()).await;
 }
@@ -214,8 +212,8 @@ async fn refuse_entry(shared: &Shared, hash: EntryHash, error: &EntryError) {
     refuse_all(shared, vec![(hash, error.code(), error.to_string())]).await;
 }
 
-/// Tells those who wait, here and at followers, and settles the queue. Followers are told by the authority that
-/// took the entry, so that they hear it once.
+/// Notifies local waiters and followers, and acknowledges the entries. Only the authority that took an entry notifies followers,
+/// so they receive each refusal once.
 async fn refuse_all(shared: &Shared, refused: Vec<(EntryHash, &'static str, String)>) {
     for (hash, code, reason) in &refused {
         shared.hooks.refused(*hash, code, reason);
@@ -223,9 +221,9 @@ async fn refuse_all(shared: &Shared, refused: Vec<(EntryHash, &'static str, Stri
     }
     let mine: HashSet<_> = shared.taken.settle(refused.iter().map(|(hash, ..)| *hash)).into_iter().collect();
     let refused = refused.into_iter().filter(|(hash, ..)| mine.contains(hash));
-    let told: Vec<_> = refused.map(|(entry, code, reason)| RefusedEntry { entry, code: code.to_owned(), reason }).collect();
-    if !told.is_empty() {
-        let bytes = Bytes::from(RefusedEntries(told).to_canonical());
+    let refusals: Vec<_> = refused.map(|(entry, code, reason)| RefusedEntry { entry, code: code.to_owned(), reason }).collect();
+    if !refusals.is_empty() {
+        let bytes = Bytes::from(RefusedEntries(refusals).to_canonical());
         if let Err(error) = shared.transport.broadcast(MessageKind::Status, bytes).await {
             debug!(%error, "followers were not told of refused entries; they will see them pending");
         }
@@ -233,28 +231,28 @@ async fn refuse_all(shared: &Shared, refused: Vec<(EntryHash, &'static str, Stri
     settle(shared, mine.into_iter().collect());
 }
 
-/// Settles entries in the queue if this node took them.
+/// Acknowledges the entries that this node took from the queue.
 pub(super) fn acknowledge(shared: &Shared, hashes: impl Iterator<Item = EntryHash>) {
     settle(shared, shared.taken.settle(hashes));
 }
 
-/// Hands entries to the settler: a queue that is away must not keep the next block waiting.
+/// Queues the acknowledgement, so that an unavailable queue cannot delay the next block.
 fn settle(shared: &Shared, mine: Vec<EntryHash>) {
     if !mine.is_empty() && shared.settled.try_send(mine).is_err() {
         debug!("entries were not acknowledged; they will be handed out again and found final");
     }
 }
 
-/// Acknowledges settled entries until the node stops; many at once when they pile up. A part of the queue that
-/// does not answer keeps the rest waiting only when [`SETTLING`] calls wait for it.
-pub(super) async fn settler(queue: Arc<dyn BallotQueue>, mut settled: mpsc::Receiver<Vec<EntryHash>>) {
+/// Sends acknowledgements in batches until the node stops. An unresponsive shard blocks the others only once
+/// [`MAX_ACKS_IN_FLIGHT`] calls wait for it.
+pub(super) async fn send_acknowledgements(queue: Arc<dyn BallotQueue>, mut settled: mpsc::Receiver<Vec<EntryHash>>) {
     let mut settling = JoinSet::new();
     while let Some(mut hashes) = settled.recv().await {
         while settling.try_join_next().is_some() {}
-        if settling.len() >= SETTLING {
+        if settling.len() >= MAX_ACKS_IN_FLIGHT {
             settling.join_next().await;
         }
-        while hashes.len() < SETTLED_AT_ONCE
+        while hashes.len() < ACK_BATCH_ENTRIES
             && let Ok(more) = settled.try_recv()
         {
             hashes.extend(more);

@@ -6,7 +6,7 @@
 //!              └── shares entries ──┘    transport ┘        └─▶ transport
 //! ```
 //!
-//! Each stage is a file with that name. The engine decides, the driver carries out: first every
+//! Each stage is a file with that name. The engine decides, and the driver executes: first every
 //! journal record of a step in one durable write, then everything else.
 
 mod answers;
@@ -39,12 +39,12 @@ pub(crate) use driver::names_of;
 #[cfg(feature = "testing")]
 pub(crate) use intake::SharedEntries;
 pub use publish::NoHooks;
-pub(crate) use recover::{Replayed, follow, replay, replay_election};
+pub(crate) use recover::{RecoveredState, apply_block, replay, replay_election};
 pub(crate) use verify::blocking;
 
 use crate::clock::{ClockConfig, SyncedClock};
 use crate::follow::Server;
-use crate::inquiry::Answers;
+use crate::inquiry::Responder;
 use crate::leadership::Leading;
 use crate::membership::{LoadMeter, Member, Membership};
 use crate::mempool::Mempool;
@@ -52,39 +52,39 @@ use crate::replica::{Committed, Replica};
 use seat::Seat;
 use tree::Tree;
 
-/// What an authority is told of as it happens. Calls must be quick: they stand in the way of the next block.
+/// Callbacks for a node's events. They must return quickly, because they delay the next block.
 pub trait NodeHooks: Send + Sync + 'static {
     /// A block is final and durable here. In order of height, at least once: after a restart, blocks
     /// from the height that [`NodeHooks::resume_after`] gives are delivered again.
     fn finalized(&self, _committed: &Arc<Committed>) {}
 
-    /// Blocks up to this height need not be delivered again after a restart; `None` for only new ones.
+    /// Returns the height after which blocks are redelivered at start-up. `None` delivers only new blocks.
     fn resume_after(&self) -> Option<Height> {
         None
     }
 
-    /// An entry will be in no block, for the reason with this stable code.
+    /// An entry was refused, with a stable code and a readable reason.
     fn refused(&self, _entry: EntryHash, _code: &'static str, _reason: &str) {}
 
     /// An authority contradicted itself; both signed votes are in the evidence.
     fn evidence(&self, _evidence: &voting_consensus::Evidence) {}
 }
 
-/// What one authority needs to run.
+/// The configuration of a [`Node`].
 pub struct NodeConfig {
-    /// What the network is founded on.
+    /// The genesis of the network.
     pub genesis: Arc<Genesis>,
     /// The chain this authority works on.
     pub partition: PartitionId,
-    /// This authority's secret keys: the one in force, and another that is to follow. Who has none of an epoch's
-    /// authorities follows that epoch without a vote.
+    /// The node's secret keys: the current one and optionally its successor. If an epoch lists none of them, the node observes it
+    /// without voting.
     pub keys: Vec<SigningKey>,
-    /// The keys have never voted before: an empty ledger is a new one. Where that is not said, who starts with an empty ledger
-    /// has lost it, and learns from the others from which view on it may vote.
+    /// Asserts that the keys have never voted. If `false`, an empty ledger counts as lost, and the node asks the others from
+    /// which view it may vote.
     pub first_start: bool,
     /// Shortest time from one block to the next.
     pub block_interval: Duration,
-    /// Most entries in a block, at most [`voting_core::block::MAX_BLOCK_ENTRIES`].
+    /// The maximum number of entries per block, up to [`voting_core::block::MAX_BLOCK_ENTRIES`].
     pub block_entries: usize,
     /// How its clock is synchronised with the other authorities'.
     pub clock: ClockConfig,
@@ -96,7 +96,7 @@ pub const DEFAULT_BLOCK_INTERVAL: Duration = Duration::from_millis(4);
 pub const DEFAULT_BLOCK_ENTRIES: usize = 1_024;
 
 impl NodeConfig {
-    /// The usual configuration.
+    /// Creates a configuration with default values.
     #[must_use]
     pub fn new(genesis: Arc<Genesis>, key: SigningKey) -> Self {
         Self {
@@ -123,13 +123,13 @@ impl std::fmt::Debug for NodeConfig {
 pub struct NodeSeams {
     /// Its own durable log.
     pub ledger: Arc<dyn Ledger>,
-    /// Where entries come from.
+    /// The source of entries.
     pub queue: Arc<dyn BallotQueue>,
-    /// Its end of the network; nodes are named as authorities are.
+    /// Its network endpoint. Node names must equal authority names.
     pub transport: Arc<dyn Transport>,
-    /// What its machine says the time is.
+    /// The machine's clock.
     pub clock: Arc<dyn Clock>,
-    /// Who is told.
+    /// Callbacks for its events.
     pub hooks: Arc<dyn NodeHooks>,
 }
 
@@ -143,10 +143,10 @@ impl std::fmt::Debug for NodeSeams {
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum NodeError {
-    /// A node without a key.
+    /// The configuration has no key.
     #[error("a node needs a key")]
     NoKey,
-    /// The ledger failed: what it was to remember may be lost, so this authority says nothing more.
+    /// The ledger failed. Votes may be missing from the journal, so the authority stops.
     #[error(transparent)]
     Ledger(#[from] LedgerError),
     /// The operating system gave no randomness.
@@ -155,36 +155,36 @@ pub enum NodeError {
     /// The journal does not fit the ledger.
     #[error("the consensus journal cannot be used: {0}")]
     Journal(String),
-    /// A quorum finalized what this authority finds invalid.
+    /// A quorum finalized a block that this authority finds invalid.
     #[error("block {hash} at height {height} is final, but not valid by this authority's rules: {reason}")]
     Diverged {
         /// Its height.
         height: Height,
-        /// Its identity.
+        /// Its hash.
         hash: BlockHash,
-        /// What is wrong with it.
+        /// The cause.
         reason: String,
     },
-    /// A quorum certified a block beside what is final here.
+    /// A quorum certified a block that conflicts with a final one.
     #[error(
         "a quorum certified a block that conflicts with what is final here: more authorities lie than the quorum rule tolerates; the certificate is {0:?}"
     )]
     Conflict(Box<voting_core::certificate::Certificate>),
-    /// The transport was closed under the node.
+    /// The transport was closed.
     #[error("the transport is closed")]
     Transport,
 }
 
-/// Where a node stands, for status pages.
+/// A snapshot of a node's progress, for status pages.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct NodeStatus {
-    /// Which authority it is; none if it is not one of the epoch in force.
+    /// Its index in the current epoch, or `None` for an observer.
     pub authority: Option<AuthorityIndex>,
     /// Number of that epoch.
     pub epoch: u32,
     /// The view it is in.
     pub view: View,
-    /// Who leads that view.
+    /// The leader of that view.
     pub leader: AuthorityIndex,
     /// Height of its last finalized block.
     pub height: Height,
@@ -198,66 +198,65 @@ pub struct NodeStatus {
     pub silenced: bool,
 }
 
-/// What the stages share.
+/// The state that all stages share.
 struct Shared {
     config: NodeConfig,
     chain: ChainId,
     name: NodeName,
-    /// What this node is in the epoch in force.
+    /// This node's role in the current epoch.
     seat: watch::Sender<Arc<Seat>>,
     ledger: Arc<dyn Ledger>,
     queue: Arc<dyn BallotQueue>,
     transport: Arc<dyn Transport>,
-    /// The machine's.
+    /// The machine's clock.
     clock: Arc<dyn Clock>,
-    /// What the authorities agree on.
+    /// The clock that the authorities agree on.
     synced: Arc<SyncedClock>,
     hooks: Arc<dyn NodeHooks>,
     replica: Arc<Replica>,
-    taken: intake::Taken,
+    taken: intake::TakenEntries,
     verifier: verify::Verifier,
     tree: Mutex<Tree>,
     mempool: Mutex<Mempool>,
-    /// Since when there has been work without anything becoming final.
+    /// The start of the current period with work but no new final block.
     waiting_since: Mutex<Option<Duration>>,
     /// Wakes the proposer.
     work: Notify,
     /// Tells the driver whether some entry is ready.
     has_work: watch::Sender<bool>,
     load: LoadMeter,
-    /// To the settler: entries that the queue may forget.
+    /// Entries to acknowledge in the queue.
     settled: mpsc::Sender<Vec<EntryHash>>,
 }
 
-/// Blocks whose entries wait to be acknowledged; more are handed out again and found final.
-const SETTLED_BLOCKS: usize = 4_096;
+/// Batches waiting to be acknowledged. The queue redelivers any overflow, which is then recognised as final.
+const MAX_QUEUED_ACKS: usize = 4_096;
 /// Requests of followers waiting for an answer; each is repeated anyway.
-const FOLLOW_REQUESTS: usize = 1_024;
-/// Heartbeats waiting to be judged; each is followed by another.
-const HEARTBEATS: usize = 1_024;
-/// Messages about time waiting to be handled; questions are asked again.
-const CLOCK_MESSAGES: usize = 256;
+const MAX_QUEUED_FOLLOW_REQUESTS: usize = 1_024;
+/// Heartbeats waiting to be handled. A dropped one is soon replaced.
+const MAX_QUEUED_HEARTBEATS: usize = 1_024;
+/// Clock messages waiting to be handled. A dropped request is repeated.
+const MAX_QUEUED_CLOCK_MESSAGES: usize = 256;
 
-/// Where messages go that are not the driver's.
+/// Channels for the messages that the driver does not handle.
 struct Routes {
     follow: mpsc::Sender<Envelope>,
     heartbeats: mpsc::Sender<Envelope>,
-    clock: mpsc::Sender<clock::Arrived>,
+    clock: mpsc::Sender<clock::TimedEnvelope>,
 }
 
 impl Shared {
-    /// What this node is in the epoch in force.
+    /// This node's role in the current epoch.
     fn seat(&self) -> Arc<Seat> {
         Arc::clone(&self.seat.borrow())
     }
 
-    // Lock order: tree, then mempool. A poisoned lock means that a thread panicked; the node is then
-    // stopping, and the data is only read on the way out.
+    // Lock order: tree, then mempool.
     fn tree(&self) -> MutexGuard<'_, Tree> {
         self.tree.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// The mempool, told what time it is.
+    /// Locks the mempool and updates its time.
     fn mempool(&self) -> MutexGuard<'_, Mempool> {
         let mut mempool = self.mempool.lock().unwrap_or_else(PoisonError::into_inner);
         mempool.tell_time(self.synced.now());
@@ -270,7 +269,7 @@ impl Shared {
         since.map_or(Duration::ZERO, |since| self.clock.monotonic().saturating_sub(since))
     }
 
-    /// A block became final: the wait begins anew, if there is still something to wait for.
+    /// Restarts the stall timer after a block became final.
     fn note_progress(&self) {
         *self.waiting_since.lock().unwrap_or_else(PoisonError::into_inner) = None;
         self.note_work();
@@ -318,11 +317,11 @@ impl Node {
             ledger.write(LedgerBatch { journal, ..LedgerBatch::default() }).await?;
         }
         let origin = LedgerState::genesis(&genesis, config.partition);
-        let Replayed { tip, head, boards, archiver } = recover::replay(&ledger, origin, hooks.as_ref()).await?;
+        let RecoveredState { tip, head, boards, archiver } = recover::replay(&ledger, origin, hooks.as_ref()).await?;
         let replica = Arc::new(Replica::new(tip.state.clone(), head, boards));
         let seat = Arc::new(Seat::take(&tip.state, &config)?);
         let synced = Arc::new(SyncedClock::new(Arc::clone(&clock), config.clock, &seat.epoch, seat.me));
-        let (settled, to_settle) = mpsc::channel(SETTLED_BLOCKS);
+        let (settled, to_settle) = mpsc::channel(MAX_QUEUED_ACKS);
         let shared = Arc::new(Shared {
             chain: genesis.chain_id(config.partition),
             seat: watch::Sender::new(seat),
@@ -335,7 +334,7 @@ impl Node {
             synced: Arc::clone(&synced),
             hooks,
             replica: Arc::clone(&replica),
-            taken: intake::Taken::default(),
+            taken: intake::TakenEntries::default(),
             verifier: verify::Verifier::new(tip.state.chain()),
             tree: Mutex::new(Tree::new(tip)),
             mempool: Mutex::default(),
@@ -346,60 +345,60 @@ impl Node {
             settled,
         });
         let (stop, stopping) = watch::channel(false);
-        let (follow, requests) = mpsc::channel(FOLLOW_REQUESTS);
-        let (heartbeats, heard) = mpsc::channel(HEARTBEATS);
-        let (about_time, arrived) = mpsc::channel(CLOCK_MESSAGES);
+        let (follow, requests) = mpsc::channel(MAX_QUEUED_FOLLOW_REQUESTS);
+        let (heartbeats, heartbeat_inbox) = mpsc::channel(MAX_QUEUED_HEARTBEATS);
+        let (clock_messages, arrived) = mpsc::channel(MAX_QUEUED_CLOCK_MESSAGES);
         let (membership, members) = Membership::new(shared.chain, replica.epoch(), Arc::clone(&synced) as _);
-        let routes = Routes { follow, heartbeats: heartbeats.clone(), clock: about_time };
+        let routes = Routes { follow, heartbeats: heartbeats.clone(), clock: clock_messages };
         let (driver, status) = driver::Driver::recover(Arc::clone(&shared), head, routes).await?;
         let server =
             Server { ledger: Arc::clone(&shared.ledger), transport: Arc::clone(&shared.transport), replica: Arc::clone(&replica) };
-        let (mut beside, held) = (JoinSet::new(), Arc::downgrade(&shared));
-        beside.spawn(intake::run(Arc::clone(&shared)));
-        beside.spawn(intake::settler(Arc::clone(&shared.queue), to_settle));
-        beside.spawn(clock::run(Arc::clone(&shared), members.clone(), arrived));
-        beside.spawn(heartbeat::run(shared, status.clone(), heartbeats));
-        beside.spawn(membership.run(heard));
-        beside.spawn(server.run(requests));
+        let (mut background, held) = (JoinSet::new(), Arc::downgrade(&shared));
+        background.spawn(intake::run(Arc::clone(&shared)));
+        background.spawn(intake::send_acknowledgements(Arc::clone(&shared.queue), to_settle));
+        background.spawn(clock::run(Arc::clone(&shared), members.clone(), arrived));
+        background.spawn(heartbeat::run(shared, status.clone(), heartbeats));
+        background.spawn(membership.run(heartbeat_inbox));
+        background.spawn(server.run(requests));
         if let Some(archiver) = archiver {
-            beside.spawn(archiver.run(Arc::clone(&replica)));
+            background.spawn(archiver.run(Arc::clone(&replica)));
         }
-        let task = tokio::spawn(run(driver, beside, stopping));
+        let task = tokio::spawn(run(driver, background, stopping));
         Ok(Self { shared: held, replica, clock: synced, status, members, stop, task })
     }
 
-    /// The authorities, as they are heard of; itself included.
+    /// Watches the health of all authorities, including this one.
     #[must_use]
     pub fn members(&self) -> watch::Receiver<Vec<Member>> {
         self.members.clone()
     }
 
-    /// What this authority knows to be final.
+    /// This authority's final state.
     #[must_use]
     pub const fn replica(&self) -> &Arc<Replica> {
         &self.replica
     }
 
-    /// What time the authorities agree it is, as far as this one knows.
+    /// The synchronised clock.
     #[must_use]
     pub const fn clock(&self) -> &Arc<SyncedClock> {
         &self.clock
     }
 
-    /// Where it stands, as it changes.
+    /// Watches the node's progress.
     #[must_use]
     pub fn status(&self) -> watch::Receiver<NodeStatus> {
         self.status.clone()
     }
 
-    /// Answers what followers ask; nothing after it has stopped.
-    pub(crate) fn answers(&self) -> Answers {
+    /// Returns a handle that answers inquiries until the node stops.
+    pub(crate) fn answers(&self) -> Responder {
         let shared = Weak::clone(&self.shared);
         Arc::new(move |question| answers::answer(shared.upgrade()?.as_ref(), question))
     }
 
-    /// Asks the ledger for the lead whenever the authority coordinates, as long as the future is polled; done at once
-    /// where the leader policy is another than the elected one.
+    /// Returns a future that requests the consensus lead whenever this authority coordinates. It has an effect only under the
+    /// elected leader policy.
     pub fn campaign(&self, leading: watch::Receiver<Leading>) -> impl Future<Output = ()> + Send + 'static {
         let (shared, status) = (self.shared.upgrade(), self.status());
         async move {
@@ -415,10 +414,10 @@ impl Node {
         self.task.is_finished()
     }
 
-    /// Stops after the step at hand is durable, and waits until it has.
+    /// Stops the node after the current step is durable, and waits for it.
     ///
     /// # Errors
-    /// The [`NodeError`] that had stopped it before.
+    /// The [`NodeError`] that stopped it earlier, if any.
     pub async fn shutdown(self) -> Result<(), NodeError> {
         let _ = self.stop.send(true); // it may have stopped by itself
         join(self.task).await
@@ -443,9 +442,9 @@ async fn join(task: JoinHandle<Result<(), NodeError>>) -> Result<(), NodeError> 
     }
 }
 
-/// The driver, and what runs beside it, until the driver ends by itself or is told to stop.
-async fn run(driver: driver::Driver, mut beside: JoinSet<()>, stopping: watch::Receiver<bool>) -> Result<(), NodeError> {
+/// Runs the driver until it fails or is stopped, then stops the background tasks.
+async fn run(driver: driver::Driver, mut background: JoinSet<()>, stopping: watch::Receiver<bool>) -> Result<(), NodeError> {
     let result = driver.run(stopping).await;
-    beside.shutdown().await;
+    background.shutdown().await;
     result
 }

@@ -1,9 +1,8 @@
-//! Second stage: the leader seals ready entries into a block, and the others check it.
+//! Second stage: the leader builds a block from ready entries, and the others validate it.
 //!
-//! A block is sealed as soon as there is something to seal and [`super::NodeConfig::block_interval`]
-//! has passed since its parent: at light load a ballot does not wait, under load blocks grow by
-//! themselves. Above a parent that is not final yet an empty block is sealed after a while, because
-//! its finality makes the parent final.
+//! A block is built as soon as an entry is ready and [`super::NodeConfig::block_interval`] has passed since its parent. So a
+//! ballot does not wait at light load, and blocks grow under heavy load. If the parent is not final, an empty block is built
+//! after a while, because its finality makes the parent final.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -23,12 +22,12 @@ use super::tree::Candidate;
 use super::verify::blocking;
 use crate::mempool::Tip;
 
-/// How far a block's time may lie ahead of this authority's clock before it looks wrong.
-const PRECISION: Duration = Duration::from_millis(500);
+/// How far a block's timestamp may be ahead of this authority's clock.
+const MAX_CLOCK_SKEW: Duration = Duration::from_millis(500);
 
 /// Why a proposed block is not valid.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
-pub(super) enum Invalid {
+pub(super) enum InvalidBlock {
     #[error("its parent is not known")]
     Parent,
     #[error("it belongs to another chain")]
@@ -41,33 +40,33 @@ pub(super) enum Invalid {
     Apply(#[from] ApplyError),
 }
 
-/// Seals a block on top of a parent, once there is reason to.
+/// Waits until a block is needed, then builds it on `parent`.
 pub(super) async fn build(shared: Arc<Shared>, view: View, parent: Parent, empty: bool) -> Option<Arc<Block>> {
     let tip = shared.tree().tip(&parent.hash)?;
     let seat = shared.seat();
-    // Who does not know what time it is has no time to put into a block.
+    // A block needs a timestamp from a synchronised clock.
     if !shared.synced.is_usable_within(seat.epoch.leader_timeout() / 2).await {
         info!(%view, "no block is proposed: the clock is not synchronised yet");
         return None;
     }
-    let sealed_after = parent_age(&shared, &tip);
-    if let Some(rest) = shared.config.block_interval.checked_sub(sealed_after) {
+    let age = parent_age(&shared, &tip);
+    if let Some(rest) = shared.config.block_interval.checked_sub(age) {
         tokio::time::sleep(rest).await;
     }
     let empty_at = tokio::time::Instant::now() + seat.epoch.leader_timeout() / 2;
     if tip.state.epoch().number != seat.epoch.number {
-        tokio::time::sleep_until(empty_at).await; // the last block of the epoch may be final before
-        return blocking(move || seal_tail(&shared, &seat, view, parent, &tip)).await;
+        tokio::time::sleep_until(empty_at).await; // the epoch's last block may become final meanwhile
+        return blocking(move || assemble_tail(&shared, &seat, view, parent, &tip)).await;
     }
     if empty {
-        return blocking(move || seal(&shared, view, parent, &tip, Contents::Empty)).await;
+        return blocking(move || assemble(&shared, view, parent, &tip, Contents::Empty)).await;
     }
     loop {
-        // Registered before looking, so that no entry slips in between.
+        // Register before checking, so that no wake-up is missed.
         let work = shared.work.notified();
         if shared.mempool().has_work() {
             let (building, tip) = (Arc::clone(&shared), tip.clone());
-            if let Some(block) = blocking(move || seal(&building, view, parent, &tip, Contents::Some)).await {
+            if let Some(block) = blocking(move || assemble(&building, view, parent, &tip, Contents::Some)).await {
                 return Some(block);
             }
         }
@@ -80,14 +79,14 @@ pub(super) async fn build(shared: Arc<Shared>, view: View, parent: Parent, empty
             () = work => {}
             () = tokio::time::sleep_until(empty_at) => {
                 let (building, tip) = (Arc::clone(&shared), tip.clone());
-                return blocking(move || seal(&building, view, parent, &tip, Contents::Any)).await;
+                return blocking(move || assemble(&building, view, parent, &tip, Contents::Any)).await;
             }
         }
     }
 }
 
-/// A block above the last one of its epoch: it changes nothing, and helps to make that one final.
-fn seal_tail(shared: &Shared, seat: &Seat, view: View, parent: Parent, tip: &Tip) -> Option<Arc<Block>> {
+/// Builds an empty block above the last block of the epoch, only to make that block final.
+fn assemble_tail(shared: &Shared, seat: &Seat, view: View, parent: Parent, tip: &Tip) -> Option<Arc<Block>> {
     let later = tip.state.timestamp().saturating_add(Duration::from_millis(1));
     let header = BlockHeader {
         chain: shared.chain,
@@ -114,18 +113,18 @@ fn parent_age(shared: &Shared, tip: &Tip) -> Duration {
     shared.synced.now().since(tip.state.timestamp())
 }
 
-/// What a block is to contain.
+/// The entries that a block must contain.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Contents {
     /// Nothing.
     Empty,
     /// At least one entry.
     Some,
-    /// Whatever there is.
+    /// Any ready entries, possibly none.
     Any,
 }
 
-fn seal(shared: &Shared, view: View, parent: Parent, tip: &Tip, contents: Contents) -> Option<Arc<Block>> {
+fn assemble(shared: &Shared, view: View, parent: Parent, tip: &Tip, contents: Contents) -> Option<Arc<Block>> {
     let later = tip.state.timestamp().saturating_add(Duration::from_millis(1));
     let timestamp = shared.synced.now().max(later);
     let place = Place { height: tip.state.height().next(), parent: parent.hash, timestamp, view };
@@ -164,17 +163,17 @@ fn seal(shared: &Shared, view: View, parent: Parent, tip: &Tip, contents: Conten
     Some(block)
 }
 
-/// Checks everything about a block that every honest authority decides alike, and keeps the state after it.
-pub(super) async fn validate(shared: &Arc<Shared>, block: Arc<Block>) -> Result<(), Invalid> {
+/// Runs the deterministic checks of a block, and stores the resulting state in the tree.
+pub(super) async fn validate(shared: &Arc<Shared>, block: Arc<Block>) -> Result<(), InvalidBlock> {
     let hash = block.hash();
     if shared.tree().candidate(&hash).is_some() || shared.tree().finalized().hash == hash {
         return Ok(());
     }
     let header = &block.header;
     if header.chain != shared.chain {
-        return Err(Invalid::Chain);
+        return Err(InvalidBlock::Chain);
     }
-    let tip = shared.tree().tip(&header.parent.hash).ok_or(Invalid::Parent)?;
+    let tip = shared.tree().tip(&header.parent.hash).ok_or(InvalidBlock::Parent)?;
     let checked = Arc::clone(&block);
     let hashes = blocking(move || checked.check_payload()).await?;
 
@@ -185,7 +184,7 @@ pub(super) async fn validate(shared: &Arc<Shared>, block: Arc<Block>) -> Result<
     let missing: Vec<usize> = entries.iter().enumerate().filter(|(_, entry)| entry.is_none()).map(|(index, _)| index).collect();
     let unknown: Vec<EntryBytes> = missing.iter().map(|index| block.entries[*index].clone()).collect();
     for (index, result) in missing.into_iter().zip(shared.verifier.verify_all(unknown, &tip.state).await) {
-        entries[index] = Some(result.map_err(|reason| Invalid::Entry { index, reason })?);
+        entries[index] = Some(result.map_err(|reason| InvalidBlock::Entry { index, reason })?);
     }
     let entries: Arc<[Arc<VerifiedEntry>]> = entries.into_iter().flatten().collect();
 
@@ -196,11 +195,10 @@ pub(super) async fn validate(shared: &Arc<Shared>, block: Arc<Block>) -> Result<
     Ok(())
 }
 
-/// Whether a block's time looks right to this authority's clock: not ahead of it, and not older than a
-/// proposal can be that its view still waits for. Local judgement: it decides on this authority's vote
-/// and never on validity.
+/// Whether a block's timestamp is neither in the future nor older than the longest view. This depends on the local clock, so it
+/// affects this authority's vote but never validity.
 pub(super) fn looks_timely(shared: &Shared, timestamp: Timestamp) -> bool {
     let longest_view = Duration::from_millis(u64::from(shared.seat().epoch.timers.timeout_ms_max));
     let now = shared.synced.now();
-    timestamp <= now.saturating_add(PRECISION) && now <= timestamp.saturating_add(longest_view + PRECISION)
+    timestamp <= now.saturating_add(MAX_CLOCK_SKEW) && now <= timestamp.saturating_add(longest_view + MAX_CLOCK_SKEW)
 }

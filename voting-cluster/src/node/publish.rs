@@ -1,4 +1,4 @@
-//! Last stage: what is final and durable is made known, in order and at least once.
+//! Last stage: publishes final, durable blocks, in order and at least once.
 //!
 //! Order: mempool, then hooks, then the replica (which answers waiting clients), then the queue. A
 //! crash anywhere in between repeats the rest after a restart, where hooks start from the height

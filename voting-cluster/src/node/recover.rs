@@ -1,10 +1,10 @@
-//! Start: the state is rebuilt from this authority's own ledger.
+//! Rebuilds the state from the local ledger at start-up.
 //!
-//! The chain's hashes and state roots are checked again; signatures are not, because this
-//! authority checked them before it wrote them, and the ledger's own checksums guard the bytes.
+//! Hashes and state roots are verified again. Signatures are not: they were verified before the blocks were written, and
+//! checksums protect the stored bytes.
 //!
-//! Entries of archived elections are skipped. From the first block of such an election to its last the state lacks it, and its root
-//! cannot be checked. The next root covers those blocks too: it commits to every entry of every election.
+//! Entries of archived elections are skipped, so state roots cannot be checked between the first and last block of such an
+//! election. The next checked root covers those blocks, because it commits to every entry of every election.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -27,23 +27,27 @@ use crate::mempool::Tip;
 use crate::replica::Committed;
 
 /// Blocks read at a time.
-const PAGE: usize = 64;
+const PAGE_BLOCKS: usize = 64;
 
-/// What a ledger holds.
-pub(crate) struct Replayed {
+/// The state recovered from a ledger.
+pub(crate) struct RecoveredState {
     /// The state after its last block.
     pub(crate) tip: Tip,
-    /// That block; none before the first.
+    /// That block, or `None` for an empty ledger.
     pub(crate) head: Option<LedgerHead>,
     /// The ballots in it, by election.
     pub(crate) boards: Boards,
-    /// To be run beside the replica, where the ledger has archives.
+    /// The archiver for the caller to spawn, if the ledger supports archives.
     pub(crate) archiver: Option<Archiver>,
 }
 
 /// Replays a ledger on top of a genesis state, and archives elections as they finish.
 /// Hooks are given every block above the height they ask for.
-pub(crate) async fn replay(ledger: &Arc<dyn Ledger>, genesis: LedgerState, hooks: &dyn NodeHooks) -> Result<Replayed, LedgerError> {
+pub(crate) async fn replay(
+    ledger: &Arc<dyn Ledger>,
+    genesis: LedgerState,
+    hooks: &dyn NodeHooks,
+) -> Result<RecoveredState, LedgerError> {
     let (head, archiver) = (ledger.head().await?, Archiver::of(ledger, &genesis));
     let deliver_above = hooks.resume_after();
     let is_delivered = |height: Height| deliver_above.is_some_and(|above| height > above);
@@ -51,13 +55,13 @@ pub(crate) async fn replay(ledger: &Arc<dyn Ledger>, genesis: LedgerState, hooks
     archives.retain(|archive| !is_delivered(*archive.heights().end())); // hooks get whole blocks and states
     let (mut replay, mut writing) = (Replay::new(genesis, archives), archiver.as_ref());
     loop {
-        let page = ledger.blocks(replay.tip.state.height().next(), PAGE).await?;
+        let page = ledger.blocks(replay.tip.state.height().next(), PAGE_BLOCKS).await?;
         if page.is_empty() {
             break;
         }
         for finalized in page {
             let is_certified = finalized.certificate.is_some();
-            if let Some(committed) = replay.take(finalized)?.filter(|committed| is_delivered(committed.state.height())) {
+            if let Some(committed) = replay.apply_next(finalized)?.filter(|committed| is_delivered(committed.state.height())) {
                 hooks.finalized(&Arc::new(committed));
             }
             if let Some(archiver) = writing.filter(|_| is_certified && replay.skipped.is_empty())
@@ -78,10 +82,10 @@ pub(crate) async fn replay(ledger: &Arc<dyn Ledger>, genesis: LedgerState, hooks
             reached.1, reached.0
         )));
     }
-    Ok(Replayed { tip, head, boards, archiver })
+    Ok(RecoveredState { tip, head, boards, archiver })
 }
 
-/// Computes an archived election and its board from the ledger again.
+/// Recomputes an archived election and its board from the ledger.
 pub(crate) async fn replay_election(
     ledger: &dyn Ledger,
     genesis: LedgerState,
@@ -90,13 +94,13 @@ pub(crate) async fn replay_election(
     let (id, last) = (archive.election().id(), *archive.heights().end());
     let (mut boards, mut tip) = (Boards::new(genesis.chain()), Tip { hash: BlockHash::GENESIS, state: genesis });
     while tip.state.height() < last {
-        let page = ledger.blocks(tip.state.height().next(), PAGE).await?;
+        let page = ledger.blocks(tip.state.height().next(), PAGE_BLOCKS).await?;
         if page.is_empty() {
             break;
         }
         (tip, boards) = blocking(move || {
             for finalized in &page {
-                tip = follow_in_part(&tip, &mut boards, &finalized.block, |other| other != id)?;
+                tip = apply_skipping(&tip, &mut boards, &finalized.block, |other| other != id)?;
             }
             Ok::<_, LedgerError>((tip, boards))
         })
@@ -108,7 +112,7 @@ pub(crate) async fn replay_election(
     Ok((Arc::clone(election), boards.copy(id)))
 }
 
-/// How far a start has come.
+/// A replay in progress.
 struct Replay {
     tip: Tip,
     boards: Boards,
@@ -125,19 +129,19 @@ impl Replay {
         Self { tip: Tip { hash: BlockHash::GENESIS, state: genesis }, boards, ahead, skipped: BTreeMap::new() }
     }
 
-    /// Takes the next block in; `None` if it lies within an archived election.
-    fn take(&mut self, finalized: FinalizedBlock) -> Result<Option<Committed>, LedgerError> {
+    /// Applies the next block. Returns `None` if it is within the heights of an archived election.
+    fn apply_next(&mut self, finalized: FinalizedBlock) -> Result<Option<Committed>, LedgerError> {
         let (block, height) = (&finalized.block, finalized.block.header.height);
         while let Some(archive) = self.ahead.pop_if(|archive| *archive.heights().start() <= height) {
             self.skipped.insert(archive.election().id(), archive);
         }
         if self.skipped.is_empty() {
-            let committed = follow(&self.tip, finalized)?;
+            let committed = apply_block(&self.tip, finalized)?;
             self.boards.extend(height, committed.entries.iter().map(AsRef::as_ref));
             self.tip = Tip { hash: committed.block.block.hash(), state: committed.state.clone() };
             return Ok(Some(committed));
         }
-        self.tip = follow_in_part(&self.tip, &mut self.boards, block, |election| self.skipped.contains_key(&election))?;
+        self.tip = apply_skipping(&self.tip, &mut self.boards, block, |election| self.skipped.contains_key(&election))?;
         for (_, archive) in self.skipped.extract_if(.., |_, archive| *archive.heights().end() <= height) {
             self.tip.state.restore(&archive);
             self.boards.read_from(archive);
@@ -149,8 +153,8 @@ impl Replay {
     }
 }
 
-/// Applies a finalized block to its parent; certificates are the caller's to check.
-pub(crate) fn follow(tip: &Tip, finalized: FinalizedBlock) -> Result<Committed, LedgerError> {
+/// Applies a final block on top of `tip`. The caller must verify the certificate.
+pub(crate) fn apply_block(tip: &Tip, finalized: FinalizedBlock) -> Result<Committed, LedgerError> {
     let block = &finalized.block;
     check_parent(tip, block)?;
     block.check_payload().map_err(|error| damaged(block, error))?;
@@ -160,8 +164,8 @@ pub(crate) fn follow(tip: &Tip, finalized: FinalizedBlock) -> Result<Committed, 
     Ok(Committed { block: Arc::new(finalized), entries: entries.into(), applied: applied.into(), state })
 }
 
-/// Applies a block without the entries of some elections. The caller checks the state that this leads to.
-fn follow_in_part(tip: &Tip, boards: &mut Boards, block: &Block, skips: impl Fn(ElectionId) -> bool) -> Result<Tip, LedgerError> {
+/// Applies a block, except for the entries of the elections that `skips` selects. The caller must verify the resulting state.
+fn apply_skipping(tip: &Tip, boards: &mut Boards, block: &Block, skips: impl Fn(ElectionId) -> bool) -> Result<Tip, LedgerError> {
     check_parent(tip, block)?;
     let mut draft = tip.state.begin(Place::of(&block.header)).map_err(|error| damaged(block, error))?;
     for (index, bytes) in (0..).zip(&block.entries) {

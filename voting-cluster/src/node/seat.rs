@@ -1,4 +1,4 @@
-//! What a node is in an epoch: one of its authorities, or somebody who only follows.
+//! A node's role in an epoch: authority or observer.
 
 use std::sync::Arc;
 
@@ -17,7 +17,7 @@ pub(super) struct Seat {
     pub(super) epoch: Arc<Epoch>,
     /// The first height that they decide on.
     pub(super) first: Height,
-    /// Which of them this node is.
+    /// This node's index, or `None` for an observer.
     pub(super) me: Option<AuthorityIndex>,
     /// The key that it signs with.
     pub(super) key: SigningKey,
@@ -25,7 +25,7 @@ pub(super) struct Seat {
 }
 
 impl Seat {
-    /// The place in the epoch that decides on the next block; the node has a key.
+    /// Returns the seat in the epoch of the next block. `config.keys` must not be empty.
     ///
     /// # Errors
     /// [`NodeError::Randomness`].
@@ -43,7 +43,7 @@ impl Seat {
         Ok(Self { epoch, first, me, key, nonce })
     }
 
-    /// What its engine needs to know.
+    /// Returns the engine configuration for this seat.
     pub(super) fn engine(&self, chain: ChainId) -> EngineConfig {
         let (epoch, key) = (Arc::clone(&self.epoch), self.key.clone());
         let config = match self.me {

@@ -36,7 +36,7 @@ impl Tree {
         &self.finalized
     }
 
-    /// What a child of this block builds on.
+    /// Returns the tip that a child of this block builds on.
     pub(super) fn tip(&self, hash: &BlockHash) -> Option<Tip> {
         if self.finalized.hash == *hash {
             return Some(self.finalized.clone());
@@ -59,7 +59,7 @@ impl Tree {
         }
     }
 
-    /// Makes a candidate the trunk and forgets what it overtook.
+    /// Makes a candidate the final tip, and drops all candidates up to its height.
     pub(super) fn finalize(&mut self, candidate: &Candidate) {
         self.finalized = candidate.tip.clone();
         let height = self.finalized.state.height();

@@ -1,5 +1,6 @@
-//! Checks signatures of many entries at once, and the proofs of sealed ballots, on all cores, and each only once: an entry that
-//! came with a proposal also comes from whoever shared it, before or after.
+//! Verifies signatures and the proofs of sealed ballots on all cores.
+//!
+//! Results are cached, because most entries arrive twice: shared by an authority, and in a proposal.
 
 use std::collections::{HashMap, VecDeque};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -12,30 +13,30 @@ use voting_core::entry::{EntryError, VerifiedEntry};
 use voting_core::ids::{ElectionId, EntryHash};
 use voting_core::state::{LedgerState, Seal};
 
-/// Up to this many signatures are checked where we stand: handing them to other threads costs more.
-const INLINE: usize = 2;
+/// Up to this many signatures are verified on the calling thread: a hand-off would cost more.
+const MAX_INLINE_ENTRIES: usize = 2;
 
-/// A thread is worth waking for this many, half a millisecond of work: on a machine with several processes and few
-/// cores, threads that look for smaller pieces cost more than they find.
-const PER_THREAD: usize = 16;
+/// The smallest batch worth waking a thread for, about half a millisecond of work. Smaller ones cost more than they gain when
+/// processes share few cores.
+const MIN_ENTRIES_PER_THREAD: usize = 16;
 
-/// Entries verified a moment ago: a few seconds of full load.
-const REMEMBERED: usize = 32_768;
-/// Their bytes together; sealed ballots have some thousand each. What is made of them takes up to three times as much.
-const REMEMBERED_BYTES: usize = 24 * 1024 * 1024;
+/// The cache's entry limit: a few seconds at full load.
+const CACHE_ENTRIES: usize = 32_768;
+/// The cache's limit on encoded bytes. A sealed ballot has a few kilobytes, and up to three times that when decoded.
+const CACHE_BYTES: usize = 24 * 1024 * 1024;
 
-/// Sealed ballots whose proofs one thread verifies as one batch: more together hardly cost less each.
-const SEALS_AT_ONCE: usize = 64;
+/// The largest batch of sealed ballots for one thread. Larger batches are hardly cheaper per ballot.
+const MAX_SEALED_BATCH: usize = 64;
 
-/// Verifies entries, and remembers those that hold.
+/// Verifies entries and caches the valid ones.
 #[derive(Debug)]
 pub(super) struct Verifier {
     chain: ChainId,
-    recent: Mutex<Recent>,
+    cache: Mutex<EntryCache>,
 }
 
 #[derive(Debug, Default)]
-struct Recent {
+struct EntryCache {
     entries: HashMap<EntryHash, Arc<VerifiedEntry>>,
     order: VecDeque<EntryHash>,
     bytes: usize,
@@ -43,54 +44,56 @@ struct Recent {
 
 impl Verifier {
     pub(super) fn new(chain: ChainId) -> Self {
-        Self { chain, recent: Mutex::default() }
+        Self { chain, cache: Mutex::default() }
     }
 
-    /// Verifies entries in parallel; results in the order given. The proofs of sealed ballots are verified for the elections of
-    /// the state given; whether they hold is found in the entries by whoever applies them.
+    /// Verifies entries in parallel and returns the results in order.
+    ///
+    /// Proofs of sealed ballots are checked against the elections in `state`. That verdict is stored in the entry and takes
+    /// effect when the entry is applied.
     pub(super) async fn verify_all(
         &self,
         entries: Vec<EntryBytes>,
         state: &LedgerState,
     ) -> Vec<Result<Arc<VerifiedEntry>, EntryError>> {
         let mut results: Vec<_> = {
-            let recent = self.recent();
-            entries.iter().map(|entry| recent.entries.get(&entry.hash()).cloned().map(Ok)).collect()
+            let cache = self.cache();
+            entries.iter().map(|entry| cache.entries.get(&entry.hash()).cloned().map(Ok)).collect()
         };
         let (places, unknown): (Vec<usize>, Vec<EntryBytes>) =
             entries.into_iter().enumerate().filter(|(place, _)| results[*place].is_none()).unzip();
         let chain = self.chain;
         let verify = move |bytes: EntryBytes| VerifiedEntry::verify(bytes, chain).map(Arc::new);
-        let verified: Vec<_> = if unknown.len() <= INLINE {
+        let verified: Vec<_> = if unknown.len() <= MAX_INLINE_ENTRIES {
             unknown.into_iter().map(verify).collect()
         } else {
-            blocking(move || unknown.into_par_iter().with_min_len(PER_THREAD).map(verify).collect()).await
+            blocking(move || unknown.into_par_iter().with_min_len(MIN_ENTRIES_PER_THREAD).map(verify).collect()).await
         };
-        let seals = seals(verified.iter().flatten(), state);
-        if !seals.is_empty() {
-            blocking(move || seals.into_par_iter().for_each(check)).await;
+        let sealed_batches = sealed_batches(verified.iter().flatten(), state);
+        if !sealed_batches.is_empty() {
+            blocking(move || sealed_batches.into_par_iter().for_each(verify_proofs)).await;
         }
-        let mut recent = self.recent();
+        let mut cache = self.cache();
         for (place, result) in places.into_iter().zip(verified) {
             if let Ok(entry) = &result {
-                recent.remember(entry);
+                cache.insert(entry);
             }
             results[place] = Some(result);
         }
         results.into_iter().flatten().collect()
     }
 
-    fn recent(&self) -> MutexGuard<'_, Recent> {
-        self.recent.lock().unwrap_or_else(PoisonError::into_inner)
+    fn cache(&self) -> MutexGuard<'_, EntryCache> {
+        self.cache.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
-/// Sealed ballots of one election, and what verifies their proofs.
-type Sealed = (Arc<Seal>, Vec<Arc<VerifiedEntry>>);
+/// Sealed ballots of one election, with the verifier for their proofs.
+type SealedBatch = (Arc<Seal>, Vec<Arc<VerifiedEntry>>);
 
-/// The sealed ballots among entries, in batches for one thread each.
-fn seals<'e>(entries: impl Iterator<Item = &'e Arc<VerifiedEntry>>, state: &LedgerState) -> Vec<Sealed> {
-    let mut by_election: HashMap<ElectionId, Sealed> = HashMap::new();
+/// Groups the sealed ballots into batches for one thread each.
+fn sealed_batches<'e>(entries: impl Iterator<Item = &'e Arc<VerifiedEntry>>, state: &LedgerState) -> Vec<SealedBatch> {
+    let mut by_election: HashMap<ElectionId, SealedBatch> = HashMap::new();
     for entry in entries {
         if entry.ballot_hash().is_some()
             && let Some(id) = entry.entry().election()
@@ -101,14 +104,14 @@ fn seals<'e>(entries: impl Iterator<Item = &'e Arc<VerifiedEntry>>, state: &Ledg
     }
     let threads = rayon::current_num_threads();
     let batches = by_election.into_values().flat_map(|(seal, entries)| {
-        let size = entries.len().div_ceil(threads).clamp(1, SEALS_AT_ONCE);
+        let size = entries.len().div_ceil(threads).clamp(1, MAX_SEALED_BATCH);
         entries.chunks(size).map(|batch| (Arc::clone(&seal), batch.to_vec())).collect::<Vec<_>>()
     });
     batches.collect()
 }
 
-/// Verifies a batch; one by one where there is no randomness to weigh the proofs with.
-fn check((seal, entries): Sealed) {
+/// Verifies a batch. Without randomness for the batch weights, it verifies each proof separately.
+fn verify_proofs((seal, entries): SealedBatch) {
     let mut seed = [0; 32];
     if getrandom::fill(&mut seed).is_ok() {
         VerifiedEntry::check_seals(&entries, seal.verifier(), &mut HashRng::new(&seed));
@@ -116,13 +119,13 @@ fn check((seal, entries): Sealed) {
     entries.iter().for_each(|entry| entry.check_seal(seal.verifier()));
 }
 
-impl Recent {
-    fn remember(&mut self, entry: &Arc<VerifiedEntry>) {
+impl EntryCache {
+    fn insert(&mut self, entry: &Arc<VerifiedEntry>) {
         if self.entries.insert(entry.hash(), Arc::clone(entry)).is_none() {
             self.order.push_back(entry.hash());
             self.bytes += entry.bytes().as_slice().len();
         }
-        while self.order.len() > REMEMBERED || self.bytes > REMEMBERED_BYTES {
+        while self.order.len() > CACHE_ENTRIES || self.bytes > CACHE_BYTES {
             let Some(oldest) = self.order.pop_front() else { break };
             let forgotten = self.entries.remove(&oldest).map_or(0, |entry| entry.bytes().as_slice().len());
             self.bytes = self.bytes.saturating_sub(forgotten);
@@ -130,7 +133,7 @@ impl Recent {
     }
 }
 
-/// Runs work that takes milliseconds where it does not keep other tasks waiting.
+/// Runs slow synchronous work on a blocking thread, and propagates its panic.
 pub(crate) async fn blocking<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> T {
     match tokio::task::spawn_blocking(work).await {
         Ok(value) => value,

@@ -1,4 +1,4 @@
-//! A ballot queue in memory: for one process, and as the reference for the others.
+//! An in-memory ballot queue: the backend for one process, and the reference for other backends.
 //!
 //! Invariant: an entry is in `items` exactly while it is in `waiting` or in `taken`, and its
 //! [`Place`] is its key there.
@@ -18,10 +18,10 @@ use voting_core::seams::{BallotQueue, Clock, Delivery, QueueDepth, QueueError, S
 
 /// A full queue empties at the pace of blocks: about one per second.
 const RETRY_AFTER: Duration = Duration::from_secs(1);
-/// Longest single wait: keeps deadlines far from the end of time.
-const LONGEST_WAIT: Duration = Duration::from_secs(86_400);
+/// Caps a wait, so that its deadline cannot overflow.
+const MAX_WAIT: Duration = Duration::from_secs(86_400);
 
-/// A bounded queue in memory. What it holds is lost with the process; clients then submit again.
+/// A bounded in-memory [`BallotQueue`]. Its entries are lost with the process, and clients then resubmit.
 pub struct MemoryQueue {
     capacity: usize,
     clock: Arc<dyn Clock>,
@@ -34,7 +34,7 @@ struct Inner {
     items: HashMap<EntryHash, Item>,
     waiting: BTreeMap<u64, EntryHash>,
     taken: BTreeMap<(Duration, u64), EntryHash>,
-    /// Numbers arrivals, and what was taken in the same instant.
+    /// A sequence number that orders arrivals, and deliveries within the same instant.
     next: u64,
     dead: usize,
 }
@@ -97,7 +97,6 @@ impl MemoryQueue {
         deliveries
     }
 
-    /// No step between two changes of the maps can panic, so a poisoned lock still guards good maps.
     fn inner(&self) -> MutexGuard<'_, Inner> {
         self.inner.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -123,7 +122,7 @@ impl BallotQueue for MemoryQueue {
     }
 
     async fn take(&self, _consumer: &str, max: usize, wait: Duration) -> Result<Vec<Delivery>, QueueError> {
-        let deadline = Instant::now() + wait.min(LONGEST_WAIT);
+        let deadline = Instant::now() + wait.min(MAX_WAIT);
         loop {
             let deliveries = self.take_now(max);
             if !deliveries.is_empty() || max == 0 {

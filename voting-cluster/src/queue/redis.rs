@@ -1,17 +1,17 @@
-//! The ballot queue on Redis: a stream per bucket, spread over the shards.
+//! The ballot queue on Redis: one stream per bucket, spread over the shards.
 //!
 //! ```text
-//!  NS:{queue:P:B}:queue:stream    stream: waiting and taken entries, field = hash, value = bytes
-//!  NS:{queue:P:B}:queue:known     hash: entry hash → place in the stream
-//!  NS:{queue:P:B}:queue:looks     hash: consumer → its last look that found something, first and last place
-//!  NS:{queue:P:B}:queue:dead      stream: entries given up on, with the reason, the newest thousand
-//!  NS:{queue:P:B}:queue:given-up  number of entries given up on
-//!  NS:{queue:P:B}:ephemeral:arrivals   channel: something has come in
+//!  NS:{queue:P:B}:queue:stream        stream: waiting and taken entries, field = hash, value = bytes
+//!  NS:{queue:P:B}:queue:known         hash: entry hash → stream id, so that an entry is queued once
+//!  NS:{queue:P:B}:queue:looks         hash: consumer → its last non-empty poll, with first and last stream id
+//!  NS:{queue:P:B}:queue:dead          stream: about the last 1,000 dead letters, with reasons
+//!  NS:{queue:P:B}:queue:given-up      total number of dead letters
+//!  NS:{queue:P:B}:ephemeral:arrivals  channel: an entry has arrived
 //! ```
 //!
-//! An entry's hash decides its bucket. Order and bound hold per bucket. A consumer is woken for the
-//! buckets that are its share and looks after the others now and then, so that the buckets of one that
-//! has died are emptied by the rest. Every write is one script that may run twice.
+//! An entry's hash selects its bucket. Order and capacity apply per bucket. Consumer *i* of *n* is woken for the buckets *b* with
+//! *b* mod *n* = *i*, so an entry wakes one consumer. Each also polls all other buckets, which drains those of a dead consumer.
+//! Every write is one script that is safe to repeat.
 
 use std::collections::{HashMap, HashSet, VecDeque};
 use std::fmt;
@@ -33,19 +33,18 @@ use crate::redis::{Redis, RedisError, Script, Subscriber, Subscription, convert,
 
 /// Buckets of one queue: several per shard of an ordinary cluster, few enough to be read one by one.
 pub const DEFAULT_BUCKETS: u16 = 8;
-/// Most buckets: each costs a look now and then by every consumer.
+/// The maximum number of buckets. Every consumer polls each of them.
 pub const MAX_BUCKETS: u16 = 64;
 /// A full queue empties at the pace of blocks.
 const RETRY_AFTER: Duration = Duration::from_secs(1);
-/// A bucket is looked at this often although no arrival was heard of: the hint may be lost, or its
-/// consumers dead.
-const LOOK_EVERY: Duration = Duration::from_millis(500);
-/// Longest single wait: keeps deadlines far from the end of time.
-const LONGEST_WAIT: Duration = Duration::from_secs(86_400);
-/// Places of taken entries remembered here; more are found by their hash.
-const MAX_REMEMBERED: usize = 100_000;
-/// Entries settled by one script, so that none takes long.
-const SETTLED_AT_ONCE: usize = 500;
+/// Each bucket is polled at this interval, because a notification may be lost or its consumer dead.
+const POLL_INTERVAL: Duration = Duration::from_millis(500);
+/// Caps a wait, so that its deadline cannot overflow.
+const MAX_WAIT: Duration = Duration::from_secs(86_400);
+/// The maximum number of cached stream ids. Redis looks up the others by entry hash.
+const MAX_CACHED_IDS: usize = 100_000;
+/// Entries acknowledged per script call, so that no call blocks the server for long.
+const ACK_BATCH_ENTRIES: usize = 500;
 /// The consumer group.
 const GROUP: &str = "authorities";
 
@@ -64,10 +63,11 @@ return 'queued'
 ",
 );
 
-/// KEYS: stream, looks. ARGV: group, consumer, most, this look. Answers place and fields of each. Run again by the same
-/// look, because its answer was lost, it answers the same. The group begins with the oldest entry: what was queued
-/// before it, or before a failover lost it, is taken again.
-static LOOK: Script = Script::new(
+/// KEYS: stream, looks. ARGV: group, consumer, limit, poll id. Returns the stream id and fields of each entry.
+///
+/// A retry with the same poll id returns the same entries. The group starts at the oldest entry, so entries queued before it
+/// existed, or before a failover lost it, are delivered too.
+static POLL: Script = Script::new(
     r"
 local group, consumer, most, this = ARGV[1], ARGV[2], ARGV[3], ARGV[4]
 local look, first, last = string.match(redis.call('HGET', KEYS[2], consumer) or '', '^(%S+) (%S+) (%S+)$')
@@ -95,8 +95,8 @@ return entries
 ",
 );
 
-/// KEYS: stream, known. ARGV: group, then hash and place (or nothing) in turn.
-static SETTLE: Script = Script::new(
+/// KEYS: stream, known. ARGV: group, then pairs of hash and stream id (empty if unknown).
+static ACKNOWLEDGE: Script = Script::new(
     r"
 local places, hashes = {}, {}
 for i = 2, #ARGV, 2 do
@@ -116,8 +116,8 @@ return #places
 ",
 );
 
-/// KEYS: stream, known, dead, given up. ARGV: group, consumer, idle ms, most, deliveries allowed.
-/// Answers place, attempt and fields of each.
+/// KEYS: stream, known, dead, given-up. ARGV: group, consumer, idle ms, limit, maximum deliveries.
+/// Returns the stream id, attempt and fields of each entry.
 static RECLAIM: Script = Script::new(
     r"
 local pending = redis.pcall('XPENDING', KEYS[1], ARGV[1], 'IDLE', ARGV[3], '-', '+', ARGV[4])
@@ -164,20 +164,20 @@ return {redis.call('XLEN', KEYS[1]), taken, tonumber(redis.call('GET', KEYS[2]) 
 /// Which buckets a consumer is woken for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Share {
-    /// This consumer's place among all, from 0.
+    /// This consumer's index, from 0.
     pub index: usize,
     /// Number of consumers.
     pub of: usize,
 }
 
-/// How a queue is laid out; all who use it must say the same.
+/// The layout of a queue. All its users must use the same one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct QueueLayout {
     /// The partition it is for.
     pub partition: PartitionId,
     /// Number of buckets, between 1 and [`MAX_BUCKETS`].
     pub buckets: u16,
-    /// Entries it holds at most, waiting and taken together.
+    /// The maximum number of entries, waiting and taken together.
     pub capacity: usize,
 }
 
@@ -191,19 +191,19 @@ pub struct RedisQueue {
     calls: AtomicUsize,
 }
 
-/// What looks at buckets, which go on beside the calls that began them, have in common.
+/// State shared with the poll tasks, which may outlive the call that started them.
 struct Shared {
     redis: Redis,
     buckets: Vec<Bucket>,
-    /// Something has come in, or a look is done.
+    /// Signals an arrival or a finished poll.
     changed: Notify,
-    found: Mutex<Found>,
-    places: Mutex<HashMap<EntryHash, String>>,
+    polled: Mutex<PollResults>,
+    stream_ids: Mutex<HashMap<EntryHash, String>>,
 }
 
-/// What looks have found and no call has taken yet.
+/// Poll results that no caller has taken yet.
 #[derive(Default)]
-struct Found {
+struct PollResults {
     deliveries: VecDeque<Delivery>,
     failed: Option<RedisError>,
 }
@@ -217,8 +217,8 @@ struct Bucket {
     channel: String,
     is_mine: bool,
     has_arrivals: AtomicBool,
-    is_looked_at: AtomicBool,
-    looked_at: Mutex<Option<Instant>>,
+    is_polling: AtomicBool,
+    polled_at: Mutex<Option<Instant>>,
 }
 
 impl RedisQueue {
@@ -236,16 +236,16 @@ impl RedisQueue {
                 channel: keys.queue_arrivals(layout.partition, number),
                 is_mine: share.is_none_or(|share| usize::from(number) % share.of.max(1) == share.index),
                 has_arrivals: AtomicBool::new(true),
-                is_looked_at: AtomicBool::new(false),
-                looked_at: Mutex::new(None),
+                is_polling: AtomicBool::new(false),
+                polled_at: Mutex::new(None),
             }
         };
         let buckets = (0..layout.buckets).map(bucket).collect();
-        let shared = Shared { redis, buckets, changed: Notify::new(), found: Mutex::default(), places: Mutex::default() };
+        let shared = Shared { redis, buckets, changed: Notify::new(), polled: Mutex::default(), stream_ids: Mutex::default() };
         Self { shared: Arc::new(shared), subscriber, layout, arrivals: OnceLock::new(), calls: AtomicUsize::new(0) }
     }
 
-    /// Bound of one bucket.
+    /// The capacity of one bucket.
     fn bound(&self) -> usize {
         self.layout.capacity.div_ceil(self.shared.buckets.len()).max(1)
     }
@@ -255,7 +255,7 @@ impl RedisQueue {
         usize::from(u16::from_be_bytes([high, low])) % self.shared.buckets.len()
     }
 
-    /// Listens for arrivals from the first take on: who only submits needs none.
+    /// Subscribes to arrivals on the first `take`. A producer needs no subscription.
     fn listen(&self) {
         self.arrivals.get_or_init(|| {
             let mine = self.shared.buckets.iter().enumerate().filter(|(_, bucket)| bucket.is_mine);
@@ -272,39 +272,40 @@ impl RedisQueue {
         });
     }
 
-    /// Begins to look at buckets, at most `max` of them: at the `unseen`, which are then no longer that, and at those
-    /// that are due. Counts what is `under_way`. A bucket whose shard does not answer keeps no other waiting.
-    fn begin_looks(&self, consumer: &str, max: usize, unseen: &mut VecDeque<usize>, under_way: &Arc<AtomicUsize>) {
+    /// Starts polls of up to `max` buckets: the `unseen` ones, which it removes from that list, and those that are due.
+    ///
+    /// Each poll is a task, counted in `in_flight`, so an unresponsive shard does not delay the others.
+    fn start_polls(&self, consumer: &str, max: usize, unseen: &mut VecDeque<usize>, in_flight: &Arc<AtomicUsize>) {
         let now = Instant::now();
         let buckets = &self.shared.buckets;
-        let is_free = |number: &usize| !buckets[*number].is_looked_at.load(Ordering::Acquire);
+        let is_free = |number: &usize| !buckets[*number].is_polling.load(Ordering::Acquire);
         let others = (0..buckets.len()).filter(|number| !unseen.contains(number) && buckets[*number].is_due(now));
         let due: Vec<usize> = unseen.iter().copied().chain(others).filter(is_free).take(max).collect();
         let each = max / due.len().max(1);
         for number in due {
-            if buckets[number].is_looked_at.swap(true, Ordering::AcqRel) {
+            if buckets[number].is_polling.swap(true, Ordering::AcqRel) {
                 continue; // another call was faster
             }
             unseen.retain(|other| *other != number);
-            under_way.fetch_add(1, Ordering::AcqRel);
-            let (shared, consumer, under_way) = (Arc::clone(&self.shared), consumer.to_owned(), Arc::clone(under_way));
+            in_flight.fetch_add(1, Ordering::AcqRel);
+            let (shared, consumer, in_flight) = (Arc::clone(&self.shared), consumer.to_owned(), Arc::clone(in_flight));
             tokio::spawn(async move {
                 let bucket = &shared.buckets[number];
-                let looked = shared.look(bucket, &consumer, each).await;
-                let mut found = shared.found();
-                match looked {
-                    Ok(deliveries) => found.deliveries.extend(deliveries),
-                    Err(error) => found.failed = Some(error),
+                let result = shared.poll(bucket, &consumer, each).await;
+                let mut polled = shared.polled();
+                match result {
+                    Ok(deliveries) => polled.deliveries.extend(deliveries),
+                    Err(error) => polled.failed = Some(error),
                 }
-                drop(found);
-                bucket.is_looked_at.store(false, Ordering::Release);
-                under_way.fetch_sub(1, Ordering::AcqRel);
+                drop(polled);
+                bucket.is_polling.store(false, Ordering::Release);
+                in_flight.fetch_sub(1, Ordering::AcqRel);
                 shared.changed.notify_one();
             });
         }
     }
 
-    /// This consumer's own buckets, each time beginning with another one, so that none always comes first.
+    /// Returns this consumer's buckets, rotated on each call for fairness.
     fn own(&self) -> VecDeque<usize> {
         let own = self.shared.buckets.iter().enumerate().filter(|(_, bucket)| bucket.is_mine);
         let mut own: VecDeque<usize> = own.map(|(number, _)| number).collect();
@@ -315,53 +316,52 @@ impl RedisQueue {
 }
 
 impl Shared {
-    fn found(&self) -> MutexGuard<'_, Found> {
-        self.found.lock().unwrap_or_else(PoisonError::into_inner)
+    fn polled(&self) -> MutexGuard<'_, PollResults> {
+        self.polled.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Every change is one step of the map, so a poisoned lock still guards a good one.
-    fn places(&self) -> MutexGuard<'_, HashMap<EntryHash, String>> {
-        self.places.lock().unwrap_or_else(PoisonError::into_inner)
+    fn stream_ids(&self) -> MutexGuard<'_, HashMap<EntryHash, String>> {
+        self.stream_ids.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// What looks have found, at most so much, or why one failed.
-    fn take_found(&self, max: usize) -> Result<Option<Vec<Delivery>>, RedisError> {
-        let mut found = self.found();
-        let some = max.min(found.deliveries.len());
+    /// Takes up to `max` polled entries or, if there are none, the error of a failed poll.
+    fn take_polled(&self, max: usize) -> Result<Option<Vec<Delivery>>, RedisError> {
+        let mut polled = self.polled();
+        let some = max.min(polled.deliveries.len());
         if some == 0 {
-            return found.failed.take().map_or(Ok(None), Err);
+            return polled.failed.take().map_or(Ok(None), Err);
         }
-        let deliveries = found.deliveries.drain(..some).collect();
-        if !found.deliveries.is_empty() || self.buckets.iter().any(|bucket| bucket.has_arrivals.load(Ordering::Acquire)) {
+        let deliveries = polled.deliveries.drain(..some).collect();
+        if !polled.deliveries.is_empty() || self.buckets.iter().any(|bucket| bucket.has_arrivals.load(Ordering::Acquire)) {
             self.changed.notify_one(); // others may wait, too
         }
         Ok(Some(deliveries))
     }
 
-    async fn look(&self, bucket: &Bucket, consumer: &str, count: usize) -> Result<Vec<Delivery>, RedisError> {
+    async fn poll(&self, bucket: &Bucket, consumer: &str, count: usize) -> Result<Vec<Delivery>, RedisError> {
         bucket.has_arrivals.store(false, Ordering::Release);
-        *bucket.looked_at.lock().unwrap_or_else(PoisonError::into_inner) = Some(Instant::now());
-        let this = format!("{:032x}", random_number()?);
-        let args = [GROUP, consumer, &count.to_string(), &this];
-        let found: Vec<Value> = convert(LOOK.run(&self.redis, &[&bucket.stream, &bucket.looks], &args).await?)?;
-        if found.len() >= count {
+        *bucket.polled_at.lock().unwrap_or_else(PoisonError::into_inner) = Some(Instant::now());
+        let poll_id = format!("{:032x}", random_number()?);
+        let args = [GROUP, consumer, &count.to_string(), &poll_id];
+        let polled: Vec<Value> = convert(POLL.run(&self.redis, &[&bucket.stream, &bucket.looks], &args).await?)?;
+        if polled.len() >= count {
             bucket.has_arrivals.store(true, Ordering::Release);
         }
-        found.into_iter().map(|entry| self.deliver_at_first(entry)).collect()
+        polled.into_iter().map(|entry| self.first_delivery(entry)).collect()
     }
 
-    /// An entry of a stream, handed out for the first time.
-    fn deliver_at_first(&self, entry: Value) -> Result<Delivery, RedisError> {
-        let (place, fields): (String, Vec<Vec<u8>>) = convert(entry)?;
+    /// Converts a stream entry into its first delivery.
+    fn first_delivery(&self, entry: Value) -> Result<Delivery, RedisError> {
+        let (stream_id, fields): (String, Vec<Vec<u8>>) = convert(entry)?;
         let bytes = fields.into_iter().nth(1).ok_or_else(unreadable)?;
-        Ok(self.deliver(place, EntryBytes::new(bytes), 1))
+        Ok(self.deliver(stream_id, EntryBytes::new(bytes), 1))
     }
 
-    fn deliver(&self, place: String, entry: EntryBytes, attempt: u32) -> Delivery {
+    fn deliver(&self, stream_id: String, entry: EntryBytes, attempt: u32) -> Delivery {
         let hash = entry.hash();
-        let mut places = self.places();
-        if places.len() < MAX_REMEMBERED {
-            places.insert(hash, place);
+        let mut stream_ids = self.stream_ids();
+        if stream_ids.len() < MAX_CACHED_IDS {
+            stream_ids.insert(hash, stream_id);
         }
         Delivery { hash, entry, attempt }
     }
@@ -369,8 +369,8 @@ impl Shared {
 
 impl Bucket {
     fn is_due(&self, now: Instant) -> bool {
-        let looked_at = *self.looked_at.lock().unwrap_or_else(PoisonError::into_inner);
-        let is_old = looked_at.is_none_or(|at| now.saturating_duration_since(at) >= LOOK_EVERY);
+        let polled_at = *self.polled_at.lock().unwrap_or_else(PoisonError::into_inner);
+        let is_old = polled_at.is_none_or(|at| now.saturating_duration_since(at) >= POLL_INTERVAL);
         is_old || self.has_arrivals.load(Ordering::Acquire)
     }
 }
@@ -390,7 +390,7 @@ impl BallotQueue for RedisQueue {
         let bound = self.bound().to_string();
         let args: [&[u8]; 4] = [&hash.0, entry.as_slice(), bound.as_bytes(), GROUP.as_bytes()];
         let answer = match SUBMIT.run(&self.shared.redis, &keys, &args).await {
-            // The server's memory is at its bound: the queue is as full as it can be.
+            // A server that is out of memory counts as a full queue.
             Err(error) if error.code() == Some("OOM") => "full".to_owned(),
             result => convert::<String>(result?)?,
         };
@@ -404,48 +404,48 @@ impl BallotQueue for RedisQueue {
 
     async fn take(&self, consumer: &str, max: usize, wait: Duration) -> Result<Vec<Delivery>, QueueError> {
         self.listen();
-        let deadline = Instant::now() + wait.min(LONGEST_WAIT);
+        let deadline = Instant::now() + wait.min(MAX_WAIT);
         if max == 0 {
             return Ok(Vec::new());
         }
-        // Each is looked at once, whether or not an arrival was heard of: the hint may still be on its way. A call that
-        // has no time waits for these looks, too, since it asks what is there now; Redis's patience bounds them.
+        // Poll each own bucket at least once, because a notification may still be in transit. Even a call with no wait time
+        // awaits these polls; the Redis timeout bounds them.
         let mut unseen = self.own();
-        let under_way = Arc::new(AtomicUsize::new(0));
+        let in_flight = Arc::new(AtomicUsize::new(0));
         loop {
-            let has_seen_all = unseen.is_empty() && under_way.load(Ordering::Acquire) == 0;
-            if let Some(deliveries) = self.shared.take_found(max)? {
+            let has_seen_all = unseen.is_empty() && in_flight.load(Ordering::Acquire) == 0;
+            if let Some(deliveries) = self.shared.take_polled(max)? {
                 return Ok(deliveries);
             }
             let now = Instant::now();
             if has_seen_all && now >= deadline {
                 return Ok(Vec::new());
             }
-            self.begin_looks(consumer, max, &mut unseen, &under_way);
-            let until = if has_seen_all { deadline.min(now + LOOK_EVERY) } else { now + LOOK_EVERY };
-            let _ = timeout_at(until, self.shared.changed.notified()).await; // woken or not: look again
+            self.start_polls(consumer, max, &mut unseen, &in_flight);
+            let until = if has_seen_all { deadline.min(now + POLL_INTERVAL) } else { now + POLL_INTERVAL };
+            let _ = timeout_at(until, self.shared.changed.notified()).await; // poll again either way
         }
     }
 
     async fn acknowledge(&self, hashes: &[EntryHash]) -> Result<(), QueueError> {
         {
-            // Found here and settled elsewhere: not worth handing out.
+            // Drop polled entries that are acknowledged before anyone took them.
             let settled: HashSet<_> = hashes.iter().collect();
-            self.shared.found().deliveries.retain(|delivery| !settled.contains(&delivery.hash));
+            self.shared.polled().deliveries.retain(|delivery| !settled.contains(&delivery.hash));
         }
         let mut by_bucket: Vec<Vec<Vec<u8>>> = vec![Vec::new(); self.shared.buckets.len()];
         {
-            let mut places = self.shared.places();
+            let mut stream_ids = self.shared.stream_ids();
             for hash in hashes {
-                let place = places.remove(hash).unwrap_or_default();
-                by_bucket[self.bucket_of(hash)].extend([hash.0.to_vec(), place.into_bytes()]);
+                let stream_id = stream_ids.remove(hash).unwrap_or_default();
+                by_bucket[self.bucket_of(hash)].extend([hash.0.to_vec(), stream_id.into_bytes()]);
             }
         }
         let settling = self.shared.buckets.iter().zip(&by_bucket).flat_map(|(bucket, pairs)| {
-            pairs.chunks(2 * SETTLED_AT_ONCE).map(move |some| async move {
+            pairs.chunks(2 * ACK_BATCH_ENTRIES).map(move |some| async move {
                 let mut args = vec![GROUP.as_bytes().to_vec()];
                 args.extend_from_slice(some);
-                SETTLE.run(&self.shared.redis, &[&bucket.stream, &bucket.known], &args).await
+                ACKNOWLEDGE.run(&self.shared.redis, &[&bucket.stream, &bucket.known], &args).await
             })
         });
         try_join_all(settling).await?;
@@ -464,9 +464,9 @@ impl BallotQueue for RedisQueue {
             let args = [GROUP, consumer, &numbers[0], &numbers[1], &numbers[2]];
             let answer = RECLAIM.run(&self.shared.redis, &keys, &args).await?;
             for item in answer.into_sequence().map_err(|_| unreadable())? {
-                let (place, attempt, fields): (String, u32, Vec<Vec<u8>>) = convert(item)?;
+                let (stream_id, attempt, fields): (String, u32, Vec<Vec<u8>>) = convert(item)?;
                 let entry = fields.into_iter().nth(1).ok_or_else(unreadable)?;
-                deliveries.push(self.shared.deliver(place, EntryBytes::new(entry), attempt));
+                deliveries.push(self.shared.deliver(stream_id, EntryBytes::new(entry), attempt));
             }
         }
         Ok(deliveries)

@@ -1,4 +1,4 @@
-//! The seams on one connection to Redis.
+//! Creates all Redis backends on one shared connection.
 
 use voting_core::seams::NodeName;
 
@@ -8,7 +8,7 @@ use crate::queue::{QueueLayout, RedisQueue, Share};
 use crate::store::RedisStore;
 use crate::transport::RedisTransport;
 
-/// Makes every backend of a process on one connection and one set of subscriptions; clones share both.
+/// A factory for Redis backends that share one connection and one subscriber. Clones share them too.
 #[derive(Debug, Clone)]
 pub struct RedisBackends {
     redis: Redis,
@@ -16,10 +16,10 @@ pub struct RedisBackends {
 }
 
 impl RedisBackends {
-    /// Connects to a cluster or to a single server, whichever is there.
+    /// Connects to a cluster or a single server, and detects which it is.
     ///
     /// # Errors
-    /// [`RedisError`] if no server answers within the patience.
+    /// [`RedisError`] if no server answers within the timeout.
     pub async fn connect(config: RedisConfig) -> Result<Self, RedisError> {
         let redis = Redis::connect(config).await?;
         let subscriber = Subscriber::new(redis.clone())?;
@@ -62,10 +62,10 @@ impl RedisBackends {
         RedisLocks::new(self.redis.clone(), self.subscriber.clone())
     }
 
-    /// A node's end of the network; returns once messages to it are heard.
+    /// Creates a node's network endpoint. Returns once its subscriptions work.
     ///
     /// # Errors
-    /// [`RedisError`] if they are not within the patience.
+    /// [`RedisError`] if they do not work within the timeout.
     pub async fn transport(&self, name: NodeName) -> Result<RedisTransport, RedisError> {
         RedisTransport::join(self.redis.clone(), &self.subscriber, name).await
     }

@@ -1,4 +1,4 @@
-//! Where Redis is, and how long to be patient with it.
+//! Redis addresses, namespace and timeout.
 
 use std::fmt;
 use std::time::Duration;
@@ -6,14 +6,13 @@ use std::time::Duration;
 use ::redis::{ConnectionInfo, IntoConnectionInfo};
 use thiserror::Error;
 
-/// Longest namespace in bytes: it stands before every key.
+/// The maximum length of a namespace, which is part of every key.
 pub const MAX_NAMESPACE_BYTES: usize = 32;
 
-/// How long a call may take in all, retries included: longer than a failover with the usual node time-out
-/// of two seconds.
+/// The default timeout of a call, including retries. It outlasts a failover with a node timeout of two seconds.
 pub const DEFAULT_PATIENCE: Duration = Duration::from_secs(8);
 
-/// A word that stands before every key and channel, so that several networks can share one Redis.
+/// The prefix of every key and channel, so that several networks can share one Redis.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Namespace(String);
 
@@ -31,7 +30,7 @@ impl Namespace {
         Ok(Self(text))
     }
 
-    /// The word.
+    /// The namespace as text.
     #[must_use]
     pub fn as_str(&self) -> &str {
         &self.0
@@ -48,35 +47,34 @@ impl fmt::Display for Namespace {
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum RedisConfigError {
-    /// No address at all.
+    /// No address was given.
     #[error("no address of a Redis server is given; write at least one, as redis://HOST:PORT")]
     NoServer,
-    /// An address that cannot be read.
+    /// An address cannot be parsed.
     #[error("`{url}` is not the address of a Redis server ({reason}); write redis://[USER:PASSWORD@]HOST:PORT")]
     Url {
         /// The address, without its password.
         url: String,
-        /// What is wrong with it.
+        /// The cause.
         reason: String,
     },
-    /// A namespace with other characters, or too long.
+    /// The namespace is empty, too long, or has invalid characters.
     #[error("`{0}` is not usable as a namespace: write 1 to {MAX_NAMESPACE_BYTES} letters, digits, `-` or `_`")]
     Namespace(String),
 }
 
-/// Where Redis is.
+/// The configuration of a Redis connection.
 #[derive(Clone)]
 pub struct RedisConfig {
     pub(super) servers: Vec<ConnectionInfo>,
-    /// Stands before every key and channel.
+    /// The prefix of every key and channel.
     pub namespace: Namespace,
-    /// How long a call may take in all, retries included.
+    /// The timeout of a call, including retries.
     pub patience: Duration,
 }
 
 impl RedisConfig {
-    /// Servers by URL: some or all servers of a cluster, or a single server. Whether it is a cluster is
-    /// found out by asking.
+    /// Parses the URLs of a single server, or of some or all servers of a cluster. Cluster mode is detected on connecting.
     ///
     /// # Errors
     /// [`RedisConfigError`] naming the address that cannot be read.
@@ -88,14 +86,14 @@ impl RedisConfig {
         Ok(Self { servers, namespace, patience: DEFAULT_PATIENCE })
     }
 
-    /// The same with another patience.
+    /// Sets the timeout of a call.
     #[must_use]
     pub fn with_patience(mut self, patience: Duration) -> Self {
         self.patience = patience;
         self
     }
 
-    /// The same in another namespace.
+    /// Sets the namespace.
     #[must_use]
     pub fn with_namespace(mut self, namespace: Namespace) -> Self {
         self.namespace = namespace;
@@ -115,7 +113,7 @@ fn parse(url: &str) -> Result<ConnectionInfo, RedisConfigError> {
     with_scheme.into_connection_info().map_err(|error| refuse(error.to_string()))
 }
 
-/// What stands before an `@` may be a password.
+/// Redacts the text before an `@`, which may be a password.
 fn without_password(url: &str) -> String {
     let shown: String = match (url.find("://"), url.rfind('@')) {
         (Some(scheme), Some(at)) if at > scheme => format!("{}…{}", &url[..scheme + 3], &url[at..]),

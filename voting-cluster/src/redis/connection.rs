@@ -1,8 +1,7 @@
-//! One connection for the process, to a cluster or to a single server.
+//! The process's connection to a Redis Cluster or a single server.
 //!
-//! Calls are retried within [`RedisConfig::patience`], so that a failover is a delay and no error. A
-//! retried write may run twice: every write of ours is made so that this does no harm. A connection
-//! that keeps failing is thrown away and made anew from all servers that were ever known.
+//! Calls are retried within [`RedisConfig::patience`], so a failover causes a delay rather than an error. A retried write may run
+//! twice, so every write must be safe to repeat. A connection that keeps failing is rebuilt from all known servers.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -25,39 +24,39 @@ use tracing::{debug, warn};
 use super::topology::{Topology, Usage};
 use super::{Keys, RedisConfig};
 
-/// A server that does not accept a connection for this long is taken for dead.
-const CONNECT: Duration = Duration::from_millis(500);
-/// A server that does not answer for this long is taken for dead. Scripts of ours take milliseconds.
-const ANSWER: Duration = Duration::from_millis(800);
-/// One attempt of a call, redirections and the driver's own retries included.
-const ATTEMPT: Duration = Duration::from_millis(1_000);
+/// The timeout for connecting to a server.
+const CONNECT_TIMEOUT: Duration = Duration::from_millis(500);
+/// The timeout for one response. Our scripts take milliseconds.
+const RESPONSE_TIMEOUT: Duration = Duration::from_millis(800);
+/// The timeout for one attempt, including redirections and the driver's own retries.
+const ATTEMPT_TIMEOUT: Duration = Duration::from_millis(1_000);
 /// The driver's own retries in one attempt.
 const DRIVER_RETRIES: u32 = 3;
-/// First pause between attempts; it doubles up to [`LONGEST_PAUSE`].
-const PAUSE: Duration = Duration::from_millis(25);
+/// First pause between attempts; it doubles up to [`MAX_RETRY_DELAY`].
+const MIN_RETRY_DELAY: Duration = Duration::from_millis(25);
 /// Longest pause between attempts: a fraction of a failover.
-const LONGEST_PAUSE: Duration = Duration::from_millis(400);
+const MAX_RETRY_DELAY: Duration = Duration::from_millis(400);
 /// Attempts on one connection before a new one is made.
 const ATTEMPTS_PER_CONNECTION: u32 = 2;
-/// Patience of a call while Redis is known to be away.
-const SHORT_PATIENCE: Duration = Duration::from_millis(1_000);
-/// Servers remembered beside the configured ones.
-const MAX_KNOWN: usize = 64;
+/// The shorter timeout of a call while Redis is known to be down.
+const FAIL_FAST_TIMEOUT: Duration = Duration::from_millis(1_000);
+/// The maximum number of discovered servers to remember.
+const MAX_DISCOVERED_SERVERS: usize = 64;
 
-/// Why a call to Redis gave no answer, or an error for an answer.
+/// Why a call to Redis failed.
 #[derive(Debug, Clone, Error)]
 pub enum RedisError {
-    /// No usable answer within the patience: whether a write took place is unknown.
+    /// The call timed out. A write may or may not have been applied.
     #[error("Redis at {servers} did not answer within {waited:?}: {reason}")]
     Unavailable {
         /// The servers asked.
         servers: String,
-        /// How long was tried.
+        /// The time spent trying.
         waited: Duration,
         /// The last failure.
         reason: String,
     },
-    /// An answer that says no.
+    /// Redis returned an error.
     #[error("Redis refused: {0}")]
     Refused(Arc<::redis::RedisError>),
     /// An answer of an unexpected form.
@@ -117,11 +116,11 @@ struct Inner {
     keys: Keys,
     /// Known once a server has answered.
     is_cluster: OnceLock<bool>,
-    /// Whether a call has used up all its patience, and none has succeeded since.
-    is_away: AtomicBool,
+    /// Whether a call has timed out and none has succeeded since.
+    is_down: AtomicBool,
     current: RwLock<Option<(u64, Link)>>,
-    /// Servers that the cluster was seen to have, beside the configured ones.
-    known: Mutex<BTreeSet<(String, u16)>>,
+    /// Servers discovered from the cluster's topology.
+    discovered: Mutex<BTreeSet<(String, u16)>>,
 }
 
 impl fmt::Debug for Redis {
@@ -131,7 +130,7 @@ impl fmt::Debug for Redis {
 }
 
 impl Redis {
-    /// A handle that connects when it is first used, and whenever it has to.
+    /// Creates a handle that connects on first use and reconnects when needed.
     #[must_use]
     pub fn lazy(config: RedisConfig) -> Self {
         let keys = Keys::new(config.namespace.clone());
@@ -139,16 +138,16 @@ impl Redis {
             config,
             keys,
             is_cluster: OnceLock::new(),
-            is_away: AtomicBool::new(false),
+            is_down: AtomicBool::new(false),
             current: RwLock::new(None),
-            known: Mutex::default(),
+            discovered: Mutex::default(),
         }))
     }
 
     /// Connects, and returns once a server has answered.
     ///
     /// # Errors
-    /// [`RedisError::Unavailable`] if none does within the patience.
+    /// [`RedisError::Unavailable`] if none does within the timeout.
     pub async fn connect(config: RedisConfig) -> Result<Self, RedisError> {
         let redis = Self::lazy(config);
         redis.ask(::redis::cmd("EXISTS").arg(redis.keys().nodes())).await?;
@@ -168,7 +167,7 @@ impl Redis {
     }
 
     /// Whether it is a cluster, asking if that is not known yet.
-    async fn find_out(&self) -> ::redis::RedisResult<bool> {
+    async fn detect_cluster(&self) -> ::redis::RedisResult<bool> {
         if let Some(is_cluster) = self.is_cluster() {
             return Ok(is_cluster);
         }
@@ -180,46 +179,45 @@ impl Redis {
         &self.0.keys
     }
 
-    /// Sends a command until it is answered, as long as the patience lasts.
+    /// Sends a command, and retries transient failures until the timeout.
     ///
     /// # Errors
-    /// [`RedisError::Unavailable`] when the patience is at its end, [`RedisError::Refused`] for an answer
-    /// that would be the same the next time.
+    /// [`RedisError::Unavailable`] on timeout, [`RedisError::Refused`] for a permanent error.
     pub async fn ask(&self, command: &Cmd) -> Result<Value, RedisError> {
         let patience = self.0.config.patience;
-        // Once all patience was in vain, others are told soon, until a call succeeds again.
-        let is_away = self.0.is_away.load(Ordering::Relaxed);
-        let result = self.ask_within(command, if is_away { patience.min(SHORT_PATIENCE) } else { patience }).await;
+        // After one full timeout, calls fail fast until one succeeds.
+        let is_down = self.0.is_down.load(Ordering::Relaxed);
+        let result = self.ask_within(command, if is_down { patience.min(FAIL_FAST_TIMEOUT) } else { patience }).await;
         match &result {
-            Ok(_) | Err(RedisError::Refused(_)) => self.0.is_away.store(false, Ordering::Relaxed),
-            Err(_) => self.0.is_away.store(true, Ordering::Relaxed),
+            Ok(_) | Err(RedisError::Refused(_)) => self.0.is_down.store(false, Ordering::Relaxed),
+            Err(_) => self.0.is_down.store(true, Ordering::Relaxed),
         }
         result
     }
 
-    /// As [`Redis::ask`], with another patience.
+    /// Like [`Redis::ask`], with a custom timeout.
     ///
     /// # Errors
     /// As [`Redis::ask`].
     pub async fn ask_within(&self, command: &Cmd, patience: Duration) -> Result<Value, RedisError> {
         let started = Instant::now();
         let deadline = started + patience;
-        let (mut pause, mut attempts) = (PAUSE, 0);
+        let (mut pause, mut attempts) = (MIN_RETRY_DELAY, 0);
         loop {
             let (generation, reason) = match timeout_at(deadline, self.link()).await {
                 Err(_) => (None, "no connection in time".to_owned()),
                 Ok(Err(error)) => (None, error.to_string()),
                 Ok(Ok((generation, mut link))) => {
-                    match timeout_at(deadline.min(Instant::now() + ATTEMPT), link.send(command)).await {
+                    match timeout_at(deadline.min(Instant::now() + ATTEMPT_TIMEOUT), link.send(command)).await {
                         Ok(Ok(value)) => match value.extract_error() {
                             Ok(value) => return Ok(value),
-                            Err(error) if !is_passing(&error) => return Err(RedisError::Refused(Arc::new(error))),
+                            Err(error) if !is_transient(&error) => return Err(RedisError::Refused(Arc::new(error))),
                             Err(error) => (Some(generation), error.to_string()),
                         },
-                        Ok(Err(error)) if !is_passing(&error) => return Err(RedisError::Refused(Arc::new(error))),
+                        Ok(Err(error)) if !is_transient(&error) => return Err(RedisError::Refused(Arc::new(error))),
                         Ok(Err(error)) => (Some(generation), error.to_string()),
                         Err(_) => {
-                            // A server that hangs is found out by a new connection only.
+                            // Only a new connection gets around a hung server.
                             attempts = ATTEMPTS_PER_CONNECTION - 1;
                             (Some(generation), "no answer in time".to_owned())
                         }
@@ -235,10 +233,10 @@ impl Redis {
             if attempts % ATTEMPTS_PER_CONNECTION == 0
                 && let Some(generation) = generation
             {
-                self.give_up(generation).await;
+                self.discard(generation).await;
             }
             tokio::time::sleep(pause).await;
-            pause = (pause * 2).min(LONGEST_PAUSE);
+            pause = (pause * 2).min(MAX_RETRY_DELAY);
         }
     }
 
@@ -250,7 +248,7 @@ impl Redis {
         convert(self.ask(command).await?)
     }
 
-    /// The current connection, made if there is none; with its number.
+    /// Returns the current connection and its generation, connecting if necessary.
     async fn link(&self) -> ::redis::RedisResult<(u64, Link)> {
         if let Some((generation, link)) = self.0.current.read().await.as_ref() {
             return Ok((*generation, link.clone()));
@@ -260,13 +258,13 @@ impl Redis {
             return Ok((*generation, link.clone()));
         }
         let link = self.open(None).await?;
-        let generation = rand_generation();
+        let generation = next_generation();
         *current = Some((generation, link.clone()));
         Ok((generation, link))
     }
 
-    /// Throws a connection away, unless another has taken its place already.
-    async fn give_up(&self, generation: u64) {
+    /// Discards a connection, unless it has already been replaced.
+    async fn discard(&self, generation: u64) {
         let mut current = self.0.current.write().await;
         if current.as_ref().is_some_and(|(number, _)| *number == generation) {
             warn!(servers = %self.0.config.addresses().join(", "), "the connection to Redis is made anew");
@@ -274,13 +272,13 @@ impl Redis {
         }
     }
 
-    /// A connection of its own, for subscriptions if there is a receiver of pushes.
+    /// Opens a new connection. With `pushes`, it can carry subscriptions.
     pub(super) async fn open(&self, pushes: Option<Arc<dyn AsyncPushSender>>) -> ::redis::RedisResult<Link> {
-        if self.find_out().await? {
+        if self.detect_cluster().await? {
             let mut builder = ClusterClientBuilder::new(self.servers())
-                .connection_timeout(CONNECT)
-                .response_timeout(ANSWER)
-                .overall_response_timeout(Some(ATTEMPT))
+                .connection_timeout(CONNECT_TIMEOUT)
+                .response_timeout(RESPONSE_TIMEOUT)
+                .overall_response_timeout(Some(ATTEMPT_TIMEOUT))
                 .retries(DRIVER_RETRIES)
                 .min_retry_wait(20)
                 .max_retry_wait(200);
@@ -289,7 +287,7 @@ impl Redis {
                 builder = builder.use_protocol(ProtocolVersion::RESP3).push_sender(deliver);
             }
             let connecting = async { builder.build()?.get_async_connection().await };
-            let link = timeout(3 * CONNECT, connecting).await.map_err(|_| overdue())??;
+            let link = timeout(3 * CONNECT_TIMEOUT, connecting).await.map_err(|_| timed_out())??;
             return Ok(Link::Cluster(link));
         }
         let mut last = None;
@@ -299,15 +297,15 @@ impl Redis {
                 Err(error) => last = Some(error),
             }
         }
-        Err(last.unwrap_or_else(overdue))
+        Err(last.unwrap_or_else(timed_out))
     }
 
-    /// Configured servers first, then those that the cluster was seen to have.
+    /// Returns the configured servers, followed by the discovered ones.
     fn servers(&self) -> Vec<ConnectionInfo> {
         let configured = &self.0.config.servers;
         let mut servers = configured.clone();
-        let known = self.0.known.lock().unwrap_or_else(PoisonError::into_inner);
-        for (host, port) in known.iter() {
+        let discovered = self.0.discovered.lock().unwrap_or_else(PoisonError::into_inner);
+        for (host, port) in discovered.iter() {
             let addr = ConnectionAddr::Tcp(host.clone(), *port);
             if !servers.iter().any(|server| *server.addr() == addr)
                 && let Some(first) = configured.first()
@@ -318,14 +316,14 @@ impl Redis {
         servers
     }
 
-    /// Looks at the cluster, and remembers its servers for the next connection.
+    /// Fetches the topology, and remembers its servers for the next connection.
     ///
     /// # Errors
     /// As [`Redis::ask`].
     pub async fn topology(&self) -> Result<Topology, RedisError> {
-        let is_cluster = self.find_out().await.map_err(|error| RedisError::Unavailable {
+        let is_cluster = self.detect_cluster().await.map_err(|error| RedisError::Unavailable {
             servers: self.0.config.addresses().join(", "),
-            waited: CONNECT,
+            waited: CONNECT_TIMEOUT,
             reason: error.to_string(),
         })?;
         let topology = if is_cluster {
@@ -333,10 +331,10 @@ impl Redis {
         } else {
             Topology::single(&self.0.config)
         };
-        let mut known = self.0.known.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut discovered = self.0.discovered.lock().unwrap_or_else(PoisonError::into_inner);
         for server in topology.shards.iter().flat_map(|shard| &shard.servers) {
-            if known.len() < MAX_KNOWN {
-                known.insert((server.host.clone(), server.port));
+            if discovered.len() < MAX_DISCOVERED_SERVERS {
+                discovered.insert((server.host.clone(), server.port));
             }
         }
         Ok(topology)
@@ -344,19 +342,19 @@ impl Redis {
 }
 
 impl Redis {
-    /// What each master has done since it started: for benchmarks.
+    /// Returns each master's usage counters, for benchmarks.
     ///
     /// # Errors
     /// As [`Redis::ask`].
     pub async fn usage(&self) -> Result<Vec<Usage>, RedisError> {
         let unavailable = |error: ::redis::RedisError| RedisError::Unavailable {
             servers: self.0.config.addresses().join(", "),
-            waited: CONNECT,
+            waited: CONNECT_TIMEOUT,
             reason: error.to_string(),
         };
         let mut usages = Vec::new();
         for master in self.topology().await?.shards.iter().filter_map(super::ShardStatus::master) {
-            let like = self.0.config.servers.first().cloned().ok_or_else(|| unavailable(overdue()))?;
+            let like = self.0.config.servers.first().cloned().ok_or_else(|| unavailable(timed_out()))?;
             let server = like.set_addr(ConnectionAddr::Tcp(master.host.clone(), master.port));
             let mut link = open_single(server, None).await.map_err(unavailable)?;
             let info = ::redis::cmd("INFO").arg("everything").clone();
@@ -371,18 +369,18 @@ pub(crate) fn convert<T: FromRedisValue>(value: Value) -> Result<T, RedisError> 
     T::from_redis_value(value).map_err(|error| RedisError::Unexpected(error.to_string()))
 }
 
-/// Numbers connections: only their being different matters.
-fn rand_generation() -> u64 {
+/// Returns a number that is unique to each connection.
+fn next_generation() -> u64 {
     static NEXT: AtomicU64 = AtomicU64::new(1);
     NEXT.fetch_add(1, Ordering::Relaxed)
 }
 
-fn overdue() -> ::redis::RedisError {
+fn timed_out() -> ::redis::RedisError {
     std::io::Error::new(std::io::ErrorKind::TimedOut, "no server answers").into()
 }
 
-/// Whether an error may be gone the next time: a server died, a failover is under way, a slot moves.
-fn is_passing(error: &::redis::RedisError) -> bool {
+/// Whether a retry may succeed, as after a dead server, a failover or a slot migration.
+fn is_transient(error: &::redis::RedisError) -> bool {
     match error.kind() {
         ErrorKind::Io | ErrorKind::Parse | ErrorKind::ClusterConnectionNotFound => true,
         ErrorKind::Server(kind) => matches!(
@@ -404,14 +402,15 @@ async fn open_single(
     server: ConnectionInfo,
     pushes: Option<Arc<dyn AsyncPushSender>>,
 ) -> ::redis::RedisResult<MultiplexedConnection> {
-    let mut config = AsyncConnectionConfig::new().set_connection_timeout(Some(CONNECT)).set_response_timeout(Some(ANSWER));
+    let mut config =
+        AsyncConnectionConfig::new().set_connection_timeout(Some(CONNECT_TIMEOUT)).set_response_timeout(Some(RESPONSE_TIMEOUT));
     let mut server = server;
     if let Some(pushes) = pushes {
         server = server.clone().set_redis_settings(server.redis_settings().clone().set_protocol(ProtocolVersion::RESP3));
         config = config.set_push_sender(move |push| pushes.send(push));
     }
     let connecting = Client::open(server)?;
-    timeout(2 * CONNECT, connecting.get_multiplexed_async_connection_with_config(&config)).await.map_err(|_| overdue())?
+    timeout(2 * CONNECT_TIMEOUT, connecting.get_multiplexed_async_connection_with_config(&config)).await.map_err(|_| timed_out())?
 }
 
 /// Asks the configured servers until one answers.
@@ -428,5 +427,5 @@ async fn ask_whether_cluster(config: &RedisConfig) -> ::redis::RedisResult<bool>
             Err(error) => last = Some(error),
         }
     }
-    Err(last.unwrap_or_else(overdue))
+    Err(last.unwrap_or_else(timed_out))
 }

@@ -4,7 +4,7 @@
 //!  NAMESPACE:{TAG}:CLASS:PATH
 //! ```
 //!
-//! What stands in the braces decides the slot: keys with one tag are changed together.
+//! The hash tag in braces selects the slot, so keys with one tag can be changed atomically.
 
 use voting_core::ids::PartitionId;
 use voting_core::seams::{KeyClass, StoreKey};
@@ -32,22 +32,22 @@ impl Keys {
         self.key(key.tag(), key.class(), key.path())
     }
 
-    /// What stands before the path in the keys of a tag and class.
+    /// The common prefix of the value keys of a tag and class.
     pub(crate) fn values(&self, tag: &str, class: KeyClass) -> String {
         self.key(tag, class, "")
     }
 
-    /// The paths of a tag and class, in order. No path contains a brace, so this is no value's key.
+    /// The sorted index of a tag's and class's paths. No path contains a brace, so it cannot collide with a value.
     pub(crate) fn paths(&self, tag: &str, class: KeyClass) -> String {
         self.key(tag, class, "{paths}")
     }
 
-    /// When the expiring values of a tag and class end.
+    /// The index of expiry times of a tag and class.
     pub(crate) fn ends(&self, tag: &str, class: KeyClass) -> String {
         self.key(tag, class, "{ends}")
     }
 
-    /// That a batch took place which leaves no other trace.
+    /// The marker that a batch has been applied.
     pub(crate) fn done(&self, tag: &str, batch: &str) -> String {
         self.key(tag, KeyClass::Ephemeral, &format!("{{done}}:{batch}"))
     }
@@ -57,7 +57,7 @@ impl Keys {
         self.key(&format!("queue:{}:{bucket}", partition.0), KeyClass::Queue, part)
     }
 
-    /// The channel on which a bucket of the queue says that something has come in.
+    /// The channel that announces arrivals in a bucket.
     pub(crate) fn queue_arrivals(&self, partition: PartitionId, bucket: u16) -> String {
         self.key(&format!("queue:{}:{bucket}", partition.0), KeyClass::Ephemeral, "arrivals")
     }
@@ -83,7 +83,7 @@ impl Keys {
     }
 }
 
-/// The slot of a key: CRC-16 (XMODEM) of what stands between the first brace and the next, or of all.
+/// Returns a key's slot: the CRC-16 (XMODEM) of its hash tag, or of the whole key if it has none.
 #[must_use]
 pub fn slot_of(key: &str) -> u16 {
     let tag = key.find('{').and_then(|open| {

@@ -1,15 +1,13 @@
-//! The way to Redis: one connection that outlives failovers, one function for every key, scripts, and
-//! subscriptions that notice when they have died.
+//! The Redis client: a connection that survives failovers, key names, scripts and monitored subscriptions.
 //!
-//! Redis carries shared state, queues and hints, and is never trusted with the truth: it replicates
-//! asynchronously, so that an acknowledged write may vanish at a failover. What follows from that for
-//! each backend is said where the backend is.
+//! Redis replicates asynchronously, so a failover can lose an acknowledged write. It therefore never holds the only copy of a
+//! recorded ballot. Each backend documents how it handles such a loss.
 //!
 //! ```text
 //!  RedisStore ─┐
-//!  RedisQueue ─┤─▶ Redis (retries, rebuilds) ─▶ ClusterConnection | MultiplexedConnection
+//!  RedisQueue ─┤─▶ Redis (retries, reconnects) ─▶ ClusterConnection | MultiplexedConnection
 //!  RedisLocks ─┤
-//!  RedisTransport ─▶ Subscriber (RESP3 pushes, watched by echoes) ─▶ a connection of its own
+//!  RedisTransport ─▶ Subscriber (RESP3 pushes, monitored by echoes) ─▶ a separate connection
 //! ```
 
 mod backends;
@@ -31,7 +29,7 @@ pub(crate) use keys::Keys;
 pub(crate) use script::Script;
 pub(crate) use subscriber::{Subscriber, Subscription};
 
-/// Names who asks, so that what is asked again is known for the same.
+/// Returns a random id for a client or a call, by which a script recognises a retry.
 pub(crate) fn random_number() -> Result<u128, RedisError> {
     let mut bytes = [0; 16];
     getrandom::fill(&mut bytes).map_err(|error| RedisError::Unexpected(format!("no randomness: {error}")))?;

@@ -1,5 +1,4 @@
-//! Scripts: sent by their hash, and whole to a server that does not know them (a new primary, after a
-//! flush).
+//! Runs Lua scripts by hash, and sends the source to a server that lacks it, as after a failover or a flush.
 
 use std::sync::OnceLock;
 

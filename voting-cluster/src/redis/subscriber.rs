@@ -1,8 +1,7 @@
-//! Subscriptions to sharded channels that survive failovers, slot migrations and silence.
+//! Subscriptions to sharded channels that survive failovers and slot migrations.
 //!
-//! A subscription can die without a word when its slot moves. So this process sends an echo over each of
-//! its channels every second and makes the connection anew when one does not come back. Messages sent
-//! meanwhile are lost: whoever subscribes uses them as hints, or resends.
+//! A subscription can die silently when its slot moves. So the subscriber publishes an echo on each channel every second, and
+//! reconnects when the echoes stop. Messages sent meanwhile are lost: treat them as hints, or resend them.
 
 use std::collections::HashMap;
 use std::fmt;
@@ -20,16 +19,16 @@ use tracing::{debug, warn};
 use super::connection::Link;
 use super::{Redis, RedisError};
 
-/// How often each channel is tried with an echo.
-const ECHO_EVERY: Duration = Duration::from_secs(1);
+/// How often each channel is tested with an echo.
+const ECHO_INTERVAL: Duration = Duration::from_secs(1);
 /// A channel whose echo did not come back for this long is dead.
-const SILENCE: Duration = Duration::from_millis(2_500);
-/// How long an echo may take to be sent, before the next one is.
-const ECHO_PATIENCE: Duration = Duration::from_millis(900);
-/// Pause before a connection that failed is made again.
-const PAUSE: Duration = Duration::from_millis(100);
-/// Begins an echo; no message of ours begins like this.
-const ECHO: &[u8] = b"\0echo\0";
+const CHANNEL_TIMEOUT: Duration = Duration::from_millis(2_500);
+/// The timeout for publishing an echo. It ends before the next echo is due.
+const PUBLISH_TIMEOUT: Duration = Duration::from_millis(900);
+/// The delay before reconnecting.
+const RECONNECT_DELAY: Duration = Duration::from_millis(100);
+/// The prefix of an echo. No other message starts with it.
+const ECHO_PREFIX: &[u8] = b"\0echo\0";
 
 /// Called with each message of a channel. It must not block.
 type Handler = Arc<dyn Fn(Bytes) + Send + Sync>;
@@ -44,19 +43,19 @@ struct Shared {
     channels: Mutex<HashMap<String, Channel>>,
     next: AtomicU64,
     changed: Notify,
-    /// Counts heard echoes, to wake those who wait for a channel.
-    heard: watch::Sender<u64>,
+    /// Counts received echoes, to wake the callers of `wait_until_live`.
+    echoed: watch::Sender<u64>,
 }
 
 struct Channel {
     handlers: Vec<(u64, Handler)>,
-    /// On which connection it is subscribed.
+    /// The number of the connection on which it is subscribed.
     subscribed_on: Option<u64>,
     since: Instant,
-    heard: Option<Instant>,
+    echoed: Option<Instant>,
 }
 
-/// Ends with its last clone.
+/// A registered handler. Dropping it unsubscribes.
 pub(crate) struct Subscription {
     shared: Weak<Shared>,
     channel: String,
@@ -80,7 +79,6 @@ impl fmt::Debug for Subscriber {
 }
 
 impl Shared {
-    /// Every change of the map is one step, so a poisoned lock still guards a good map.
     fn channels(&self) -> MutexGuard<'_, HashMap<String, Channel>> {
         self.channels.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -97,11 +95,11 @@ impl Shared {
         let handlers: Vec<Handler> = {
             let mut channels = self.channels();
             let Some(channel) = channels.get_mut(&channel) else { return };
-            if message.starts_with(ECHO) {
+            if message.starts_with(ECHO_PREFIX) {
                 if message == self.echo {
-                    channel.heard = Some(Instant::now());
+                    channel.echoed = Some(Instant::now());
                     drop(channels);
-                    self.heard.send_modify(|count| *count = count.wrapping_add(1));
+                    self.echoed.send_modify(|count| *count = count.wrapping_add(1));
                 }
                 return;
             }
@@ -114,7 +112,7 @@ impl Shared {
     }
 }
 
-/// Hands pushes on; the connection must not keep the subscriber alive.
+/// Forwards pushes. The reference is weak, so that the connection does not keep the subscriber alive.
 struct Receiver(Weak<Shared>);
 
 impl AsyncPushSender for Receiver {
@@ -126,7 +124,7 @@ impl AsyncPushSender for Receiver {
 }
 
 impl Subscriber {
-    /// Without any subscription; needs the tokio runtime.
+    /// Creates a subscriber without subscriptions. It must be called within a tokio runtime.
     ///
     /// # Errors
     /// [`RedisError::Unexpected`] if there is no randomness for the echo.
@@ -135,11 +133,11 @@ impl Subscriber {
         getrandom::fill(&mut nonce).map_err(|error| RedisError::Unexpected(format!("no randomness: {error}")))?;
         let shared = Arc::new(Shared {
             redis,
-            echo: [ECHO, &nonce].concat(),
+            echo: [ECHO_PREFIX, &nonce].concat(),
             channels: Mutex::default(),
             next: AtomicU64::new(0),
             changed: Notify::new(),
-            heard: watch::Sender::new(0),
+            echoed: watch::Sender::new(0),
         });
         tokio::spawn(run(Arc::downgrade(&shared)));
         Ok(Self(shared))
@@ -150,27 +148,27 @@ impl Subscriber {
         let number = self.0.next.fetch_add(1, Ordering::Relaxed);
         {
             let mut channels = self.0.channels();
-            let fresh = || Channel { handlers: Vec::new(), subscribed_on: None, since: Instant::now(), heard: None };
+            let fresh = || Channel { handlers: Vec::new(), subscribed_on: None, since: Instant::now(), echoed: None };
             channels.entry(channel.clone()).or_insert_with(fresh).handlers.push((number, Arc::new(handler)));
         }
         self.0.changed.notify_one();
         Subscription { shared: Arc::downgrade(&self.0), channel, number }
     }
 
-    /// Waits until an echo came back over a channel: from then on nothing is missed, until the next failure.
+    /// Waits for the first echo on a channel. After that, no message is missed until the next failure.
     ///
     /// # Errors
-    /// [`RedisError::Unavailable`] if none comes within the patience.
-    pub(crate) async fn heard(&self, subscription: &Subscription) -> Result<(), RedisError> {
+    /// [`RedisError::Unavailable`] if none comes within the timeout.
+    pub(crate) async fn wait_until_live(&self, subscription: &Subscription) -> Result<(), RedisError> {
         let config = self.0.redis.config();
-        let mut heard = self.0.heard.subscribe();
+        let mut echoed = self.0.echoed.subscribe();
         let waiting = async {
             loop {
-                heard.borrow_and_update();
-                if self.0.channels().get(&subscription.channel).is_some_and(|channel| channel.heard.is_some()) {
+                echoed.borrow_and_update();
+                if self.0.channels().get(&subscription.channel).is_some_and(|channel| channel.echoed.is_some()) {
                     return;
                 }
-                if heard.changed().await.is_err() {
+                if echoed.changed().await.is_err() {
                     return;
                 }
             }
@@ -199,36 +197,36 @@ async fn run(weak: Weak<Shared>) {
                 Err(error) => {
                     debug!(%error, "no connection for subscriptions yet");
                     drop(shared);
-                    tokio::time::sleep(PAUSE).await;
+                    tokio::time::sleep(RECONNECT_DELAY).await;
                     continue;
                 }
             }
         }
         let mut failed = false;
         if let Some((number, link)) = &mut link {
-            failed = !settle(&shared, *number, link, &mut echo_at).await;
+            failed = !sync_subscriptions(&shared, *number, link, &mut echo_at).await;
             if !failed && Instant::now() >= echo_at {
                 send_echoes(&shared);
-                echo_at = Instant::now() + ECHO_EVERY;
+                echo_at = Instant::now() + ECHO_INTERVAL;
                 failed = has_died(&shared, *number);
             }
         }
         if failed {
             link = None;
             drop(shared);
-            tokio::time::sleep(PAUSE).await;
+            tokio::time::sleep(RECONNECT_DELAY).await;
             continue;
         }
-        // Only a weak reference is kept while waiting: the subscriber may end.
+        // The wait is bounded, so the loop notices when the subscriber is dropped.
         let changed = async {
             shared.changed.notified().await;
         };
-        let _ = tokio::time::timeout_at(echo_at.max(Instant::now() + PAUSE), changed).await; // an echo is due
+        let _ = tokio::time::timeout_at(echo_at.max(Instant::now() + RECONNECT_DELAY), changed).await; // an echo is due
     }
 }
 
-/// Subscribes what is not subscribed on this connection, and unsubscribes what nobody handles any more.
-async fn settle(shared: &Shared, connection: u64, link: &mut Link, echo_at: &mut Instant) -> bool {
+/// Subscribes to new channels and unsubscribes from those without handlers. Returns `false` if the connection failed.
+async fn sync_subscriptions(shared: &Shared, connection: u64, link: &mut Link, echo_at: &mut Instant) -> bool {
     let (wanted, unwanted): (Vec<String>, Vec<String>) = {
         let channels = shared.channels();
         let wanted = channels.iter().filter(|(_, c)| !c.handlers.is_empty() && c.subscribed_on != Some(connection));
@@ -243,7 +241,7 @@ async fn settle(shared: &Shared, connection: u64, link: &mut Link, echo_at: &mut
         if let Some(channel) = shared.channels().get_mut(&name) {
             channel.subscribed_on = Some(connection);
             channel.since = Instant::now();
-            channel.heard = None;
+            channel.echoed = None;
         }
         *echo_at = Instant::now();
     }
@@ -264,7 +262,7 @@ fn send_echoes(shared: &Arc<Shared>) {
         let shared = Arc::clone(shared);
         tokio::spawn(async move {
             let echo = ::redis::cmd("SPUBLISH").arg(name).arg(&shared.echo).clone();
-            if let Err(error) = shared.redis.ask_within(&echo, ECHO_PATIENCE).await {
+            if let Err(error) = shared.redis.ask_within(&echo, PUBLISH_TIMEOUT).await {
                 debug!(%error, "an echo was not sent");
             }
         });
@@ -276,8 +274,8 @@ fn has_died(shared: &Shared, connection: u64) -> bool {
     let now = Instant::now();
     let channels = shared.channels();
     let dead = channels.iter().find(|(_, channel)| {
-        let last = channel.heard.unwrap_or(channel.since);
-        channel.subscribed_on == Some(connection) && now.saturating_duration_since(last) > SILENCE
+        let last = channel.echoed.unwrap_or(channel.since);
+        channel.subscribed_on == Some(connection) && now.saturating_duration_since(last) > CHANNEL_TIMEOUT
     });
     if let Some((name, _)) = dead {
         warn!(channel = %name, "a subscription has died; subscribing anew");

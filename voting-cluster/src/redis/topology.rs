@@ -1,4 +1,4 @@
-//! What the cluster says about itself.
+//! The topology and usage counters that Redis reports.
 
 use std::collections::BTreeMap;
 
@@ -18,9 +18,9 @@ pub struct ServerStatus {
     pub port: u16,
     /// `master` or `replica`.
     pub role: String,
-    /// `online`, `loading`, or a word for failed, which depends on the version of Redis; as the server asked sees it.
+    /// `online`, `loading`, or a version-dependent word for failed, as seen by the queried server.
     pub health: String,
-    /// How much of the replication stream it has.
+    /// Its replication offset.
     pub offset: i64,
 }
 
@@ -54,10 +54,10 @@ pub struct Topology {
     pub shards: Vec<ShardStatus>,
 }
 
-/// What a master has done since it started.
+/// A master's usage counters since it started.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Usage {
-    /// Where it is.
+    /// Its `HOST:PORT`.
     pub address: String,
     /// Commands from clients and scripts, by name.
     pub commands: BTreeMap<String, u64>,
@@ -92,7 +92,7 @@ impl Topology {
         self.shards.iter().find(|shard| shard.slots.iter().any(|(first, last)| (*first..=*last).contains(&slot)))
     }
 
-    /// Slots that a master serves.
+    /// The number of slots that have an online master.
     #[must_use]
     pub fn slots_served(&self) -> u32 {
         self.shards.iter().filter(|shard| shard.master().is_some()).map(ShardStatus::slot_count).sum()
@@ -127,7 +127,7 @@ fn sequence(value: Value) -> Result<Vec<Value>, RedisError> {
     value.into_sequence().map_err(|_| unexpected("a list was expected"))
 }
 
-/// Name and value, in turn or as a map.
+/// Parses named fields from a flat list or a map.
 fn fields(value: Value) -> Result<Vec<(String, Value)>, RedisError> {
     let fields = value.into_map_iter().map_err(|_| unexpected("named fields were expected"))?;
     fields.map(|(name, value)| Ok((text(&name)?, value))).collect()

@@ -1,4 +1,4 @@
-//! A store in memory: for one process, and as the reference for the others.
+//! An in-memory store: the backend for one process, and the reference for other backends.
 
 use std::fmt;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -10,7 +10,7 @@ use voting_core::seams::{Clock, KeyClass, Op, Store, StoreError, StoreKey, Versi
 use super::rows::Rows;
 use super::rules::{check_batch, decide_all};
 
-/// Keys of all classes in memory; all vanish with the process.
+/// An in-memory [`Store`]. All keys are lost with the process.
 pub struct MemoryStore {
     clock: Arc<dyn Clock>,
     rows: Mutex<Rows>,
@@ -23,7 +23,6 @@ impl MemoryStore {
         Self { clock, rows: Mutex::default() }
     }
 
-    /// No step between two changes of the maps can panic, so a poisoned lock still guards good maps.
     fn rows(&self) -> MutexGuard<'_, Rows> {
         self.rows.lock().unwrap_or_else(PoisonError::into_inner)
     }

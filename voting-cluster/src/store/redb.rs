@@ -1,9 +1,7 @@
 //! A store for one process: accounts in a redb file, everything else in memory.
 //!
-//! The other classes may vanish at any time by their definition, so a flush for each of their writes
-//! would buy nothing: projections are rebuilt from the ledger, entries are resent, the rest is news.
-//! A batch over accounts and others is still atomic: it is decided on both, committed, and then
-//! applied in memory, all under the lock of the rows in memory.
+//! The other key classes may be lost by definition, so flushing them would gain nothing. A mixed batch is still atomic: it is
+//! checked, committed and applied in memory while the in-memory rows are locked.
 
 use std::fmt;
 use std::path::Path;
@@ -18,14 +16,14 @@ use voting_core::seams::{Clock, KeyClass, Op, Store, StoreError, StoreKey, Versi
 
 use super::rows::Rows;
 use super::rules::{Decision, check_batch, decide_all};
-use crate::ledger::file::{DatabaseFile, Failure, FileError, seal, unseal};
+use crate::ledger::file::{DatabaseFile, FileError, TransactionError, append_checksum, strip_checksum};
 
-/// Expired accounts removed per write: more than a write can add ends, so that they never pile up.
+/// Expired accounts removed per write. This is more than one write can add, so they never accumulate.
 const SWEPT_PER_WRITE: usize = 2 * voting_core::seams::store::MAX_BATCH_OPS;
-/// Names the file as a store's.
+/// Identifies the file as a store.
 const IDENTITY: &str = "a store of accounts";
 
-/// Sealed [`Account`]s by tag and path.
+/// Checksummed [`Account`]s by tag and path.
 const ACCOUNTS: TableDefinition<'_, (&str, &str), &[u8]> = TableDefinition::new("accounts");
 /// When accounts expire: milliseconds since 1970, tag, path.
 const ENDS: TableDefinition<'_, (u64, &str, &str), ()> = TableDefinition::new("ends");
@@ -40,7 +38,7 @@ impl From<FileError> for StoreError {
     }
 }
 
-/// A value on disk. The end is wall time, which a restart does not forget.
+/// A value on disk. Its expiry is wall time, which survives a restart.
 struct Account {
     version: u64,
     ends_at: Option<Timestamp>,
@@ -58,17 +56,18 @@ impl Account {
         self.ends_at.is_none_or(|end| now < end)
     }
 
-    fn seal(&self, key: (&str, &str)) -> Vec<u8> {
+    fn encode(&self, key: (&str, &str)) -> Vec<u8> {
         let mut bytes = self.version.to_le_bytes().to_vec();
         bytes.extend_from_slice(&self.end_millis().to_le_bytes());
         bytes.extend_from_slice(&self.value);
-        seal("accounts", &key_bytes(key), bytes)
+        append_checksum("accounts", &key_bytes(key), bytes)
     }
 
-    fn unseal(key: (&str, &str), sealed: &[u8]) -> Result<Self, Failure> {
-        let bytes = unseal("accounts", &key_bytes(key), sealed)?;
+    fn decode(key: (&str, &str), stored: &[u8]) -> Result<Self, TransactionError> {
+        let bytes = strip_checksum("accounts", &key_bytes(key), stored)?;
         let split = bytes.split_first_chunk().and_then(|(version, rest)| Some((version, rest.split_first_chunk()?)));
-        let (version, (end, value)) = split.ok_or_else(|| Failure::Damaged(format!("the account {key:?} is too short")))?;
+        let (version, (end, value)) =
+            split.ok_or_else(|| TransactionError::Damaged(format!("the account {key:?} is too short")))?;
         Ok(Self {
             version: u64::from_le_bytes(*version),
             ends_at: Timestamp::from_millis(u64::from_le_bytes(*end)), // none for NO_END
@@ -77,7 +76,7 @@ impl Account {
     }
 }
 
-/// Neither tag nor path contains a brace.
+/// Encodes a key unambiguously: neither tag nor path contains a brace.
 fn key_bytes((tag, path): (&str, &str)) -> Vec<u8> {
     format!("{{{tag}}}{path}").into_bytes()
 }
@@ -93,7 +92,7 @@ struct Shared {
     rows: Mutex<Rows>,
 }
 
-/// One moment, as both halves measure it.
+/// The current time: wall time for the file, monotonic time for the rows in memory.
 #[derive(Clone, Copy)]
 struct Now {
     wall: Timestamp,
@@ -104,7 +103,7 @@ impl RedbStore {
     /// Opens or creates the store at a path. Reads and checks the whole file.
     ///
     /// # Errors
-    /// [`StoreError::Damaged`] if the file is not what was written or not a store,
+    /// [`StoreError::Damaged`] if the file is corrupt or not a store,
     /// [`StoreError::Unavailable`] if it is open elsewhere or the disk fails.
     pub fn open(path: impl AsRef<Path>, clock: Arc<dyn Clock>) -> Result<Self, StoreError> {
         let file = DatabaseFile::open(path.as_ref(), IDENTITY, |tx| {
@@ -119,7 +118,7 @@ impl RedbStore {
         Now { wall: self.clock.now(), monotonic: self.clock.monotonic() }
     }
 
-    /// Runs what may wait for the disk where it may.
+    /// Runs disk I/O on a blocking thread.
     async fn blocking<T: Send + 'static>(
         &self,
         run: impl FnOnce(&Shared) -> Result<T, StoreError> + Send + 'static,
@@ -200,14 +199,14 @@ impl Shared {
     /// A batch with accounts, and perhaps others.
     fn write_accounts(&self, ops: Vec<Op>, now: Now) -> Result<(), StoreError> {
         let is_account = |op: &Op| op.key().class() == KeyClass::Account;
-        // Readers of rows in memory wait for the disk only if the batch is over both.
+        // Only a mixed batch makes readers of the in-memory rows wait for the disk.
         let mut rows = if ops.iter().all(is_account) { None } else { Some(self.rows()) };
         let decisions = self.file.write(|tx| {
             let decisions = {
                 let accounts = tx.open_table(ACCOUNTS)?;
                 decide_all(&ops, |key| match &rows {
                     Some(rows) if key.class() != KeyClass::Account => Ok(rows.version(key, now.monotonic)),
-                    _ => Ok::<_, Failure>(live_account(&accounts, key, now.wall)?.map(|account| account.version)),
+                    _ => Ok::<_, TransactionError>(live_account(&accounts, key, now.wall)?.map(|account| account.version)),
                 })?
             };
             let decisions = match decisions {
@@ -226,13 +225,12 @@ impl Shared {
         Ok(())
     }
 
-    /// No step between two changes of the maps can panic, so a poisoned lock still guards good maps.
     fn rows(&self) -> MutexGuard<'_, Rows> {
         self.rows.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
-fn apply_account(tx: &WriteTransaction, op: &Op, decision: Decision, now: Timestamp) -> Result<(), Failure> {
+fn apply_account(tx: &WriteTransaction, op: &Op, decision: Decision, now: Timestamp) -> Result<(), TransactionError> {
     let key = (op.key().tag(), op.key().path());
     if decision == Decision::Skip {
         return Ok(());
@@ -241,16 +239,16 @@ fn apply_account(tx: &WriteTransaction, op: &Op, decision: Decision, now: Timest
     let (Decision::Write(version), Op::Put { value, expires_in, .. }) = (decision, op) else { return Ok(()) };
     let ends_at = expires_in.map(|after| now.saturating_add(after));
     let account = Account { version, ends_at, value: value.clone() };
-    tx.open_table(ACCOUNTS)?.insert(key, account.seal(key).as_slice())?;
+    tx.open_table(ACCOUNTS)?.insert(key, account.encode(key).as_slice())?;
     if ends_at.is_some() {
         tx.open_table(ENDS)?.insert((account.end_millis(), key.0, key.1), ())?;
     }
     Ok(())
 }
 
-fn remove_account(tx: &WriteTransaction, key: (&str, &str)) -> Result<(), Failure> {
+fn remove_account(tx: &WriteTransaction, key: (&str, &str)) -> Result<(), TransactionError> {
     let removed = match tx.open_table(ACCOUNTS)?.remove(key)? {
-        Some(sealed) => Account::unseal(key, sealed.value())?,
+        Some(stored) => Account::decode(key, stored.value())?,
         None => return Ok(()),
     };
     if removed.ends_at.is_some() {
@@ -260,7 +258,7 @@ fn remove_account(tx: &WriteTransaction, key: (&str, &str)) -> Result<(), Failur
 }
 
 /// Removes accounts that have expired.
-fn sweep(tx: &WriteTransaction, now: Timestamp) -> Result<(), Failure> {
+fn sweep(tx: &WriteTransaction, now: Timestamp) -> Result<(), TransactionError> {
     let mut due = Vec::new();
     for row in tx.open_table(ENDS)?.range(..(now.as_millis() + 1, "", ""))?.take(SWEPT_PER_WRITE) {
         let (end, _) = row?;
@@ -274,10 +272,10 @@ fn live_account(
     table: &impl ReadableTable<(&'static str, &'static str), &'static [u8]>,
     key: &StoreKey,
     now: Timestamp,
-) -> Result<Option<Account>, Failure> {
+) -> Result<Option<Account>, TransactionError> {
     let key = (key.tag(), key.path());
-    let Some(sealed) = table.get(key)? else { return Ok(None) };
-    Ok(Some(Account::unseal(key, sealed.value())?).filter(|account| account.is_alive(now)))
+    let Some(stored) = table.get(key)? else { return Ok(None) };
+    Ok(Some(Account::decode(key, stored.value())?).filter(|account| account.is_alive(now)))
 }
 
 fn list_accounts(
@@ -287,18 +285,18 @@ fn list_accounts(
     after: Option<&str>,
     limit: usize,
     now: Timestamp,
-) -> Result<Vec<(StoreKey, Versioned)>, Failure> {
+) -> Result<Vec<(StoreKey, Versioned)>, TransactionError> {
     let from = after.filter(|after| *after >= prefix).unwrap_or(prefix);
     let mut found = Vec::new();
     for row in table.range((tag, from)..)? {
-        let (key, sealed) = row?;
+        let (key, stored) = row?;
         let (row_tag, path) = key.value();
         if found.len() == limit || row_tag != tag || !path.starts_with(prefix) {
             break;
         }
-        let account = Account::unseal((tag, path), sealed.value())?;
+        let account = Account::decode((tag, path), stored.value())?;
         if account.is_alive(now) && after.is_none_or(|after| path > after) {
-            let key = StoreKey::new(tag, KeyClass::Account, path).map_err(|error| Failure::Damaged(error.to_string()))?;
+            let key = StoreKey::new(tag, KeyClass::Account, path).map_err(|error| TransactionError::Damaged(error.to_string()))?;
             found.push((key, Versioned { value: account.value, version: account.version }));
         }
     }
@@ -323,7 +321,7 @@ mod tests {
         for n in 0..20 {
             put(n, Some(Duration::from_secs(10 + n % 2))).await.unwrap();
         }
-        put(0, None).await.unwrap(); // its former end counts no more
+        put(0, None).await.unwrap(); // cancels its expiry
         clock.advance(Duration::from_secs(10));
         put(20, None).await.unwrap();
         let lengths = store.shared.file.read(|tx| Ok((tx.open_table(ACCOUNTS)?.len()?, tx.open_table(ENDS)?.len()?)));

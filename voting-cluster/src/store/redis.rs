@@ -3,16 +3,15 @@
 //! ```text
 //!  NS:{TAG}:CLASS:PATH      string: version (20 digits) · writer (8 bytes) · value
 //!  NS:{TAG}:CLASS:{paths}   sorted set of the paths, in lexical order
-//!  NS:{TAG}:CLASS:{ends}    sorted set of the paths of expiring values, by their end
+//!  NS:{TAG}:CLASS:{ends}    sorted set of the paths of expiring values, by expiry; swept by later writes
 //! ```
 //!
-//! A batch is one script in one slot, so it takes place whole or not at all. Versions have a fixed
-//! width, so that they compare as text: numbers of a script are exact up to 2^53 only.
+//! A batch is one script in one slot, so it is atomic. Versions have a fixed width and compare as text, because Lua numbers are
+//! exact only up to 2^53.
 //!
-//! A script whose answer was lost is sent again, and then only repeats its answer. It finds its own mark
-//! (`writer`, drawn per batch) in a value that it wrote. Others may have replaced that meanwhile, and a
-//! deletion leaves none: so a batch that could conflict with itself, or bring an old account back, leaves
-//! a key of its own for a while.
+//! A batch whose response was lost is sent again. It recognises its random `writer` id in a value and only repeats the response.
+//! That id may have been overwritten, and a deletion leaves none. So a batch that could conflict with itself or restore an old
+//! account also writes a short-lived marker key. If that key is lost, the retry may report a conflict.
 
 use std::fmt;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -27,13 +26,13 @@ use super::rules::check_batch;
 use crate::redis::{Redis, RedisError, Script};
 
 /// Digits of a version.
-const VERSION: usize = 20;
+const VERSION_DIGITS: usize = 20;
 /// Bytes before the value.
-const HEADER: usize = VERSION + 8;
-/// Longest time to live: what is meant to last forever lasts a century.
-const LONGEST: Duration = Duration::from_secs(100 * 365 * 86_400);
-/// How long a batch can find out that it has taken place already: longer than any patience.
-const REMEMBERED: Duration = Duration::from_secs(60);
+const HEADER_BYTES: usize = VERSION_DIGITS + 8;
+/// Caps a time to live at a century.
+const MAX_TTL: Duration = Duration::from_secs(100 * 365 * 86_400);
+/// The lifetime of a batch's marker key: longer than a call is retried.
+const BATCH_MARKER_TTL: Duration = Duration::from_secs(60);
 const CLASSES: [KeyClass; 4] = [KeyClass::Projection, KeyClass::Queue, KeyClass::Account, KeyClass::Ephemeral];
 
 /// KEYS: one per operation; then paths and ends of each class; then the key that remembers the batch.
@@ -104,11 +103,10 @@ return {'done'}
 ",
 );
 
-/// KEYS: the paths. ARGV: what stands before a path in a key, prefix, lower bound, limit.
-/// Answers paths and values in turn.
+/// KEYS: the path index. ARGV: key prefix, path prefix, lower bound, limit. Returns alternating paths and values.
 ///
-/// The values are not among KEYS, so Redis does not see to it that they are here: while their slot moves, one that is on the other
-/// server would pass for expired. Asked for together with a second key, it is an error instead, and the call is made again.
+/// The values are not in KEYS, so during a slot migration a value on the other server would look expired. Reading it together
+/// with a second key raises an error instead, and the call is retried.
 static LIST: Script = Script::new(
     r"
 local before, prefix, from, limit = ARGV[1], ARGV[2], ARGV[3], tonumber(ARGV[4])
@@ -229,7 +227,7 @@ impl RedisStore {
             keys.extend([names.paths(tag, class), names.ends(tag, class)]);
         }
         keys.push(names.done(tag, &u64::from_be_bytes(writer).to_string()));
-        let remember = if ops.iter().any(must_not_repeat) { REMEMBERED.as_millis().to_string() } else { String::new() };
+        let remember = if ops.iter().any(must_not_repeat) { BATCH_MARKER_TTL.as_millis().to_string() } else { String::new() };
         let mut args = vec![writer.to_vec(), remember.into_bytes(), ops.len().to_string().into_bytes()];
         for op in ops {
             let (kind, condition, value, ttl) = match op {
@@ -242,8 +240,8 @@ impl RedisStore {
                 Condition::Version(version) => ("version", padded(*version)),
                 Condition::Height(height) => ("height", padded(*height)),
             };
-            // A time to live of nothing is not possible: such a value ends with the next millisecond.
-            let ttl = ttl.map_or_else(String::new, |ttl| (*ttl).min(LONGEST).as_millis().max(1).to_string());
+            // Redis rejects a zero time to live, so use one millisecond.
+            let ttl = ttl.map_or_else(String::new, |ttl| (*ttl).min(MAX_TTL).as_millis().max(1).to_string());
             let class = CLASSES.iter().position(|class| *class == op.key().class()).unwrap_or_default() + 1;
             let texts = [kind.to_owned(), condition.to_owned(), argument, class.to_string(), op.key().path().to_owned(), ttl];
             args.extend(texts.map(String::into_bytes));
@@ -259,18 +257,18 @@ fn must_not_repeat(op: &Op) -> bool {
 }
 
 fn padded(version: u64) -> String {
-    format!("{version:0VERSION$}")
+    format!("{version:0VERSION_DIGITS$}")
 }
 
 fn parse(key: &StoreKey, mut bytes: Vec<u8>) -> Result<Versioned, StoreError> {
     let damaged = || StoreError::Damaged(format!("the value of {key} does not begin with its version"));
-    let digits = bytes.get(..VERSION).filter(|_| bytes.len() >= HEADER).ok_or_else(damaged)?;
+    let digits = bytes.get(..VERSION_DIGITS).filter(|_| bytes.len() >= HEADER_BYTES).ok_or_else(damaged)?;
     let version = std::str::from_utf8(digits).ok().and_then(|digits| digits.parse().ok()).ok_or_else(damaged)?;
-    bytes.drain(..HEADER);
+    bytes.drain(..HEADER_BYTES);
     Ok(Versioned { value: bytes, version })
 }
 
-/// What the script answered.
+/// Converts the script's response into the result of the batch.
 fn verdict(ops: &[Op], answer: Value) -> Result<(), StoreError> {
     let unexpected = || StoreError::Damaged("the answer to a batch cannot be read".to_owned());
     let answer = answer.into_sequence().map_err(|_| unexpected())?;

@@ -1,4 +1,4 @@
-//! Rows in memory, with their ends.
+//! In-memory rows with expiry times.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::ops::Bound;
@@ -11,7 +11,7 @@ use super::rules::Decision;
 
 /// Rows by tag, class and path.
 ///
-/// Invariant: a row that ends is in `ends` under its time, and nothing else is.
+/// Invariant: `ends` holds exactly the rows that expire, under their expiry times.
 #[derive(Default)]
 pub(super) struct Rows {
     rows: HashMap<String, BTreeMap<KeyClass, BTreeMap<String, Row>>>,
@@ -46,7 +46,7 @@ impl Rows {
         self.row(key, now).map(|row| row.version)
     }
 
-    /// Carries out what was decided, and forgets what has expired.
+    /// Removes expired rows, then applies the decided operations.
     pub(super) fn apply(&mut self, decided: impl Iterator<Item = (Op, Decision)>, now: Duration) {
         while let Some((_, key)) = self.ends.first().filter(|(end, _)| *end <= now).cloned() {
             self.remove(&key);

@@ -1,11 +1,11 @@
-//! Which batches are possible, and what a condition makes of the current version: the same for every backend.
+//! Batch validation and write conditions, shared by all store backends.
 
 use std::collections::HashSet;
 
 use voting_core::seams::store::{MAX_BATCH_OPS, MAX_VALUE_BYTES};
 use voting_core::seams::{Condition, Op, StoreError, StoreKey};
 
-/// What becomes of one operation.
+/// The effect of one operation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Decision {
     /// The value is written with this version.
@@ -16,7 +16,7 @@ pub(super) enum Decision {
     Skip,
 }
 
-/// Refuses batches that no state could make possible.
+/// Rejects a batch that is invalid regardless of the stored data.
 pub(super) fn check_batch(ops: &[Op]) -> Result<(), StoreError> {
     let refuse = |why: String| Err(StoreError::Batch(why));
     if ops.len() > MAX_BATCH_OPS {
@@ -45,8 +45,8 @@ pub(super) fn check_batch(ops: &[Op]) -> Result<(), StoreError> {
     Ok(())
 }
 
-/// What each operation of a batch does, given the keys' versions. The inner error is the first
-/// refusal, the outer one a failure to look a version up.
+/// Decides the effect of each operation from the keys' versions. The inner error is the first refusal; the outer one is a failed
+/// lookup.
 pub(super) fn decide_all<E>(
     ops: &[Op],
     version: impl Fn(&StoreKey) -> Result<Option<u64>, E>,
@@ -61,7 +61,7 @@ pub(super) fn decide_all<E>(
     Ok(Ok(decisions))
 }
 
-/// What an operation does to a key that has this version, or does not exist.
+/// Decides an operation's effect on a key with version `current`, which is `None` for an absent key.
 fn decide(op: &Op, current: Option<u64>) -> Result<Decision, StoreError> {
     let conflict = |key: &StoreKey| StoreError::Conflict { key: key.clone(), actual: current };
     match op {
@@ -80,7 +80,7 @@ fn decide(op: &Op, current: Option<u64>) -> Result<Decision, StoreError> {
     }
 }
 
-/// A version that came round to itself would hide a lost update.
+/// Increments a version. It must not wrap around, which would hide a lost update.
 fn next(key: &StoreKey, version: u64) -> Result<Decision, StoreError> {
     let next = version.checked_add(1).ok_or_else(|| StoreError::Batch(format!("{key} has the last possible version")))?;
     Ok(Decision::Write(next))

@@ -1,4 +1,4 @@
-//! A network as it is deployed: authorities and gateways as processes of their own, on a real Redis Cluster.
+//! A test deployment: authorities and gateways as separate processes, on a real Redis Cluster.
 
 use std::fs::File;
 use std::path::{Path, PathBuf};
@@ -19,32 +19,32 @@ use crate::ledger::RedbLedger;
 use crate::local::{Process, RedisServers, free_ports, start_part};
 
 /// Longest wait for a process to be ready, and for any other condition.
-const PATIENCE: Duration = Duration::from_secs(60);
-/// Pause between two looks at a condition.
-const LOOK: Duration = Duration::from_millis(20);
+const WAIT_TIMEOUT: Duration = Duration::from_secs(60);
+/// The interval at which a condition is polled.
+const POLL_INTERVAL: Duration = Duration::from_millis(20);
 /// Masters of Redis, each with a replica.
 const MASTERS: usize = 3;
 /// Lines of each log that a failure shows.
-const LINES: usize = 12;
-/// A paused authority stands still for this long: longer than others need to take it for down.
-const PAUSED_FOR: Duration = Duration::from_millis(3_500);
+const LOG_TAIL_LINES: usize = 12;
+/// How long an authority is paused: long enough to be considered down.
+const PAUSE_DURATION: Duration = Duration::from_millis(3_500);
 
 /// A process of the network.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Part {
-    /// An authority, by its place in the epoch.
+    /// An authority, by its index in the epoch.
     Authority(usize),
     /// A gateway, by its number.
     Gateway(usize),
 }
 
-/// A network of processes; all end with this value, in whichever way the test ends.
+/// A network of processes. They are killed when this is dropped or the test dies.
 #[derive(Debug)]
 pub struct Deployment {
     /// Its Redis servers.
     pub servers: RedisServers,
     program: PathBuf,
-    /// Parts that run another program by now; the last word on each holds.
+    /// Parts that run a different program. The last entry for a part applies.
     replaced: Vec<(Part, PathBuf)>,
     folder: TempDir,
     genesis: Genesis,
@@ -64,7 +64,7 @@ impl Deployment {
         Self::start_with(program, authorities, gateways, &[])
     }
 
-    /// As [`Deployment::start`], with more words for `voting cluster init`.
+    /// Like [`Deployment::start`], with extra arguments for `voting cluster init`.
     ///
     /// # Panics
     /// If something cannot be started.
@@ -73,7 +73,7 @@ impl Deployment {
         Self::start_prepared(program, authorities, gateways, init_args, |_| {})
     }
 
-    /// As [`Deployment::start_with`], on machines whose clocks are off by so many milliseconds: one for each authority.
+    /// Like [`Deployment::start_with`], with one clock offset in milliseconds per authority.
     ///
     /// # Panics
     /// If something cannot be started.
@@ -88,7 +88,7 @@ impl Deployment {
         })
     }
 
-    /// Goes on, in processes of its own, with the four authorities of a network that has run in one process and kept its data here.
+    /// Migrates the embedded network of four authorities in `data` to separate processes.
     ///
     /// # Panics
     /// If something cannot be started.
@@ -118,14 +118,15 @@ impl Deployment {
         Self::with_authorities(program, servers, folder, authorities).with_gateways(port, gateways)
     }
 
-    /// Goes on with a network that has run elsewhere, on an empty Redis. `unpack` puts what `voting cluster init` wrote, and what became of
-    /// it, into `network/` below the folder that it is given; of the configurations only addresses are changed. `restore` is called
-    /// before the first gateway starts, which stays the only one.
+    /// Starts a saved network on an empty Redis, with one gateway.
+    ///
+    /// `unpack` must put the network's files into `network/` below the given folder. Only the addresses in its configurations are
+    /// changed. `restore` is called before the gateway starts.
     ///
     /// # Panics
     /// If something cannot be read or started.
     #[must_use]
-    pub fn start_kept(program: &Path, unpack: impl FnOnce(&Path), restore: impl FnOnce(&Self)) -> Self {
+    pub fn start_saved(program: &Path, unpack: impl FnOnce(&Path), restore: impl FnOnce(&Self)) -> Self {
         let servers = RedisServers::cluster(MASTERS);
         let folder = tempfile::tempdir().expect("a temporary folder");
         unpack(folder.path());
@@ -134,6 +135,13 @@ impl Deployment {
         let network = Self::with_authorities(program, servers, folder, authorities);
         restore(&network);
         network.with_gateways(port, 1)
+    }
+
+    /// The former name of [`Self::start_saved`].
+    #[deprecated(note = "renamed to `start_saved`")]
+    #[must_use]
+    pub fn start_kept(program: &Path, unpack: impl FnOnce(&Path), restore: impl FnOnce(&Self)) -> Self {
+        Self::start_saved(program, unpack, restore)
     }
 
     fn with_authorities(program: &Path, servers: RedisServers, folder: TempDir, authorities: u16) -> Self {
@@ -170,7 +178,7 @@ impl Deployment {
         start_part(program, command, &self.config(part), &[])
     }
 
-    /// What the network is founded on.
+    /// The genesis of the network.
     #[must_use]
     pub const fn genesis(&self) -> &Genesis {
         &self.genesis
@@ -182,7 +190,7 @@ impl Deployment {
         &self.urls
     }
 
-    /// Where everything lies: genesis, keys, configurations, data, logs.
+    /// The folder with the genesis, keys, configurations, data and logs.
     #[must_use]
     pub fn folder(&self) -> PathBuf {
         self.folder.path().join("network")
@@ -197,13 +205,13 @@ impl Deployment {
         })
     }
 
-    /// What a part has said so far.
+    /// Returns a part's log.
     #[must_use]
     pub fn log(&self, part: Part) -> String {
         std::fs::read_to_string(self.config(part).with_extension("log")).unwrap_or_default()
     }
 
-    /// How many there are of what a [`Schedule`](super::schedule::Schedule) can hit.
+    /// Returns the numbers of targets for a [`Schedule`](super::schedule::Schedule).
     #[must_use]
     pub fn targets(&self) -> Targets {
         Targets { authorities: self.nodes.len(), gateways: self.gateways.len(), masters: MASTERS }
@@ -216,7 +224,7 @@ impl Deployment {
         }
     }
 
-    /// Kills a part as a loss of power would.
+    /// Kills a part with SIGKILL.
     ///
     /// # Panics
     /// If it had ended before.
@@ -224,7 +232,7 @@ impl Deployment {
         self.process(part).kill();
     }
 
-    /// Stops a part where it stands, as a machine that hangs would.
+    /// Pauses a part, to simulate a hung machine.
     ///
     /// # Panics
     /// If it does not run.
@@ -232,7 +240,7 @@ impl Deployment {
         self.process(part).pause();
     }
 
-    /// Lets a paused part go on.
+    /// Resumes a paused part.
     ///
     /// # Panics
     /// If it is gone.
@@ -248,8 +256,7 @@ impl Deployment {
         self.process(Part::Authority(authority)).notify();
     }
 
-    /// Starts another authority, whose configuration lies beside those of the others as the next one: it may become one
-    /// of them.
+    /// Starts one more node, from the next `authority-N.toml` in the folder.
     ///
     /// # Panics
     /// If it does not start.
@@ -260,7 +267,7 @@ impl Deployment {
         part
     }
 
-    /// Starts a part that does not run, with what it had on disk.
+    /// Starts a stopped part with its existing data.
     ///
     /// # Panics
     /// If it runs, or does not start.
@@ -282,49 +289,56 @@ impl Deployment {
         self.restart(part);
     }
 
-    /// Waits until a gateway says that it can do its work.
+    /// Waits until a gateway reports that it is ready.
     ///
     /// # Panics
     /// If it never does.
     pub fn until_ready(&self, gateway: usize) {
-        self.until(&format!("gateway {gateway} to be ready"), |network| network.says(gateway, "/readyz", 200));
+        self.until(&format!("gateway {gateway} to be ready"), |network| network.responds_with(gateway, "/readyz", 200));
     }
 
     /// Whether a gateway answers a GET with this status.
     #[must_use]
-    pub fn says(&self, gateway: usize, path: &str, status: u16) -> bool {
+    pub fn responds_with(&self, gateway: usize, path: &str, status: u16) -> bool {
         get(&self.urls[gateway], path).is_some_and(|answer| answer.status == status)
+    }
+
+    /// The former name of [`Self::responds_with`].
+    #[deprecated(note = "renamed to `responds_with`")]
+    #[must_use]
+    pub fn says(&self, gateway: usize, path: &str, status: u16) -> bool {
+        self.responds_with(gateway, path, status)
     }
 
     /// Waits for a condition.
     ///
     /// # Panics
-    /// If it does not come true; with the last lines of all logs.
+    /// On timeout, with the last lines of all logs.
     pub fn until(&self, what: &str, condition: impl Fn(&Self) -> bool) {
         let started = Instant::now();
         while !condition(self) {
-            assert!(started.elapsed() < PATIENCE, "waited in vain for {what}\n{}", self.logs());
-            std::thread::sleep(LOOK);
+            assert!(started.elapsed() < WAIT_TIMEOUT, "waited in vain for {what}\n{}", self.logs());
+            std::thread::sleep(POLL_INTERVAL);
         }
     }
 
-    /// What `voting cluster status` says; null where it cannot.
+    /// Returns the JSON output of `voting cluster status`, or null if there is none.
     #[must_use]
     pub fn status(&self) -> Value {
-        self.look("status")
+        self.report("status")
     }
 
-    /// What `voting cluster clock` says; null where it cannot.
+    /// Returns the JSON output of `voting cluster clock`, or null if there is none.
     #[must_use]
     pub fn clocks(&self) -> Value {
-        self.look("clock")
+        self.report("clock")
     }
 
-    fn look(&self, at: &str) -> Value {
-        let mut look = Command::new(&self.program);
-        look.env_clear().args(["cluster", at, "--output", "json", "--config"]).arg(self.config(Part::Gateway(0)));
-        let said = look.output().map(|output| output.stdout).unwrap_or_default();
-        serde_json::from_slice(&said).unwrap_or(Value::Null)
+    fn report(&self, at: &str) -> Value {
+        let mut report = Command::new(&self.program);
+        report.env_clear().args(["cluster", at, "--output", "json", "--config"]).arg(self.config(Part::Gateway(0)));
+        let stdout = report.output().map(|output| output.stdout).unwrap_or_default();
+        serde_json::from_slice(&stdout).unwrap_or(Value::Null)
     }
 
     /// The health of each authority, as [`Deployment::status`] says.
@@ -343,15 +357,15 @@ impl Deployment {
         for part in parts {
             let log = self.log(part);
             let lines: Vec<_> = log.lines().collect();
-            all.push_str(&format!("== {part:?}\n{}\n", lines[lines.len().saturating_sub(LINES)..].join("\n")));
+            all.push_str(&format!("== {part:?}\n{}\n", lines[lines.len().saturating_sub(LOG_TAIL_LINES)..].join("\n")));
         }
         all
     }
 
-    /// Inflicts a fault, sees that it took place, and mends it.
+    /// Injects a fault, checks that it took effect, and repairs it.
     ///
     /// # Panics
-    /// If it did not take place, or cannot be mended.
+    /// If it had no effect or cannot be repaired.
     pub fn inflict(&mut self, fault: Fault) {
         let nth = |ids: &[usize], n: usize| ids[n % ids.len()];
         match fault {
@@ -365,7 +379,7 @@ impl Deployment {
                 let (part, began) = (Part::Authority(authority), Instant::now());
                 self.pause(part);
                 self.until_missed(authority);
-                std::thread::sleep(PAUSED_FOR.saturating_sub(began.elapsed())); // how long it hangs is the fault
+                std::thread::sleep(PAUSE_DURATION.saturating_sub(began.elapsed())); // the duration is part of the fault
                 self.resume(part);
             }
             Fault::KillGateway { gateway } => {
@@ -388,7 +402,7 @@ impl Deployment {
             Fault::CutOffMaster { master } => {
                 let master = nth(&self.servers.masters(), master);
                 self.servers.cut_off(master);
-                // It goes on calling itself a master until it notices.
+                // The isolated server still reports being a master.
                 self.servers.until("the others to elect a replica", |servers| {
                     servers.masters().into_iter().filter(|id| *id != master).count() == MASTERS
                 });
@@ -432,8 +446,7 @@ impl Deployment {
         self.servers.until("a replica to take its place", |servers| servers.masters().len() == MASTERS);
     }
 
-    /// What every authority has on disk, and the state that follows from it. They are asked to end for it, and do not
-    /// run afterwards.
+    /// Stops all authorities, then reads and replays their ledgers.
     ///
     /// # Errors
     /// [`Violation`] if the blocks of one of them break the ledger's rules.
@@ -448,7 +461,7 @@ impl Deployment {
     }
 }
 
-/// What the ledger of an authority that does not run holds, and the state that follows from it.
+/// Reads and replays the ledger of a stopped authority.
 ///
 /// # Errors
 /// [`Violation`] if its blocks break the ledger's rules.

@@ -1,4 +1,4 @@
-//! Whatever bytes come over a link or lie in a store: functions that take any bytes and panic only if a rule is broken. As
+//! Fuzz targets for network and store input. Each accepts any bytes and panics only if an invariant is broken; see
 //! [`voting_core::testing::fuzz`].
 
 use bytes::{Bytes, BytesMut};
@@ -24,7 +24,7 @@ pub const TARGETS: [Target; 2] = [
     Target { name: "cluster_messages", run: messages, variants: 1_000 },
 ];
 
-/// What a peer sends over a direct link: frames that are written as they were read, up to the first that is none.
+/// Reads link frames up to the first invalid one, and checks that each encodes back to the same bytes.
 pub fn frames(data: &[u8]) {
     let mut rest = data;
     loop {
@@ -46,7 +46,7 @@ pub fn frames(data: &[u8]) {
     }
 }
 
-/// What nodes say to each other beside consensus: the first byte says what it is, the rest is decoded.
+/// Decodes a non-consensus message. The first byte selects its type.
 pub fn messages(data: &[u8]) {
     let Some((kind, bytes)) = data.split_first() else { return };
     match kind {
@@ -58,23 +58,23 @@ pub fn messages(data: &[u8]) {
         5 => {
             let Some(signed) = one_spelling::<SignedHeartbeat>(bytes) else { return };
             let chain = &known().chain;
-            if let Some(said) = signed.verify(chain.chain(), &chain.genesis.epoch) {
-                assert_eq!(said, heartbeat(), "a heartbeat is forged");
+            if let Some(verified) = signed.verify(chain.chain(), &chain.genesis.epoch) {
+                assert_eq!(verified, heartbeat(), "a heartbeat is forged");
             }
         }
         6 => drop(one_spelling::<SharedEntries>(bytes)),
         7 => {
             let Some(ClockMessage::Answer(signed)) = one_spelling::<ClockMessage>(bytes) else { return };
             let chain = &known().chain;
-            if let Some(said) = signed.verify(chain.chain(), &chain.genesis.epoch) {
-                assert_eq!(said, clock_answer(), "what time it is is forged");
+            if let Some(verified) = signed.verify(chain.chain(), &chain.genesis.epoch) {
+                assert_eq!(verified, clock_answer(), "what time it is is forged");
             }
         }
         _ => {}
     }
 }
 
-/// The one heartbeat that was ever signed.
+/// The only heartbeat that has a valid signature in the corpus.
 fn heartbeat() -> Heartbeat {
     Heartbeat {
         chain: known().chain.chain(),
@@ -101,7 +101,7 @@ fn heartbeat() -> Heartbeat {
     }
 }
 
-/// The one answer to a question for the time that was ever signed.
+/// The only clock answer that has a valid signature in the corpus.
 fn clock_answer() -> ClockAnswer {
     ClockAnswer {
         chain: known().chain.chain(),
@@ -153,14 +153,14 @@ pub fn seeds() -> Vec<Seed> {
         seeds.push(Seed::new("cluster_messages", *name, [&[*kind], bytes.as_slice()].concat()));
         if bytes.len() < 300 {
             let kind = MessageKind::from_number(at as u8 % 8 + 1).expect("there are eight kinds of messages");
-            let asks = if at % 2 == 0 { at as u64 } else { u64::MAX };
-            Frame::Message { kind, asks, bytes: Bytes::from(bytes.clone()) }.write(&mut all);
+            let ack_id = if at % 2 == 0 { at as u64 } else { u64::MAX };
+            Frame::Message { kind, ack_id, bytes: Bytes::from(bytes.clone()) }.write(&mut all);
         }
     }
-    [Frame::Taken(7), Frame::Ping(8), Frame::Pong(u64::MAX)].iter().for_each(|frame| frame.write(&mut all));
+    [Frame::Ack(7), Frame::Ping(8), Frame::Pong(u64::MAX)].iter().for_each(|frame| frame.write(&mut all));
     let mut empty = BytesMut::new();
     let kind = MessageKind::from_number(1).expect("there are eight kinds of messages");
-    Frame::Message { kind, asks: 0, bytes: Bytes::new() }.write(&mut empty);
+    Frame::Message { kind, ack_id: 0, bytes: Bytes::new() }.write(&mut empty);
     seeds.push(Seed::new("cluster_frames", "all", all.to_vec()));
     seeds.push(Seed::new("cluster_frames", "empty", empty.to_vec()));
     seeds.push(Seed::new("cluster_frames", "none", [0; 4]));

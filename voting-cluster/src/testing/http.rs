@@ -1,4 +1,4 @@
-//! Requests by hand: what a test sends is what stands here, and nothing retries behind its back.
+//! A minimal HTTP client for tests. It sends exactly the given request and never retries.
 
 use std::io::{Read as _, Write as _};
 use std::net::TcpStream;
@@ -7,16 +7,16 @@ use std::time::Duration;
 use serde_json::Value;
 
 /// Longest wait for an answer.
-const ANSWERS_WITHIN: Duration = Duration::from_secs(30);
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// What a server said.
+/// An HTTP response.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Answer {
-    /// Status of the answer.
+    /// The status code.
     pub status: u16,
     /// Status line and headers.
     pub head: String,
-    /// What follows them.
+    /// The body.
     pub body: String,
 }
 
@@ -28,25 +28,25 @@ impl Answer {
         headers.into_iter().find(|(given, _)| given.eq_ignore_ascii_case(name)).map(|(_, value)| value.trim())
     }
 
-    /// The body as JSON; null if it is none.
+    /// Parses the body as JSON. Returns null if that fails.
     #[must_use]
     pub fn json(&self) -> Value {
         serde_json::from_str(&self.body).unwrap_or(Value::Null)
     }
 }
 
-/// The answer to a GET, if somebody answers.
+/// Sends a GET request. Returns `None` if there is no response.
 #[must_use]
 pub fn get(url: &str, path: &str) -> Option<Answer> {
     request(url, &format!("GET {path}"), &[], "")
 }
 
-/// The answer to a request, if somebody answers: `line` is method and path, the body is JSON.
+/// Sends a request: `line` is the method and path, and `body` is JSON. Returns `None` if there is no response.
 #[must_use]
 pub fn request(url: &str, line: &str, headers: &[(&str, &str)], body: &str) -> Option<Answer> {
     let address = url.strip_prefix("http://")?;
     let mut stream = TcpStream::connect(address).ok()?;
-    stream.set_read_timeout(Some(ANSWERS_WITHIN)).ok()?;
+    stream.set_read_timeout(Some(RESPONSE_TIMEOUT)).ok()?;
     let mut head = format!("{line} HTTP/1.1\r\nhost: {address}\r\nconnection: close\r\ncontent-length: {}\r\n", body.len());
     if !body.is_empty() {
         head.push_str("content-type: application/json\r\n");
@@ -75,7 +75,7 @@ mod tests {
             let (mut stream, _) = listener.accept().unwrap();
             let mut reader = BufReader::new(&stream);
             let lines: Vec<_> = reader.by_ref().lines().map(Result::unwrap).take_while(|line| !line.is_empty()).collect();
-            reader.read_exact(&mut [0; 2]).unwrap(); // what is left unread would spoil the answer
+            reader.read_exact(&mut [0; 2]).unwrap(); // unread data would reset the connection
             write!(stream, "HTTP/1.1 503 Busy\r\nRetry-After: 2\r\n\r\n{{\"code\":\"full\"}}").unwrap();
             lines
         });

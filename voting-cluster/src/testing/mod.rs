@@ -1,13 +1,11 @@
-//! For tests of what stands on these backends: a whole network of processes, a plan of faults drawn from a seed,
-//! and a judge of what clients and authorities saw.
+//! Test support: a network of processes, a seeded fault schedule, and a checker for the resulting history.
 //!
 //! ```text
-//!  schedule ──what fails, and when──▶ deployment ──ledgers──▶ history ──▶ Summary, or the Violation by name
-//!                                     (or servers)    notes of clients ─────▲
+//!  schedule ──faults──▶ deployment ──ledgers──▶ history ──▶ Summary or Violation
+//!                       clients' notes ───────────▲
 //! ```
 //!
-//! What cannot be started panics with the reason: a test has nothing to go on with. What was observed is judged
-//! without panics, so that a test can say what else it knows before it fails. `docs/testing.md` has examples.
+//! Set-up failures panic. The history check returns errors, so that a test can add context. `docs/testing.md` has examples.
 
 pub mod deployment;
 pub mod fuzz;

@@ -1,4 +1,4 @@
-//! Gives the configurations of a network that has run elsewhere addresses that are free here.
+//! Rewrites the configurations of a saved network to use free local addresses.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -6,7 +6,7 @@ use std::path::Path;
 use crate::deploy::{GatewaySettings, Overrides, read_genesis};
 use crate::local::free_ports;
 
-/// Returns how many authorities there are. The files are changed as text: all else is to be read as it was written.
+/// Returns the number of authorities. The files are edited as text, so that everything else is parsed as it was saved.
 pub(super) fn readdress(dir: &Path, redis: &[String], gateway_port: u16) -> u16 {
     let gateway = GatewaySettings::load(&dir.join("gateway-0.toml"), &Overrides::default()).expect("the settings can be read");
     let authorities = read_genesis(&gateway.genesis).expect("the genesis can be read").epoch.authorities;

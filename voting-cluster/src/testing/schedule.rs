@@ -1,7 +1,7 @@
-//! What fails, and when: drawn from a seed, so that a failure can be shown again.
+//! Fault schedules, derived from a seed so that a failure can be reproduced.
 //!
-//! Moments are shares of progress, not times: what "half of the ballots" is, the test knows. A fast machine and a
-//! slow one then see the same faults at the same places of the work, though not at the same instruction.
+//! Faults are placed at fractions of the test's progress rather than at times. Fast and slow machines then see the same faults at
+//! about the same points of the work.
 
 use std::fmt;
 use std::time::Duration;
@@ -13,30 +13,29 @@ use crate::clock::SystemClock;
 
 /// Slots of a Redis Cluster.
 const SLOTS: u64 = 16_384;
-/// Parts of the whole: moments are drawn this finely.
+/// The resolution of a random fraction.
 const MILLION: u32 = 1_000_000;
-/// A fault comes up to this long after its share of progress is reached: what is counted arrives in bursts, and faults
-/// must not all fall right behind one.
-const LATER_MAX: Duration = Duration::from_millis(120);
+/// The maximum extra delay of a fault. Progress comes in bursts, and faults must not all land right after one.
+const MAX_DELAY: Duration = Duration::from_millis(120);
 
-/// A kind of fault; who is hit is drawn.
+/// A kind of fault, without its target.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub enum Kind {
     /// An authority is killed and started again.
     KillAuthority,
-    /// An authority stands still for a while.
+    /// An authority is paused for a while.
     PauseAuthority,
     /// A gateway is killed and started again.
     KillGateway,
-    /// A master of Redis is killed; a replica takes its place.
+    /// A Redis master is killed; a replica takes its place.
     KillMaster,
-    /// A master of Redis stands still until a replica has taken its place.
+    /// A Redis master is paused until a replica has taken its place.
     PauseMaster,
-    /// A master of Redis no longer hears the other servers, while clients still reach it.
+    /// A Redis master is isolated from the other servers, while clients still reach it.
     CutOffMaster,
-    /// A replica of Redis is killed.
+    /// A Redis replica is killed.
     KillReplica,
-    /// Redis forgets everything.
+    /// Redis loses all keys.
     Flush,
     /// A slot moves to another master.
     MoveSlot,
@@ -44,18 +43,18 @@ pub enum Kind {
     KillEverything,
 }
 
-/// A fault with its target. Servers of Redis are named by their place among those of their role at that moment, since
-/// roles change; whoever inflicts the fault takes the place modulo their number.
+/// A fault with its target. Redis roles change, so a server is named by its index among those that currently have the role,
+/// modulo their number.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Fault {
     /// An authority is killed and started again.
     KillAuthority {
-        /// Its place in the epoch.
+        /// Its index in the epoch.
         authority: usize,
     },
-    /// An authority stands still for a while.
+    /// An authority is paused for a while.
     PauseAuthority {
-        /// Its place in the epoch.
+        /// Its index in the epoch.
         authority: usize,
     },
     /// A gateway is killed and started again.
@@ -63,33 +62,33 @@ pub enum Fault {
         /// Its number.
         gateway: usize,
     },
-    /// A master of Redis is killed.
+    /// A Redis master is killed.
     KillMaster {
-        /// Its place among the masters.
+        /// Its index among the masters.
         master: usize,
     },
-    /// A master of Redis stands still.
+    /// A Redis master is paused.
     PauseMaster {
-        /// Its place among the masters.
+        /// Its index among the masters.
         master: usize,
     },
-    /// A master of Redis no longer hears the other servers.
+    /// A Redis master is isolated from the other servers.
     CutOffMaster {
-        /// Its place among the masters.
+        /// Its index among the masters.
         master: usize,
     },
-    /// A replica of Redis is killed.
+    /// A Redis replica is killed.
     KillReplica {
-        /// Its place among the replicas.
+        /// Its index among the replicas.
         replica: usize,
     },
-    /// Redis forgets everything.
+    /// Redis loses all keys.
     Flush,
     /// A slot moves to another master.
     MoveSlot {
         /// The slot.
         slot: u16,
-        /// How many masters further.
+        /// The offset from the current master to the new one.
         by: usize,
     },
     /// Every process is killed at once.
@@ -132,7 +131,7 @@ impl fmt::Display for Fault {
     }
 }
 
-/// How many there are of what can be hit.
+/// The number of possible targets of each kind.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Targets {
     /// Authorities.
@@ -143,19 +142,23 @@ pub struct Targets {
     pub masters: usize,
 }
 
-/// A fault and its moment.
+/// A fault and when it occurs.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub struct Planned {
-    /// Share of the work that is done by then: 0 is the beginning, 1 the end.
+pub struct PlannedFault {
+    /// The fraction of the work that is done by then, from 0 to 1.
     pub at: f64,
-    /// How much later than that.
+    /// An extra delay after that point.
     pub later: Duration,
-    /// What happens.
+    /// The fault.
     pub fault: Fault,
 }
 
-impl Planned {
-    /// Units of the work that are done by then, out of so many.
+/// The former name of [`PlannedFault`].
+#[deprecated(note = "renamed to `PlannedFault`")]
+pub type Planned = PlannedFault;
+
+impl PlannedFault {
+    /// Returns how many of `of` work units are done when the fault is due.
     #[must_use]
     pub fn moment(&self, of: usize) -> usize {
         (self.at * of as f64) as usize
@@ -166,11 +169,11 @@ impl Planned {
 #[derive(Debug, Clone, PartialEq)]
 pub struct Schedule {
     seed: u64,
-    faults: Vec<Planned>,
+    faults: Vec<PlannedFault>,
 }
 
 impl Schedule {
-    /// Draws order, targets and moments: each kind as often as it is asked for, over the whole of the work.
+    /// Schedules one fault per item of `kinds`, with random order, targets and timing.
     ///
     /// # Panics
     /// If a kind has no target.
@@ -179,8 +182,8 @@ impl Schedule {
         Self::within(seed, targets, kinds, 1.0)
     }
 
-    /// As [`Schedule::new`], but all is over when this share of the work is done: a fault takes its time, and should
-    /// find something to disturb. The work is cut into as many equal parts as there are faults, and one falls into each.
+    /// Like [`Schedule::new`], but within the first `share` of the work, so that the last fault still has work to disturb. That
+    /// share is split into equal parts with one fault in each.
     ///
     /// # Panics
     /// If a kind has no target.
@@ -190,9 +193,9 @@ impl Schedule {
         let count = kinds.len() as f64;
         let faults = numbers.order(kinds.to_vec()).into_iter().enumerate().map(|(n, kind)| {
             let part = numbers.below(u64::from(MILLION)) as f64 / f64::from(MILLION);
-            Planned {
+            PlannedFault {
                 at: share * (n as f64 + part) / count,
-                later: Duration::from_millis(numbers.below(LATER_MAX.as_millis() as u64)),
+                later: Duration::from_millis(numbers.below(MAX_DELAY.as_millis() as u64)),
                 fault: draw(kind, targets, &mut numbers),
             }
         });
@@ -207,7 +210,7 @@ impl Schedule {
 
     /// The faults in the order in which they happen.
     #[must_use]
-    pub fn faults(&self) -> &[Planned] {
+    pub fn faults(&self) -> &[PlannedFault] {
         &self.faults
     }
 }
@@ -245,10 +248,10 @@ fn draw(kind: Kind, targets: Targets, numbers: &mut Numbers) -> Fault {
     }
 }
 
-/// The seed of a run: what the variable of the environment says, or else one that no run before had.
+/// Returns the seed in the environment variable, or a new one from the clock.
 ///
 /// # Panics
-/// If the variable is set to something that is no number.
+/// If the variable is set to something other than a number.
 #[must_use]
 pub fn seed_of_run(variable: &str) -> u64 {
     match std::env::var(variable) {
@@ -299,7 +302,7 @@ mod tests {
             let mut last = 0.0;
             for planned in schedule.faults() {
                 prop_assert!((last..share).contains(&planned.at), "{} after {last}, all before {share}", planned.at);
-                prop_assert!(planned.later < LATER_MAX);
+                prop_assert!(planned.later < MAX_DELAY);
                 last = planned.at;
                 match planned.fault {
                     Fault::KillAuthority { authority } | Fault::PauseAuthority { authority } => {

@@ -21,10 +21,10 @@ use voting_core::seams::{Envelope, MessageKind, NodeName, Transport, TransportEr
 pub const INBOX_MESSAGES: usize = 4_096;
 /// Bytes one inbox holds: a dozen of the largest messages.
 pub const INBOX_BYTES: usize = 64 * 1024 * 1024;
-/// Longest wait for an acknowledgement: keeps deadlines far from the end of time.
-const LONGEST_PATIENCE: Duration = Duration::from_secs(86_400);
+/// Caps the wait for an acknowledgement, so that its deadline cannot overflow.
+const MAX_WAIT: Duration = Duration::from_secs(86_400);
 
-/// Connects the ends that join it. Clones are the same network.
+/// An in-process network of [`MemoryTransport`] endpoints. Clones share the network.
 #[derive(Debug, Clone)]
 pub struct MemoryNetwork {
     inbox_messages: usize,
@@ -51,7 +51,7 @@ struct Content {
 }
 
 impl Inbox {
-    /// Whether there was room.
+    /// Queues a message. Returns `false` if the inbox is full.
     fn put(&self, envelope: Envelope, taken: Option<oneshot::Sender<()>>, most: usize) -> bool {
         let mut content = self.content();
         if content.messages.len() >= most || content.bytes + envelope.bytes.len() > INBOX_BYTES {
@@ -69,7 +69,7 @@ impl Inbox {
             {
                 let mut content = self.content();
                 if content.closed {
-                    self.changed.notify_one(); // others may wait on the same end
+                    self.changed.notify_one(); // others may wait on the same endpoint
                     return Err(TransportError::Closed);
                 }
                 if let Some((envelope, taken)) = content.messages.pop_front() {
@@ -104,19 +104,19 @@ impl Default for MemoryNetwork {
 }
 
 impl MemoryNetwork {
-    /// A network of nobody.
+    /// Creates an empty network.
     #[must_use]
     pub fn new() -> Self {
         Self::with_inboxes(INBOX_MESSAGES)
     }
 
-    /// A network whose inboxes hold so many messages.
+    /// Creates a network whose inboxes each hold up to `messages` messages.
     #[must_use]
     pub fn with_inboxes(messages: usize) -> Self {
         Self { inbox_messages: messages, shared: Arc::default() }
     }
 
-    /// The end of a node. If there was one by that name, it is closed: the node has restarted.
+    /// Creates a node's endpoint. An existing one with that name is closed, as in a restart.
     #[must_use]
     pub fn join(&self, name: NodeName) -> MemoryTransport {
         let inbox = Arc::new(Inbox::default());
@@ -126,25 +126,25 @@ impl MemoryNetwork {
         MemoryTransport { name, network: self.clone(), inbox }
     }
 
-    /// Shuts a node's end down, as if it had crashed. What was in its inbox is lost.
+    /// Closes a node's endpoint and discards its inbox, as in a crash.
     pub fn close(&self, name: &NodeName) {
         if let Some(inbox) = self.switch().inboxes.remove(name) {
             inbox.close();
         }
     }
 
-    /// Loses every message from one node to another from now on.
+    /// Drops all future messages from one node to another.
     pub fn cut_one_way(&self, from: &NodeName, to: &NodeName) {
         self.switch().cut.insert((from.clone(), to.clone()));
     }
 
-    /// Loses every message between two nodes from now on.
+    /// Drops all future messages between two nodes.
     pub fn cut(&self, one: &NodeName, other: &NodeName) {
         self.cut_one_way(one, other);
         self.cut_one_way(other, one);
     }
 
-    /// Cuts a node off from all who have joined so far.
+    /// Cuts a node's links to all nodes that have joined so far.
     pub fn isolate(&self, name: &NodeName) {
         let others: Vec<_> = self.switch().inboxes.keys().filter(|other| *other != name).cloned().collect();
         for other in &others {
@@ -169,7 +169,7 @@ impl MemoryNetwork {
     }
 }
 
-/// One node's end of a [`MemoryNetwork`]; dropping it leaves the network.
+/// One node's endpoint in a [`MemoryNetwork`]. Dropping it leaves the network.
 #[derive(Debug)]
 pub struct MemoryTransport {
     name: NodeName,
@@ -223,7 +223,7 @@ impl Transport for MemoryTransport {
         self.check(&bytes)?;
         let others: Vec<_> = self.network.switch().inboxes.keys().filter(|other| **other != self.name).cloned().collect();
         for other in &others {
-            let _ = self.post(other, kind, bytes.clone(), None); // best effort: a full inbox is its owner's loss
+            let _ = self.post(other, kind, bytes.clone(), None); // best effort: skip a node whose inbox is full
         }
         Ok(())
     }
@@ -235,13 +235,13 @@ impl Transport for MemoryTransport {
         bytes: Bytes,
         patience: Duration,
     ) -> Result<(), TransportError> {
-        let deadline = Instant::now() + patience.min(LONGEST_PATIENCE);
+        let deadline = Instant::now() + patience.min(MAX_WAIT);
         let (taken, was_taken) = oneshot::channel();
         self.post(to, kind, bytes, Some(taken))?;
         if let Ok(Ok(())) = timeout_at(deadline, was_taken).await {
             return Ok(());
         }
-        // A message lost on its way is noticed by the silence alone, as on a real network.
+        // As on a real network, only the timeout reveals a lost message.
         sleep_until(deadline).await;
         Err(TransportError::NotAcknowledged { to: to.clone(), after: patience })
     }
@@ -254,7 +254,7 @@ impl Transport for MemoryTransport {
 impl Drop for MemoryTransport {
     fn drop(&mut self) {
         let mut switch = self.network.switch();
-        // A later end of the same name stays.
+        // Do not remove a newer endpoint with the same name.
         if switch.inboxes.get(&self.name).is_some_and(|inbox| Arc::ptr_eq(inbox, &self.inbox)) {
             switch.inboxes.remove(&self.name);
         }

@@ -1,8 +1,7 @@
-//! Messages between nodes through Redis: sharded publish and subscribe, a channel per node and one for all.
+//! A transport over Redis sharded publish/subscribe, with one channel per node and one for broadcasts.
 //!
-//! Delivery is at most once: what is published while a subscription is being made anew is lost, and
-//! the protocol's own resending makes up for it. A message that asks for it is acknowledged over the
-//! sender's channel when its receiver takes it.
+//! Delivery is at most once: messages published during a resubscription are lost, and the protocols resend them. A requested
+//! acknowledgement goes to the sender's channel when the receiver takes the message.
 
 use std::collections::{HashMap, VecDeque};
 use std::fmt;
@@ -22,30 +21,30 @@ use voting_core::seams::{Envelope, MessageKind, NodeName, Transport, TransportEr
 use super::{INBOX_BYTES, INBOX_MESSAGES};
 use crate::redis::{Redis, RedisError, Subscriber, Subscription, convert};
 
-/// How long a message is worth sending: consensus resends what matters.
-const PATIENCE: Duration = Duration::from_millis(1_500);
-/// How long a sender waits to learn that nobody hears it.
-const ANSWER: Duration = Duration::from_millis(50);
-/// Messages on their way to Redis; when it does not answer, more are lost.
-const UNDER_WAY: usize = 1_024;
-/// Longest wait for an acknowledgement: keeps deadlines far from the end of time.
-const LONGEST: Duration = Duration::from_secs(86_400);
+/// How long publishing is retried. After that, consensus resends important messages itself.
+const PUBLISH_TIMEOUT: Duration = Duration::from_millis(1_500);
+/// How long a sender waits to learn whether the channel has a subscriber.
+const SUBSCRIBER_CHECK_TIMEOUT: Duration = Duration::from_millis(50);
+/// The maximum number of unfinished publish calls. Further messages are dropped.
+const MAX_IN_FLIGHT: usize = 1_024;
+/// Caps the wait for an acknowledgement, so that its deadline cannot overflow.
+const MAX_WAIT: Duration = Duration::from_secs(86_400);
 
-/// What is published.
+/// The payload published on a channel.
 #[derive(BorshSerialize, BorshDeserialize)]
 enum Frame {
     /// A message, with the number of the acknowledgement it asks for.
-    Message { from: String, kind: u8, asks: Option<u64>, bytes: Vec<u8> },
-    /// The message with this number was taken.
-    Taken(u64),
+    Message { from: String, kind: u8, ack_id: Option<u64>, bytes: Vec<u8> },
+    /// Acknowledges the message with this number.
+    Ack(u64),
 }
 
-/// One node's end of a network through Redis.
+/// A [`Transport`] over Redis.
 pub struct RedisTransport {
     name: NodeName,
     redis: Redis,
     shared: Arc<Shared>,
-    under_way: Arc<Semaphore>,
+    in_flight: Arc<Semaphore>,
     subscriptions: Mutex<Vec<Subscription>>,
 }
 
@@ -75,7 +74,7 @@ impl Shared {
 
     fn put(&self, published: &[u8]) {
         match borsh::from_slice::<Frame>(published) {
-            Ok(Frame::Message { from, kind, asks, bytes }) if from != self.name.0 => {
+            Ok(Frame::Message { from, kind, ack_id, bytes }) if from != self.name.0 => {
                 let Some(kind) = MessageKind::from_number(kind) else {
                     return debug!(%from, kind, "a message of an unknown kind");
                 };
@@ -84,12 +83,12 @@ impl Shared {
                     return debug!(%from, "the inbox is full; a message is lost");
                 }
                 inbox.bytes += bytes.len();
-                inbox.messages.push_back((Envelope { from: NodeName(from), kind, bytes: bytes.into() }, asks));
+                inbox.messages.push_back((Envelope { from: NodeName(from), kind, bytes: bytes.into() }, ack_id));
                 drop(inbox);
                 self.changed.notify_one();
             }
             Ok(Frame::Message { .. }) => {} // our own broadcast
-            Ok(Frame::Taken(number)) => {
+            Ok(Frame::Ack(number)) => {
                 if let Some(waiting) = self.waiting().remove(&number) {
                     let _ = waiting.send(()); // the sender may have stopped waiting
                 }
@@ -99,17 +98,17 @@ impl Shared {
     }
 }
 
-/// Forgets an acknowledgement that nobody waits for any more.
-struct Asked<'a>(&'a Shared, u64);
+/// Unregisters an expected acknowledgement when dropped.
+struct PendingAck<'a>(&'a Shared, u64);
 
-impl Drop for Asked<'_> {
+impl Drop for PendingAck<'_> {
     fn drop(&mut self) {
         self.0.waiting().remove(&self.1);
     }
 }
 
 impl RedisTransport {
-    /// Joins as a node, and returns once messages to it are heard.
+    /// Joins the network, and returns once the subscriptions work.
     pub(crate) async fn join(redis: Redis, subscriber: &Subscriber, name: NodeName) -> Result<Self, RedisError> {
         let mut start = [0; 8];
         getrandom::fill(&mut start).map_err(|error| RedisError::Unexpected(format!("no randomness: {error}")))?;
@@ -118,7 +117,7 @@ impl RedisTransport {
             inbox: Mutex::default(),
             changed: Notify::new(),
             waiting: Mutex::default(),
-            next: AtomicU64::new(u64::from_be_bytes(start)), // a former life's acknowledgements are not ours
+            next: AtomicU64::new(u64::from_be_bytes(start)), // so that acknowledgements from before a restart do not match
             is_closed: AtomicBool::new(false),
         });
         let subscribe = |channel: String| {
@@ -127,13 +126,13 @@ impl RedisTransport {
         };
         let subscriptions = vec![subscribe(redis.keys().node(&name.0)), subscribe(redis.keys().nodes())];
         for subscription in &subscriptions {
-            subscriber.heard(subscription).await?;
+            subscriber.wait_until_live(subscription).await?;
         }
-        let under_way = Arc::new(Semaphore::new(UNDER_WAY));
-        Ok(Self { name, redis, shared, under_way, subscriptions: Mutex::new(subscriptions) })
+        let in_flight = Arc::new(Semaphore::new(MAX_IN_FLIGHT));
+        Ok(Self { name, redis, shared, in_flight, subscriptions: Mutex::new(subscriptions) })
     }
 
-    /// Leaves the network: from now on every call says [`TransportError::Closed`].
+    /// Leaves the network. Later calls return [`TransportError::Closed`].
     pub fn close(&self) {
         self.shared.is_closed.store(true, Ordering::Release);
         self.subscriptions.lock().unwrap_or_else(PoisonError::into_inner).clear();
@@ -151,36 +150,42 @@ impl RedisTransport {
         Ok(())
     }
 
-    /// Publishes to a channel in the background. The receiver tells how many heard it, if Redis answers.
+    /// Publishes in the background. The returned channel yields the number of subscribers, if Redis responds.
     fn publish(&self, channel: String, frame: &Frame) -> Option<oneshot::Receiver<u64>> {
-        let Ok(under_way) = Arc::clone(&self.under_way).try_acquire_owned() else {
+        let Ok(in_flight) = Arc::clone(&self.in_flight).try_acquire_owned() else {
             debug!("too many messages are under way; one is lost");
             return None;
         };
         let bytes = borsh::to_vec(frame).ok()?; // writing to memory does not fail
-        let (redis, (tell, heard)) = (self.redis.clone(), oneshot::channel());
+        let (redis, (sender, subscribers)) = (self.redis.clone(), oneshot::channel());
         tokio::spawn(async move {
-            let _under_way = under_way;
-            let answer = redis.ask_within(::redis::cmd("SPUBLISH").arg(channel).arg(bytes), PATIENCE).await;
+            let _permit = in_flight;
+            let answer = redis.ask_within(::redis::cmd("SPUBLISH").arg(channel).arg(bytes), PUBLISH_TIMEOUT).await;
             match answer.and_then(convert::<u64>) {
-                Ok(count) => drop(tell.send(count)), // the sender may not wait for it
+                Ok(count) => drop(sender.send(count)), // the sender may not wait for it
                 Err(error) => debug!(%error, "a message was not sent"),
             }
         });
-        Some(heard)
+        Some(subscribers)
     }
 
-    fn message(&self, kind: MessageKind, asks: Option<u64>, bytes: &Bytes) -> Frame {
-        Frame::Message { from: self.name.0.clone(), kind: kind as u8, asks, bytes: bytes.to_vec() }
+    fn message(&self, kind: MessageKind, ack_id: Option<u64>, bytes: &Bytes) -> Frame {
+        Frame::Message { from: self.name.0.clone(), kind: kind as u8, ack_id, bytes: bytes.to_vec() }
     }
 
-    async fn send_message(&self, to: &NodeName, kind: MessageKind, asks: Option<u64>, bytes: &Bytes) -> Result<(), TransportError> {
+    async fn send_message(
+        &self,
+        to: &NodeName,
+        kind: MessageKind,
+        ack_id: Option<u64>,
+        bytes: &Bytes,
+    ) -> Result<(), TransportError> {
         self.check(bytes)?;
-        let Some(heard) = self.publish(self.redis.keys().node(&to.0), &self.message(kind, asks, bytes)) else {
+        let Some(subscribers) = self.publish(self.redis.keys().node(&to.0), &self.message(kind, ack_id, bytes)) else {
             return Err(TransportError::Full(to.clone()));
         };
         // Redis mostly answers at once; if it does not, the message may still arrive.
-        match timeout(ANSWER, heard).await {
+        match timeout(SUBSCRIBER_CHECK_TIMEOUT, subscribers).await {
             Ok(Ok(0)) => Err(TransportError::UnknownNode(to.clone())),
             _ => Ok(()),
         }
@@ -214,13 +219,13 @@ impl Transport for RedisTransport {
         let number = self.shared.next.fetch_add(1, Ordering::Relaxed);
         let (taken, waiting) = oneshot::channel();
         self.shared.waiting().insert(number, taken);
-        let _asked = Asked(&self.shared, number);
+        let _pending = PendingAck(&self.shared, number);
         let asking = async {
             self.send_message(to, kind, Some(number), &bytes).await?;
             // Closed without an answer: nobody will ever acknowledge.
             if waiting.await.is_err() { std::future::pending().await } else { Ok(()) }
         };
-        match timeout(patience.min(LONGEST), asking).await {
+        match timeout(patience.min(MAX_WAIT), asking).await {
             Ok(result) => result,
             Err(_) => Err(TransportError::NotAcknowledged { to: to.clone(), after: patience }),
         }
@@ -229,7 +234,7 @@ impl Transport for RedisTransport {
     async fn receive(&self) -> Result<Envelope, TransportError> {
         loop {
             if self.shared.is_closed.load(Ordering::Acquire) {
-                self.shared.changed.notify_one(); // others may wait on the same end
+                self.shared.changed.notify_one(); // others may wait on the same endpoint
                 return Err(TransportError::Closed);
             }
             let next = {
@@ -243,13 +248,13 @@ impl Transport for RedisTransport {
                 }
                 next
             };
-            if let Some((envelope, asks)) = next {
-                if let Some(number) = asks {
-                    // Sent beside, so that a caller who stops waiting here loses no message.
+            if let Some((envelope, ack_id)) = next {
+                if let Some(number) = ack_id {
+                    // Sent in the background, so that cancelling this call cannot lose the message.
                     let (redis, channel) = (self.redis.clone(), self.redis.keys().node(&envelope.from.0));
                     tokio::spawn(async move {
-                        let Ok(bytes) = borsh::to_vec(&Frame::Taken(number)) else { return };
-                        let _ = redis.ask_within(::redis::cmd("SPUBLISH").arg(channel).arg(bytes), PATIENCE).await;
+                        let Ok(bytes) = borsh::to_vec(&Frame::Ack(number)) else { return };
+                        let _ = redis.ask_within(::redis::cmd("SPUBLISH").arg(channel).arg(bytes), PUBLISH_TIMEOUT).await;
                     });
                 }
                 return Ok(envelope);

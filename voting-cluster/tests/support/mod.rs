@@ -1,4 +1,4 @@
-//! An election on an embedded network, as several tests need it.
+//! Helpers that run an election on an embedded network.
 pub(crate) mod wire;
 
 use std::time::Duration;

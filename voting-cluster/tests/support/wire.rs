@@ -1,4 +1,4 @@
-//! A server that is busy, and answers that are lost on the way.
+//! Helpers that keep a Redis server busy and make it lose a reply.
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::net::TcpStream;
 use std::time::Duration;
@@ -6,8 +6,7 @@ use std::time::Duration;
 use ::redis::cmd;
 use voting_cluster::testing::RedisServers;
 
-/// A connection of our own to a server, on which commands are written by hand: a server that is busy reads them in the
-/// order in which they came in.
+/// A raw connection to a server. A busy server reads commands in their order of arrival.
 pub(crate) struct Wire(BufReader<TcpStream>);
 
 impl Wire {
@@ -36,18 +35,17 @@ pub(crate) fn scripts_run(servers: &RedisServers, id: usize) -> u64 {
 
 /// How long a server is busy while a call comes in.
 pub(crate) const BUSY_SECONDS: &str = "0.8";
-/// The part of it after which the call has come in, on a machine that is not too busy.
-pub(crate) const COMES_IN: Duration = Duration::from_millis(300);
-/// Tries to have a call come in while the server is busy.
+/// The time allowed for the call to arrive while the server is busy.
+pub(crate) const ARRIVAL_DELAY: Duration = Duration::from_millis(300);
+/// The number of attempts to make a call arrive while the server is busy.
 pub(crate) const TRIES: usize = 5;
 
-/// The server answers nothing for a while, reads a call that came in meanwhile, runs it, and cuts the connection before
-/// it answers. Returns once it has.
+/// Makes the server sleep while `call` arrives, then run it and close the connection before replying.
 pub(crate) async fn lose_the_reply(sleeper: &mut Wire, cutter: &mut Wire, call: impl FnOnce()) {
     sleeper.say(&format!("DEBUG SLEEP {BUSY_SECONDS}"));
     tokio::time::sleep(Duration::from_millis(50)).await; // it sleeps by then
     call();
-    tokio::time::sleep(COMES_IN).await;
+    tokio::time::sleep(ARRIVAL_DELAY).await;
     cutter.say("CLIENT KILL TYPE normal SKIPME yes");
     let killed = tokio::task::block_in_place(|| cutter.hear());
     assert!(killed.starts_with(':'), "{killed}");

@@ -1,14 +1,13 @@
-//! Judges what happened: what clients were told against what the authorities have on disk.
+//! Checks the acknowledgements that clients received against the authorities' ledgers.
 //!
 //! ```text
-//!  Notes    what clients were told, as often as they were told it
-//!  Record   one authority: its finalized blocks, and the state it made of them
-//!  check    one walk along the chain ──▶ Summary, or the first Violation
+//!  Notes    every acknowledgement that a client received
+//!  Record   one authority's final blocks and resulting state
+//!  check    one pass over the chain ──▶ Summary, or the first Violation
 //! ```
 //!
-//! The votes are counted anew from the entries, by rules written down here a second time: phase, certified key, one
-//! vote per voter, weight. Only the arithmetic of a tally is shared with the product. Nothing panics: a violation names
-//! who or what is at fault, and the test says what else it knows.
+//! Votes are tallied again by a second implementation of the rules: phase, certified key, one vote per voter, weight. Only the
+//! tally arithmetic is shared with the product. Violations are returned, so that a test can add context before it fails.
 
 mod violation;
 mod walk;
@@ -27,21 +26,21 @@ use voting_core::tally::ElectionTally;
 pub use violation::{NotVouched, Violation};
 use walk::{Walk, entries_of};
 
-/// What clients were told: where each ballot stands.
+/// The ballot positions that were acknowledged to clients.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Notes(BTreeMap<BallotHash, Position>);
 
 impl Notes {
-    /// Nothing yet.
+    /// Creates empty notes.
     #[must_use]
     pub const fn new() -> Self {
         Self(BTreeMap::new())
     }
 
-    /// A client is told where a ballot stands, for the first time (true) or again.
+    /// Records an acknowledgement. Returns `true` if it is the ballot's first.
     ///
     /// # Errors
-    /// [`Violation::Moved`] if it was told another place before.
+    /// [`Violation::Moved`] if an earlier one gave a different position.
     pub fn note(&mut self, ballot: BallotHash, now: Position) -> Result<bool, Violation> {
         match self.0.insert(ballot, now) {
             None => Ok(true),
@@ -50,15 +49,15 @@ impl Notes {
         }
     }
 
-    /// Notes all of them.
+    /// Records several acknowledgements.
     ///
     /// # Errors
     /// As [`Notes::note`].
-    pub fn note_all(&mut self, told: impl IntoIterator<Item = (BallotHash, Position)>) -> Result<(), Violation> {
-        told.into_iter().try_for_each(|(ballot, position)| self.note(ballot, position).map(|_| ()))
+    pub fn note_all(&mut self, acknowledged: impl IntoIterator<Item = (BallotHash, Position)>) -> Result<(), Violation> {
+        acknowledged.into_iter().try_for_each(|(ballot, position)| self.note(ballot, position).map(|_| ()))
     }
 
-    /// Where a ballot stands, if anybody was told.
+    /// Returns a ballot's acknowledged position.
     #[must_use]
     pub fn position(&self, ballot: &BallotHash) -> Option<Position> {
         self.0.get(ballot).copied()
@@ -70,30 +69,34 @@ impl Notes {
         self.0.len()
     }
 
-    /// Whether none was.
+    /// Whether no ballot was acknowledged.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// All of them, by ballot.
+    /// Iterates over the acknowledgements in ballot order.
     pub fn iter(&self) -> impl Iterator<Item = (BallotHash, Position)> + '_ {
         self.0.iter().map(|(ballot, position)| (*ballot, *position))
     }
 }
 
-/// Votes of one election as somebody counts them.
+/// The totals of one election.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Counted {
+pub struct ElectionTotals {
     /// Ballots recorded, replaced ones included.
     pub ballots: u64,
     /// Voters whose ballot counts.
     pub voters: u64,
-    /// What the ballots say; nothing where they are sealed.
+    /// The tally. It is empty for a sealed election.
     pub tally: ElectionTally,
 }
 
-/// One authority: what it has on disk, and what it made of it.
+/// The former name of [`ElectionTotals`].
+#[deprecated(note = "renamed to `ElectionTotals`")]
+pub type Counted = ElectionTotals;
+
+/// One authority's blocks and resulting state.
 #[derive(Debug, Clone)]
 pub struct Record {
     /// Its name.
@@ -104,24 +107,24 @@ pub struct Record {
     pub height: Height,
     /// Root of its state.
     pub state_root: Digest,
-    /// Its counts.
-    pub counts: BTreeMap<ElectionId, Counted>,
+    /// Its totals for each election.
+    pub counts: BTreeMap<ElectionId, ElectionTotals>,
 }
 
 impl Record {
-    /// Of a running authority.
+    /// Creates the record of a running authority.
     #[must_use]
     pub fn new(authority: impl Into<String>, blocks: Vec<FinalizedBlock>, state: &LedgerState) -> Self {
         let counts = state.elections().map(|election| {
             let open = election.definition().secrecy == Secrecy::Open;
             let tally = election.tally().filter(|_| open).cloned().unwrap_or_default();
-            let counted = Counted { ballots: election.ballots(), voters: election.voted(), tally };
+            let counted = ElectionTotals { ballots: election.ballots(), voters: election.voted(), tally };
             (election.id(), counted)
         });
         Self { authority: authority.into(), blocks, height: state.height(), state_root: state.root(), counts: counts.collect() }
     }
 
-    /// Of an authority that does not run: the state is what follows from its blocks.
+    /// Creates the record of a stopped authority by replaying its blocks.
     ///
     /// # Errors
     /// [`Violation::Rules`] or [`Violation::Entry`] if the blocks do not follow the rules.
@@ -150,8 +153,8 @@ impl Record {
         Violation::Certificate { authority: self.authority.clone(), height, reason: reason.into() }
     }
 
-    /// The blocks are a chain from the first on, hold the entries that they say, and a quorum vouches for all.
-    fn is_a_chain(&self, genesis: &Genesis, chain: ChainId) -> Result<(), Violation> {
+    /// Checks that the blocks form a chain from height 1, match their headers, and are certified by a quorum.
+    fn check_chain(&self, genesis: &Genesis, chain: ChainId) -> Result<(), Violation> {
         let (mut before, mut epoch) = (None, genesis.epoch.clone());
         for (height, finalized) in (1..).map(Height).zip(&self.blocks) {
             let FinalizedBlock { block, certificate, tail } = finalized;
@@ -187,7 +190,7 @@ impl Record {
     }
 }
 
-/// What was checked.
+/// The summary of a valid history.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Summary {
     /// Height of the longest ledger.
@@ -198,15 +201,18 @@ pub struct Summary {
     pub state_root: Digest,
     /// Entries in all blocks.
     pub entries: usize,
-    /// Ballots that clients were told of.
+    /// The number of acknowledged ballots.
     pub acknowledged: usize,
     /// Votes of each election, counted from the entries.
-    pub counts: BTreeMap<ElectionId, Counted>,
+    pub counts: BTreeMap<ElectionId, ElectionTotals>,
 }
 
-/// Checks what clients were told and what authorities have: acknowledged ballots stand where they were said to stand,
-/// no entry stands twice, no voter has two votes, all authorities have equal blocks and states at equal heights, and count
-/// what the entries give.
+/// Checks that:
+///
+/// * every acknowledged ballot is at its acknowledged position;
+/// * no entry appears twice, and no voter has two votes;
+/// * all authorities have equal blocks and states at equal heights;
+/// * their tallies match the entries.
 ///
 /// # Errors
 /// The first [`Violation`].
@@ -214,16 +220,16 @@ pub fn check(genesis: &Genesis, partition: PartitionId, records: &[Record], note
     let chain = genesis.chain_id(partition);
     let longest = records.iter().max_by_key(|record| record.blocks.len()).ok_or(Violation::NoAuthority)?;
     for record in records {
-        record.is_a_chain(genesis, chain)?;
+        record.check_chain(genesis, chain)?;
     }
     for record in records {
-        agree(record, longest)?;
+        check_agreement(record, longest)?;
     }
     let mut walk = Walk::default();
     for FinalizedBlock { block, .. } in &longest.blocks {
         walk.block(chain, block)?;
         for record in records.iter().filter(|record| record.height == block.header.height) {
-            walk.judge(record, block.header.state_root)?;
+            walk.check_record(record, block.header.state_root)?;
         }
     }
     for (ballot, noted) in notes.iter() {
@@ -244,8 +250,8 @@ pub fn check(genesis: &Genesis, partition: PartitionId, records: &[Record], note
     })
 }
 
-/// Has the same blocks as another as far as it goes, and a state of one of them.
-fn agree(record: &Record, other: &Record) -> Result<(), Violation> {
+/// Checks that `record`'s blocks are a prefix of `other`'s, and that its state is not ahead of its blocks.
+fn check_agreement(record: &Record, other: &Record) -> Result<(), Violation> {
     for (one, two) in record.blocks.iter().zip(&other.blocks) {
         if one.block != two.block {
             return Err(Violation::Differ {

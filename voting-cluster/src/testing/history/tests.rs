@@ -13,7 +13,7 @@ use voting_core::entry::{Act, Entry, EntryError, VerifiedEntry};
 
 use super::*;
 
-/// Four authorities that agree on an election with three votes, and a client that was told of all.
+/// Four authorities that agree on an election with three acknowledged votes.
 struct History {
     chain: TestChain,
     election: ElectionDefinition,
@@ -81,7 +81,7 @@ impl History {
         self.chain.certify(Statement::Finalize { view: block.header.view, block: block.hash() })
     }
 
-    /// All have a block that the rules refuse, and a state from before.
+    /// Appends a forged block to every ledger, leaves the states unchanged, and runs the check.
     fn all_have(mut self, entries: &[Entry]) -> Result<Summary, Violation> {
         let block = self.forge(entries);
         self.records.iter_mut().for_each(|record| record.blocks.push(block.clone()));
@@ -186,7 +186,7 @@ fn a_second_vote_is_found() {
 fn a_replacement_that_is_not_later_is_found() {
     let history = History::of(ElectionDefinition { revote: RevoteRule::LastCounts, ..definition(1, &["Ada", "Bob"]) });
     history.check().unwrap();
-    let again = Entry::Cast(ballot(history.chain.chain(), &history.election, &key(0), &[1])); // of the same number
+    let again = Entry::Cast(ballot(history.chain.chain(), &history.election, &key(0), &[1])); // same sequence number
     let (first, second) = (history.notes.position(&hash_of(&history.cast[0])).unwrap(), history.next(0));
     let (election, voter) = (history.election.id, pseudonym(0));
     assert_eq!(history.all_have(&[again]), Err(Violation::VotedTwice { election, voter, first, second }));

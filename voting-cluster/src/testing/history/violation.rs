@@ -1,4 +1,4 @@
-//! What can be wrong with a history.
+//! The violations that a history check can find.
 
 use thiserror::Error;
 use voting_core::block::BlockError;
@@ -8,21 +8,21 @@ use voting_core::entry::EntryError;
 use voting_core::ids::{BallotHash, BlockHash, Digest, ElectionId, EntryHash, Height, Pseudonym};
 use voting_core::state::{ApplyError, Position};
 
-/// What must not happen, and who or what is at fault.
+/// A broken invariant and its cause.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum Violation {
-    /// Nobody's ledger was given.
+    /// No ledger was given.
     #[error("no authority was given: there is nothing to check")]
     NoAuthority,
-    /// A client was told two places for one ballot.
+    /// One ballot was acknowledged at two positions.
     #[error("ballot {ballot} was acknowledged at {}, and later at {}", at(.before), at(.now))]
     Moved {
         /// The ballot.
         ballot: BallotHash,
-        /// Where it stood as it was first told.
+        /// The first position.
         before: Position,
-        /// Where it stood as it was told later.
+        /// The later position.
         now: Position,
     },
     /// A ballot was acknowledged and is in no block.
@@ -30,17 +30,17 @@ pub enum Violation {
     Lost {
         /// The ballot.
         ballot: BallotHash,
-        /// Where it should stand.
+        /// Its acknowledged position.
         noted: Position,
     },
-    /// A ballot stands elsewhere than it was acknowledged.
+    /// A ballot is not at its acknowledged position.
     #[error("ballot {ballot} was acknowledged at {} and stands at {}", at(.noted), at(.actual))]
     Misplaced {
         /// The ballot.
         ballot: BallotHash,
-        /// Where it should stand.
+        /// Its acknowledged position.
         noted: Position,
-        /// Where it stands.
+        /// Its position.
         actual: Position,
     },
     /// An entry is in the ledger twice.
@@ -53,7 +53,7 @@ pub enum Violation {
         /// Its second place.
         second: Position,
     },
-    /// A voter has a vote that counts beside one that counted, where the election does not allow it.
+    /// A voter voted again where the election's rules forbid it.
     #[error("voter {voter} votes in election {election} at {} and again at {}", at(.first), at(.second))]
     VotedTwice {
         /// The election.
@@ -70,7 +70,7 @@ pub enum Violation {
     NotCertified {
         /// The ballot.
         ballot: BallotHash,
-        /// Where it stands.
+        /// Its position.
         position: Position,
     },
     /// A ballot that was recorded while the election was not open.
@@ -78,23 +78,23 @@ pub enum Violation {
     OutOfTime {
         /// The ballot.
         ballot: BallotHash,
-        /// Where it stands.
+        /// Its position.
         position: Position,
         /// The phase of its election.
         phase: Phase,
     },
-    /// An entry that does not decode, or whose signature does not hold.
+    /// An entry cannot be decoded or has an invalid signature.
     #[error("the entry at {} is none: {reason}", at(.position))]
     Entry {
-        /// Where it stands.
+        /// Its position.
         position: Position,
-        /// What is wrong with it.
+        /// The cause.
         reason: EntryError,
     },
-    /// A ledger whose blocks are no chain.
+    /// A ledger's blocks do not form a chain.
     #[error("{authority}: block {height} does not follow the one before it")]
     Gap {
-        /// Whose ledger it is.
+        /// The authority.
         authority: String,
         /// The first block that does not follow.
         height: Height,
@@ -102,17 +102,17 @@ pub enum Violation {
     /// A block whose entries are not those of its header.
     #[error("{authority}: block {height}: {reason}")]
     Payload {
-        /// Whose ledger it is.
+        /// The authority.
         authority: String,
         /// The block.
         height: Height,
-        /// What is wrong with it.
+        /// The cause.
         reason: BlockError,
     },
     /// A block that no quorum vouches for.
     #[error("{authority}: nobody vouches for block {height}: {reason}")]
     Certificate {
-        /// Whose ledger it is.
+        /// The authority.
         authority: String,
         /// The block.
         height: Height,
@@ -136,17 +136,17 @@ pub enum Violation {
     /// An authority's state is of a block that its ledger does not have.
     #[error("{authority} has the state of block {state}, and blocks up to {ledger} only")]
     StateAhead {
-        /// Whose state it is.
+        /// The authority.
         authority: String,
         /// Height of the state.
         state: Height,
         /// Height of the ledger.
         ledger: Height,
     },
-    /// An authority has made another state of the blocks than the headers say.
+    /// An authority's state root differs from the one in the header.
     #[error("{authority} has state {state} at height {height}, the block says {block}")]
     StateRoot {
-        /// Whose state it is.
+        /// The authority.
         authority: String,
         /// The height.
         height: Height,
@@ -158,27 +158,27 @@ pub enum Violation {
     /// Blocks that the rules of the ledger refuse.
     #[error("{authority}: block {height} breaks the ledger's rules: {reason}")]
     Rules {
-        /// Whose ledger it is.
+        /// The authority.
         authority: String,
         /// The block.
         height: Height,
-        /// Which rule.
+        /// The broken rule.
         reason: ApplyError,
     },
-    /// An authority counts other votes than the entries give.
+    /// An authority's tally does not match the entries.
     #[error(
         "{authority} counts {actual} votes of {actual_voters} voters in election {election} at height {height}, the entries give {expected} of {expected_voters}, or others"
     )]
     Tally {
-        /// Whose count it is.
+        /// The authority.
         authority: String,
         /// The election.
         election: ElectionId,
         /// After this block.
         height: Height,
-        /// Ballots as it counts them.
+        /// The authority's number of ballots.
         actual: u64,
-        /// Voters as it counts them.
+        /// The authority's number of voters.
         actual_voters: u64,
         /// Ballots in the entries.
         expected: u64,
@@ -187,17 +187,17 @@ pub enum Violation {
     },
 }
 
-/// Why a block is not vouched for.
+/// Why a block is not certified.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum NotVouched {
     /// Neither it nor a later block has a certificate.
     #[error("there is no certificate")]
     Missing,
-    /// The certificate speaks of something else.
+    /// The certificate is for another statement.
     #[error("the certificate speaks of something else")]
     OfAnother,
-    /// The certificate does not hold.
+    /// The certificate is invalid.
     #[error(transparent)]
     Invalid(#[from] CertificateError),
 }

@@ -1,4 +1,4 @@
-//! Along the chain, entry by entry: who may vote, who did, and what follows, without the ledger's state machine.
+//! Recomputes eligibility and tallies entry by entry, independently of the ledger's state machine.
 
 use std::collections::{BTreeMap, HashMap};
 
@@ -12,11 +12,11 @@ use voting_core::ids::{BallotHash, ChainId, Digest, ElectionId, EntryHash, Pseud
 use voting_core::state::Position;
 use voting_core::tally::ElectionTally;
 
-use super::{Counted, Record, Violation};
+use super::{ElectionTotals, Record, Violation};
 
-/// An election as the entries tell it.
+/// An election, reconstructed from its entries.
 #[derive(Debug)]
-struct Told {
+struct ReplayedElection {
     definition: ElectionDefinition,
     phase: Phase,
     keys: HashMap<PublicKey, (Pseudonym, u64)>,
@@ -32,12 +32,12 @@ struct Vote {
     selections: Vec<Selection>,
 }
 
-/// Along the chain, block by block.
+/// The state of one pass over the chain.
 #[derive(Debug, Default)]
 pub(super) struct Walk {
     pub(super) entries: HashMap<EntryHash, Position>,
     pub(super) ballots: HashMap<BallotHash, Position>,
-    elections: BTreeMap<ElectionId, Told>,
+    elections: BTreeMap<ElectionId, ReplayedElection>,
 }
 
 impl Walk {
@@ -56,21 +56,21 @@ impl Walk {
         match entry {
             Entry::Act(signed) => self.act(signed.content.election, &signed.content.act),
             Entry::Certify(signed) => {
-                if let Some(told) = self.elections.get_mut(&signed.content.election) {
-                    told.keys.extend(signed.content.voters.iter().map(|voter| (voter.key, (voter.pseudonym, voter.weight))));
+                if let Some(replayed) = self.elections.get_mut(&signed.content.election) {
+                    replayed.keys.extend(signed.content.voters.iter().map(|voter| (voter.key, (voter.pseudonym, voter.weight))));
                 }
             }
             Entry::Replace(signed) => {
-                if let Some(told) = self.elections.get_mut(&signed.content.election)
-                    && let Some(voter) = told.keys.remove(&signed.content.from)
+                if let Some(replayed) = self.elections.get_mut(&signed.content.election)
+                    && let Some(voter) = replayed.keys.remove(&signed.content.from)
                 {
-                    told.keys.insert(signed.content.to, voter);
+                    replayed.keys.insert(signed.content.to, voter);
                 }
             }
             Entry::Cast(signed) => {
                 let hash = signed.hash();
-                if let Some(told) = self.elections.get_mut(&signed.ballot.election) {
-                    told.cast(&signed.ballot, hash, position)?;
+                if let Some(replayed) = self.elections.get_mut(&signed.ballot.election) {
+                    replayed.cast(&signed.ballot, hash, position)?;
                 }
                 self.ballots.insert(hash, position);
             }
@@ -83,10 +83,10 @@ impl Walk {
     fn act(&mut self, election: ElectionId, act: &Act) {
         let phase = match act {
             Act::Define(definition) => {
-                let told = self.elections.remove(&election);
-                let (keys, definition) = (told.map(|told| told.keys).unwrap_or_default(), definition.clone());
-                let told = Told { definition, phase: Phase::Draft, keys, votes: HashMap::new(), ballots: 0 };
-                self.elections.insert(election, told);
+                let replayed = self.elections.remove(&election);
+                let (keys, definition) = (replayed.map(|replayed| replayed.keys).unwrap_or_default(), definition.clone());
+                let replayed = ReplayedElection { definition, phase: Phase::Draft, keys, votes: HashMap::new(), ballots: 0 };
+                self.elections.insert(election, replayed);
                 return;
             }
             Act::Advance { to } => *to,
@@ -95,12 +95,12 @@ impl Walk {
             Act::SetRoll { .. } | Act::WeighRoll { .. } | Act::ExtendRoll { .. } | Act::FreezeRoll => return,
             Act::Tally { .. } | Act::CloseCeremonyPhase | Act::Prolong { .. } | Act::Withdraw { .. } => return,
         };
-        if let Some(told) = self.elections.get_mut(&election) {
-            told.phase = phase;
+        if let Some(replayed) = self.elections.get_mut(&election) {
+            replayed.phase = phase;
         }
     }
 
-    pub(super) fn judge(&self, record: &Record, root: Digest) -> Result<(), Violation> {
+    pub(super) fn check_record(&self, record: &Record, root: Digest) -> Result<(), Violation> {
         let (authority, height) = (record.authority.clone(), record.height);
         if record.state_root != root {
             return Err(Violation::StateRoot { authority, height, state: record.state_root, block: root });
@@ -108,7 +108,7 @@ impl Walk {
         let counts = self.counts();
         let elections = counts.keys().chain(record.counts.keys());
         for election in elections {
-            let of = |counts: &BTreeMap<ElectionId, Counted>| counts.get(election).cloned().unwrap_or_default();
+            let of = |counts: &BTreeMap<ElectionId, ElectionTotals>| counts.get(election).cloned().unwrap_or_default();
             let (expected, actual) = (of(&counts), of(&record.counts));
             if expected != actual {
                 return Err(Violation::Tally {
@@ -125,12 +125,12 @@ impl Walk {
         Ok(())
     }
 
-    pub(super) fn counts(&self) -> BTreeMap<ElectionId, Counted> {
-        self.elections.iter().map(|(election, told)| (*election, told.counted())).collect()
+    pub(super) fn counts(&self) -> BTreeMap<ElectionId, ElectionTotals> {
+        self.elections.iter().map(|(election, replayed)| (*election, replayed.totals())).collect()
     }
 }
 
-impl Told {
+impl ReplayedElection {
     fn cast(&mut self, ballot: &Ballot, hash: BallotHash, position: Position) -> Result<(), Violation> {
         if self.phase != Phase::Open {
             return Err(Violation::OutOfTime { ballot: hash, position, phase: self.phase });
@@ -149,21 +149,21 @@ impl Told {
         }
     }
 
-    /// A vote that cannot be added is missing from the tally, and so found.
-    fn counted(&self) -> Counted {
+    /// Returns the totals. A vote that cannot be added is left out, and shows up as a mismatch.
+    fn totals(&self) -> ElectionTotals {
         let (ballots, voters) = (self.ballots, self.votes.len() as u64);
         if self.definition.secrecy != Secrecy::Open {
-            return Counted { ballots, voters, tally: ElectionTally::default() };
+            return ElectionTotals { ballots, voters, tally: ElectionTally::default() };
         }
         let mut tally = ElectionTally::new(&self.definition);
         for vote in self.votes.values() {
             let _ = tally.add(&self.definition, &vote.selections, vote.weight);
         }
-        Counted { ballots, voters, tally }
+        ElectionTotals { ballots, voters, tally }
     }
 }
 
-/// The entries of a block, each with a signature that holds.
+/// Decodes a block's entries and verifies their signatures.
 pub(super) fn entries_of(chain: ChainId, block: &Block) -> Result<Vec<VerifiedEntry>, Violation> {
     let verified: Vec<_> = block.entries.par_iter().map(|bytes| VerifiedEntry::verify(bytes.clone(), chain)).collect();
     let entry = |(index, entry): (u32, Result<_, _>)| {

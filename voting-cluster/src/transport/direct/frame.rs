@@ -18,39 +18,39 @@ use voting_core::seams::transport::MAX_MESSAGE_BYTES;
 /// The largest frame: a message of the largest size.
 pub(super) const MAX_FRAME_BYTES: usize = MAX_MESSAGE_BYTES + 10;
 
-/// What travels over a link.
+/// The unit of transmission on a link.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Frame {
-    /// A message; `asks` is the number of the acknowledgement that it asks for, or 0.
-    Message { kind: MessageKind, asks: u64, bytes: Bytes },
-    /// The message that asked for this number was taken.
-    Taken(u64),
+    /// A message. `ack_id` is the number to acknowledge it with, or 0 for no acknowledgement.
+    Message { kind: MessageKind, ack_id: u64, bytes: Bytes },
+    /// Acknowledges that the receiver took the message with this number.
+    Ack(u64),
     /// Answered with a pong of the same number.
     Ping(u64),
-    /// The answer.
+    /// The response to a ping.
     Pong(u64),
 }
 
 impl Frame {
-    /// Bytes of content, for the bounds of queues.
+    /// The payload size, for queue limits.
     pub(crate) fn len(&self) -> usize {
         match self {
             Self::Message { bytes, .. } => bytes.len(),
-            Self::Taken(_) | Self::Ping(_) | Self::Pong(_) => 0,
+            Self::Ack(_) | Self::Ping(_) | Self::Pong(_) => 0,
         }
     }
 
     /// Appends the frame to a buffer.
     pub(crate) fn write(&self, out: &mut BytesMut) {
         let (tag, number) = match self {
-            Self::Message { kind, asks, bytes } => {
+            Self::Message { kind, ack_id, bytes } => {
                 out.put_u32(bytes.len() as u32 + 10); // messages are checked before they come here
                 out.put_u8(1);
                 out.put_u8(*kind as u8);
-                out.put_u64(*asks);
+                out.put_u64(*ack_id);
                 return out.put_slice(bytes);
             }
-            Self::Taken(number) => (2, number),
+            Self::Ack(number) => (2, number),
             Self::Ping(number) => (3, number),
             Self::Pong(number) => (4, number),
         };
@@ -59,10 +59,10 @@ impl Frame {
         out.put_u64(*number);
     }
 
-    /// Reads one frame; nothing is allocated before its length is known to be allowed.
+    /// Reads one frame. The length is validated before anything is allocated.
     ///
     /// # Errors
-    /// `InvalidData` if it is no frame; the connection is of no use then.
+    /// `InvalidData` for a malformed frame. The connection must then be closed.
     pub(crate) async fn read<R: AsyncRead + Unpin>(from: &mut R) -> io::Result<Self> {
         let length = from.read_u32().await? as usize;
         let tag = if length == 0 { 0 } else { from.read_u8().await? };
@@ -70,12 +70,12 @@ impl Frame {
             (1, 10..=MAX_FRAME_BYTES) => {
                 let kind = from.read_u8().await?;
                 let kind = MessageKind::from_number(kind).ok_or_else(|| invalid(format!("a message of unknown kind {kind}")))?;
-                let asks = from.read_u64().await?;
+                let ack_id = from.read_u64().await?;
                 let mut bytes = vec![0; length - 10];
                 from.read_exact(&mut bytes).await?;
-                Ok(Self::Message { kind, asks, bytes: bytes.into() })
+                Ok(Self::Message { kind, ack_id, bytes: bytes.into() })
             }
-            (2, 9) => Ok(Self::Taken(from.read_u64().await?)),
+            (2, 9) => Ok(Self::Ack(from.read_u64().await?)),
             (3, 9) => Ok(Self::Ping(from.read_u64().await?)),
             (4, 9) => Ok(Self::Pong(from.read_u64().await?)),
             _ => Err(invalid(format!("a frame of type {tag} and {length} bytes"))),
@@ -93,12 +93,12 @@ mod tests {
     use proptest::prelude::*;
 
     fn frames() -> impl Strategy<Value = Frame> {
-        let message = (1u8..=6, any::<u64>(), proptest::collection::vec(any::<u8>(), 0..300)).prop_map(|(kind, asks, bytes)| {
-            Frame::Message { kind: MessageKind::from_number(kind).unwrap(), asks, bytes: bytes.into() }
+        let message = (1u8..=6, any::<u64>(), proptest::collection::vec(any::<u8>(), 0..300)).prop_map(|(kind, ack_id, bytes)| {
+            Frame::Message { kind: MessageKind::from_number(kind).unwrap(), ack_id, bytes: bytes.into() }
         });
         prop_oneof![
             message,
-            any::<u64>().prop_map(Frame::Taken),
+            any::<u64>().prop_map(Frame::Ack),
             any::<u64>().prop_map(Frame::Ping),
             any::<u64>().prop_map(Frame::Pong)
         ]

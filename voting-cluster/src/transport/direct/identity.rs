@@ -1,7 +1,7 @@
-//! Who is at the other end: TLS 1.3 with raw public keys (RFC 7250) on both sides, each pinned.
+//! Mutual authentication with TLS 1.3 and pinned raw public keys (RFC 7250).
 //!
-//! There are no certificates, no names and no authorities of certificates: a peer proves in the handshake
-//! that it holds the secret half of a key that this node was told of, or there is no connection.
+//! There are no certificates, host names or certificate authorities. A peer must prove in the handshake that it owns a configured
+//! key.
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -24,7 +24,7 @@ use voting_core::seams::NodeName;
 const SPKI: [u8; 12] = [0x30, 0x2a, 0x30, 0x05, 0x06, 0x03, 0x2b, 0x65, 0x70, 0x03, 0x21, 0x00];
 /// PKCS #8 of an ed25519 secret key up to the seed (RFC 8410).
 const PKCS8: [u8; 16] = [0x30, 0x2e, 0x02, 0x01, 0x00, 0x30, 0x05, 0x06, 0x03, 0x2b, 0x65, 0x70, 0x04, 0x22, 0x04, 0x20];
-/// Spoken by links, so that no other service on the port is mistaken for one.
+/// The ALPN name, so that no other service on the port is mistaken for a link.
 const PROTOCOL: &[u8] = b"voting-link/1";
 
 /// The key in a SubjectPublicKeyInfo, if it is an ed25519 key.
@@ -32,14 +32,14 @@ fn key_in(spki: &[u8]) -> Option<[u8; 32]> {
     spki.strip_prefix(&SPKI)?.try_into().ok()
 }
 
-/// Keys that may be at the other end, each with the name of its node.
+/// The accepted peer keys, each with its node's name.
 #[derive(Debug)]
-pub(super) struct Pinned {
+pub(super) struct PinnedKeys {
     names: HashMap<[u8; 32], NodeName>,
     provider: Arc<CryptoProvider>,
 }
 
-impl Pinned {
+impl PinnedKeys {
     fn check(&self, end_entity: &CertificateDer<'_>) -> Result<(), Error> {
         let known = key_in(end_entity).is_some_and(|key| self.names.contains_key(&key));
         if known { Ok(()) } else { Err(Error::InvalidCertificate(CertificateError::ApplicationVerificationFailure)) }
@@ -56,12 +56,12 @@ impl Pinned {
     }
 }
 
-/// Only TLS 1.3 is offered, so this is never asked.
+/// Only TLS 1.3 is offered, so this is never called.
 fn no_tls12() -> Result<HandshakeSignatureValid, Error> {
     Err(Error::PeerIncompatible(PeerIncompatible::Tls12NotOffered))
 }
 
-impl ServerCertVerifier for Pinned {
+impl ServerCertVerifier for PinnedKeys {
     fn verify_server_cert(
         &self,
         end_entity: &CertificateDer<'_>,
@@ -100,7 +100,7 @@ impl ServerCertVerifier for Pinned {
     }
 }
 
-impl ClientCertVerifier for Pinned {
+impl ClientCertVerifier for PinnedKeys {
     fn root_hint_subjects(&self) -> &[DistinguishedName] {
         &[]
     }
@@ -141,11 +141,11 @@ impl ClientCertVerifier for Pinned {
     }
 }
 
-/// This node's key, and the keys it talks to.
+/// This node's key and the keys of its peers.
 #[derive(Clone)]
 pub(super) struct Identity {
     own: Arc<CertifiedKey>,
-    pinned: Arc<Pinned>,
+    pinned: Arc<PinnedKeys>,
 }
 
 impl Identity {
@@ -156,26 +156,26 @@ impl Identity {
         let spki = [&SPKI[..], &key.public().0].concat();
         let own = Arc::new(CertifiedKey::new(vec![CertificateDer::from(spki)], signing));
         let names = peers.into_iter().map(|(name, key)| (key.0, name)).collect();
-        Ok(Self { own, pinned: Arc::new(Pinned { names, provider }) })
+        Ok(Self { own, pinned: Arc::new(PinnedKeys { names, provider }) })
     }
 
-    /// How to accept any of the peers.
+    /// Returns a server configuration that accepts any of the peers.
     pub(super) fn server(&self) -> Result<Arc<ServerConfig>, Error> {
         let mut config = ServerConfig::builder_with_provider(Arc::clone(&self.pinned.provider))
             .with_protocol_versions(&[&rustls::version::TLS13])?
             .with_client_cert_verifier(Arc::clone(&self.pinned) as _)
             .with_cert_resolver(Arc::new(AlwaysResolvesServerRawPublicKeys::new(Arc::clone(&self.own))));
         config.alpn_protocols = vec![PROTOCOL.to_vec()];
-        // Every connection proves its key anew.
+        // No resumption: every connection must prove its key.
         config.send_tls13_tickets = 0;
         Ok(Arc::new(config))
     }
 
-    /// How to dial one peer and nobody else.
+    /// Returns a client configuration that accepts only the peer `name`.
     pub(super) fn client(&self, name: &NodeName) -> Result<Arc<ClientConfig>, Error> {
         let only = self.pinned.names.iter().filter(|(_, known)| *known == name);
         let names = only.map(|(key, name)| (*key, name.clone())).collect();
-        let pinned = Pinned { names, provider: Arc::clone(&self.pinned.provider) };
+        let pinned = PinnedKeys { names, provider: Arc::clone(&self.pinned.provider) };
         let mut config = ClientConfig::builder_with_provider(Arc::clone(&self.pinned.provider))
             .with_protocol_versions(&[&rustls::version::TLS13])?
             .dangerous()

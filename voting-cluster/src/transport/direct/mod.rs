@@ -1,16 +1,16 @@
-//! Direct links between nodes: TCP with TLS 1.3, each end known by its key.
+//! Direct links between nodes: TCP with TLS 1.3, authenticated by key.
 //!
 //! ```text
 //!  send ─▶ queue of the peer ─▶ writer ═══ TLS ═══▶ reader ─▶ inbox ─▶ receive
 //! ```
 //!
-//! Two nodes share one connection. Of two that know each other's address the one with the smaller name
-//! dials; who has no address (a gateway behind a firewall) dials itself. A newer connection ends the older one, so
-//! that a node that restarts is reached at once. `docs/links.md` has the bounds in a table.
+//! Two nodes share one connection. If both listen, the one with the smaller name dials. A node that does not listen, such as a
+//! gateway, always dials. A new connection replaces the old one, so a restarted node is reachable at once. `docs/links.md` lists
+//! the limits.
 
 mod frame;
 mod identity;
-mod lively;
+mod idle;
 mod peer;
 
 use std::collections::{BTreeMap, HashMap};
@@ -37,30 +37,30 @@ use voting_core::seams::{Envelope, MessageKind, NodeName, Transport, TransportEr
 
 pub(crate) use frame::Frame;
 use identity::Identity;
-use lively::Lively;
+use idle::IdleTimeoutReader;
 pub use peer::LinkStatus;
 use peer::Peer;
 
-/// A handshake is done after this long, or never.
-const HANDSHAKE: Duration = Duration::from_secs(5);
-/// Connections that have not yet proved a key: strangers share these.
-const STRANGERS: usize = 64;
-/// First pause before a peer is dialled again; it doubles up to [`LONGEST_PAUSE`].
-const PAUSE: Duration = Duration::from_millis(50);
-/// Longest pause before a peer is dialled again: how long a restarted one waits at most.
-const LONGEST_PAUSE: Duration = Duration::from_secs(1);
+/// The timeout of a TLS handshake.
+const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(5);
+/// The maximum number of unauthenticated connections.
+const MAX_HANDSHAKES: usize = 64;
+/// First pause before a peer is dialled again; it doubles up to [`MAX_REDIAL_DELAY`].
+const MIN_REDIAL_DELAY: Duration = Duration::from_millis(50);
+/// The longest delay between dials, which bounds how long a restarted peer waits.
+const MAX_REDIAL_DELAY: Duration = Duration::from_secs(1);
 /// Time between two pings.
-const PING_EVERY: Duration = Duration::from_secs(1);
-/// A link over which nothing comes for this long is dead, although its connection may look open.
-const SILENCE: Duration = Duration::from_secs(3);
-/// Messages received and not yet taken, of all peers together; when they are so many, reading pauses.
+const PING_INTERVAL: Duration = Duration::from_secs(1);
+/// A link that is silent for this long is dead, even if its connection looks open.
+const IDLE_TIMEOUT: Duration = Duration::from_secs(3);
+/// The capacity of the inbox that all peers share. Reading pauses when it is full.
 const INBOX_MESSAGES: usize = 4_096;
 /// Bytes received and not yet taken.
 const INBOX_BYTES: usize = 64 * 1024 * 1024;
 /// Bytes gathered for one write.
 const WRITE_BYTES: usize = 64 * 1024;
-/// Longest wait for an acknowledgement: keeps deadlines far from the end of time.
-const LONGEST: Duration = Duration::from_secs(86_400);
+/// Caps the wait for an acknowledgement, so that its deadline cannot overflow.
+const MAX_WAIT: Duration = Duration::from_secs(86_400);
 
 const _: () = assert!(MAX_MESSAGE_BYTES < INBOX_BYTES, "every message fits the inbox");
 
@@ -71,20 +71,20 @@ pub struct DirectPeer {
     pub name: NodeName,
     /// The key that it proves in the handshake.
     pub key: PublicKey,
-    /// `HOST:PORT`, looked up at every dial; `None` for a node that dials itself.
+    /// `HOST:PORT`, resolved at every dial. `None` for a peer that dials in.
     pub address: Option<String>,
 }
 
-/// One node's end.
+/// The configuration of a [`DirectTransport`].
 #[derive(Clone)]
 pub struct DirectConfig {
     /// Its name.
     pub name: NodeName,
     /// Its secret key.
     pub key: SigningKey,
-    /// Where it accepts connections; `None` for a node that only dials.
+    /// The address to listen on; `None` for a node that only dials.
     pub listen: Option<SocketAddr>,
-    /// Everyone it talks to.
+    /// Its peers.
     pub peers: Vec<DirectPeer>,
 }
 
@@ -100,7 +100,7 @@ impl fmt::Debug for DirectConfig {
     }
 }
 
-/// Why direct links cannot be had.
+/// Why direct links cannot be set up.
 #[derive(Debug, Error)]
 #[non_exhaustive]
 pub enum DirectError {
@@ -109,7 +109,7 @@ pub enum DirectError {
     Listen {
         /// The address.
         address: SocketAddr,
-        /// What the system says.
+        /// The I/O error.
         source: io::Error,
     },
     /// The key cannot be used for TLS.
@@ -123,12 +123,12 @@ pub enum DirectError {
     Unreachable(NodeName),
 }
 
-type Received = (Envelope, u64, OwnedSemaphorePermit);
+type InboxItem = (Envelope, u64, OwnedSemaphorePermit);
 
-/// One node's end of a network of direct links.
+/// A [`Transport`] over direct links.
 pub struct DirectTransport {
     shared: Arc<Shared>,
-    inbox: tokio::sync::Mutex<mpsc::Receiver<Received>>,
+    inbox: tokio::sync::Mutex<mpsc::Receiver<InboxItem>>,
     local: Option<SocketAddr>,
     tasks: Mutex<JoinSet<()>>,
 }
@@ -137,25 +137,25 @@ struct Shared {
     name: NodeName,
     peers: BTreeMap<NodeName, Arc<Peer>>,
     identity: Identity,
-    inbox: mpsc::Sender<Received>,
+    inbox: mpsc::Sender<InboxItem>,
     room: Arc<Semaphore>,
-    asked: Mutex<HashMap<u64, oneshot::Sender<()>>>,
+    pending_acks: Mutex<HashMap<u64, oneshot::Sender<()>>>,
     next: AtomicU64,
     closed: watch::Sender<bool>,
 }
 
 impl Shared {
-    fn asked(&self) -> MutexGuard<'_, HashMap<u64, oneshot::Sender<()>>> {
-        self.asked.lock().unwrap_or_else(PoisonError::into_inner)
+    fn pending_acks(&self) -> MutexGuard<'_, HashMap<u64, oneshot::Sender<()>>> {
+        self.pending_acks.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
-/// Forgets an acknowledgement that nobody waits for any more.
-struct Asked<'a>(&'a Shared, u64);
+/// Unregisters an expected acknowledgement when dropped.
+struct PendingAck<'a>(&'a Shared, u64);
 
-impl Drop for Asked<'_> {
+impl Drop for PendingAck<'_> {
     fn drop(&mut self) {
-        self.0.asked().remove(&self.1);
+        self.0.pending_acks().remove(&self.1);
     }
 }
 
@@ -170,7 +170,7 @@ impl DirectTransport {
         let identity = Identity::new(&config.key, keys).map_err(DirectError::Key)?;
         let (sender, inbox) = mpsc::channel(INBOX_MESSAGES);
         let mut start = [0; 8];
-        // A former life's acknowledgements are not ours; without randomness they are told apart by luck.
+        // Start at a random number, so that acknowledgements from before a restart do not match. This is best effort.
         let _ = getrandom::fill(&mut start);
         let shared = Arc::new(Shared {
             name: config.name.clone(),
@@ -178,7 +178,7 @@ impl DirectTransport {
             identity,
             inbox: sender,
             room: Arc::new(Semaphore::new(INBOX_BYTES)),
-            asked: Mutex::default(),
+            pending_acks: Mutex::default(),
             next: AtomicU64::new(u64::from_be_bytes(start) | 1),
             closed: watch::Sender::new(false),
         });
@@ -198,19 +198,19 @@ impl DirectTransport {
         Ok(Self { shared, inbox: tokio::sync::Mutex::new(inbox), local, tasks: Mutex::new(tasks) })
     }
 
-    /// Where it accepts connections.
+    /// The address to listen on.
     #[must_use]
     pub const fn local_addr(&self) -> Option<SocketAddr> {
         self.local
     }
 
-    /// How each link is, by the name of its peer.
+    /// Returns the status of each link, sorted by peer name.
     #[must_use]
     pub fn links(&self) -> Vec<LinkStatus> {
         self.shared.peers.values().map(|peer| peer.status()).collect()
     }
 
-    /// Ends every connection and frees the port; from now on every call says [`TransportError::Closed`].
+    /// Closes all connections and frees the port. Later calls return [`TransportError::Closed`].
     pub async fn close(&self) {
         self.shared.closed.send_replace(true);
         let mut tasks = std::mem::take(&mut *self.tasks.lock().unwrap_or_else(PoisonError::into_inner));
@@ -227,10 +227,10 @@ impl DirectTransport {
         Ok(())
     }
 
-    fn post(&self, to: &NodeName, kind: MessageKind, asks: u64, bytes: Bytes) -> Result<(), TransportError> {
+    fn post(&self, to: &NodeName, kind: MessageKind, ack_id: u64, bytes: Bytes) -> Result<(), TransportError> {
         self.check(&bytes)?;
         let peer = self.shared.peers.get(to).ok_or_else(|| TransportError::UnknownNode(to.clone()))?;
-        if peer.put(Frame::Message { kind, asks, bytes }) { Ok(()) } else { Err(TransportError::Full(to.clone())) }
+        if peer.put(Frame::Message { kind, ack_id, bytes }) { Ok(()) } else { Err(TransportError::Full(to.clone())) }
     }
 }
 
@@ -260,7 +260,7 @@ impl Transport for DirectTransport {
     async fn broadcast(&self, kind: MessageKind, bytes: Bytes) -> Result<(), TransportError> {
         self.check(&bytes)?;
         for name in self.shared.peers.keys() {
-            let _ = self.post(name, kind, 0, bytes.clone()); // best effort: a full queue is its owner's loss
+            let _ = self.post(name, kind, 0, bytes.clone()); // best effort: skip a peer whose queue is full
         }
         Ok(())
     }
@@ -274,12 +274,12 @@ impl Transport for DirectTransport {
     ) -> Result<(), TransportError> {
         let number = self.shared.next.fetch_add(1, Ordering::Relaxed).max(1);
         let (taken, waiting) = oneshot::channel();
-        self.shared.asked().insert(number, taken);
-        let _asked = Asked(&self.shared, number);
+        self.shared.pending_acks().insert(number, taken);
+        let _pending = PendingAck(&self.shared, number);
         self.post(to, kind, number, bytes)?;
         let mut closed = self.shared.closed.subscribe();
         tokio::select! {
-            taken = timeout(patience.min(LONGEST), waiting) => match taken {
+            taken = timeout(patience.min(MAX_WAIT), waiting) => match taken {
                 Ok(Ok(())) => Ok(()),
                 _ => Err(TransportError::NotAcknowledged { to: to.clone(), after: patience }),
             },
@@ -289,16 +289,16 @@ impl Transport for DirectTransport {
 
     async fn receive(&self) -> Result<Envelope, TransportError> {
         let mut closed = self.shared.closed.subscribe();
-        let (envelope, asks, _room) = tokio::select! {
+        let (envelope, ack_id, _room) = tokio::select! {
             biased;
             () = told(&mut closed) => return Err(TransportError::Closed),
-            // Neither waiting for one's turn nor waiting for a message loses one when it is given up.
+            // Both the lock and `recv` are cancel-safe, so no message is lost.
             received = async { self.inbox.lock().await.recv().await } => received.ok_or(TransportError::Closed)?,
         };
-        if asks != 0
+        if ack_id != 0
             && let Some(peer) = self.shared.peers.get(&envelope.from)
         {
-            peer.put_control(Frame::Taken(asks));
+            peer.put_control(Frame::Ack(ack_id));
         }
         Ok(envelope)
     }
@@ -310,7 +310,7 @@ async fn told(closed: &mut watch::Receiver<bool>) {
 
 /// Accepts connections until the transport is closed.
 async fn accept(shared: Arc<Shared>, listener: TcpListener, acceptor: TlsAcceptor) {
-    let strangers = Arc::new(Semaphore::new(STRANGERS));
+    let strangers = Arc::new(Semaphore::new(MAX_HANDSHAKES));
     let mut connections = JoinSet::new();
     loop {
         while connections.try_join_next().is_some() {}
@@ -318,7 +318,7 @@ async fn accept(shared: Arc<Shared>, listener: TcpListener, acceptor: TlsAccepto
             Ok(accepted) => accepted,
             Err(error) => {
                 debug!(%error, "a connection was not accepted");
-                sleep(PAUSE).await;
+                sleep(MIN_REDIAL_DELAY).await;
                 continue;
             }
         };
@@ -329,7 +329,7 @@ async fn accept(shared: Arc<Shared>, listener: TcpListener, acceptor: TlsAccepto
         let (shared, acceptor) = (Arc::clone(&shared), acceptor.clone());
         connections.spawn(async move {
             let _ = stream.set_nodelay(true); // without it messages are only slower
-            let stream = match timeout(HANDSHAKE, acceptor.accept(stream)).await {
+            let stream = match timeout(HANDSHAKE_TIMEOUT, acceptor.accept(stream)).await {
                 Ok(Ok(stream)) => stream,
                 Ok(Err(error)) => return debug!(%from, %error, "a stranger"),
                 Err(_) => return debug!(%from, "a handshake took too long"),
@@ -338,7 +338,7 @@ async fn accept(shared: Arc<Shared>, listener: TcpListener, acceptor: TlsAccepto
             let name = shared.identity.name_of(stream.get_ref().1.peer_certificates());
             let peer = name.and_then(|name| shared.peers.get(&name).cloned());
             if let Some(peer) = peer {
-                talk(&shared, &peer, stream).await;
+                run_connection(&shared, &peer, stream).await;
             }
         });
     }
@@ -346,23 +346,23 @@ async fn accept(shared: Arc<Shared>, listener: TcpListener, acceptor: TlsAccepto
 
 /// Keeps a connection to a peer until the transport is closed.
 async fn dial(shared: Arc<Shared>, peer: Arc<Peer>, address: String, connector: TlsConnector) {
-    let mut pause = PAUSE;
+    let mut pause = MIN_REDIAL_DELAY;
     loop {
-        match timeout(HANDSHAKE, connect(&address, &connector)).await {
+        match timeout(HANDSHAKE_TIMEOUT, connect(&address, &connector)).await {
             Ok(Ok(stream)) => {
-                pause = PAUSE;
-                talk(&shared, &peer, stream).await;
+                pause = MIN_REDIAL_DELAY;
+                run_connection(&shared, &peer, stream).await;
             }
-            Ok(Err(error)) => peer.note(|status| status.last_error = Some(error.to_string())),
-            Err(_) => peer.note(|status| status.last_error = Some("no connection in time".to_owned())),
+            Ok(Err(error)) => peer.update_status(|status| status.last_error = Some(error.to_string())),
+            Err(_) => peer.update_status(|status| status.last_error = Some("no connection in time".to_owned())),
         }
-        // Half of the pause is drawn, so that peers of a node that restarts do not come all at once.
+        // Half of the delay is random, so that the peers of a restarted node do not all dial at once.
         sleep(pause / 2 + pause.mul_f64(jitter() / 2.0)).await;
-        pause = (pause * 2).min(LONGEST_PAUSE);
+        pause = (pause * 2).min(MAX_REDIAL_DELAY);
     }
 }
 
-/// A number between 0 and 1 that differs between processes.
+/// Returns a random number between 0 and 1.
 fn jitter() -> f64 {
     let mut byte = [0; 1];
     let _ = getrandom::fill(&mut byte); // without randomness there is no jitter
@@ -372,25 +372,25 @@ fn jitter() -> f64 {
 async fn connect(address: &str, connector: &TlsConnector) -> io::Result<tokio_rustls::client::TlsStream<TcpStream>> {
     let stream = TcpStream::connect(address).await?;
     stream.set_nodelay(true)?;
-    // Keys are pinned and no name is sent: this one stands for all.
+    // Keys are pinned and SNI is off, so the name is a placeholder.
     let name = rustls::pki_types::ServerName::try_from("link").map_err(io::Error::other)?;
     let mut stream = connector.connect(name, stream).await?;
-    // In TLS 1.3 the handshake is over for who dials before the other end has looked at their key. Its first ping says that it has.
+    // In TLS 1.3 the client finishes before the server has verified its key. The server's first ping confirms it.
     if stream.fill_buf().await?.is_empty() {
         return Err(io::ErrorKind::UnexpectedEof.into());
     }
     Ok(stream)
 }
 
-/// Talks over a connection until it fails, goes silent, or a newer one takes its place.
-async fn talk<S: AsyncRead + AsyncWrite + Unpin>(shared: &Shared, peer: &Peer, stream: S) {
+/// Runs a connection until it fails, goes silent or is replaced.
+async fn run_connection<S: AsyncRead + AsyncWrite + Unpin>(shared: &Shared, peer: &Peer, stream: S) {
     let mut number = 0;
     peer.current.send_modify(|current| {
         *current += 1;
         number = *current;
     });
-    peer.begin();
-    peer.note(|status| {
+    peer.reset_queue();
+    peer.update_status(|status| {
         status.connected = Some(Instant::now());
         status.connections += 1;
     });
@@ -402,10 +402,10 @@ async fn talk<S: AsyncRead + AsyncWrite + Unpin>(shared: &Shared, peer: &Peer, s
         ended = write_frames(peer, write) => ended,
         _ = current.wait_for(|current| *current != number) => io::Error::other("a newer connection has taken its place"),
     };
-    // A newer connection may have noted itself already.
+    // A newer connection may already have updated the status.
     if *peer.current.borrow() == number {
         warn!(peer = %peer.name, %ended, "the link has ended");
-        peer.note(|status| {
+        peer.update_status(|status| {
             status.connected = None;
             status.last_error = Some(ended.to_string());
         });
@@ -413,33 +413,33 @@ async fn talk<S: AsyncRead + AsyncWrite + Unpin>(shared: &Shared, peer: &Peer, s
 }
 
 async fn read_frames<R: AsyncRead + Unpin>(shared: &Shared, peer: &Peer, read: R) -> io::Error {
-    let mut read = BufReader::with_capacity(WRITE_BYTES, Lively::new(read));
+    let mut read = BufReader::with_capacity(WRITE_BYTES, IdleTimeoutReader::new(read));
     loop {
         let frame = match Frame::read(&mut read).await {
             Ok(frame) => frame,
             Err(error) => return error,
         };
         match frame {
-            Frame::Message { kind, asks, bytes } => {
+            Frame::Message { kind, ack_id, bytes } => {
                 let envelope = Envelope { from: peer.name.clone(), kind, bytes };
                 let size = u32::try_from(envelope.bytes.len()).unwrap_or(u32::MAX);
-                // A full inbox makes the sender wait: its own queue is where it learns of that.
+                // A full inbox pauses reading. The sender sees the back-pressure as a full queue.
                 let Ok(room) = Arc::clone(&shared.room).acquire_many_owned(size).await else {
                     return io::Error::other("closed");
                 };
-                if shared.inbox.send((envelope, asks, room)).await.is_err() {
+                if shared.inbox.send((envelope, ack_id, room)).await.is_err() {
                     return io::Error::other("closed");
                 }
             }
-            Frame::Taken(number) => {
-                if let Some(asked) = shared.asked().remove(&number) {
-                    let _ = asked.send(()); // the sender may have stopped waiting
+            Frame::Ack(number) => {
+                if let Some(pending_acks) = shared.pending_acks().remove(&number) {
+                    let _ = pending_acks.send(()); // the sender may have stopped waiting
                 }
             }
             Frame::Ping(number) => peer.put_control(Frame::Pong(number)),
             Frame::Pong(sent) => {
                 let round_trip = Duration::from_micros(since_start().saturating_sub(sent));
-                peer.note(|status| status.round_trip = Some(round_trip));
+                peer.update_status(|status| status.round_trip = Some(round_trip));
             }
         }
     }
@@ -458,7 +458,7 @@ async fn write_frames<W: AsyncWrite + Unpin>(peer: &Peer, mut write: W) -> io::E
         let now = Instant::now();
         if now >= ping_at {
             Frame::Ping(since_start()).write(&mut out);
-            ping_at = now + PING_EVERY;
+            ping_at = now + PING_INTERVAL;
         }
         while out.len() < WRITE_BYTES
             && let Some(frame) = peer.next()
@@ -469,7 +469,7 @@ async fn write_frames<W: AsyncWrite + Unpin>(peer: &Peer, mut write: W) -> io::E
             let _ = tokio::time::timeout_at(ping_at, peer.changed.notified()).await; // a ping is due
             continue;
         }
-        if let Err(error) = lively::send(&mut write, &out).await {
+        if let Err(error) = idle::send(&mut write, &out).await {
             return error;
         }
         out.clear();

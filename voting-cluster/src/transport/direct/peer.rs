@@ -1,4 +1,4 @@
-//! What waits for a peer, and how its link is.
+//! A peer's send queue and link status.
 
 use std::collections::VecDeque;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -17,12 +17,12 @@ pub(super) const QUEUE_BYTES: usize = 64 * 1024 * 1024;
 /// A message that waited this long for a connection is stale: the protocol has sent it again.
 pub(super) const STALE_AFTER: Duration = Duration::from_secs(5);
 
-/// How a link is, for status pages.
+/// The status of a link.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct LinkStatus {
     /// The node at the other end.
     pub peer: NodeName,
-    /// Since when there is a connection, if there is one.
+    /// When the current connection was established, if there is one.
     pub connected: Option<Instant>,
     /// Connections made so far.
     pub connections: u64,
@@ -72,7 +72,7 @@ impl Peer {
         self.queue.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    pub(super) fn note(&self, change: impl FnOnce(&mut LinkStatus)) {
+    pub(super) fn update_status(&self, change: impl FnOnce(&mut LinkStatus)) {
         change(&mut self.status.lock().unwrap_or_else(PoisonError::into_inner));
     }
 
@@ -82,7 +82,7 @@ impl Peer {
         status
     }
 
-    /// Puts a message in line; whether there was room.
+    /// Queues a message. Returns `false` if the queue is full.
     pub(super) fn put(&self, frame: Frame) -> bool {
         let mut queue = self.queue();
         self.forget_stale(&mut queue);
@@ -99,7 +99,7 @@ impl Peer {
     /// Puts an acknowledgement, ping or pong before all messages.
     pub(super) fn put_control(&self, frame: Frame) {
         let mut queue = self.queue();
-        // Beyond the bound of messages nobody waits for acknowledgements any more.
+        // With a backlog this long, the senders have stopped waiting for acknowledgements.
         if queue.control.len() < QUEUE_MESSAGES {
             queue.control.push_back(frame);
         }
@@ -118,8 +118,8 @@ impl Peer {
         Some(frame)
     }
 
-    /// What a new connection begins with: no old pings, no stale messages.
-    pub(super) fn begin(&self) {
+    /// Prepares for a new connection: drops control frames and stale messages.
+    pub(super) fn reset_queue(&self) {
         let mut queue = self.queue();
         queue.control.clear();
         self.forget_stale(&mut queue);
@@ -135,7 +135,7 @@ impl Peer {
             }
         }
         if dropped > 0 {
-            self.note(|status| status.dropped += dropped);
+            self.update_status(|status| status.dropped += dropped);
         }
     }
 }

@@ -1,4 +1,4 @@
-//! A network that has run in one process moves to processes of its own.
+//! Migrates an embedded network to separate processes.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -7,61 +7,61 @@ use voting_core::crypto::SigningKey;
 use voting_core::epoch::Authority;
 use voting_core::ids::PartitionId;
 
-use super::plan::{Network, PlanError};
-use crate::embedded::{EmbeddedError, Identity, MOVED};
+use super::plan::{NetworkKeys, PlanError};
+use crate::embedded::{EmbeddedError, Identity, MOVED_MARKER};
 use crate::ledger::RedbLedger;
 
-/// What the ledger of an authority is called in its own folder, and what stands behind the name of each of its files.
+/// The suffixes of the files that make up a ledger.
 const LEDGER: &str = "ledger.redb";
-const ENDINGS: [&str; 2] = ["", ".identity"];
+const LEDGER_SUFFIXES: [&str; 2] = ["", ".identity"];
 
-/// The folder that a network moves out of. As long as this lives, and once it has ended well, no process can go on with it.
-pub(super) struct Moving {
+/// A migration in progress. Its marker file stops the old folder from being started, and is removed if the migration fails.
+pub(super) struct Migration {
     data: PathBuf,
     identity: Identity,
     has_moved: bool,
 }
 
-impl Moving {
+impl Migration {
     pub(super) fn begin(data: &Path, to: &Path) -> Result<Self, PlanError> {
         let identity = Identity::load(data)?;
-        let path = data.join(MOVED);
+        let path = data.join(MOVED_MARKER);
         fs::write(&path, format!("{}\n", to.display())).map_err(|source| PlanError::File { path, source })?;
-        let moving = Self { data: data.to_owned(), identity, has_moved: false };
-        // A process that runs has them open.
-        let genesis = &moving.identity.genesis;
+        let migration = Self { data: data.to_owned(), identity, has_moved: false };
+        // Opening a ledger fails while a running process has it locked.
+        let genesis = &migration.identity.genesis;
         for Authority { name, .. } in &genesis.epoch.authorities {
             let opened = RedbLedger::open(data.join(format!("{name}.redb")), genesis.chain_id(PartitionId(0)), name);
             drop(opened.map_err(|source| EmbeddedError::Ledger { name: name.clone(), source })?);
         }
-        Ok(moving)
+        Ok(migration)
     }
 
-    pub(super) fn network(&self) -> Network {
+    pub(super) fn network(&self) -> NetworkKeys {
         let Identity { genesis, authorities, officer, registrar, pseudonym_secret } = self.identity.clone();
         let names = genesis.epoch.authorities.iter().map(|authority| authority.name.clone());
         let authorities = names.zip(authorities).collect();
-        Network { genesis, authorities, officer, registrar, pseudonyms: SigningKey::from_seed(pseudonym_secret) }
+        NetworkKeys { genesis, authorities, officer, registrar, pseudonyms: SigningKey::from_seed(pseudonym_secret) }
     }
 
     pub(super) fn copy_ledger(&self, authority: &str, to: &Path) -> Result<(), PlanError> {
-        for ending in ENDINGS {
-            let from = self.data.join(format!("{authority}.redb{ending}"));
-            let copied = fs::copy(&from, to.join(format!("{LEDGER}{ending}")));
+        for suffix in LEDGER_SUFFIXES {
+            let from = self.data.join(format!("{authority}.redb{suffix}"));
+            let copied = fs::copy(&from, to.join(format!("{LEDGER}{suffix}")));
             copied.map_err(|source| PlanError::File { path: from, source })?;
         }
         Ok(())
     }
 
-    pub(super) fn end(mut self) {
+    pub(super) fn finish(mut self) {
         self.has_moved = true;
     }
 }
 
-impl Drop for Moving {
+impl Drop for Migration {
     fn drop(&mut self) {
         if !self.has_moved {
-            let _ = fs::remove_file(self.data.join(MOVED)); // whoever starts the network reads what this says
+            let _ = fs::remove_file(self.data.join(MOVED_MARKER)); // if it stays, the next start reports it
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Tells a dead connection from a slow one: a large message may take any time, as long as some of it keeps coming.
+//! Idle timeouts that distinguish a dead connection from a slow one: a message may take any time while bytes keep moving.
 
 use std::io;
 use std::pin::Pin;
@@ -7,22 +7,22 @@ use std::task::{Context, Poll, ready};
 use tokio::io::{AsyncRead, AsyncWrite, AsyncWriteExt as _, ReadBuf};
 use tokio::time::{Instant, Sleep, sleep, timeout};
 
-use super::SILENCE;
+use super::IDLE_TIMEOUT;
 
-/// Reads until it has waited for [`SILENCE`] in vain.
-pub(super) struct Lively<R> {
+/// A reader that fails after waiting [`IDLE_TIMEOUT`] for data.
+pub(super) struct IdleTimeoutReader<R> {
     read: R,
     is_waiting: bool,
     end: Pin<Box<Sleep>>,
 }
 
-impl<R> Lively<R> {
+impl<R> IdleTimeoutReader<R> {
     pub(super) fn new(read: R) -> Self {
-        Self { read, is_waiting: false, end: Box::pin(sleep(SILENCE)) }
+        Self { read, is_waiting: false, end: Box::pin(sleep(IDLE_TIMEOUT)) }
     }
 }
 
-impl<R: AsyncRead + Unpin> AsyncRead for Lively<R> {
+impl<R: AsyncRead + Unpin> AsyncRead for IdleTimeoutReader<R> {
     fn poll_read(mut self: Pin<&mut Self>, cx: &mut Context<'_>, buffer: &mut ReadBuf<'_>) -> Poll<io::Result<()>> {
         let read = Pin::new(&mut self.read).poll_read(cx, buffer);
         let was_waiting = std::mem::replace(&mut self.is_waiting, read.is_pending());
@@ -30,21 +30,21 @@ impl<R: AsyncRead + Unpin> AsyncRead for Lively<R> {
             return read;
         }
         if !was_waiting {
-            self.end.as_mut().reset(Instant::now() + SILENCE);
+            self.end.as_mut().reset(Instant::now() + IDLE_TIMEOUT);
         }
         ready!(self.end.as_mut().poll(cx));
         Poll::Ready(Err(io::Error::new(io::ErrorKind::TimedOut, "nothing has come for long")))
     }
 }
 
-/// Sends everything, unless nothing is taken for [`SILENCE`].
+/// Writes all bytes, and fails if one chunk stalls for [`IDLE_TIMEOUT`].
 pub(super) async fn send(write: &mut (impl AsyncWrite + Unpin), bytes: &[u8]) -> io::Result<()> {
     let stalled = |_| io::Error::new(io::ErrorKind::TimedOut, "nothing could be sent for long");
     for piece in bytes.chunks(super::WRITE_BYTES) {
-        timeout(SILENCE, write.write_all(piece)).await.map_err(stalled)??;
+        timeout(IDLE_TIMEOUT, write.write_all(piece)).await.map_err(stalled)??;
     }
-    // TLS keeps what the socket did not take at once.
-    timeout(SILENCE, write.flush()).await.map_err(stalled)?
+    // TLS buffers the bytes that the socket did not accept.
+    timeout(IDLE_TIMEOUT, write.flush()).await.map_err(stalled)?
 }
 
 #[cfg(test)]
@@ -66,7 +66,7 @@ mod tests {
                 tokio::io::copy(&mut (&mut line_in).take(PER_SECOND as u64), &mut line_out).await.unwrap();
             }
         };
-        let mut receiver = Lively::new(receiver);
+        let mut receiver = IdleTimeoutReader::new(receiver);
         let sent = async { send(&mut sender, &message).await.unwrap() };
         let read = async {
             assert_eq!(receiver.read_to_end(&mut received).await.unwrap_err().kind(), io::ErrorKind::TimedOut);

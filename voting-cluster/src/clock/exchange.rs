@@ -1,4 +1,4 @@
-//! Asking authorities for the time, and taking their answers: the same for an authority and for one who follows.
+//! Sends time requests to the authorities and handles their responses. Nodes and followers both use it.
 
 use std::time::Duration;
 
@@ -12,14 +12,14 @@ use voting_core::seams::{MessageKind, NodeName, Transport};
 
 use super::{ClockMessage, SignedClockAnswer, SyncedClock};
 
-/// Asks whoever is to be asked now.
-pub(crate) async fn ask(clock: &SyncedClock, transport: &dyn Transport, epoch: &Epoch) {
+/// Sends a time request to each authority that is due.
+pub(crate) async fn request_time(clock: &SyncedClock, transport: &dyn Transport, epoch: &Epoch) {
     let questions = clock.tick().into_iter().filter_map(|index| {
         let to = NodeName(epoch.authority(AuthorityIndex(index as u16))?.name.clone());
         let number = random()?;
         Some(async move {
             let bytes = Bytes::from(ClockMessage::Question(number).to_canonical());
-            clock.asked(index, number);
+            clock.record_request(index, number);
             if let Err(error) = transport.send(&to, MessageKind::Clock, bytes).await {
                 debug!(%to, %error, "an authority was not asked for the time");
             }
@@ -28,25 +28,25 @@ pub(crate) async fn ask(clock: &SyncedClock, transport: &dyn Transport, epoch: &
     join_all(questions).await;
 }
 
-/// A number that nobody can foresee; none where the operating system has none.
+/// Returns an unpredictable number, or `None` if the operating system has no randomness.
 fn random() -> Option<u64> {
     let mut bytes = [0; 8];
     getrandom::fill(&mut bytes).ok()?;
     Some(u64::from_le_bytes(bytes))
 }
 
-/// Takes an answer that arrived at this monotonic time, if an authority of the epoch gave it and it was asked for.
-pub(crate) fn take(
+/// Passes a response to the clock if an authority of the epoch signed it. `received_at` is monotonic time.
+pub(crate) fn handle_time_response(
     clock: &SyncedClock,
     (chain, epoch): (ChainId, &Epoch),
     from: &NodeName,
     answer: SignedClockAnswer,
-    heard: Duration,
+    received_at: Duration,
 ) {
     let Some(answer) = answer.verify(chain, epoch) else {
         return debug!(%from, "what time it is was said by nobody of this epoch");
     };
-    if let Err(reason) = clock.hear(usize::from(answer.authority.0), answer.number, &answer.times(), heard) {
+    if let Err(reason) = clock.record_response(usize::from(answer.authority.0), answer.number, &answer.times(), received_at) {
         debug!(%from, %reason, "an answer was not taken");
     }
 }
