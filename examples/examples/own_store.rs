@@ -4,10 +4,11 @@
 #![allow(clippy::print_stdout, reason = "an example shows what it does")]
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 
 use async_trait::async_trait;
+use parking_lot::Mutex;
 use tokio::task::JoinSet;
 use tokio::time::Instant;
 use voting_core::seams::store::{MAX_BATCH_OPS, MAX_LIST, MAX_VALUE_BYTES};
@@ -27,12 +28,6 @@ struct Row {
 impl Row {
     fn is_live(&self) -> bool {
         self.expires_at.is_none_or(|at| Instant::now() < at)
-    }
-}
-
-impl MapStore {
-    fn rows(&self) -> MutexGuard<'_, BTreeMap<StoreKey, Row>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -68,12 +63,12 @@ fn check_batch(ops: &[Op]) -> Result<(), StoreError> {
 #[async_trait]
 impl Store for MapStore {
     async fn get(&self, key: &StoreKey) -> Result<Option<Versioned>, StoreError> {
-        Ok(self.rows().get(key).filter(|row| row.is_live()).map(|row| row.versioned.clone()))
+        Ok(self.0.lock().get(key).filter(|row| row.is_live()).map(|row| row.versioned.clone()))
     }
 
     async fn batch(&self, ops: Vec<Op>) -> Result<(), StoreError> {
         check_batch(&ops)?;
-        let mut rows = self.rows();
+        let mut rows = self.0.lock();
         for op in &ops {
             let (Op::Put { key, condition, .. } | Op::Delete { key, condition }) = op;
             let actual = version_of(&rows, key);
@@ -112,7 +107,7 @@ impl Store for MapStore {
         after: Option<&str>,
         limit: usize,
     ) -> Result<Vec<(StoreKey, Versioned)>, StoreError> {
-        let rows = self.rows();
+        let rows = self.0.lock();
         let wanted = rows.iter().filter(|(key, row)| {
             let in_place = key.tag() == tag && key.class() == class && key.path().starts_with(prefix);
             in_place && row.is_live() && after.is_none_or(|after| key.path() > after)

@@ -10,12 +10,13 @@
 
 use std::collections::{BTreeSet, HashMap};
 use std::fmt;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use borsh::{BorshDeserialize, BorshSerialize};
 use bytes::Bytes;
+use parking_lot::Mutex;
 use tokio::sync::mpsc;
 use tokio::time::{Instant, timeout_at};
 use tracing::debug;
@@ -184,11 +185,11 @@ impl Inquiries {
 
     /// Replaces the recipients after an epoch change.
     pub(crate) fn set_authorities(&self, authorities: &[NodeName]) {
-        *self.authorities.lock().unwrap_or_else(PoisonError::into_inner) = authorities.into();
+        *self.authorities.lock() = authorities.into();
     }
 
     fn authorities(&self) -> Arc<[NodeName]> {
-        Arc::clone(&self.authorities.lock().unwrap_or_else(PoisonError::into_inner))
+        Arc::clone(&self.authorities.lock())
     }
 
     async fn ask(&self, question: &Question, patience: Duration, mut take: impl FnMut(AuthorityIndex, Answer) -> bool) {
@@ -196,7 +197,7 @@ impl Inquiries {
         let authorities = self.authorities();
         let number = self.next.fetch_add(1, Ordering::Relaxed);
         let (sender, mut answers) = mpsc::channel(authorities.len().max(1));
-        self.waiting().insert(number, sender);
+        self.waiting.lock().insert(number, sender);
         let _pending = PendingInquiry { inquiries: self, number };
         let bytes = Bytes::from(Inquiry { number, question: question.clone() }.to_canonical());
         for name in authorities.iter() {
@@ -219,16 +220,12 @@ impl Inquiries {
         let Some(from) = self.authorities().iter().position(|name| *name == envelope.from) else { return };
         match Response::from_canonical(&envelope.bytes) {
             Ok(Response { number, answer }) => {
-                if let Some(answers) = self.waiting().get(&number) {
+                if let Some(answers) = self.waiting.lock().get(&number) {
                     let _ = answers.try_send((AuthorityIndex(from as u16), answer)); // full only if an authority answers twice
                 }
             }
             Err(error) => debug!(from = %envelope.from, %error, "not an answer to an inquiry"),
         }
-    }
-
-    fn waiting(&self) -> MutexGuard<'_, HashMap<u64, AnswerSender>> {
-        self.waiting.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -240,7 +237,7 @@ struct PendingInquiry<'a> {
 
 impl Drop for PendingInquiry<'_> {
     fn drop(&mut self) {
-        self.inquiries.waiting().remove(&self.number);
+        self.inquiries.waiting.lock().remove(&self.number);
     }
 }
 
@@ -290,7 +287,7 @@ mod tests {
             () = receive => unreachable!(),
             () = work => unreachable!(),
         };
-        assert!(inquiries.waiting().is_empty(), "nothing is kept of an inquiry that has ended");
+        assert!(inquiries.waiting.lock().is_empty(), "nothing is kept of an inquiry that has ended");
         found
     }
 

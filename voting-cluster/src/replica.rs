@@ -5,9 +5,12 @@
 
 use std::borrow::Cow;
 use std::collections::{HashMap, VecDeque};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::num::NonZeroUsize;
+use std::sync::{Arc, MutexGuard, PoisonError};
 use std::time::Duration;
 
+use lru::LruCache;
+use parking_lot::Mutex;
 use tokio::sync::{broadcast, oneshot, watch};
 use voting_core::archive::Archive;
 use voting_core::block::FinalizedBlock;
@@ -66,7 +69,8 @@ pub struct Replica {
     epoch: watch::Sender<Arc<Epoch>>,
     blocks: broadcast::Sender<Arc<Committed>>,
     recent: Mutex<VecDeque<Arc<Committed>>>,
-    boards: Mutex<Boards>,
+    /// A standard mutex, because its guard is part of the public API.
+    boards: std::sync::Mutex<Boards>,
     entries: Mutex<EntryTracker>,
 }
 
@@ -77,22 +81,23 @@ struct Snapshot {
 }
 
 /// Recent entry statuses, and the callers that wait for one.
-#[derive(Debug, Default)]
+#[derive(Debug)]
 struct EntryTracker {
-    known: HashMap<EntryHash, EntryStatus>,
-    order: VecDeque<EntryHash>,
+    statuses: LruCache<EntryHash, EntryStatus>,
     waiting: HashMap<EntryHash, Vec<oneshot::Sender<EntryStatus>>>,
 }
 
 impl EntryTracker {
+    fn new() -> Self {
+        Self { statuses: LruCache::sparse(const { NonZeroUsize::new(REMEMBERED_ENTRIES).unwrap() }), waiting: HashMap::new() }
+    }
+
+    /// Sets an entry's status. An update does not postpone its eviction.
     fn remember(&mut self, hash: EntryHash, status: EntryStatus) {
-        if self.known.insert(hash, status).is_none() {
-            self.order.push_back(hash);
-        }
-        while self.order.len() > REMEMBERED_ENTRIES {
-            if let Some(oldest) = self.order.pop_front() {
-                self.known.remove(&oldest);
-            }
+        if let Some(current) = self.statuses.peek_mut(&hash) {
+            *current = status;
+        } else {
+            self.statuses.put(hash, status);
         }
     }
 
@@ -127,8 +132,8 @@ impl Replica {
             snapshot: watch::Sender::new(Snapshot { state, head }),
             blocks: broadcast::Sender::new(SUBSCRIPTION_BLOCKS),
             recent: Mutex::default(),
-            boards: Mutex::new(boards),
-            entries: Mutex::default(),
+            boards: std::sync::Mutex::new(boards),
+            entries: Mutex::new(EntryTracker::new()),
         }
     }
 
@@ -185,7 +190,7 @@ impl Replica {
             return;
         }
         {
-            let mut recent = self.recent.lock().unwrap_or_else(PoisonError::into_inner);
+            let mut recent = self.recent.lock();
             recent.push_back(Arc::clone(&committed));
             if recent.len() > RECENT_BLOCKS {
                 recent.pop_front();
@@ -200,7 +205,7 @@ impl Replica {
             }
             is_new
         });
-        let mut entries = self.entries();
+        let mut entries = self.entries.lock();
         for (index, entry) in committed.entries.iter().enumerate() {
             let status = EntryStatus::Final(Position { height: head.height, index: index as u32 });
             entries.wake(&entry.hash(), &status);
@@ -214,14 +219,14 @@ impl Replica {
     /// Returns a recent block from memory.
     #[must_use]
     pub fn recent(&self, height: voting_core::Height) -> Option<Arc<Committed>> {
-        let recent = self.recent.lock().unwrap_or_else(PoisonError::into_inner);
+        let recent = self.recent.lock();
         recent.iter().rev().find(|committed| committed.block.block.header.height == height).cloned()
     }
 
     /// Marks an entry as pending, unless it is already final.
     pub fn note_pending(&self, hash: EntryHash) {
-        let mut entries = self.entries();
-        if !matches!(entries.known.get(&hash), Some(EntryStatus::Final(_))) {
+        let mut entries = self.entries.lock();
+        if !matches!(entries.statuses.peek(&hash), Some(EntryStatus::Final(_))) {
             entries.remember(hash, EntryStatus::Pending);
         }
     }
@@ -230,7 +235,7 @@ impl Replica {
     pub fn note_refused(&self, hash: EntryHash, code: impl Into<Cow<'static, str>>, reason: String) {
         let code = code.into();
         let status = EntryStatus::Refused { code, reason };
-        let mut entries = self.entries();
+        let mut entries = self.entries.lock();
         entries.wake(&hash, &status);
         entries.remember(hash, status);
     }
@@ -238,14 +243,14 @@ impl Replica {
     /// Returns an entry's cached status.
     #[must_use]
     pub fn status(&self, hash: &EntryHash) -> EntryStatus {
-        self.entries().known.get(hash).cloned().unwrap_or(EntryStatus::Unknown)
+        self.entries.lock().statuses.peek(hash).cloned().unwrap_or(EntryStatus::Unknown)
     }
 
     /// Starts waiting for an entry's outcome.
     #[must_use]
     pub fn watch(&self, hash: EntryHash) -> Waiter {
         let (sender, receiver) = oneshot::channel();
-        let mut entries = self.entries();
+        let mut entries = self.entries.lock();
         if entries.waiting.len() >= REMEMBERED_ENTRIES {
             entries.waiting.retain(|_, waiters| waiters.iter().any(|waiter| !waiter.is_closed()));
         }
@@ -287,13 +292,9 @@ impl Replica {
     pub(crate) fn read_from(&self, archive: &Arc<Archive>) {
         // Older states hold their own copies of the election's records.
         let finished = *archive.heights().end();
-        self.recent.lock().unwrap_or_else(PoisonError::into_inner).retain(|committed| committed.state.height() >= finished);
+        self.recent.lock().retain(|committed| committed.state.height() >= finished);
         self.boards().read_from(Arc::clone(archive));
         archive.take_over(&self.state());
-    }
-
-    fn entries(&self) -> MutexGuard<'_, EntryTracker> {
-        self.entries.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -349,7 +350,7 @@ mod tests {
             bytes[..8].copy_from_slice(&n.to_le_bytes());
             replica.note_pending(EntryHash(bytes));
         }
-        assert_eq!(replica.entries().known.len(), REMEMBERED_ENTRIES);
+        assert_eq!(replica.entries.lock().statuses.len(), REMEMBERED_ENTRIES);
         assert_eq!(replica.status(&EntryHash([0; 32])), EntryStatus::Unknown);
     }
 }

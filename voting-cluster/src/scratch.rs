@@ -4,9 +4,10 @@ use std::fmt;
 use std::fs::File;
 use std::io;
 use std::os::unix::fs::FileExt as _;
+use std::panic::{RefUnwindSafe, UnwindSafe};
 use std::path::{Path, PathBuf};
-use std::sync::{PoisonError, RwLock};
 
+use parking_lot::RwLock;
 use redb::{Builder, Database, ReadOnlyTable, ReadableDatabase as _, StorageBackend, TableDefinition};
 use voting_core::seams::Scratch;
 use voting_core::seams::scratch::Record;
@@ -35,6 +36,10 @@ impl fmt::Debug for ScratchFile {
     }
 }
 
+// Callers may use it across `catch_unwind`, which `parking_lot` locks alone would forbid.
+impl UnwindSafe for ScratchFile {}
+impl RefUnwindSafe for ScratchFile {}
+
 impl ScratchFile {
     /// Places the file in `folder` instead of `$TMPDIR` or `/var/tmp`.
     pub fn within(folder: impl Into<PathBuf>) -> Self {
@@ -54,7 +59,7 @@ impl ScratchFile {
     }
 
     fn read_table<T: Default>(&self, table: u32, read: impl FnOnce(&Table) -> Result<T, redb::StorageError>) -> io::Result<T> {
-        let opened = self.opened.read().unwrap_or_else(PoisonError::into_inner);
+        let opened = self.opened.read();
         let table = opened.as_ref().and_then(|opened| opened.tables.get(table as usize));
         table.map_or_else(|| Ok(T::default()), |table| read(table).map_err(io_error))
     }
@@ -66,7 +71,7 @@ impl Scratch for ScratchFile {
     }
 
     fn put(&self, table: u32, records: &mut dyn Iterator<Item = Record>) -> io::Result<()> {
-        let mut opened = self.opened.write().unwrap_or_else(PoisonError::into_inner);
+        let mut opened = self.opened.write();
         let opened = match opened.as_mut() {
             Some(opened) => opened,
             None => opened.insert(self.open()?),

@@ -1,8 +1,9 @@
 //! The clock that the authorities agree on, as a [`Clock`].
 
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 
+use parking_lot::Mutex;
 use tokio::sync::watch;
 use tracing::{info, warn};
 use voting_consensus::clock::{
@@ -56,27 +57,23 @@ impl SyncedClock {
         Self { machine, sync: Mutex::new(sync), state, logged_alarms: Mutex::default() }
     }
 
-    fn sync(&self) -> MutexGuard<'_, ClockSync> {
-        self.sync.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// Switches to the authorities of a new epoch.
     pub fn reseat(&self, epoch: &Epoch, me: Option<AuthorityIndex>) {
         let now = self.machine.monotonic();
-        self.sync().reseat(&seats(epoch, me), now);
+        self.sync.lock().reseat(&seats(epoch, me), now);
         self.publish_state();
     }
 
     /// Chooses the master clock. It is followed only while the others agree with it.
     pub fn follow(&self, master: Option<AuthorityIndex>) {
         let now = self.machine.monotonic();
-        self.sync().follow(master.map(|master| usize::from(master.0)), now);
+        self.sync.lock().follow(master.map(|master| usize::from(master.0)), now);
     }
 
     /// Reads the machine's clock and returns the authorities that are due for a time request.
     pub(crate) fn tick(&self) -> Vec<usize> {
         let (now, wall) = (self.machine.monotonic(), micros_of(self.machine.now()));
-        let due = self.sync().tick(now, wall);
+        let due = self.sync.lock().tick(now, wall);
         self.publish_state();
         due
     }
@@ -84,7 +81,7 @@ impl SyncedClock {
     /// Records that a request is being sent to an authority.
     pub(crate) fn record_request(&self, authority: usize, number: u64) {
         let now = self.machine.monotonic();
-        self.sync().asked(authority, number, now);
+        self.sync.lock().asked(authority, number, now);
     }
 
     /// Records a response that arrived at the given monotonic time.
@@ -95,14 +92,14 @@ impl SyncedClock {
         answer: &Answer,
         received_at: Duration,
     ) -> Result<(), Unasked> {
-        let result = self.sync().hear(authority, number, answer, received_at);
+        let result = self.sync.lock().hear(authority, number, answer, received_at);
         self.publish_state();
         result
     }
 
     /// Answers a request that arrived at the given monotonic time. `from` is `None` for a follower.
     pub(crate) fn answer(&self, from: Option<usize>, arrived: Duration) -> Answer {
-        let mut sync = self.sync();
+        let mut sync = self.sync.lock();
         let (now, wall) = (self.machine.monotonic(), micros_of(self.machine.now()));
         sync.answer(from, arrived, now, wall)
     }
@@ -115,7 +112,7 @@ impl SyncedClock {
     /// [`NothingAgreed`].
     pub fn step(&self) -> Result<i64, NothingAgreed> {
         let now = self.machine.monotonic();
-        let moved = self.sync().step(now);
+        let moved = self.sync.lock().step(now);
         self.publish_state();
         if let Ok(by_us) = moved {
             warn!(by_us, "the clock was stepped by the operator");
@@ -133,7 +130,7 @@ impl SyncedClock {
     #[must_use]
     pub fn report(&self) -> ClockReport {
         let now = self.machine.monotonic();
-        self.sync().report(now)
+        self.sync.lock().report(now)
     }
 
     /// Waits until the clock is usable. Returns `false` on timeout.
@@ -146,12 +143,12 @@ impl SyncedClock {
     /// Publishes the current state, and logs state changes and new alarms.
     fn publish_state(&self) {
         let (reading, alarms) = {
-            let sync = self.sync();
+            let sync = self.sync.lock();
             (sync.read(self.machine.monotonic()), sync.alarms().to_vec())
         };
         let Reading { state, bound_us, .. } = reading;
         let has_changed = self.state.send_if_modified(|known| std::mem::replace(known, state) != state);
-        let mut logged_alarms = self.logged_alarms.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut logged_alarms = self.logged_alarms.lock();
         if has_changed {
             info!(%state, bound_us, "the clock");
         }
@@ -167,7 +164,7 @@ impl SyncedClock {
 
 impl Clock for SyncedClock {
     fn read(&self) -> ClockReading {
-        let sync = self.sync();
+        let sync = self.sync.lock();
         let Reading { now_us, bound_us, .. } = sync.read(self.machine.monotonic());
         let millis = u64::try_from(now_us).unwrap_or(0) / MICROS_PER_MILLI;
         ClockReading {

@@ -23,6 +23,7 @@ use crate::membership::{Member, Membership};
 use crate::mempool::Tip;
 use crate::node::{RecoveredState, blocking, names_of, replay};
 use crate::replica::{Committed, Replica};
+use crate::shutdown;
 
 /// The follower switches to the next authority after this long without a response.
 const SOURCE_TIMEOUT: Duration = Duration::from_millis(1_500);
@@ -208,10 +209,6 @@ impl Follower {
     }
 }
 
-async fn told_to_stop(stopping: &mut watch::Receiver<bool>) {
-    let _ = stopping.wait_for(|stop| *stop).await; // the handle is gone: nobody wants this follower any more
-}
-
 /// Spreads followers over the authorities by name, so that no authority serves them all.
 fn first_source(name: &NodeName, authorities: usize) -> usize {
     let sum: usize = name.0.bytes().map(usize::from).sum();
@@ -243,7 +240,7 @@ impl FollowerTask {
         tick.set_missed_tick_behavior(MissedTickBehavior::Delay);
         loop {
             tokio::select! {
-                () = told_to_stop(&mut stopping) => return Ok(()),
+                () = shutdown::requested(&mut stopping) => return Ok(()),
                 () = tokio::time::sleep_until(ask_at) => {
                     ask_at = Instant::now() + REQUEST_INTERVAL;
                     if self.last_response.elapsed() > SOURCE_TIMEOUT {

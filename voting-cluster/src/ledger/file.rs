@@ -18,8 +18,8 @@ use std::fs::{self, File, OpenOptions, TryLockError};
 use std::io::{self, ErrorKind, Read as _, Seek as _, SeekFrom, Write as _};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
-use std::sync::{Mutex, MutexGuard, PoisonError, RwLock};
 
+use parking_lot::{Mutex, RwLock};
 use redb::{Builder, Database, Durability, ReadTransaction, ReadableDatabase as _, TableDefinition, WriteTransaction};
 use thiserror::Error;
 use voting_core::ids::Digest;
@@ -116,7 +116,7 @@ impl DatabaseFile {
             if commits > 0 {
                 return Err(file.damaged("its identity file is missing or damaged".to_owned()));
             }
-            file.with(|open| open.marker().write_identity(identity))?;
+            file.with(|open| open.marker.lock().write_identity(identity))?;
         }
         Ok(file)
     }
@@ -165,7 +165,7 @@ impl DatabaseFile {
         &self,
         write: impl FnOnce(&WriteTransaction) -> Result<Result<T, E>, TransactionError>,
     ) -> Result<Result<T, E>, FileError> {
-        if let Some(reason) = self.failed.lock().unwrap_or_else(PoisonError::into_inner).clone() {
+        if let Some(reason) = self.failed.lock().clone() {
             return Err(FileError::Io(format!("{}: an earlier write failed: {reason}", self.path.display())));
         }
         let written = self.with(|open| {
@@ -189,12 +189,12 @@ impl DatabaseFile {
                 Ok::<_, TransactionError>(Ok((value, commit)))
             })?;
             match written {
-                Ok((value, commit)) => open.marker().write_commit(commit).map(|()| Ok(value)),
+                Ok((value, commit)) => open.marker.lock().write_commit(commit).map(|()| Ok(value)),
                 Err(refused) => Ok(Err(refused)),
             }
         });
         if let Err(error) = &written {
-            *self.failed.lock().unwrap_or_else(PoisonError::into_inner) = Some(error.to_string());
+            *self.failed.lock() = Some(error.to_string());
         }
         written
     }
@@ -205,7 +205,7 @@ impl DatabaseFile {
 
     /// Waits for running reads and writes, then closes and unlocks the file.
     pub(crate) fn close(&self) {
-        let Some(OpenDatabase { database, marker }) = self.open.write().unwrap_or_else(PoisonError::into_inner).take() else {
+        let Some(OpenDatabase { database, marker }) = self.open.write().take() else {
             return;
         };
         // Closing writes too; over a damaged file it may panic, and the next opening will report it.
@@ -214,16 +214,10 @@ impl DatabaseFile {
     }
 
     fn with<T>(&self, run: impl FnOnce(&OpenDatabase) -> Result<T, FileError>) -> Result<T, FileError> {
-        match &*self.open.read().unwrap_or_else(PoisonError::into_inner) {
+        match &*self.open.read() {
             Some(open) => run(open),
             None => Err(FileError::Io(format!("{} is closed", self.path.display()))),
         }
-    }
-}
-
-impl OpenDatabase {
-    fn marker(&self) -> MutexGuard<'_, IdentityFile> {
-        self.marker.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

@@ -1,9 +1,10 @@
 //! An in-memory ledger for simulations and tests. It is not durable, so an authority that restarts with it may contradict its own
 //! votes.
 
-use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::panic::{RefUnwindSafe, UnwindSafe};
 
 use async_trait::async_trait;
+use parking_lot::Mutex;
 use voting_core::block::FinalizedBlock;
 use voting_core::ids::Height;
 use voting_core::seams::{JournalRecord, Ledger, LedgerBatch, LedgerError, LedgerHead};
@@ -29,22 +30,22 @@ impl Inner {
     }
 }
 
+// Callers may use it across `catch_unwind`, which `parking_lot` locks alone would forbid.
+impl UnwindSafe for MemoryLedger {}
+impl RefUnwindSafe for MemoryLedger {}
+
 impl MemoryLedger {
     /// An empty ledger.
     #[must_use]
     pub fn new() -> Self {
         Self::default()
     }
-
-    fn inner(&self) -> MutexGuard<'_, Inner> {
-        self.inner.lock().unwrap_or_else(PoisonError::into_inner)
-    }
 }
 
 #[async_trait]
 impl Ledger for MemoryLedger {
     async fn write(&self, batch: LedgerBatch) -> Result<(), LedgerError> {
-        let mut inner = self.inner();
+        let mut inner = self.inner.lock();
         let mut head = inner.blocks.last().map(|last| LedgerHead::of(&last.block.header));
         let mut fresh = Vec::with_capacity(batch.blocks.len());
         for block in batch.blocks {
@@ -66,15 +67,15 @@ impl Ledger for MemoryLedger {
     }
 
     async fn journal(&self) -> Result<Vec<JournalRecord>, LedgerError> {
-        Ok(self.inner().journal.clone())
+        Ok(self.inner.lock().journal.clone())
     }
 
     async fn head(&self) -> Result<Option<LedgerHead>, LedgerError> {
-        Ok(self.inner().blocks.last().map(|last| LedgerHead::of(&last.block.header)))
+        Ok(self.inner.lock().blocks.last().map(|last| LedgerHead::of(&last.block.header)))
     }
 
     async fn blocks(&self, from: Height, limit: usize) -> Result<Vec<FinalizedBlock>, LedgerError> {
         let skipped = usize::try_from(from.0.saturating_sub(1)).unwrap_or(usize::MAX);
-        Ok(self.inner().blocks.iter().skip(skipped).take(limit).cloned().collect())
+        Ok(self.inner.lock().blocks.iter().skip(skipped).take(limit).cloned().collect())
     }
 }

@@ -13,11 +13,12 @@
 
 use std::collections::VecDeque;
 use std::path::Path;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 use std::thread::JoinHandle;
 
 use async_trait::async_trait;
 use borsh::{BorshDeserialize, BorshSerialize};
+use parking_lot::Mutex;
 use redb::{ReadableTable, ReadableTableMetadata as _, Table, TableDefinition};
 use tokio::sync::{mpsc, oneshot};
 use voting_core::block::FinalizedBlock;
@@ -170,7 +171,7 @@ impl Ledger for RedbLedger {
     }
 
     async fn head(&self) -> Result<Option<LedgerHead>, LedgerError> {
-        Ok(*self.head.lock().unwrap_or_else(PoisonError::into_inner))
+        Ok(*self.head.lock())
     }
 
     async fn blocks(&self, from: Height, limit: usize) -> Result<Vec<FinalizedBlock>, LedgerError> {
@@ -238,7 +239,7 @@ impl Writer {
         });
         let outcomes = match written {
             Ok(Ok(outcomes)) => {
-                *self.head.lock().unwrap_or_else(PoisonError::into_inner) = self.state.head();
+                *self.head.lock() = self.state.head();
                 outcomes
             }
             Ok(Err(outcomes)) => outcomes,

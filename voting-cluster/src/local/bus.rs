@@ -5,10 +5,12 @@
 use std::collections::BTreeSet;
 use std::io::{self, ErrorKind, Read as _, Write as _};
 use std::net::{IpAddr, Ipv4Addr, TcpListener, TcpStream};
+use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, PoisonError};
 use std::thread;
 use std::time::Duration;
+
+use parking_lot::Mutex;
 
 /// How often an idle relay checks whether it was cut or stopped.
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
@@ -28,7 +30,7 @@ struct State {
 
 impl State {
     fn is_cut(&self, one: usize, other: usize) -> bool {
-        let isolated = self.isolated.lock().unwrap_or_else(PoisonError::into_inner);
+        let isolated = self.isolated.lock();
         self.has_ended.load(Ordering::SeqCst) || isolated.contains(&one) || isolated.contains(&other)
     }
 }
@@ -68,12 +70,12 @@ impl Bus {
 
     /// Cuts a server off from all others, in both directions.
     pub(super) fn isolate(&self, server: usize) {
-        self.0.isolated.lock().unwrap_or_else(PoisonError::into_inner).insert(server);
+        self.0.isolated.lock().insert(server);
     }
 
     /// Undoes [`Bus::isolate`].
     pub(super) fn restore(&self, server: usize) {
-        self.0.isolated.lock().unwrap_or_else(PoisonError::into_inner).remove(&server);
+        self.0.isolated.lock().remove(&server);
     }
 
     /// Connections refused because one end was isolated.

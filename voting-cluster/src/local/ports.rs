@@ -2,7 +2,8 @@
 
 use std::net::{Ipv4Addr, TcpListener};
 use std::ops::Range;
-use std::sync::{Mutex, PoisonError};
+
+use parking_lot::Mutex;
 
 /// Below the system's ephemeral ports and the ports of local Redis servers.
 const PORTS: Range<u16> = 10_000..19_000;
@@ -17,7 +18,7 @@ const START_SPACING: u16 = 20;
 pub fn free_ports(count: u16) -> u16 {
     static NEXT: Mutex<Option<u16>> = Mutex::new(None);
     let is_free = |port: u16| TcpListener::bind((Ipv4Addr::LOCALHOST, port)).is_ok();
-    let mut next = NEXT.lock().unwrap_or_else(PoisonError::into_inner);
+    let mut next = NEXT.lock();
     let places = PORTS.end.saturating_sub(PORTS.start) / START_SPACING;
     let first = PORTS.start + (std::process::id() % u32::from(places)) as u16 * START_SPACING;
     let start = next.unwrap_or(first);

@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 use std::net::{Ipv4Addr, TcpListener};
 use std::path::{Path, PathBuf};
-use std::sync::Mutex;
 use std::time::{Duration, Instant};
 
 use ::redis::{Client, Cmd, FromRedisValue, RedisResult, Value, cmd};
+use parking_lot::Mutex;
 use tempfile::TempDir;
 
 use super::bus::Bus;
@@ -52,7 +52,7 @@ static ASSIGNED_PORTS: Mutex<BTreeSet<u16>> = Mutex::new(BTreeSet::new());
 /// A port that is free.
 fn free_port() -> u16 {
     let is_free = |port: u16| TcpListener::bind((Ipv4Addr::LOCALHOST, port)).is_ok();
-    let mut taken = ASSIGNED_PORTS.lock().expect("no test panicked while it took a port");
+    let mut taken = ASSIGNED_PORTS.lock();
     // Each process starts at a different port, to avoid races.
     let offset = (std::process::id() * 97 + taken.len() as u32 * 7) % u32::from(PORTS.end - PORTS.start);
     let from = PORTS.start + offset as u16;

@@ -5,10 +5,11 @@
 
 use std::collections::{HashMap, VecDeque};
 use std::fmt;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 
 use async_trait::async_trait;
+use parking_lot::Mutex;
 use tokio::sync::Notify;
 use tokio::time::{Instant, timeout_at};
 use voting_core::seams::lock::MAX_LOCK_NAME_BYTES;
@@ -93,7 +94,7 @@ struct Ticket<'a> {
 
 impl Drop for Ticket<'_> {
     fn drop(&mut self) {
-        let mut inner = self.locks.inner();
+        let mut inner = self.locks.inner.lock();
         if let Some(line) = inner.locks.get_mut(self.name) {
             line.waiters.retain(|(number, _)| *number != self.number);
             line.wake_first();
@@ -111,7 +112,7 @@ impl MemoryLocks {
 
     fn queue_up<'a>(&'a self, name: &'a str) -> Result<Ticket<'a>, LockError> {
         let wakeup = Arc::new(Notify::new());
-        let mut inner = self.inner();
+        let mut inner = self.inner.lock();
         self.sweep_expired(&mut inner);
         inner.tickets += 1;
         let number = inner.tickets;
@@ -126,7 +127,7 @@ impl MemoryLocks {
     /// Grants the lease if it is this ticket's turn. Otherwise returns the longest time to sleep.
     fn try_grant(&self, ticket: &Ticket<'_>, lease: Duration) -> Result<Lease, Duration> {
         let now = self.clock.monotonic();
-        let mut inner = self.inner();
+        let mut inner = self.inner.lock();
         let line = inner.locks.entry(ticket.name.to_owned()).or_default();
         let held_for = line.held_for(now);
         let is_first = line.waiters.front().is_some_and(|(number, _)| *number == ticket.number);
@@ -148,10 +149,6 @@ impl MemoryLocks {
             let now = self.clock.monotonic();
             inner.locks.retain(|_, line| line.held_for(now).is_some() || !line.waiters.is_empty());
         }
-    }
-
-    fn inner(&self) -> MutexGuard<'_, Inner> {
-        self.inner.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -182,7 +179,7 @@ impl LockManager for MemoryLocks {
 
     async fn renew(&self, lease: &Lease) -> Result<(), LockError> {
         let now = self.clock.monotonic();
-        let mut inner = self.inner();
+        let mut inner = self.inner.lock();
         let line = inner.holder(lease, now)?;
         if let Some(holder) = &mut line.holder {
             holder.until = now.saturating_add(lease.duration);
@@ -192,7 +189,7 @@ impl LockManager for MemoryLocks {
 
     async fn release(&self, lease: &Lease) -> Result<(), LockError> {
         let now = self.clock.monotonic();
-        let mut inner = self.inner();
+        let mut inner = self.inner.lock();
         let line = inner.holder(lease, now)?;
         line.holder = None;
         line.wake_first();
@@ -203,7 +200,7 @@ impl LockManager for MemoryLocks {
 
 impl fmt::Debug for MemoryLocks {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("MemoryLocks").field("locks", &self.inner().locks.len()).finish_non_exhaustive()
+        f.debug_struct("MemoryLocks").field("locks", &self.inner.lock().locks.len()).finish_non_exhaustive()
     }
 }
 
@@ -223,7 +220,7 @@ mod tests {
     }
 
     fn waiters(locks: &MemoryLocks) -> usize {
-        locks.inner().locks.get("a").map_or(0, |line| line.waiters.len())
+        locks.inner.lock().locks.get("a").map_or(0, |line| line.waiters.len())
     }
 
     #[tokio::test]
@@ -273,12 +270,12 @@ mod tests {
                 locks.release(&lease).await.unwrap();
             }
         }
-        assert_eq!(locks.inner().locks.len(), 1_500, "the held ones");
+        assert_eq!(locks.inner.lock().locks.len(), 1_500, "the held ones");
         clock.advance(LONG);
         for _ in 0..2_000 {
             let lease = locks.acquire("a", LONG, PATIENCE).await.unwrap();
             locks.release(&lease).await.unwrap();
         }
-        assert_eq!(locks.inner().locks.len(), 0);
+        assert_eq!(locks.inner.lock().locks.len(), 0);
     }
 }

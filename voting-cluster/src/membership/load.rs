@@ -1,9 +1,9 @@
 //! Measures the load of this process for its heartbeats.
 
 use std::collections::VecDeque;
-use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
+use parking_lot::Mutex;
 use sysinfo::{Pid, ProcessRefreshKind, ProcessesToUpdate, System};
 
 /// The number of recent writes in the latency sample.
@@ -23,7 +23,7 @@ impl LoadMeter {
 
     /// Records the duration of a durable write.
     pub(crate) fn note_write(&self, took: Duration) {
-        let mut writes = self.writes.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut writes = self.writes.lock();
         writes.push_back(took);
         if writes.len() > SAMPLED_WRITES {
             writes.pop_front();
@@ -32,7 +32,7 @@ impl LoadMeter {
 
     /// 99th percentile of the latest writes in microseconds; 0 before the first.
     pub(crate) fn write_p99_us(&self) -> u32 {
-        let mut sorted: Vec<_> = self.writes.lock().unwrap_or_else(PoisonError::into_inner).iter().copied().collect();
+        let mut sorted: Vec<_> = self.writes.lock().iter().copied().collect();
         sorted.sort_unstable();
         let at = sorted.len().saturating_mul(99) / 100;
         sorted.get(at.min(sorted.len().saturating_sub(1))).map_or(0, |took| u32::try_from(took.as_micros()).unwrap_or(u32::MAX))
@@ -41,7 +41,7 @@ impl LoadMeter {
     /// Returns CPU use since the last call in thousandths of a core, and resident bytes. Both are 0 if unavailable.
     pub(crate) fn process(&self) -> (u32, u64) {
         let pid = Pid::from_u32(std::process::id());
-        let mut system = self.system.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut system = self.system.lock();
         let Some(system) = system.as_mut() else { return (0, 0) };
         let what = ProcessRefreshKind::nothing().with_cpu().with_memory();
         system.refresh_processes_specifics(ProcessesToUpdate::Some(&[pid]), false, what);

@@ -24,7 +24,7 @@ pub(super) fn answer(shared: &Shared, question: &Question) -> Option<Answer> {
 /// or final.
 fn holds(shared: &Shared, entries: &[EntryHash]) -> Vec<bool> {
     let is_final = |entry: &EntryHash| matches!(shared.replica.status(entry), EntryStatus::Final(_));
-    let tree = shared.tree();
+    let tree = shared.tree.lock();
     let mempool = shared.mempool();
     entries.iter().map(|entry| mempool.is_ready(entry) || tree.holds(entry) || is_final(entry)).collect()
 }

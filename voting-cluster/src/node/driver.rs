@@ -24,6 +24,7 @@ use voting_core::seams::{Envelope, JournalRecord, LedgerHead, MessageKind, NodeN
 
 use super::seat::Seat;
 use super::{NodeError, NodeStatus, Routes, Shared, answers, finalize, intake, propose, publish};
+use crate::shutdown;
 
 /// The capacity of the event queue. Further consensus messages are dropped, which the protocol tolerates.
 const MAX_QUEUED_EVENTS: usize = 4_096;
@@ -112,7 +113,7 @@ impl Driver {
             let expiry = self.next_expiry();
             tokio::select! {
                 biased;
-                () = told_to_stop(&mut stopping) => return Ok(()),
+                () = shutdown::requested(&mut stopping) => return Ok(()),
                 event = self.events.recv() => match event {
                     Some(event) => inputs.extend(self.input_of(event)),
                     None => return Err(NodeError::Transport),
@@ -142,7 +143,7 @@ impl Driver {
 
     /// Starts the engine of the next epoch, as an authority or as an observer.
     async fn enter_next_epoch(&mut self) -> Result<Vec<Input>, NodeError> {
-        let seat = Arc::new(Seat::take(&self.shared.tree().finalized().state, &self.shared.config)?);
+        let seat = Arc::new(Seat::take(&self.shared.tree.lock().finalized().state, &self.shared.config)?);
         let head = match self.shared.ledger.head().await? {
             None => None,
             Some(head) => Some(head_block(&self.shared, head).await?),
@@ -332,7 +333,7 @@ impl Driver {
     async fn expire_held(&self) {
         let now = self.shared.clock.monotonic();
         let refused = {
-            let tree = self.shared.tree();
+            let tree = self.shared.tree.lock();
             self.shared.mempool().expire(tree.finalized(), now)
         };
         self.shared.note_work();
@@ -360,16 +361,12 @@ fn status_of(shared: &Shared, engine: &Engine) -> NodeStatus {
         epoch: seat.epoch.number,
         view: engine.view(),
         leader: engine.current_leader(),
-        height: shared.tree().finalized().state.height(),
+        height: shared.tree.lock().finalized().state.height(),
         ready: shared.mempool().ready(),
         depth: engine.depth(),
         learning: engine.is_learning(),
         silenced: engine.is_silenced(),
     }
-}
-
-async fn told_to_stop(stopping: &mut watch::Receiver<bool>) {
-    let _ = stopping.wait_for(|stop| *stop).await; // the handle is gone: nobody wants this node any more
 }
 
 async fn sleep_until(at: Option<Instant>) {

@@ -36,7 +36,7 @@ pub(super) async fn write(
 /// An invalid final block means that a quorum runs different rules. The node then stops rather than follow or contradict it.
 pub(super) async fn applied(shared: &Arc<Shared>, finalized: &FinalizedBlock) -> Result<Arc<Candidate>, NodeError> {
     let hash = finalized.block.hash();
-    if let Some(candidate) = shared.tree().candidate(&hash) {
+    if let Some(candidate) = shared.tree.lock().candidate(&hash) {
         return Ok(candidate);
     }
     let diverged = |reason: InvalidBlock| {
@@ -44,5 +44,5 @@ pub(super) async fn applied(shared: &Arc<Shared>, finalized: &FinalizedBlock) ->
         NodeError::Diverged { height: finalized.block.header.height, hash, reason: reason.to_string() }
     };
     validate(shared, Arc::new(finalized.block.clone())).await.map_err(diverged)?;
-    shared.tree().candidate(&hash).ok_or_else(|| diverged(InvalidBlock::Parent))
+    shared.tree.lock().candidate(&hash).ok_or_else(|| diverged(InvalidBlock::Parent))
 }

@@ -5,11 +5,12 @@
 //! entry.
 
 use std::collections::HashSet;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 
 use borsh::{BorshDeserialize, BorshSerialize};
 use bytes::Bytes;
+use parking_lot::Mutex;
 use tokio::sync::mpsc;
 use tokio::task::JoinSet;
 use tracing::{debug, warn};
@@ -64,16 +65,16 @@ pub(super) struct TakenEntries(Mutex<HashSet<EntryHash>>);
 
 impl TakenEntries {
     fn insert(&self, hashes: impl Iterator<Item = EntryHash>) {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).extend(hashes);
+        self.0.lock().extend(hashes);
     }
 
     pub(super) fn len(&self) -> usize {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).len()
+        self.0.lock().len()
     }
 
     /// Removes the given entries, and returns those that this node took.
     pub(super) fn settle(&self, hashes: impl Iterator<Item = EntryHash>) -> Vec<EntryHash> {
-        let mut taken = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut taken = self.0.lock();
         hashes.filter(|hash| taken.remove(hash)).collect()
     }
 }
@@ -115,7 +116,7 @@ pub(super) async fn run(shared: Arc<Shared>) {
 impl Shared {
     /// Verifies entries against the final state.
     async fn verify_all(&self, entries: Vec<EntryBytes>) -> Vec<Result<Arc<VerifiedEntry>, EntryError>> {
-        let state = self.tree().finalized().state.clone();
+        let state = self.tree.lock().finalized().state.clone();
         self.verifier.verify_all(entries, &state).await
     }
 }
@@ -185,7 +186,7 @@ async fn admit(shared: &Shared, entries: Vec<Arc<VerifiedEntry>>) {
     let mut settled = Vec::new();
     let mut refused = Vec::new();
     {
-        let tree = shared.tree();
+        let tree = shared.tree.lock();
         let mut mempool = shared.mempool();
         for entry in entries {
             let hash = entry.hash();

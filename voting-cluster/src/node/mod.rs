@@ -23,9 +23,10 @@ mod seat;
 mod tree;
 mod verify;
 
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
+use std::sync::{Arc, Weak};
 use std::time::Duration;
 
+use parking_lot::{Mutex, MutexGuard};
 use thiserror::Error;
 use tokio::sync::{Notify, mpsc, watch};
 use tokio::task::{JoinHandle, JoinSet};
@@ -216,6 +217,7 @@ struct Shared {
     replica: Arc<Replica>,
     taken: intake::TakenEntries,
     verifier: verify::Verifier,
+    /// Lock order: `tree`, then `mempool`.
     tree: Mutex<Tree>,
     mempool: Mutex<Mempool>,
     /// The start of the current period with work but no new final block.
@@ -251,27 +253,22 @@ impl Shared {
         Arc::clone(&self.seat.borrow())
     }
 
-    // Lock order: tree, then mempool.
-    fn tree(&self) -> MutexGuard<'_, Tree> {
-        self.tree.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// Locks the mempool and updates its time.
     fn mempool(&self) -> MutexGuard<'_, Mempool> {
-        let mut mempool = self.mempool.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut mempool = self.mempool.lock();
         mempool.tell_time(self.synced.now());
         mempool
     }
 
     /// How long there has been work without anything becoming final.
     fn stalled_for(&self) -> Duration {
-        let since = *self.waiting_since.lock().unwrap_or_else(PoisonError::into_inner);
+        let since = *self.waiting_since.lock();
         since.map_or(Duration::ZERO, |since| self.clock.monotonic().saturating_sub(since))
     }
 
     /// Restarts the stall timer after a block became final.
     fn note_progress(&self) {
-        *self.waiting_since.lock().unwrap_or_else(PoisonError::into_inner) = None;
+        *self.waiting_since.lock() = None;
         self.note_work();
     }
 
@@ -279,7 +276,7 @@ impl Shared {
     fn note_work(&self) {
         let has_work = self.mempool().has_work();
         {
-            let mut since = self.waiting_since.lock().unwrap_or_else(PoisonError::into_inner);
+            let mut since = self.waiting_since.lock();
             *since = if has_work { since.or_else(|| Some(self.clock.monotonic())) } else { None };
         }
         self.has_work.send_if_modified(|known| std::mem::replace(known, has_work) != has_work);

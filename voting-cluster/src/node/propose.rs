@@ -42,7 +42,7 @@ pub(super) enum InvalidBlock {
 
 /// Waits until a block is needed, then builds it on `parent`.
 pub(super) async fn build(shared: Arc<Shared>, view: View, parent: Parent, empty: bool) -> Option<Arc<Block>> {
-    let tip = shared.tree().tip(&parent.hash)?;
+    let tip = shared.tree.lock().tip(&parent.hash)?;
     let seat = shared.seat();
     // A block needs a timestamp from a synchronised clock.
     if !shared.synced.is_usable_within(seat.epoch.leader_timeout() / 2).await {
@@ -70,7 +70,7 @@ pub(super) async fn build(shared: Arc<Shared>, view: View, parent: Parent, empty
                 return Some(block);
             }
         }
-        let parent_is_final = shared.tree().finalized().hash == parent.hash;
+        let parent_is_final = shared.tree.lock().finalized().hash == parent.hash;
         if parent_is_final {
             work.await;
             continue;
@@ -105,7 +105,7 @@ fn assemble_tail(shared: &Shared, seat: &Seat, view: View, parent: Parent, tip: 
     let state = applied.map_err(|error| debug!(%error, "no block can stand above the last one of the epoch")).ok()?.1;
     let block = Arc::new(Block { header, entries: Vec::new() });
     let tip = Tip { hash: block.hash(), state };
-    shared.tree().insert(Arc::new(Candidate { entries: [].into(), applied: [].into(), tip }));
+    shared.tree.lock().insert(Arc::new(Candidate { entries: [].into(), applied: [].into(), tip }));
     Some(block)
 }
 
@@ -159,21 +159,21 @@ fn assemble(shared: &Shared, view: View, parent: Parent, tip: &Tip, contents: Co
     };
     let block = Arc::new(Block { header, entries: entries.iter().map(|entry| entry.bytes().clone()).collect() });
     let tip = Tip { hash: block.hash(), state };
-    shared.tree().insert(Arc::new(Candidate { entries: entries.into(), applied: applied.into(), tip }));
+    shared.tree.lock().insert(Arc::new(Candidate { entries: entries.into(), applied: applied.into(), tip }));
     Some(block)
 }
 
 /// Runs the deterministic checks of a block, and stores the resulting state in the tree.
 pub(super) async fn validate(shared: &Arc<Shared>, block: Arc<Block>) -> Result<(), InvalidBlock> {
     let hash = block.hash();
-    if shared.tree().candidate(&hash).is_some() || shared.tree().finalized().hash == hash {
+    if shared.tree.lock().candidate(&hash).is_some() || shared.tree.lock().finalized().hash == hash {
         return Ok(());
     }
     let header = &block.header;
     if header.chain != shared.chain {
         return Err(InvalidBlock::Chain);
     }
-    let tip = shared.tree().tip(&header.parent.hash).ok_or(InvalidBlock::Parent)?;
+    let tip = shared.tree.lock().tip(&header.parent.hash).ok_or(InvalidBlock::Parent)?;
     let checked = Arc::clone(&block);
     let hashes = blocking(move || checked.check_payload()).await?;
 
@@ -191,7 +191,7 @@ pub(super) async fn validate(shared: &Arc<Shared>, block: Arc<Block>) -> Result<
     let applying = Arc::clone(&entries);
     let applied = Arc::clone(&block);
     let (applied, state) = blocking(move || tip.state.apply(&applied.header, &applying)).await?;
-    shared.tree().insert(Arc::new(Candidate { entries, applied: applied.into(), tip: Tip { hash, state } }));
+    shared.tree.lock().insert(Arc::new(Candidate { entries, applied: applied.into(), tip: Tip { hash, state } }));
     Ok(())
 }
 

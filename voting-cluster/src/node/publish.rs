@@ -17,7 +17,7 @@ use crate::replica::Committed;
 pub(super) async fn publish(shared: &Shared, finalized: Arc<FinalizedBlock>, candidate: &Candidate) {
     let now = shared.clock.monotonic();
     let refused = {
-        let mut tree = shared.tree();
+        let mut tree = shared.tree.lock();
         tree.finalize(candidate);
         shared.mempool().finalized(&candidate.entries, tree.finalized(), now)
     };

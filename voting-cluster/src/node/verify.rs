@@ -2,9 +2,11 @@
 //!
 //! Results are cached, because most entries arrive twice: shared by an authority, and in a proposal.
 
-use std::collections::{HashMap, VecDeque};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::collections::HashMap;
+use std::sync::Arc;
 
+use lru::LruCache;
+use parking_lot::Mutex;
 use rayon::prelude::*;
 use voting_core::ChainId;
 use voting_core::block::EntryBytes;
@@ -35,16 +37,16 @@ pub(super) struct Verifier {
     cache: Mutex<EntryCache>,
 }
 
-#[derive(Debug, Default)]
+/// Recently verified entries, limited in number and in bytes. The oldest is evicted first.
+#[derive(Debug)]
 struct EntryCache {
-    entries: HashMap<EntryHash, Arc<VerifiedEntry>>,
-    order: VecDeque<EntryHash>,
+    entries: LruCache<EntryHash, Arc<VerifiedEntry>>,
     bytes: usize,
 }
 
 impl Verifier {
     pub(super) fn new(chain: ChainId) -> Self {
-        Self { chain, cache: Mutex::default() }
+        Self { chain, cache: Mutex::new(EntryCache { entries: LruCache::unbounded(), bytes: 0 }) }
     }
 
     /// Verifies entries in parallel and returns the results in order.
@@ -57,8 +59,8 @@ impl Verifier {
         state: &LedgerState,
     ) -> Vec<Result<Arc<VerifiedEntry>, EntryError>> {
         let mut results: Vec<_> = {
-            let cache = self.cache();
-            entries.iter().map(|entry| cache.entries.get(&entry.hash()).cloned().map(Ok)).collect()
+            let cache = self.cache.lock();
+            entries.iter().map(|entry| cache.entries.peek(&entry.hash()).cloned().map(Ok)).collect()
         };
         let (places, unknown): (Vec<usize>, Vec<EntryBytes>) =
             entries.into_iter().enumerate().filter(|(place, _)| results[*place].is_none()).unzip();
@@ -69,11 +71,11 @@ impl Verifier {
         } else {
             blocking(move || unknown.into_par_iter().with_min_len(MIN_ENTRIES_PER_THREAD).map(verify).collect()).await
         };
-        let sealed_batches = sealed_batches(verified.iter().flatten(), state);
-        if !sealed_batches.is_empty() {
-            blocking(move || sealed_batches.into_par_iter().for_each(verify_proofs)).await;
+        let batches = sealed_batches(verified.iter().flatten(), state);
+        if !batches.is_empty() {
+            blocking(move || batches.into_par_iter().for_each(verify_proofs)).await;
         }
-        let mut cache = self.cache();
+        let mut cache = self.cache.lock();
         for (place, result) in places.into_iter().zip(verified) {
             if let Ok(entry) = &result {
                 cache.insert(entry);
@@ -81,10 +83,6 @@ impl Verifier {
             results[place] = Some(result);
         }
         results.into_iter().flatten().collect()
-    }
-
-    fn cache(&self) -> MutexGuard<'_, EntryCache> {
-        self.cache.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -121,14 +119,16 @@ fn verify_proofs((seal, entries): SealedBatch) {
 
 impl EntryCache {
     fn insert(&mut self, entry: &Arc<VerifiedEntry>) {
-        if self.entries.insert(entry.hash(), Arc::clone(entry)).is_none() {
-            self.order.push_back(entry.hash());
-            self.bytes += entry.bytes().as_slice().len();
+        if let Some(cached) = self.entries.peek_mut(&entry.hash()) {
+            *cached = Arc::clone(entry);
+            return;
         }
-        while self.order.len() > CACHE_ENTRIES || self.bytes > CACHE_BYTES {
-            let Some(oldest) = self.order.pop_front() else { break };
-            let forgotten = self.entries.remove(&oldest).map_or(0, |entry| entry.bytes().as_slice().len());
-            self.bytes = self.bytes.saturating_sub(forgotten);
+        self.entries.put(entry.hash(), Arc::clone(entry));
+        self.bytes += entry.bytes().as_slice().len();
+        while (self.entries.len() > CACHE_ENTRIES || self.bytes > CACHE_BYTES)
+            && let Some((_, oldest)) = self.entries.pop_lru()
+        {
+            self.bytes -= oldest.bytes().as_slice().len();
         }
     }
 }

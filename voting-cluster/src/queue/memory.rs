@@ -5,10 +5,11 @@
 
 use std::collections::{BTreeMap, HashMap};
 use std::fmt;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 
 use async_trait::async_trait;
+use parking_lot::Mutex;
 use tokio::sync::Notify;
 use tokio::time::{Instant, timeout_at};
 use voting_core::block::EntryBytes;
@@ -85,7 +86,7 @@ impl MemoryQueue {
 
     fn take_now(&self, max: usize) -> Vec<Delivery> {
         let now = self.clock.monotonic();
-        let mut inner = self.inner();
+        let mut inner = self.inner.lock();
         let mut deliveries = Vec::new();
         while deliveries.len() < max {
             let Some((_, hash)) = inner.waiting.pop_first() else { break };
@@ -96,17 +97,13 @@ impl MemoryQueue {
         }
         deliveries
     }
-
-    fn inner(&self) -> MutexGuard<'_, Inner> {
-        self.inner.lock().unwrap_or_else(PoisonError::into_inner)
-    }
 }
 
 #[async_trait]
 impl BallotQueue for MemoryQueue {
     async fn submit(&self, entry: EntryBytes) -> Result<Submitted, QueueError> {
         let hash = entry.hash();
-        let mut inner = self.inner();
+        let mut inner = self.inner.lock();
         if inner.items.contains_key(&hash) {
             return Ok(Submitted::Present);
         }
@@ -135,7 +132,7 @@ impl BallotQueue for MemoryQueue {
     }
 
     async fn acknowledge(&self, hashes: &[EntryHash]) -> Result<(), QueueError> {
-        let mut inner = self.inner();
+        let mut inner = self.inner.lock();
         for hash in hashes {
             inner.remove(hash);
         }
@@ -144,7 +141,7 @@ impl BallotQueue for MemoryQueue {
 
     async fn reclaim(&self, _consumer: &str, max: usize, idle: Duration) -> Result<Vec<Delivery>, QueueError> {
         let now = self.clock.monotonic();
-        let mut inner = self.inner();
+        let mut inner = self.inner.lock();
         let first_of_this_call = inner.next + 1;
         let mut deliveries = Vec::new();
         while deliveries.len() < max {
@@ -164,14 +161,14 @@ impl BallotQueue for MemoryQueue {
     }
 
     async fn depth(&self) -> Result<QueueDepth, QueueError> {
-        let inner = self.inner();
+        let inner = self.inner.lock();
         Ok(QueueDepth { waiting: inner.waiting.len(), taken: inner.taken.len(), dead: inner.dead, capacity: self.capacity })
     }
 }
 
 impl fmt::Debug for MemoryQueue {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let inner = self.inner();
+        let inner = self.inner.lock();
         f.debug_struct("MemoryQueue")
             .field("capacity", &self.capacity)
             .field("waiting", &inner.waiting.len())

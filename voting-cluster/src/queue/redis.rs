@@ -16,12 +16,13 @@
 use std::collections::{HashMap, HashSet, VecDeque};
 use std::fmt;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
+use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use ::redis::Value;
 use async_trait::async_trait;
 use futures_util::future::try_join_all;
+use parking_lot::Mutex;
 use tokio::sync::Notify;
 use tokio::time::{Instant, timeout_at};
 use voting_core::block::EntryBytes;
@@ -292,7 +293,7 @@ impl RedisQueue {
             tokio::spawn(async move {
                 let bucket = &shared.buckets[number];
                 let result = shared.poll(bucket, &consumer, each).await;
-                let mut polled = shared.polled();
+                let mut polled = shared.polled.lock();
                 match result {
                     Ok(deliveries) => polled.deliveries.extend(deliveries),
                     Err(error) => polled.failed = Some(error),
@@ -316,17 +317,9 @@ impl RedisQueue {
 }
 
 impl Shared {
-    fn polled(&self) -> MutexGuard<'_, PollResults> {
-        self.polled.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
-    fn stream_ids(&self) -> MutexGuard<'_, HashMap<EntryHash, String>> {
-        self.stream_ids.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// Takes up to `max` polled entries or, if there are none, the error of a failed poll.
     fn take_polled(&self, max: usize) -> Result<Option<Vec<Delivery>>, RedisError> {
-        let mut polled = self.polled();
+        let mut polled = self.polled.lock();
         let some = max.min(polled.deliveries.len());
         if some == 0 {
             return polled.failed.take().map_or(Ok(None), Err);
@@ -340,7 +333,7 @@ impl Shared {
 
     async fn poll(&self, bucket: &Bucket, consumer: &str, count: usize) -> Result<Vec<Delivery>, RedisError> {
         bucket.has_arrivals.store(false, Ordering::Release);
-        *bucket.polled_at.lock().unwrap_or_else(PoisonError::into_inner) = Some(Instant::now());
+        *bucket.polled_at.lock() = Some(Instant::now());
         let poll_id = format!("{:032x}", random_number()?);
         let args = [GROUP, consumer, &count.to_string(), &poll_id];
         let polled: Vec<Value> = convert(POLL.run(&self.redis, &[&bucket.stream, &bucket.looks], &args).await?)?;
@@ -359,7 +352,7 @@ impl Shared {
 
     fn deliver(&self, stream_id: String, entry: EntryBytes, attempt: u32) -> Delivery {
         let hash = entry.hash();
-        let mut stream_ids = self.stream_ids();
+        let mut stream_ids = self.stream_ids.lock();
         if stream_ids.len() < MAX_CACHED_IDS {
             stream_ids.insert(hash, stream_id);
         }
@@ -369,7 +362,7 @@ impl Shared {
 
 impl Bucket {
     fn is_due(&self, now: Instant) -> bool {
-        let polled_at = *self.polled_at.lock().unwrap_or_else(PoisonError::into_inner);
+        let polled_at = *self.polled_at.lock();
         let is_old = polled_at.is_none_or(|at| now.saturating_duration_since(at) >= POLL_INTERVAL);
         is_old || self.has_arrivals.load(Ordering::Acquire)
     }
@@ -431,11 +424,11 @@ impl BallotQueue for RedisQueue {
         {
             // Drop polled entries that are acknowledged before anyone took them.
             let settled: HashSet<_> = hashes.iter().collect();
-            self.shared.polled().deliveries.retain(|delivery| !settled.contains(&delivery.hash));
+            self.shared.polled.lock().deliveries.retain(|delivery| !settled.contains(&delivery.hash));
         }
         let mut by_bucket: Vec<Vec<Vec<u8>>> = vec![Vec::new(); self.shared.buckets.len()];
         {
-            let mut stream_ids = self.shared.stream_ids();
+            let mut stream_ids = self.shared.stream_ids.lock();
             for hash in hashes {
                 let stream_id = stream_ids.remove(hash).unwrap_or_default();
                 by_bucket[self.bucket_of(hash)].extend([hash.0.to_vec(), stream_id.into_bytes()]);

@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 use std::fmt;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, OnceLock, PoisonError};
+use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use ::redis::aio::{AsyncPushSender, ConnectionLike, MultiplexedConnection};
@@ -16,6 +16,7 @@ use ::redis::{
     AsyncConnectionConfig, Client, Cmd, ConnectionAddr, ConnectionInfo, ErrorKind, FromRedisValue, IntoConnectionInfo,
     ProtocolVersion, ServerErrorKind, Value,
 };
+use parking_lot::Mutex;
 use thiserror::Error;
 use tokio::sync::RwLock;
 use tokio::time::{Instant, timeout, timeout_at};
@@ -304,7 +305,7 @@ impl Redis {
     fn servers(&self) -> Vec<ConnectionInfo> {
         let configured = &self.0.config.servers;
         let mut servers = configured.clone();
-        let discovered = self.0.discovered.lock().unwrap_or_else(PoisonError::into_inner);
+        let discovered = self.0.discovered.lock();
         for (host, port) in discovered.iter() {
             let addr = ConnectionAddr::Tcp(host.clone(), *port);
             if !servers.iter().any(|server| *server.addr() == addr)
@@ -331,7 +332,7 @@ impl Redis {
         } else {
             Topology::single(&self.0.config)
         };
-        let mut discovered = self.0.discovered.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut discovered = self.0.discovered.lock();
         for server in topology.shards.iter().flat_map(|shard| &shard.servers) {
             if discovered.len() < MAX_DISCOVERED_SERVERS {
                 discovered.insert((server.host.clone(), server.port));

@@ -6,12 +6,13 @@
 use std::collections::HashMap;
 use std::fmt;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
+use std::sync::{Arc, Weak};
 use std::time::Duration;
 
 use ::redis::aio::AsyncPushSender;
 use ::redis::{PushInfo, PushKind, Value};
 use bytes::Bytes;
+use parking_lot::Mutex;
 use tokio::sync::{Notify, watch};
 use tokio::time::{Instant, timeout};
 use tracing::{debug, warn};
@@ -65,7 +66,7 @@ pub(crate) struct Subscription {
 impl Drop for Subscription {
     fn drop(&mut self) {
         let Some(shared) = self.shared.upgrade() else { return };
-        if let Some(channel) = shared.channels().get_mut(&self.channel) {
+        if let Some(channel) = shared.channels.lock().get_mut(&self.channel) {
             channel.handlers.retain(|(number, _)| *number != self.number);
         }
         shared.changed.notify_one();
@@ -74,15 +75,11 @@ impl Drop for Subscription {
 
 impl fmt::Debug for Subscriber {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Subscriber").field("channels", &self.0.channels().len()).finish_non_exhaustive()
+        f.debug_struct("Subscriber").field("channels", &self.0.channels.lock().len()).finish_non_exhaustive()
     }
 }
 
 impl Shared {
-    fn channels(&self) -> MutexGuard<'_, HashMap<String, Channel>> {
-        self.channels.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     fn receive(&self, push: PushInfo) {
         match push.kind {
             PushKind::SMessage => {}
@@ -93,7 +90,7 @@ impl Shared {
         let (Some(Value::BulkString(channel)), Some(Value::BulkString(message))) = (data.next(), data.next()) else { return };
         let Ok(channel) = String::from_utf8(channel) else { return };
         let handlers: Vec<Handler> = {
-            let mut channels = self.channels();
+            let mut channels = self.channels.lock();
             let Some(channel) = channels.get_mut(&channel) else { return };
             if message.starts_with(ECHO_PREFIX) {
                 if message == self.echo {
@@ -147,7 +144,7 @@ impl Subscriber {
     pub(crate) fn subscribe(&self, channel: String, handler: impl Fn(Bytes) + Send + Sync + 'static) -> Subscription {
         let number = self.0.next.fetch_add(1, Ordering::Relaxed);
         {
-            let mut channels = self.0.channels();
+            let mut channels = self.0.channels.lock();
             let fresh = || Channel { handlers: Vec::new(), subscribed_on: None, since: Instant::now(), echoed: None };
             channels.entry(channel.clone()).or_insert_with(fresh).handlers.push((number, Arc::new(handler)));
         }
@@ -165,7 +162,7 @@ impl Subscriber {
         let waiting = async {
             loop {
                 echoed.borrow_and_update();
-                if self.0.channels().get(&subscription.channel).is_some_and(|channel| channel.echoed.is_some()) {
+                if self.0.channels.lock().get(&subscription.channel).is_some_and(|channel| channel.echoed.is_some()) {
                     return;
                 }
                 if echoed.changed().await.is_err() {
@@ -188,7 +185,7 @@ async fn run(weak: Weak<Shared>) {
     let mut echo_at = Instant::now();
     loop {
         let Some(shared) = weak.upgrade() else { return };
-        if shared.channels().is_empty() {
+        if shared.channels.lock().is_empty() {
             link = None;
         } else if link.is_none() {
             connections += 1;
@@ -228,7 +225,7 @@ async fn run(weak: Weak<Shared>) {
 /// Subscribes to new channels and unsubscribes from those without handlers. Returns `false` if the connection failed.
 async fn sync_subscriptions(shared: &Shared, connection: u64, link: &mut Link, echo_at: &mut Instant) -> bool {
     let (wanted, unwanted): (Vec<String>, Vec<String>) = {
-        let channels = shared.channels();
+        let channels = shared.channels.lock();
         let wanted = channels.iter().filter(|(_, c)| !c.handlers.is_empty() && c.subscribed_on != Some(connection));
         let unwanted = channels.iter().filter(|(_, c)| c.handlers.is_empty());
         (wanted.map(|(name, _)| name.clone()).collect(), unwanted.map(|(name, _)| name.clone()).collect())
@@ -238,7 +235,7 @@ async fn sync_subscriptions(shared: &Shared, connection: u64, link: &mut Link, e
             debug!(%error, %name, "a channel cannot be subscribed yet");
             return false;
         }
-        if let Some(channel) = shared.channels().get_mut(&name) {
+        if let Some(channel) = shared.channels.lock().get_mut(&name) {
             channel.subscribed_on = Some(connection);
             channel.since = Instant::now();
             channel.echoed = None;
@@ -247,7 +244,7 @@ async fn sync_subscriptions(shared: &Shared, connection: u64, link: &mut Link, e
     }
     for name in unwanted {
         let _ = link.unsubscribe(&name).await; // its messages find no handler
-        let mut channels = shared.channels();
+        let mut channels = shared.channels.lock();
         if channels.get(&name).is_some_and(|channel| channel.handlers.is_empty()) {
             channels.remove(&name);
         }
@@ -257,7 +254,7 @@ async fn sync_subscriptions(shared: &Shared, connection: u64, link: &mut Link, e
 
 /// Sends an echo over every channel, without waiting for it.
 fn send_echoes(shared: &Arc<Shared>) {
-    let names: Vec<String> = shared.channels().keys().cloned().collect();
+    let names: Vec<String> = shared.channels.lock().keys().cloned().collect();
     for name in names {
         let shared = Arc::clone(shared);
         tokio::spawn(async move {
@@ -272,7 +269,7 @@ fn send_echoes(shared: &Arc<Shared>) {
 /// Whether a channel has been silent for too long.
 fn has_died(shared: &Shared, connection: u64) -> bool {
     let now = Instant::now();
-    let channels = shared.channels();
+    let channels = shared.channels.lock();
     let dead = channels.iter().find(|(_, channel)| {
         let last = channel.echoed.unwrap_or(channel.since);
         channel.subscribed_on == Some(connection) && now.saturating_duration_since(last) > CHANNEL_TIMEOUT

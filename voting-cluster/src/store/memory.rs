@@ -1,9 +1,10 @@
 //! An in-memory store: the backend for one process, and the reference for other backends.
 
 use std::fmt;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 
 use async_trait::async_trait;
+use parking_lot::Mutex;
 use voting_core::seams::store::MAX_LIST;
 use voting_core::seams::{Clock, KeyClass, Op, Store, StoreError, StoreKey, Versioned};
 
@@ -22,22 +23,18 @@ impl MemoryStore {
     pub fn new(clock: Arc<dyn Clock>) -> Self {
         Self { clock, rows: Mutex::default() }
     }
-
-    fn rows(&self) -> MutexGuard<'_, Rows> {
-        self.rows.lock().unwrap_or_else(PoisonError::into_inner)
-    }
 }
 
 #[async_trait]
 impl Store for MemoryStore {
     async fn get(&self, key: &StoreKey) -> Result<Option<Versioned>, StoreError> {
-        Ok(self.rows().get(key, self.clock.monotonic()))
+        Ok(self.rows.lock().get(key, self.clock.monotonic()))
     }
 
     async fn batch(&self, ops: Vec<Op>) -> Result<(), StoreError> {
         check_batch(&ops)?;
         let now = self.clock.monotonic();
-        let mut rows = self.rows();
+        let mut rows = self.rows.lock();
         let decisions = decide_all(&ops, |key| Ok::<_, StoreError>(rows.version(key, now)))??;
         rows.apply(ops.into_iter().zip(decisions), now);
         Ok(())
@@ -51,12 +48,12 @@ impl Store for MemoryStore {
         after: Option<&str>,
         limit: usize,
     ) -> Result<Vec<(StoreKey, Versioned)>, StoreError> {
-        Ok(self.rows().list((tag, class), prefix, after, limit.min(MAX_LIST), self.clock.monotonic()))
+        Ok(self.rows.lock().list((tag, class), prefix, after, limit.min(MAX_LIST), self.clock.monotonic()))
     }
 }
 
 impl fmt::Debug for MemoryStore {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("MemoryStore").field("keys", &self.rows().len()).finish_non_exhaustive()
+        f.debug_struct("MemoryStore").field("keys", &self.rows.lock().len()).finish_non_exhaustive()
     }
 }

@@ -5,10 +5,11 @@
 
 use std::fmt;
 use std::path::Path;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 
 use async_trait::async_trait;
+use parking_lot::Mutex;
 use redb::{ReadableTable, TableDefinition, WriteTransaction};
 use voting_core::Timestamp;
 use voting_core::seams::store::MAX_LIST;
@@ -134,7 +135,7 @@ impl Store for RedbStore {
     async fn get(&self, key: &StoreKey) -> Result<Option<Versioned>, StoreError> {
         let now = self.now();
         if key.class() != KeyClass::Account {
-            return Ok(self.shared.rows().get(key, now.monotonic));
+            return Ok(self.shared.rows.lock().get(key, now.monotonic));
         }
         let key = key.clone();
         self.blocking(move |shared| {
@@ -163,7 +164,7 @@ impl Store for RedbStore {
     ) -> Result<Vec<(StoreKey, Versioned)>, StoreError> {
         let (now, limit) = (self.now(), limit.min(MAX_LIST));
         if class != KeyClass::Account {
-            return Ok(self.shared.rows().list((tag, class), prefix, after, limit, now.monotonic));
+            return Ok(self.shared.rows.lock().list((tag, class), prefix, after, limit, now.monotonic));
         }
         let (tag, prefix, after) = (tag.to_owned(), prefix.to_owned(), after.map(str::to_owned));
         self.blocking(move |shared| {
@@ -190,7 +191,7 @@ impl fmt::Debug for RedbStore {
 impl Shared {
     /// A batch without accounts.
     fn write_rows(&self, ops: Vec<Op>, now: Duration) -> Result<(), StoreError> {
-        let mut rows = self.rows();
+        let mut rows = self.rows.lock();
         let decisions = decide_all(&ops, |key| Ok::<_, StoreError>(rows.version(key, now)))??;
         rows.apply(ops.into_iter().zip(decisions), now);
         Ok(())
@@ -200,7 +201,7 @@ impl Shared {
     fn write_accounts(&self, ops: Vec<Op>, now: Now) -> Result<(), StoreError> {
         let is_account = |op: &Op| op.key().class() == KeyClass::Account;
         // Only a mixed batch makes readers of the in-memory rows wait for the disk.
-        let mut rows = if ops.iter().all(is_account) { None } else { Some(self.rows()) };
+        let mut rows = if ops.iter().all(is_account) { None } else { Some(self.rows.lock()) };
         let decisions = self.file.write(|tx| {
             let decisions = {
                 let accounts = tx.open_table(ACCOUNTS)?;
@@ -223,10 +224,6 @@ impl Shared {
             rows.apply(ops.into_iter().zip(decisions).filter(|(op, _)| !is_account(op)), now.monotonic);
         }
         Ok(())
-    }
-
-    fn rows(&self) -> MutexGuard<'_, Rows> {
-        self.rows.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

@@ -7,11 +7,13 @@
 //! A message over a cut link vanishes without an error, as on a real network.
 
 use std::collections::{BTreeMap, HashSet, VecDeque};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::panic::{RefUnwindSafe, UnwindSafe};
+use std::sync::Arc;
 use std::time::Duration;
 
 use async_trait::async_trait;
 use bytes::Bytes;
+use parking_lot::Mutex;
 use tokio::sync::{Notify, oneshot};
 use tokio::time::{Instant, sleep_until, timeout_at};
 use voting_core::seams::transport::MAX_MESSAGE_BYTES;
@@ -28,7 +30,7 @@ const MAX_WAIT: Duration = Duration::from_secs(86_400);
 #[derive(Debug, Clone)]
 pub struct MemoryNetwork {
     inbox_messages: usize,
-    shared: Arc<Mutex<Switch>>,
+    switch: Arc<Mutex<Switch>>,
 }
 
 #[derive(Debug, Default)]
@@ -53,7 +55,7 @@ struct Content {
 impl Inbox {
     /// Queues a message. Returns `false` if the inbox is full.
     fn put(&self, envelope: Envelope, taken: Option<oneshot::Sender<()>>, most: usize) -> bool {
-        let mut content = self.content();
+        let mut content = self.content.lock();
         if content.messages.len() >= most || content.bytes + envelope.bytes.len() > INBOX_BYTES {
             return false;
         }
@@ -67,7 +69,7 @@ impl Inbox {
     async fn next(&self) -> Result<Envelope, TransportError> {
         loop {
             {
-                let mut content = self.content();
+                let mut content = self.content.lock();
                 if content.closed {
                     self.changed.notify_one(); // others may wait on the same endpoint
                     return Err(TransportError::Closed);
@@ -88,12 +90,8 @@ impl Inbox {
     }
 
     fn close(&self) {
-        *self.content() = Content { closed: true, ..Content::default() };
+        *self.content.lock() = Content { closed: true, ..Content::default() };
         self.changed.notify_one();
-    }
-
-    fn content(&self) -> MutexGuard<'_, Content> {
-        self.content.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -102,6 +100,10 @@ impl Default for MemoryNetwork {
         Self::new()
     }
 }
+
+// Callers may use it across `catch_unwind`, which `parking_lot` locks alone would forbid.
+impl UnwindSafe for MemoryNetwork {}
+impl RefUnwindSafe for MemoryNetwork {}
 
 impl MemoryNetwork {
     /// Creates an empty network.
@@ -113,14 +115,14 @@ impl MemoryNetwork {
     /// Creates a network whose inboxes each hold up to `messages` messages.
     #[must_use]
     pub fn with_inboxes(messages: usize) -> Self {
-        Self { inbox_messages: messages, shared: Arc::default() }
+        Self { inbox_messages: messages, switch: Arc::default() }
     }
 
     /// Creates a node's endpoint. An existing one with that name is closed, as in a restart.
     #[must_use]
     pub fn join(&self, name: NodeName) -> MemoryTransport {
         let inbox = Arc::new(Inbox::default());
-        if let Some(former) = self.switch().inboxes.insert(name.clone(), Arc::clone(&inbox)) {
+        if let Some(former) = self.switch.lock().inboxes.insert(name.clone(), Arc::clone(&inbox)) {
             former.close();
         }
         MemoryTransport { name, network: self.clone(), inbox }
@@ -128,14 +130,14 @@ impl MemoryNetwork {
 
     /// Closes a node's endpoint and discards its inbox, as in a crash.
     pub fn close(&self, name: &NodeName) {
-        if let Some(inbox) = self.switch().inboxes.remove(name) {
+        if let Some(inbox) = self.switch.lock().inboxes.remove(name) {
             inbox.close();
         }
     }
 
     /// Drops all future messages from one node to another.
     pub fn cut_one_way(&self, from: &NodeName, to: &NodeName) {
-        self.switch().cut.insert((from.clone(), to.clone()));
+        self.switch.lock().cut.insert((from.clone(), to.clone()));
     }
 
     /// Drops all future messages between two nodes.
@@ -146,7 +148,7 @@ impl MemoryNetwork {
 
     /// Cuts a node's links to all nodes that have joined so far.
     pub fn isolate(&self, name: &NodeName) {
-        let others: Vec<_> = self.switch().inboxes.keys().filter(|other| *other != name).cloned().collect();
+        let others: Vec<_> = self.switch.lock().inboxes.keys().filter(|other| *other != name).cloned().collect();
         for other in &others {
             self.cut(name, other);
         }
@@ -154,18 +156,14 @@ impl MemoryNetwork {
 
     /// Restores both directions between two nodes.
     pub fn heal(&self, one: &NodeName, other: &NodeName) {
-        let mut switch = self.switch();
+        let mut switch = self.switch.lock();
         switch.cut.remove(&(one.clone(), other.clone()));
         switch.cut.remove(&(other.clone(), one.clone()));
     }
 
     /// Restores every link.
     pub fn heal_all(&self) {
-        self.switch().cut.clear();
-    }
-
-    fn switch(&self) -> MutexGuard<'_, Switch> {
-        self.shared.lock().unwrap_or_else(PoisonError::into_inner)
+        self.switch.lock().cut.clear();
     }
 }
 
@@ -177,9 +175,13 @@ pub struct MemoryTransport {
     inbox: Arc<Inbox>,
 }
 
+// Callers may use it across `catch_unwind`, which `parking_lot` locks alone would forbid.
+impl UnwindSafe for MemoryTransport {}
+impl RefUnwindSafe for MemoryTransport {}
+
 impl MemoryTransport {
     fn check(&self, bytes: &Bytes) -> Result<(), TransportError> {
-        if self.inbox.content().closed {
+        if self.inbox.content.lock().closed {
             return Err(TransportError::Closed);
         }
         if bytes.len() > MAX_MESSAGE_BYTES {
@@ -197,7 +199,7 @@ impl MemoryTransport {
     ) -> Result<(), TransportError> {
         self.check(&bytes)?;
         let inbox = {
-            let switch = self.network.switch();
+            let switch = self.network.switch.lock();
             let inbox = switch.inboxes.get(to).ok_or_else(|| TransportError::UnknownNode(to.clone()))?;
             if switch.cut.contains(&(self.name.clone(), to.clone())) {
                 return Ok(());
@@ -221,7 +223,7 @@ impl Transport for MemoryTransport {
 
     async fn broadcast(&self, kind: MessageKind, bytes: Bytes) -> Result<(), TransportError> {
         self.check(&bytes)?;
-        let others: Vec<_> = self.network.switch().inboxes.keys().filter(|other| **other != self.name).cloned().collect();
+        let others: Vec<_> = self.network.switch.lock().inboxes.keys().filter(|other| **other != self.name).cloned().collect();
         for other in &others {
             let _ = self.post(other, kind, bytes.clone(), None); // best effort: skip a node whose inbox is full
         }
@@ -253,7 +255,7 @@ impl Transport for MemoryTransport {
 
 impl Drop for MemoryTransport {
     fn drop(&mut self) {
-        let mut switch = self.network.switch();
+        let mut switch = self.network.switch.lock();
         // Do not remove a newer endpoint with the same name.
         if switch.inboxes.get(&self.name).is_some_and(|inbox| Arc::ptr_eq(inbox, &self.inbox)) {
             switch.inboxes.remove(&self.name);

@@ -5,13 +5,14 @@
 
 use std::collections::{HashMap, VecDeque};
 use std::fmt;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use async_trait::async_trait;
 use borsh::{BorshDeserialize, BorshSerialize};
 use bytes::Bytes;
+use parking_lot::Mutex;
 use tokio::sync::{Notify, Semaphore, oneshot};
 use tokio::time::timeout;
 use tracing::debug;
@@ -64,21 +65,13 @@ struct Inbox {
 }
 
 impl Shared {
-    fn inbox(&self) -> MutexGuard<'_, Inbox> {
-        self.inbox.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
-    fn waiting(&self) -> MutexGuard<'_, HashMap<u64, oneshot::Sender<()>>> {
-        self.waiting.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     fn put(&self, published: &[u8]) {
         match borsh::from_slice::<Frame>(published) {
             Ok(Frame::Message { from, kind, ack_id, bytes }) if from != self.name.0 => {
                 let Some(kind) = MessageKind::from_number(kind) else {
                     return debug!(%from, kind, "a message of an unknown kind");
                 };
-                let mut inbox = self.inbox();
+                let mut inbox = self.inbox.lock();
                 if inbox.messages.len() >= INBOX_MESSAGES || inbox.bytes + bytes.len() > INBOX_BYTES {
                     return debug!(%from, "the inbox is full; a message is lost");
                 }
@@ -89,7 +82,7 @@ impl Shared {
             }
             Ok(Frame::Message { .. }) => {} // our own broadcast
             Ok(Frame::Ack(number)) => {
-                if let Some(waiting) = self.waiting().remove(&number) {
+                if let Some(waiting) = self.waiting.lock().remove(&number) {
                     let _ = waiting.send(()); // the sender may have stopped waiting
                 }
             }
@@ -103,7 +96,7 @@ struct PendingAck<'a>(&'a Shared, u64);
 
 impl Drop for PendingAck<'_> {
     fn drop(&mut self) {
-        self.0.waiting().remove(&self.1);
+        self.0.waiting.lock().remove(&self.1);
     }
 }
 
@@ -135,8 +128,8 @@ impl RedisTransport {
     /// Leaves the network. Later calls return [`TransportError::Closed`].
     pub fn close(&self) {
         self.shared.is_closed.store(true, Ordering::Release);
-        self.subscriptions.lock().unwrap_or_else(PoisonError::into_inner).clear();
-        *self.shared.inbox() = Inbox::default();
+        self.subscriptions.lock().clear();
+        *self.shared.inbox.lock() = Inbox::default();
         self.shared.changed.notify_one();
     }
 
@@ -218,7 +211,7 @@ impl Transport for RedisTransport {
         self.check(&bytes)?;
         let number = self.shared.next.fetch_add(1, Ordering::Relaxed);
         let (taken, waiting) = oneshot::channel();
-        self.shared.waiting().insert(number, taken);
+        self.shared.waiting.lock().insert(number, taken);
         let _pending = PendingAck(&self.shared, number);
         let asking = async {
             self.send_message(to, kind, Some(number), &bytes).await?;
@@ -238,7 +231,7 @@ impl Transport for RedisTransport {
                 return Err(TransportError::Closed);
             }
             let next = {
-                let mut inbox = self.shared.inbox();
+                let mut inbox = self.shared.inbox.lock();
                 let next = inbox.messages.pop_front();
                 if let Some((envelope, _)) = &next {
                     inbox.bytes -= envelope.bytes.len();

@@ -17,12 +17,13 @@ use std::collections::{BTreeMap, HashMap};
 use std::fmt;
 use std::io;
 use std::net::SocketAddr;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use async_trait::async_trait;
 use bytes::{Bytes, BytesMut};
+use parking_lot::Mutex;
 use thiserror::Error;
 use tokio::io::{AsyncBufReadExt as _, AsyncRead, AsyncWrite, BufReader};
 use tokio::net::{TcpListener, TcpStream};
@@ -35,6 +36,7 @@ use voting_core::crypto::{PublicKey, SigningKey};
 use voting_core::seams::transport::MAX_MESSAGE_BYTES;
 use voting_core::seams::{Envelope, MessageKind, NodeName, Transport, TransportError};
 
+use crate::shutdown;
 pub(crate) use frame::Frame;
 use identity::Identity;
 use idle::IdleTimeoutReader;
@@ -144,18 +146,12 @@ struct Shared {
     closed: watch::Sender<bool>,
 }
 
-impl Shared {
-    fn pending_acks(&self) -> MutexGuard<'_, HashMap<u64, oneshot::Sender<()>>> {
-        self.pending_acks.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-}
-
 /// Unregisters an expected acknowledgement when dropped.
 struct PendingAck<'a>(&'a Shared, u64);
 
 impl Drop for PendingAck<'_> {
     fn drop(&mut self) {
-        self.0.pending_acks().remove(&self.1);
+        self.0.pending_acks.lock().remove(&self.1);
     }
 }
 
@@ -213,7 +209,7 @@ impl DirectTransport {
     /// Closes all connections and frees the port. Later calls return [`TransportError::Closed`].
     pub async fn close(&self) {
         self.shared.closed.send_replace(true);
-        let mut tasks = std::mem::take(&mut *self.tasks.lock().unwrap_or_else(PoisonError::into_inner));
+        let mut tasks = std::mem::take(&mut *self.tasks.lock());
         tasks.shutdown().await;
     }
 
@@ -274,7 +270,7 @@ impl Transport for DirectTransport {
     ) -> Result<(), TransportError> {
         let number = self.shared.next.fetch_add(1, Ordering::Relaxed).max(1);
         let (taken, waiting) = oneshot::channel();
-        self.shared.pending_acks().insert(number, taken);
+        self.shared.pending_acks.lock().insert(number, taken);
         let _pending = PendingAck(&self.shared, number);
         self.post(to, kind, number, bytes)?;
         let mut closed = self.shared.closed.subscribe();
@@ -283,7 +279,7 @@ impl Transport for DirectTransport {
                 Ok(Ok(())) => Ok(()),
                 _ => Err(TransportError::NotAcknowledged { to: to.clone(), after: patience }),
             },
-            () = told(&mut closed) => Err(TransportError::Closed),
+            () = shutdown::requested(&mut closed) => Err(TransportError::Closed),
         }
     }
 
@@ -291,7 +287,7 @@ impl Transport for DirectTransport {
         let mut closed = self.shared.closed.subscribe();
         let (envelope, ack_id, _room) = tokio::select! {
             biased;
-            () = told(&mut closed) => return Err(TransportError::Closed),
+            () = shutdown::requested(&mut closed) => return Err(TransportError::Closed),
             // Both the lock and `recv` are cancel-safe, so no message is lost.
             received = async { self.inbox.lock().await.recv().await } => received.ok_or(TransportError::Closed)?,
         };
@@ -302,10 +298,6 @@ impl Transport for DirectTransport {
         }
         Ok(envelope)
     }
-}
-
-async fn told(closed: &mut watch::Receiver<bool>) {
-    let _ = closed.wait_for(|closed| *closed).await; // gone is as good as closed
 }
 
 /// Accepts connections until the transport is closed.
@@ -432,7 +424,7 @@ async fn read_frames<R: AsyncRead + Unpin>(shared: &Shared, peer: &Peer, read: R
                 }
             }
             Frame::Ack(number) => {
-                if let Some(pending_acks) = shared.pending_acks().remove(&number) {
+                if let Some(pending_acks) = shared.pending_acks.lock().remove(&number) {
                     let _ = pending_acks.send(()); // the sender may have stopped waiting
                 }
             }

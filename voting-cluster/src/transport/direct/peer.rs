@@ -1,9 +1,9 @@
 //! A peer's send queue and link status.
 
 use std::collections::VecDeque;
-use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
+use parking_lot::Mutex;
 use tokio::sync::{Notify, watch};
 use tokio::time::Instant;
 use voting_core::seams::NodeName;
@@ -68,23 +68,19 @@ impl Peer {
         Self { name, queue: Mutex::default(), changed: Notify::new(), current: watch::Sender::new(0), status: Mutex::new(status) }
     }
 
-    fn queue(&self) -> MutexGuard<'_, Queue> {
-        self.queue.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     pub(super) fn update_status(&self, change: impl FnOnce(&mut LinkStatus)) {
-        change(&mut self.status.lock().unwrap_or_else(PoisonError::into_inner));
+        change(&mut self.status.lock());
     }
 
     pub(super) fn status(&self) -> LinkStatus {
-        let mut status = self.status.lock().unwrap_or_else(PoisonError::into_inner).clone();
-        status.waiting = self.queue().messages.len();
+        let mut status = self.status.lock().clone();
+        status.waiting = self.queue.lock().messages.len();
         status
     }
 
     /// Queues a message. Returns `false` if the queue is full.
     pub(super) fn put(&self, frame: Frame) -> bool {
-        let mut queue = self.queue();
+        let mut queue = self.queue.lock();
         self.forget_stale(&mut queue);
         if queue.messages.len() >= QUEUE_MESSAGES || queue.bytes + frame.len() > QUEUE_BYTES {
             return false;
@@ -98,7 +94,7 @@ impl Peer {
 
     /// Puts an acknowledgement, ping or pong before all messages.
     pub(super) fn put_control(&self, frame: Frame) {
-        let mut queue = self.queue();
+        let mut queue = self.queue.lock();
         // With a backlog this long, the senders have stopped waiting for acknowledgements.
         if queue.control.len() < QUEUE_MESSAGES {
             queue.control.push_back(frame);
@@ -109,7 +105,7 @@ impl Peer {
 
     /// The next frame to write.
     pub(super) fn next(&self) -> Option<Frame> {
-        let mut queue = self.queue();
+        let mut queue = self.queue.lock();
         if let Some(control) = queue.control.pop_front() {
             return Some(control);
         }
@@ -120,7 +116,7 @@ impl Peer {
 
     /// Prepares for a new connection: drops control frames and stale messages.
     pub(super) fn reset_queue(&self) {
-        let mut queue = self.queue();
+        let mut queue = self.queue.lock();
         queue.control.clear();
         self.forget_stale(&mut queue);
     }
