@@ -6,6 +6,7 @@
 //!  BallotQueue ─▶ node/intake ─▶ mempool ─▶ node/propose ─▶ consensus ─▶ node/finalize ─▶ node/publish ─▶ Replica
 //! ```
 
+mod apply;
 pub mod archive;
 pub mod boards;
 pub mod clock;
@@ -28,6 +29,7 @@ pub mod replica;
 pub mod scratch;
 pub mod shutdown;
 pub mod store;
+mod task;
 #[cfg(feature = "testing")]
 pub mod testing;
 pub mod transport;

@@ -11,16 +11,16 @@ use voting_core::seams::{Archives, Ledger};
 use voting_core::state::{ElectionState, LedgerState};
 
 use super::faults::{DamagedArchives, fault_reporter};
+use super::rebuild::replay_election;
 use crate::boards::{Board, Boards};
-use crate::node::{blocking, replay_election};
 use crate::replica::Replica;
+use crate::task::blocking;
 
 /// The retry delay doubles from the minimum to the maximum: a disk stays full for a while, and each attempt fills it again.
 const MIN_RETRY_DELAY: Duration = Duration::from_secs(1);
 const MAX_RETRY_DELAY: Duration = Duration::from_secs(600);
 
 /// Maintains the archives of one ledger. A failure is not fatal: the election stays in memory.
-#[derive(Clone)]
 pub(crate) struct Archiver {
     ledger: Arc<dyn Ledger>,
     archives: Arc<dyn Archives>,

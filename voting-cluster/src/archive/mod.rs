@@ -9,6 +9,7 @@
 mod archiver;
 mod faults;
 mod folder;
+mod rebuild;
 
 pub(crate) use archiver::Archiver;
 pub use faults::unless_damaged;

@@ -1,100 +1,27 @@
 //! One authority as a process.
 
-use std::path::PathBuf;
 use std::sync::Arc;
 
-use thiserror::Error;
 use tokio::sync::watch;
 use tokio::task::JoinSet;
 use tracing::{info, warn};
-use voting_core::crypto::PublicKey;
 use voting_core::epoch::{Epoch, Genesis};
-use voting_core::ids::PartitionId;
-use voting_core::seams::{Ledger as _, LedgerError, NodeName, Store, Transport};
+use voting_core::seams::{Ledger as _, NodeName, Store, Transport};
 
-use super::config::{ConfigError, NodeSettings, read_genesis};
-use super::keys::{KeyFileError, read_key};
+use super::config::{NodeSettings, read_genesis};
+use super::error::DeployError;
+use super::keys::read_key;
+use super::layout::{FIRST_START, LEDGER_FILE, PARTITION, QUEUE};
 use super::{directory, links};
 use crate::clock::{OffsetClock, SystemClock};
-use crate::embedded::QUEUE_CAPACITY;
 use crate::leadership::{DEFAULT_LEASE, Leadership, Leading};
 use crate::ledger::RedbLedger;
 use crate::membership::{Announcement, Build, Health, Member};
 use crate::node::{NoHooks, Node, NodeConfig, NodeError, NodeSeams};
 use crate::projection::Projector;
-use crate::queue::{DEFAULT_BUCKETS, QueueLayout, Share};
-use crate::redis::{RedisBackends, RedisError};
-use crate::transport::{DirectError, DirectTransport};
-
-/// The only partition that deployed processes use.
-pub(super) const PARTITION: PartitionId = PartitionId(0);
-
-/// The queue layout that all processes of a network share.
-pub(super) const QUEUE: QueueLayout = QueueLayout { partition: PARTITION, buckets: DEFAULT_BUCKETS, capacity: QUEUE_CAPACITY };
-
-/// The marker file in the data folder of an authority whose key has never voted. `voting cluster init` creates it, and the first
-/// start deletes it.
-pub(super) const FIRST_START: &str = "first-start";
-
-/// Why a process does not start, or why it stopped.
-#[derive(Debug, Error)]
-#[non_exhaustive]
-pub enum DeployError {
-    /// The configuration is invalid.
-    #[error(transparent)]
-    Config(#[from] ConfigError),
-    /// A key file cannot be used.
-    #[error(transparent)]
-    Key(#[from] KeyFileError),
-    /// The key is not in the genesis, and the configuration has no `name`.
-    #[error("the key in {path} ({key}) is not the key of an authority in the genesis; one that joins later states its `name`")]
-    NotAnAuthority {
-        /// The key file.
-        path: PathBuf,
-        /// The public key.
-        key: PublicKey,
-    },
-    /// A folder cannot be created or changed.
-    #[error("the folder {path}: {source}")]
-    Folder {
-        /// The path.
-        path: PathBuf,
-        /// The I/O error.
-        source: std::io::Error,
-    },
-    /// The ledger cannot be opened.
-    #[error("the ledger in {path}: {source}")]
-    Ledger {
-        /// The ledger file.
-        path: PathBuf,
-        /// The cause.
-        source: LedgerError,
-    },
-    /// An authority without an address.
-    #[error("links.addresses has no address of {name}")]
-    NoAddress {
-        /// The authority's name.
-        name: String,
-    },
-    /// An address is configured for an unknown authority.
-    #[error("links.addresses names `{name}`, which is neither an authority of the genesis nor in links.joined")]
-    UnknownAuthority {
-        /// The name.
-        name: String,
-    },
-    /// The direct links cannot be set up.
-    #[error(transparent)]
-    Links(#[from] DirectError),
-    /// Redis failed.
-    #[error(transparent)]
-    Redis(#[from] RedisError),
-    /// The node failed.
-    #[error(transparent)]
-    Node(#[from] NodeError),
-    /// The follower failed.
-    #[error(transparent)]
-    Follow(#[from] crate::follow::FollowerError),
-}
+use crate::queue::Share;
+use crate::redis::RedisBackends;
+use crate::transport::DirectTransport;
 
 /// A running authority.
 #[derive(Debug)]
@@ -128,7 +55,7 @@ impl Authority {
             keys.push(read_key(path)?);
         }
         std::fs::create_dir_all(&settings.data).map_err(|source| DeployError::Folder { path: settings.data.clone(), source })?;
-        let path = settings.data.join("ledger.redb");
+        let path = settings.data.join(LEDGER_FILE);
         let opened = RedbLedger::open(&path, genesis.chain_id(PARTITION), &name);
         let ledger = Arc::new(opened.map_err(|source| DeployError::Ledger { path, source })?);
 

@@ -49,8 +49,8 @@ impl BackupSettings {
 
 #[cfg(test)]
 mod tests {
-    use super::super::config::{GatewaySettings, Overrides};
     use super::*;
+    use crate::deploy::{GatewaySettings, Overrides};
 
     const GATEWAY: &str = r#"
         name = "gateway-0"

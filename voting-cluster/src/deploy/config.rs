@@ -7,10 +7,7 @@ use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use config::{Config, Environment, File, FileFormat};
-use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
-use thiserror::Error;
 use voting_core::board::VerifierKey;
 use voting_core::codec::Canonical as _;
 use voting_core::crypto::PublicKey;
@@ -18,72 +15,12 @@ use voting_core::election::{Trustee, Trustees};
 use voting_core::epoch::Genesis;
 
 use super::backup::BackupSettings;
+use super::error::ConfigError;
+use super::loader::{Overrides, load, resolve};
 use super::mail::SmtpSettings;
-use super::serve::check_public_url;
+use super::public_url::check_public_url;
 use crate::clock::ClockConfig;
-use crate::redis::{Namespace, RedisConfig, RedisConfigError};
-
-/// Prefix and separator of variables in the environment.
-const PREFIX: &str = "VOTING";
-const SEPARATOR: &str = "__";
-/// Settings that are lists: in the environment they are separated by commas.
-const LISTS: [&str; 4] = ["redis.servers", "allowed_origins", "witnesses", "trusted_proxies"];
-
-/// Why a configuration cannot be used.
-#[derive(Debug, Error)]
-#[non_exhaustive]
-pub enum ConfigError {
-    /// The file cannot be read.
-    #[error("the configuration {path}: {source}")]
-    File {
-        /// The path.
-        path: PathBuf,
-        /// The I/O error.
-        source: std::io::Error,
-    },
-    /// A setting is missing, unknown or invalid.
-    #[error("the configuration {path}: {reason}")]
-    Setting {
-        /// The file.
-        path: PathBuf,
-        /// Which setting, and what is wrong with it.
-        reason: String,
-    },
-    /// An override that is not of the form KEY=VALUE.
-    #[error("`{0}` sets nothing: write KEY=VALUE, as in redis.namespace=voting")]
-    Override(String),
-    /// The Redis addresses or the namespace are invalid.
-    #[error("redis: {0}")]
-    Redis(#[from] RedisConfigError),
-    /// The genesis is unreadable or invalid.
-    #[error("the genesis {path}: {reason}")]
-    Genesis {
-        /// The path.
-        path: PathBuf,
-        /// The cause.
-        reason: String,
-    },
-}
-
-/// Settings given on the command line, as `KEY=VALUE`.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Overrides(Vec<(String, String)>);
-
-impl Overrides {
-    /// Parses `KEY=VALUE` pairs.
-    ///
-    /// # Errors
-    /// [`ConfigError::Override`] with the first malformed pair.
-    pub fn parse<S: AsRef<str>>(pairs: impl IntoIterator<Item = S>) -> Result<Self, ConfigError> {
-        let split = |pair: S| {
-            let pair = pair.as_ref();
-            let found = pair.split_once('=').filter(|(key, _)| !key.trim().is_empty());
-            let (key, value) = found.ok_or_else(|| ConfigError::Override(pair.chars().take(60).collect()))?;
-            Ok((key.trim().to_owned(), value.trim().to_owned()))
-        };
-        pairs.into_iter().map(split).collect::<Result<_, _>>().map(Self)
-    }
-}
+use crate::redis::{Namespace, RedisConfig};
 
 /// The `[redis]` section of a configuration.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -271,6 +208,27 @@ pub struct GatewaySettings {
     pub backup: Option<BackupSettings>,
 }
 
+/// Settings for mailing links from a machine without a gateway. Other keys are ignored, so a `voting serve` file works too.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct MailingSettings {
+    /// The public URL of the server.
+    pub public_url: String,
+    /// The mail server.
+    pub mail: SmtpSettings,
+}
+
+impl MailingSettings {
+    /// Reads the settings.
+    ///
+    /// # Errors
+    /// [`ConfigError`] naming the file and the setting.
+    pub fn load(path: &Path, overrides: &Overrides) -> Result<Self, ConfigError> {
+        let mut settings: Self = load(path, overrides)?;
+        check_and_resolve(path, Some(&settings.public_url), None, Some(&mut settings.mail), None)?;
+        Ok(settings)
+    }
+}
+
 /// The trustees of an office.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -359,35 +317,6 @@ fn yes() -> bool {
 
 fn default_office() -> String {
     "Election office".to_owned()
-}
-
-/// Reads a settings file, then applies the environment and the overrides.
-pub(super) fn load<T: DeserializeOwned>(path: &Path, overrides: &Overrides) -> Result<T, ConfigError> {
-    let text = std::fs::read_to_string(path).map_err(|source| ConfigError::File { path: path.to_owned(), source })?;
-    let setting = |error: config::ConfigError| ConfigError::Setting { path: path.to_owned(), reason: error.to_string() };
-    let mut environment =
-        Environment::with_prefix(PREFIX).prefix_separator(SEPARATOR).separator(SEPARATOR).try_parsing(true).list_separator(",");
-    for list in LISTS {
-        environment = environment.with_list_parse_key(list);
-    }
-    let mut builder = Config::builder().add_source(File::from_str(&text, FileFormat::Toml)).add_source(environment);
-    for (key, value) in &overrides.0 {
-        builder = if LISTS.contains(&key.as_str()) {
-            let items: Vec<String> = value.split(',').map(|item| item.trim().to_owned()).collect();
-            builder.set_override(key, items).map_err(setting)?
-        } else {
-            builder.set_override(key, value.as_str()).map_err(setting)?
-        };
-    }
-    builder.build().and_then(Config::try_deserialize).map_err(setting)
-}
-
-/// Resolves `paths` relative to the folder of `file`.
-pub(super) fn resolve(file: &Path, paths: &mut [&mut PathBuf]) {
-    let folder = file.parent().unwrap_or(Path::new("."));
-    for path in paths {
-        **path = folder.join(&**path);
-    }
 }
 
 impl ClusterSettings {

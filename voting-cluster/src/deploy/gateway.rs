@@ -7,9 +7,10 @@ use voting_core::epoch::Genesis;
 use voting_core::ids::PartitionId;
 use voting_core::seams::{BallotQueue, Clock, Ledger, LockManager, NodeName, Store, Transport};
 
-use super::authority::{DeployError, PARTITION, QUEUE};
 use super::config::{GatewaySettings, read_genesis};
+use super::error::DeployError;
 use super::keys::read_key;
+use super::layout::{PARTITION, QUEUE};
 use super::links;
 use crate::clock::{OffsetClock, SyncedClock, SystemClock};
 use crate::follow::{Follower, FollowerConfig, FollowerSeams};

@@ -8,8 +8,9 @@ use std::path::{Path, PathBuf};
 use voting_core::crypto::PublicKey;
 
 use super::config::{AuthorityLinks, NodeSettings};
+use super::error::PlanError;
 use super::keys::{generate_key, write_key};
-use super::plan::{PlanError, mark_first_start, write_settings};
+use super::plan::{mark_first_start, write_settings};
 
 /// An authority that is about to join.
 #[derive(Debug, Clone)]

@@ -6,8 +6,8 @@ use voting_core::crypto::{PublicKey, SigningKey};
 use voting_core::epoch::Genesis;
 use voting_core::seams::NodeName;
 
-use super::authority::DeployError;
 use super::config::{AuthorityLinks, GatewayLinks};
+use super::error::DeployError;
 use crate::transport::{DirectConfig, DirectPeer};
 
 /// Links of an authority; every other authority needs an address.

@@ -4,8 +4,6 @@ use std::path::{Path, PathBuf};
 
 use serde::{Deserialize, Serialize};
 
-use super::config::{ConfigError, Overrides, check_and_resolve, load};
-
 /// The mail server through which mails go out: the section `[mail]` of a configuration.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -57,27 +55,6 @@ pub enum Security {
     Starttls,
     /// None: only for a server on this machine.
     None,
-}
-
-/// Settings for mailing links from a machine without a gateway. Other keys are ignored, so a `voting serve` file works too.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct MailingSettings {
-    /// The public URL of the server.
-    pub public_url: String,
-    /// The mail server.
-    pub mail: SmtpSettings,
-}
-
-impl MailingSettings {
-    /// Reads the settings.
-    ///
-    /// # Errors
-    /// [`ConfigError`] naming the file and the setting.
-    pub fn load(path: &Path, overrides: &Overrides) -> Result<Self, ConfigError> {
-        let mut settings: Self = load(path, overrides)?;
-        check_and_resolve(path, Some(&settings.public_url), None, Some(&mut settings.mail), None)?;
-        Ok(settings)
-    }
 }
 
 impl SmtpSettings {

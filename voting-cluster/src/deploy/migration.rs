@@ -5,25 +5,41 @@ use std::path::{Path, PathBuf};
 
 use voting_core::crypto::SigningKey;
 use voting_core::epoch::Authority;
-use voting_core::ids::PartitionId;
 
-use super::plan::{NetworkKeys, PlanError};
+use super::error::PlanError;
+use super::layout::{LEDGER_FILE, PARTITION};
+use super::plan::{NetworkFiles, NetworkKeys, Plan};
 use crate::embedded::{EmbeddedError, Identity, MOVED_MARKER};
 use crate::ledger::RedbLedger;
 
 /// The suffixes of the files that make up a ledger.
-const LEDGER: &str = "ledger.redb";
 const LEDGER_SUFFIXES: [&str; 2] = ["", ".identity"];
 
+impl Plan {
+    /// Migrates the embedded network in `data` into the empty folder `dir`, with its genesis, keys and ledgers.
+    ///
+    /// The plan's authorities, quorum, leader policy and name are ignored. The old process must have stopped, and cannot start
+    /// again in `data`: the same authorities in two places would contradict themselves.
+    ///
+    /// # Errors
+    /// [`PlanError`] naming the parameter or the file.
+    pub fn write_moved(&self, dir: &Path, data: &Path) -> Result<NetworkFiles, PlanError> {
+        let migration = Migration::begin(data, dir)?;
+        let written = self.write_network(dir, || Ok(migration.network()), |name, to| migration.copy_ledger(name, to))?;
+        migration.finish();
+        Ok(written)
+    }
+}
+
 /// A migration in progress. Its marker file stops the old folder from being started, and is removed if the migration fails.
-pub(super) struct Migration {
+struct Migration {
     data: PathBuf,
     identity: Identity,
     has_moved: bool,
 }
 
 impl Migration {
-    pub(super) fn begin(data: &Path, to: &Path) -> Result<Self, PlanError> {
+    fn begin(data: &Path, to: &Path) -> Result<Self, PlanError> {
         let identity = Identity::load(data)?;
         let path = data.join(MOVED_MARKER);
         fs::write(&path, format!("{}\n", to.display())).map_err(|source| PlanError::File { path, source })?;
@@ -31,29 +47,29 @@ impl Migration {
         // Opening a ledger fails while a running process has it locked.
         let genesis = &migration.identity.genesis;
         for Authority { name, .. } in &genesis.epoch.authorities {
-            let opened = RedbLedger::open(data.join(format!("{name}.redb")), genesis.chain_id(PartitionId(0)), name);
+            let opened = RedbLedger::open(data.join(format!("{name}.redb")), genesis.chain_id(PARTITION), name);
             drop(opened.map_err(|source| EmbeddedError::Ledger { name: name.clone(), source })?);
         }
         Ok(migration)
     }
 
-    pub(super) fn network(&self) -> NetworkKeys {
+    fn network(&self) -> NetworkKeys {
         let Identity { genesis, authorities, officer, registrar, pseudonym_secret } = self.identity.clone();
         let names = genesis.epoch.authorities.iter().map(|authority| authority.name.clone());
         let authorities = names.zip(authorities).collect();
         NetworkKeys { genesis, authorities, officer, registrar, pseudonyms: SigningKey::from_seed(pseudonym_secret) }
     }
 
-    pub(super) fn copy_ledger(&self, authority: &str, to: &Path) -> Result<(), PlanError> {
+    fn copy_ledger(&self, authority: &str, to: &Path) -> Result<(), PlanError> {
         for suffix in LEDGER_SUFFIXES {
             let from = self.data.join(format!("{authority}.redb{suffix}"));
-            let copied = fs::copy(&from, to.join(format!("{LEDGER}{suffix}")));
+            let copied = fs::copy(&from, to.join(format!("{LEDGER_FILE}{suffix}")));
             copied.map_err(|source| PlanError::File { path: from, source })?;
         }
         Ok(())
     }
 
-    pub(super) fn finish(mut self) {
+    fn finish(mut self) {
         self.has_moved = true;
     }
 }

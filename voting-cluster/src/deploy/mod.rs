@@ -10,28 +10,36 @@ mod authority;
 mod backup;
 mod config;
 mod directory;
+mod error;
 mod gateway;
 mod join;
 mod keys;
+mod layout;
 mod links;
+mod loader;
 mod mail;
 mod migration;
 mod plan;
+mod public_url;
 mod serve;
+mod systemd;
 
-pub use authority::{Authority, DeployError};
+pub use authority::Authority;
 pub use backup::BackupSettings;
 pub use config::{
-    AuthorityLinks, ClusterSettings, ConfigError, GatewayLinks, GatewaySettings, NodeSettings, Overrides, RedisSettings,
-    TrusteesSettings, read_genesis,
+    AuthorityLinks, ClusterSettings, GatewayLinks, GatewaySettings, MailingSettings, NodeSettings, RedisSettings, TrusteesSettings,
+    read_genesis,
 };
 pub use directory::{DirectoryEntry, coordinator_of, handovers_of, heartbeats_of};
+pub use error::{ConfigError, DeployError, PlanError};
 pub use gateway::GatewayParts;
 pub use join::{Newcomer, NewcomerFiles};
 pub use keys::{KeyFileError, generate_key, read_key, write_key};
-pub use mail::{MailingSettings, Security, SmtpSettings};
-pub use plan::{Messages, NetworkFiles, Plan, PlanError};
-pub use serve::{NewServer, ServeSettings, ServerFiles, check_public_url};
+pub use loader::Overrides;
+pub use mail::{Security, SmtpSettings};
+pub use plan::{Messages, NetworkFiles, Plan};
+pub use public_url::check_public_url;
+pub use serve::{NewServer, ServeSettings, ServerFiles};
 
 /// The former name of [`DirectoryEntry`].
 #[deprecated(note = "renamed to `DirectoryEntry`")]

@@ -9,23 +9,21 @@
 //! ```
 
 use std::collections::BTreeMap;
-use std::fmt;
 use std::fs;
 use std::io;
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 
-use thiserror::Error;
 use voting_core::crypto::SigningKey;
-use voting_core::epoch::{Authority, Epoch, EpochError, Genesis, LeaderPolicy, Officer, QuorumRule, Timers};
+use voting_core::epoch::{Authority, Epoch, Genesis, LeaderPolicy, Officer, QuorumRule, Timers};
 use voting_core::seams::Clock;
 
-use super::authority::FIRST_START;
-use super::config::{AuthorityLinks, ConfigError, GatewayLinks, GatewaySettings, NodeSettings, RedisSettings, proxies_here};
+use super::config::{AuthorityLinks, GatewayLinks, GatewaySettings, NodeSettings, RedisSettings, proxies_here};
+use super::error::PlanError;
 use super::keys::{KeyFileError, generate_key, write_key};
-use super::migration::Migration;
+use super::layout::FIRST_START;
+use super::systemd::Service;
 use crate::clock::ClockConfig;
-use crate::embedded::EmbeddedError;
 
 /// The content of the first-start marker.
 const FIRST_START_TEXT: &str = "\
@@ -68,44 +66,6 @@ pub enum Messages {
     Redis,
 }
 
-/// Why a plan was not written.
-#[derive(Debug, Error)]
-#[non_exhaustive]
-pub enum PlanError {
-    /// The number of authorities or the quorum is invalid.
-    #[error(transparent)]
-    Epoch(#[from] EpochError),
-    /// The number of gateways is out of range.
-    #[error("a network has between 1 and 100 gateways, not {0}")]
-    Gateways(usize),
-    /// A setting, such as a Redis address, is invalid.
-    #[error(transparent)]
-    Redis(#[from] ConfigError),
-    /// A key cannot be generated or written.
-    #[error(transparent)]
-    Key(#[from] KeyFileError),
-    /// The network uses direct links, but the newcomer has no listen address.
-    #[error("the network has direct links: say where the newcomer accepts them")]
-    NoListen,
-    /// The folder is not empty.
-    #[error("{0} is not empty; choose a new folder, so that no key is overwritten")]
-    NotEmpty(PathBuf),
-    /// The network that is to be moved cannot be read, or still runs.
-    #[error("the network cannot be moved: {0}")]
-    Moving(#[from] EmbeddedError),
-    /// A file that must not be overwritten.
-    #[error("{0} is there already, and stays as it is; choose a new folder")]
-    Exists(PathBuf),
-    /// A file cannot be written.
-    #[error("{path}: {source}")]
-    File {
-        /// The path.
-        path: PathBuf,
-        /// The I/O error.
-        source: io::Error,
-    },
-}
-
 /// The files that a [`Plan`] wrote.
 #[derive(Debug, Clone)]
 pub struct NetworkFiles {
@@ -124,20 +84,6 @@ impl Plan {
     /// [`PlanError`] naming the parameter or the file.
     pub fn write(&self, dir: &Path, clock: &dyn Clock) -> Result<NetworkFiles, PlanError> {
         self.write_network(dir, || self.generate_keys(clock), |_, _| Ok(()))
-    }
-
-    /// Migrates the embedded network in `data` into the empty folder `dir`, with its genesis, keys and ledgers.
-    ///
-    /// The plan's authorities, quorum, leader policy and name are ignored. The old process must have stopped, and cannot start
-    /// again in `data`: the same authorities in two places would contradict themselves.
-    ///
-    /// # Errors
-    /// [`PlanError`] naming the parameter or the file.
-    pub fn write_moved(&self, dir: &Path, data: &Path) -> Result<NetworkFiles, PlanError> {
-        let migration = Migration::begin(data, dir)?;
-        let written = self.write_network(dir, || Ok(migration.network()), |name, to| migration.copy_ledger(name, to))?;
-        migration.finish();
-        Ok(written)
     }
 
     /// Generates the keys and the genesis of a new network.
@@ -163,29 +109,25 @@ impl Plan {
     }
 
     /// `fill` writes the initial content of each authority's data folder.
-    fn write_network(
+    pub(super) fn write_network(
         &self,
         dir: &Path,
-        generate_keys: impl FnOnce() -> Result<NetworkKeys, PlanError>,
+        network_keys: impl FnOnce() -> Result<NetworkKeys, PlanError>,
         fill: impl Fn(&str, &Path) -> Result<(), PlanError>,
     ) -> Result<NetworkFiles, PlanError> {
         if self.gateways == 0 || self.gateways > 100 {
             return Err(PlanError::Gateways(self.gateways));
         }
         self.redis.to_config()?;
-        let file = |path: &Path| {
-            let path = path.to_owned();
-            move |source| PlanError::File { path, source }
-        };
-        fs::create_dir_all(dir).map_err(file(dir))?;
-        if fs::read_dir(dir).map_err(file(dir))?.next().is_some() {
+        fs::create_dir_all(dir).map_err(PlanError::file(dir))?;
+        if fs::read_dir(dir).map_err(PlanError::file(dir))?.next().is_some() {
             return Err(PlanError::NotEmpty(dir.to_owned()));
         }
         let (keys, services) = (dir.join("keys"), dir.join("systemd"));
         for folder in [&keys, &services] {
-            fs::create_dir(folder).map_err(file(folder))?;
+            fs::create_dir(folder).map_err(PlanError::file(folder))?;
         }
-        let NetworkKeys { genesis, authorities, officer, registrar, pseudonyms } = generate_keys()?;
+        let NetworkKeys { genesis, authorities, officer, registrar, pseudonyms } = network_keys()?;
         let office =
             [("officer", officer), ("registrar", registrar), ("pseudonyms", pseudonyms)].map(|(name, key)| (name.to_owned(), key));
         let office_name = genesis.network.clone();
@@ -197,7 +139,7 @@ impl Plan {
         let path = dir.join("genesis.json");
         let json =
             serde_json::to_vec_pretty(&genesis).map_err(|error| PlanError::File { path: path.clone(), source: error.into() })?;
-        fs::write(&path, json).map_err(file(&path))?;
+        fs::write(&path, json).map_err(PlanError::file(&path))?;
 
         let mut written = NetworkFiles { genesis, nodes: Vec::new(), gateways: Vec::new() };
         let addresses = |except: &str| -> BTreeMap<String, String> {
@@ -224,9 +166,9 @@ impl Plan {
             };
             written.nodes.push(write_settings(dir, name, "node", &settings)?);
             let data = dir.join(&settings.data);
-            fs::create_dir_all(&data).map_err(file(&data))?;
+            fs::create_dir_all(&data).map_err(PlanError::file(&data))?;
             fill(name, &data)?;
-            if fs::read_dir(&data).map_err(file(&data))?.next().is_none() {
+            if fs::read_dir(&data).map_err(PlanError::file(&data))?.next().is_none() {
                 mark_first_start(&data)?;
             }
         }
@@ -323,120 +265,4 @@ pub(super) fn write_settings<T: serde::Serialize>(
     };
     fs::write(&service, unit.to_string()).map_err(|source| refuse(&service, source))?;
     Ok(path)
-}
-
-/// An unprivileged systemd service that restarts after every crash.
-///
-/// Its writable folder must exist before it starts (systemd.exec, `ReadWritePaths=`), so privileged `ExecStartPre` steps create
-/// it.
-pub(super) struct Service {
-    pub(super) description: String,
-    /// The program and its arguments.
-    pub(super) command: Vec<String>,
-    pub(super) folder: String,
-    /// The only folder that it may write to.
-    pub(super) writes: String,
-}
-
-/// Quotes a word for a unit file (systemd.syntax, "Quoting"). `%%` is a literal `%`.
-fn unit_word(word: &str) -> String {
-    let escaped = word.replace('\\', r"\\").replace('"', "\\\"").replace('%', "%%");
-    if word.contains([' ', '\t', '\'', '"', ';']) { format!("\"{escaped}\"") } else { escaped }
-}
-
-/// Quotes a command argument. Only arguments expand `$`.
-fn unit_argument(word: &str) -> String {
-    unit_word(word).replace('$', "$$")
-}
-
-impl Service {
-    /// Returns `yes` unless the service's data or program is in one of these folders, as it is after `cargo install`.
-    fn can_hide(&self, hidden: &[&str]) -> &'static str {
-        let mut needed = self.command.iter().chain([&self.folder, &self.writes]).map(Path::new);
-        if needed.any(|path| hidden.iter().any(|folder| path.starts_with(folder))) { "no" } else { "yes" }
-    }
-}
-
-impl fmt::Display for Service {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { description, command, folder, writes } = self;
-        // A backslash at its end would join the next line to it.
-        let description = description.replace('\\', "/");
-        let program = command.iter().take(1).map(|word| unit_word(word));
-        let command = program.chain(command.iter().skip(1).map(|word| unit_argument(word))).collect::<Vec<_>>().join(" ");
-        let (made, writes, place) = (unit_argument(writes), unit_word(writes), folder.replace('%', "%%"));
-        let protect_home = self.can_hide(&["/home", "/root", "/run/user"]);
-        let private_tmp = self.can_hide(&["/tmp", "/var/tmp"]);
-        write!(
-            f,
-            "[Unit]\n\
-             Description={description}\n\
-             After=network-online.target\n\
-             Wants=network-online.target\n\
-             StartLimitIntervalSec=0\n\
-             \n\
-             [Service]\n\
-             User=voting\n\
-             WorkingDirectory={place}\n\
-             ExecStartPre=+mkdir -p {made}\n\
-             ExecStartPre=+chown voting: {made}\n\
-             ExecStart={command}\n\
-             Restart=always\n\
-             RestartSec=1\n\
-             TimeoutStopSec=30\n\
-             LimitNOFILE=65536\n\
-             NoNewPrivileges=yes\n\
-             ProtectSystem=strict\n\
-             ProtectHome={protect_home}\n\
-             PrivateTmp={private_tmp}\n\
-             ReadWritePaths={writes}\n\
-             \n\
-             [Install]\n\
-             WantedBy=multi-user.target\n"
-        )
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn unit(program: &str, folder: &str) -> String {
-        let command = vec![program.to_owned(), format!("{folder}/voting.toml")];
-        Service { description: r"Club\".to_owned(), command, folder: folder.to_owned(), writes: folder.to_owned() }.to_string()
-    }
-
-    #[test]
-    fn a_service_finds_its_folder_and_its_program_and_is_never_given_up() {
-        for (program, folder, lines) in [
-            ("/usr/bin/voting", "/srv/voting", "StartLimitIntervalSec=0\n\n[Service]"),
-            ("/usr/bin/voting", "/srv/$v", "ExecStartPre=+mkdir -p /srv/$$v\nExecStartPre=+chown voting: /srv/$$v\n"),
-            ("/usr/bin/voting", "/homeland", "ProtectHome=yes\nPrivateTmp=yes"),
-            ("/home/ada/.cargo/bin/voting", "/srv/voting", "ProtectHome=no\nPrivateTmp=yes"),
-            ("/usr/bin/voting", "/root", "ProtectHome=no\nPrivateTmp=yes"),
-            ("/usr/bin/voting", "/var/tmp/voting", "ProtectHome=yes\nPrivateTmp=no"),
-        ] {
-            assert!(unit(program, folder).contains(lines), "{program} in {folder}: {lines}");
-        }
-    }
-
-    #[cfg(target_os = "linux")]
-    #[test]
-    fn systemd_reads_a_service_as_it_is_meant() {
-        let dir = tempfile::Builder::new().prefix("a $b 100%").tempdir().unwrap();
-        let (folder, units) = (dir.path().to_str().unwrap(), tempfile::tempdir().unwrap());
-        let (program, service) = (format!("{folder}/voting"), units.path().join("voting.service"));
-        fs::copy("/bin/true", &program).unwrap();
-        fs::write(&service, unit(&program, folder)).unwrap();
-        let mut verify = std::process::Command::new("systemd-analyze");
-        // At debug level it prints the parsed unit.
-        let output = verify.arg("verify").arg(&service).env("SYSTEMD_LOG_LEVEL", "debug").output().expect("systemd is installed");
-        let (read, said) = (String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
-        assert!(output.status.success() && !said.contains(&format!("{}:", service.display())), "{said}");
-        for line in
-            [&format!("ReadWritePaths: {folder}\n"), &format!("WorkingDirectory: {folder}\n"), "After: network-online.target"]
-        {
-            assert!(read.contains(line), "{line} is not in {read}");
-        }
-    }
 }

@@ -17,13 +17,15 @@ use voting_core::seams::{Clock, Envelope, Ledger, LedgerBatch, LedgerError, Mess
 use voting_core::state::LedgerState;
 
 use super::{Blocks, Follow, REQUEST_INTERVAL, RefusedEntries, WINDOW_BLOCKS};
+use crate::apply::apply_block;
 use crate::clock::{ClockConfig, ClockMessage, SyncedClock, TICK, handle_time_response, request_time};
 use crate::inquiry::{Authorities, Inquiries};
 use crate::membership::{Member, Membership};
 use crate::mempool::Tip;
-use crate::node::{RecoveredState, blocking, names_of, replay};
+use crate::node::{RecoveredState, names_of, replay};
 use crate::replica::{Committed, Replica};
 use crate::shutdown;
+use crate::task::{blocking, join};
 
 /// The follower switches to the next authority after this long without a response.
 const SOURCE_TIMEOUT: Duration = Duration::from_millis(1_500);
@@ -199,13 +201,7 @@ impl Follower {
     /// The [`FollowerError`] that stopped it earlier, if any.
     pub async fn shutdown(self) -> Result<(), FollowerError> {
         let _ = self.stop.send(true); // it may have stopped by itself
-        match self.task.await {
-            Ok(result) => result,
-            Err(error) => match error.try_into_panic() {
-                Ok(panic) => std::panic::resume_unwind(panic),
-                Err(_) => Ok(()), // the runtime is going down
-            },
-        }
+        join(self.task).await
     }
 }
 
@@ -395,7 +391,7 @@ impl FollowerTask {
     async fn apply(&mut self, finalized: FinalizedBlock) -> Result<Committed, FollowerError> {
         let (height, hash) = (finalized.block.header.height, finalized.block.hash());
         let tip = self.tip.clone();
-        let applied = blocking(move || crate::node::apply_block(&tip, finalized)).await;
+        let applied = blocking(move || apply_block(&tip, finalized)).await;
         let committed = applied.map_err(|error| FollowerError::Diverged { height, hash, reason: error.to_string() })?;
         self.tip = Tip { hash, state: committed.state.clone() };
         Ok(committed)

@@ -40,8 +40,7 @@ pub(crate) use driver::names_of;
 #[cfg(feature = "testing")]
 pub(crate) use intake::SharedEntries;
 pub use publish::NoHooks;
-pub(crate) use recover::{RecoveredState, apply_block, replay, replay_election};
-pub(crate) use verify::blocking;
+pub(crate) use recover::{RecoveredState, replay};
 
 use crate::clock::{ClockConfig, SyncedClock};
 use crate::follow::Server;
@@ -50,6 +49,7 @@ use crate::leadership::Leading;
 use crate::membership::{LoadMeter, Member, Membership};
 use crate::mempool::Mempool;
 use crate::replica::{Committed, Replica};
+use crate::task::join;
 use seat::Seat;
 use tree::Tree;
 
@@ -426,16 +426,6 @@ impl Node {
     /// The [`NodeError`] that stopped it.
     pub async fn stopped(self) -> Result<(), NodeError> {
         join(self.task).await
-    }
-}
-
-async fn join(task: JoinHandle<Result<(), NodeError>>) -> Result<(), NodeError> {
-    match task.await {
-        Ok(result) => result,
-        Err(error) => match error.try_into_panic() {
-            Ok(panic) => std::panic::resume_unwind(panic),
-            Err(_) => Ok(()), // the runtime is going down
-        },
     }
 }
 

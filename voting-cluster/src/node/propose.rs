@@ -19,8 +19,8 @@ use voting_core::state::{ApplyError, Place};
 use super::Shared;
 use super::seat::Seat;
 use super::tree::Candidate;
-use super::verify::blocking;
 use crate::mempool::Tip;
+use crate::task::blocking;
 
 /// How far a block's timestamp may be ahead of this authority's clock.
 const MAX_CLOCK_SKEW: Duration = Duration::from_millis(500);

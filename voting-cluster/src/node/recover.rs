@@ -8,26 +8,21 @@
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
-use std::fmt::Display;
 use std::sync::Arc;
 
 use tracing::warn;
 use voting_core::archive::Archive;
-use voting_core::block::{Block, FinalizedBlock};
-use voting_core::codec::Canonical as _;
-use voting_core::entry::{Entry, VerifiedEntry};
+use voting_core::block::FinalizedBlock;
 use voting_core::ids::{BlockHash, ElectionId, Height};
 use voting_core::seams::{Ledger, LedgerError, LedgerHead};
-use voting_core::state::{ElectionState, LedgerState, Place, Position};
+use voting_core::state::LedgerState;
 
-use super::{NodeHooks, blocking};
+use super::NodeHooks;
+use crate::apply::{PAGE_BLOCKS, apply_block, apply_skipping, damaged};
 use crate::archive::Archiver;
-use crate::boards::{Board, Boards};
+use crate::boards::Boards;
 use crate::mempool::Tip;
 use crate::replica::Committed;
-
-/// Blocks read at a time.
-const PAGE_BLOCKS: usize = 64;
 
 /// The state recovered from a ledger.
 pub(crate) struct RecoveredState {
@@ -85,33 +80,6 @@ pub(crate) async fn replay(
     Ok(RecoveredState { tip, head, boards, archiver })
 }
 
-/// Recomputes an archived election and its board from the ledger.
-pub(crate) async fn replay_election(
-    ledger: &dyn Ledger,
-    genesis: LedgerState,
-    archive: &Archive,
-) -> Result<(Arc<ElectionState>, Board), LedgerError> {
-    let (id, last) = (archive.election().id(), *archive.heights().end());
-    let (mut boards, mut tip) = (Boards::new(genesis.chain()), Tip { hash: BlockHash::GENESIS, state: genesis });
-    while tip.state.height() < last {
-        let page = ledger.blocks(tip.state.height().next(), PAGE_BLOCKS).await?;
-        if page.is_empty() {
-            break;
-        }
-        (tip, boards) = blocking(move || {
-            for finalized in &page {
-                tip = apply_skipping(&tip, &mut boards, &finalized.block, |other| other != id)?;
-            }
-            Ok::<_, LedgerError>((tip, boards))
-        })
-        .await?;
-    }
-    let election = tip.state.election(id).filter(|election| election.summary() == archive.election().summary());
-    let election =
-        election.ok_or_else(|| LedgerError::Damaged(format!("its blocks do not lead to election {id} as it finished")))?;
-    Ok((Arc::clone(election), boards.copy(id)))
-}
-
 /// A replay in progress.
 struct Replay {
     tip: Tip,
@@ -151,45 +119,4 @@ impl Replay {
         }
         Ok(None)
     }
-}
-
-/// Applies a final block on top of `tip`. The caller must verify the certificate.
-pub(crate) fn apply_block(tip: &Tip, finalized: FinalizedBlock) -> Result<Committed, LedgerError> {
-    let block = &finalized.block;
-    check_parent(tip, block)?;
-    block.check_payload().map_err(|error| damaged(block, error))?;
-    let entries = block.entries.iter().map(|bytes| VerifiedEntry::from_certified(bytes.clone()).map(Arc::new));
-    let entries: Vec<_> = entries.collect::<Result<_, _>>().map_err(|error| damaged(block, error))?;
-    let (applied, state) = tip.state.apply(&block.header, &entries).map_err(|error| damaged(block, error))?;
-    Ok(Committed { block: Arc::new(finalized), entries: entries.into(), applied: applied.into(), state })
-}
-
-/// Applies a block, except for the entries of the elections that `skips` selects. The caller must verify the resulting state.
-fn apply_skipping(tip: &Tip, boards: &mut Boards, block: &Block, skips: impl Fn(ElectionId) -> bool) -> Result<Tip, LedgerError> {
-    check_parent(tip, block)?;
-    let mut draft = tip.state.begin(Place::of(&block.header)).map_err(|error| damaged(block, error))?;
-    for (index, bytes) in (0..).zip(&block.entries) {
-        if Entry::from_canonical(bytes.as_slice()).map_err(|error| damaged(block, error))?.election().is_some_and(&skips) {
-            continue;
-        }
-        let entry = VerifiedEntry::from_certified(bytes.clone()).map_err(|error| damaged(block, error))?;
-        draft.skip_to(index);
-        draft.try_apply(&entry).map_err(|reason| damaged(block, format!("entry {index} is refused: {reason}")))?;
-        boards.push(&entry, Position { height: block.header.height, index });
-    }
-    if !draft.is_empty() {
-        block.check_payload().map_err(|error| damaged(block, error))?;
-    }
-    Ok(Tip { hash: block.hash(), state: draft.finish() })
-}
-
-fn check_parent(tip: &Tip, block: &Block) -> Result<(), LedgerError> {
-    if block.header.parent.hash != tip.hash {
-        return Err(damaged(block, "it does not name the block before it as its parent"));
-    }
-    Ok(())
-}
-
-fn damaged(block: &Block, what: impl Display) -> LedgerError {
-    LedgerError::Damaged(format!("block {}: {what}", block.header.height))
 }

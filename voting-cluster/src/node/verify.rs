@@ -15,6 +15,8 @@ use voting_core::entry::{EntryError, VerifiedEntry};
 use voting_core::ids::{ElectionId, EntryHash};
 use voting_core::state::{LedgerState, Seal};
 
+use crate::task::blocking;
+
 /// Up to this many signatures are verified on the calling thread: a hand-off would cost more.
 const MAX_INLINE_ENTRIES: usize = 2;
 
@@ -130,17 +132,5 @@ impl EntryCache {
         {
             self.bytes -= oldest.bytes().as_slice().len();
         }
-    }
-}
-
-/// Runs slow synchronous work on a blocking thread, and propagates its panic.
-pub(crate) async fn blocking<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> T {
-    match tokio::task::spawn_blocking(work).await {
-        Ok(value) => value,
-        Err(error) => match error.try_into_panic() {
-            Ok(panic) => std::panic::resume_unwind(panic),
-            // The runtime is shutting down and has refused the work: nobody waits for the result.
-            Err(_) => std::future::pending().await,
-        },
     }
 }

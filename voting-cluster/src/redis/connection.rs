@@ -17,13 +17,12 @@ use ::redis::{
     ProtocolVersion, ServerErrorKind, Value,
 };
 use parking_lot::Mutex;
-use thiserror::Error;
 use tokio::sync::RwLock;
 use tokio::time::{Instant, timeout, timeout_at};
 use tracing::{debug, warn};
 
 use super::topology::{Topology, Usage};
-use super::{Keys, RedisConfig};
+use super::{Keys, RedisConfig, RedisError};
 
 /// The timeout for connecting to a server.
 const CONNECT_TIMEOUT: Duration = Duration::from_millis(500);
@@ -43,40 +42,6 @@ const ATTEMPTS_PER_CONNECTION: u32 = 2;
 const FAIL_FAST_TIMEOUT: Duration = Duration::from_millis(1_000);
 /// The maximum number of discovered servers to remember.
 const MAX_DISCOVERED_SERVERS: usize = 64;
-
-/// Why a call to Redis failed.
-#[derive(Debug, Clone, Error)]
-pub enum RedisError {
-    /// The call timed out. A write may or may not have been applied.
-    #[error("Redis at {servers} did not answer within {waited:?}: {reason}")]
-    Unavailable {
-        /// The servers asked.
-        servers: String,
-        /// The time spent trying.
-        waited: Duration,
-        /// The last failure.
-        reason: String,
-    },
-    /// Redis returned an error.
-    #[error("Redis refused: {0}")]
-    Refused(Arc<::redis::RedisError>),
-    /// An answer of an unexpected form.
-    #[error("Redis answered something unexpected: {0}")]
-    Unexpected(String),
-}
-
-impl RedisError {
-    pub(crate) fn is(&self, kind: ServerErrorKind) -> bool {
-        matches!(self, Self::Refused(error) if error.kind() == ErrorKind::Server(kind))
-    }
-
-    pub(crate) fn code(&self) -> Option<&str> {
-        match self {
-            Self::Refused(error) => error.code(),
-            Self::Unavailable { .. } | Self::Unexpected(_) => None,
-        }
-    }
-}
 
 /// A connection to a cluster or to one server; clones share it.
 #[derive(Clone)]
@@ -340,9 +305,7 @@ impl Redis {
         }
         Ok(topology)
     }
-}
 
-impl Redis {
     /// Returns each master's usage counters, for benchmarks.
     ///
     /// # Errors

@@ -13,6 +13,7 @@
 mod backends;
 mod config;
 mod connection;
+mod error;
 mod keys;
 mod script;
 mod subscriber;
@@ -20,7 +21,8 @@ mod topology;
 
 pub use backends::RedisBackends;
 pub use config::{DEFAULT_PATIENCE, MAX_NAMESPACE_BYTES, Namespace, RedisConfig, RedisConfigError};
-pub use connection::{Redis, RedisError};
+pub use connection::Redis;
+pub use error::RedisError;
 pub use keys::slot_of;
 pub use topology::{ServerStatus, ShardStatus, Topology, Usage};
 

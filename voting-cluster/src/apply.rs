@@ -1,0 +1,64 @@
+//! Applies final blocks to a state. Start-up, followers and archive repair all use it.
+
+use std::fmt::Display;
+use std::sync::Arc;
+
+use voting_core::block::{Block, FinalizedBlock};
+use voting_core::codec::Canonical as _;
+use voting_core::entry::{Entry, VerifiedEntry};
+use voting_core::ids::ElectionId;
+use voting_core::seams::LedgerError;
+use voting_core::state::{Place, Position};
+
+use crate::boards::Boards;
+use crate::mempool::Tip;
+use crate::replica::Committed;
+
+/// The number of blocks that a replay reads from the ledger at a time.
+pub(crate) const PAGE_BLOCKS: usize = 64;
+
+/// Applies a final block on top of `tip`. The caller must verify the certificate.
+pub(crate) fn apply_block(tip: &Tip, finalized: FinalizedBlock) -> Result<Committed, LedgerError> {
+    let block = &finalized.block;
+    check_parent(tip, block)?;
+    block.check_payload().map_err(|error| damaged(block, error))?;
+    let entries = block.entries.iter().map(|bytes| VerifiedEntry::from_certified(bytes.clone()).map(Arc::new));
+    let entries: Vec<_> = entries.collect::<Result<_, _>>().map_err(|error| damaged(block, error))?;
+    let (applied, state) = tip.state.apply(&block.header, &entries).map_err(|error| damaged(block, error))?;
+    Ok(Committed { block: Arc::new(finalized), entries: entries.into(), applied: applied.into(), state })
+}
+
+/// Applies a block, except for the entries of the elections that `skips` selects. The caller must verify the resulting state.
+pub(crate) fn apply_skipping(
+    tip: &Tip,
+    boards: &mut Boards,
+    block: &Block,
+    skips: impl Fn(ElectionId) -> bool,
+) -> Result<Tip, LedgerError> {
+    check_parent(tip, block)?;
+    let mut draft = tip.state.begin(Place::of(&block.header)).map_err(|error| damaged(block, error))?;
+    for (index, bytes) in (0..).zip(&block.entries) {
+        if Entry::from_canonical(bytes.as_slice()).map_err(|error| damaged(block, error))?.election().is_some_and(&skips) {
+            continue;
+        }
+        let entry = VerifiedEntry::from_certified(bytes.clone()).map_err(|error| damaged(block, error))?;
+        draft.skip_to(index);
+        draft.try_apply(&entry).map_err(|reason| damaged(block, format!("entry {index} is refused: {reason}")))?;
+        boards.push(&entry, Position { height: block.header.height, index });
+    }
+    if !draft.is_empty() {
+        block.check_payload().map_err(|error| damaged(block, error))?;
+    }
+    Ok(Tip { hash: block.hash(), state: draft.finish() })
+}
+
+fn check_parent(tip: &Tip, block: &Block) -> Result<(), LedgerError> {
+    if block.header.parent.hash != tip.hash {
+        return Err(damaged(block, "it does not name the block before it as its parent"));
+    }
+    Ok(())
+}
+
+pub(crate) fn damaged(block: &Block, what: impl Display) -> LedgerError {
+    LedgerError::Damaged(format!("block {}: {what}", block.header.height))
+}

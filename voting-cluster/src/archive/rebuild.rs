@@ -1,0 +1,40 @@
+//! Rebuilds the content of a damaged archive from the ledger.
+
+use std::sync::Arc;
+
+use voting_core::archive::Archive;
+use voting_core::ids::BlockHash;
+use voting_core::seams::{Ledger, LedgerError};
+use voting_core::state::{ElectionState, LedgerState};
+
+use crate::apply::{PAGE_BLOCKS, apply_skipping};
+use crate::boards::{Board, Boards};
+use crate::mempool::Tip;
+use crate::task::blocking;
+
+/// Recomputes an archived election and its board from the ledger.
+pub(super) async fn replay_election(
+    ledger: &dyn Ledger,
+    genesis: LedgerState,
+    archive: &Archive,
+) -> Result<(Arc<ElectionState>, Board), LedgerError> {
+    let (id, last) = (archive.election().id(), *archive.heights().end());
+    let (mut boards, mut tip) = (Boards::new(genesis.chain()), Tip { hash: BlockHash::GENESIS, state: genesis });
+    while tip.state.height() < last {
+        let page = ledger.blocks(tip.state.height().next(), PAGE_BLOCKS).await?;
+        if page.is_empty() {
+            break;
+        }
+        (tip, boards) = blocking(move || {
+            for finalized in &page {
+                tip = apply_skipping(&tip, &mut boards, &finalized.block, |other| other != id)?;
+            }
+            Ok::<_, LedgerError>((tip, boards))
+        })
+        .await?;
+    }
+    let election = tip.state.election(id).filter(|election| election.summary() == archive.election().summary());
+    let election =
+        election.ok_or_else(|| LedgerError::Damaged(format!("its blocks do not lead to election {id} as it finished")))?;
+    Ok((Arc::clone(election), boards.copy(id)))
+}

@@ -1,0 +1,65 @@
+//! Loads settings. Flags override the environment, which overrides the TOML file, which overrides the defaults.
+//!
+//! The setting `redis.namespace` is `VOTING__REDIS__NAMESPACE` in the environment and `--set redis.namespace=x` as a flag.
+
+use std::path::{Path, PathBuf};
+
+use config::{Config, Environment, File, FileFormat};
+use serde::de::DeserializeOwned;
+
+use super::error::ConfigError;
+
+/// Prefix and separator of variables in the environment.
+const PREFIX: &str = "VOTING";
+const SEPARATOR: &str = "__";
+/// Settings that are lists: in the environment they are separated by commas.
+const LISTS: [&str; 4] = ["redis.servers", "allowed_origins", "witnesses", "trusted_proxies"];
+
+/// Settings given on the command line, as `KEY=VALUE`.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Overrides(Vec<(String, String)>);
+
+impl Overrides {
+    /// Parses `KEY=VALUE` pairs.
+    ///
+    /// # Errors
+    /// [`ConfigError::Override`] with the first malformed pair.
+    pub fn parse<S: AsRef<str>>(pairs: impl IntoIterator<Item = S>) -> Result<Self, ConfigError> {
+        let split = |pair: S| {
+            let pair = pair.as_ref();
+            let found = pair.split_once('=').filter(|(key, _)| !key.trim().is_empty());
+            let (key, value) = found.ok_or_else(|| ConfigError::Override(pair.chars().take(60).collect()))?;
+            Ok((key.trim().to_owned(), value.trim().to_owned()))
+        };
+        pairs.into_iter().map(split).collect::<Result<_, _>>().map(Self)
+    }
+}
+
+/// Reads a settings file, then applies the environment and the overrides.
+pub(super) fn load<T: DeserializeOwned>(path: &Path, overrides: &Overrides) -> Result<T, ConfigError> {
+    let text = std::fs::read_to_string(path).map_err(|source| ConfigError::File { path: path.to_owned(), source })?;
+    let setting = |error: config::ConfigError| ConfigError::Setting { path: path.to_owned(), reason: error.to_string() };
+    let mut environment =
+        Environment::with_prefix(PREFIX).prefix_separator(SEPARATOR).separator(SEPARATOR).try_parsing(true).list_separator(",");
+    for list in LISTS {
+        environment = environment.with_list_parse_key(list);
+    }
+    let mut builder = Config::builder().add_source(File::from_str(&text, FileFormat::Toml)).add_source(environment);
+    for (key, value) in &overrides.0 {
+        builder = if LISTS.contains(&key.as_str()) {
+            let items: Vec<String> = value.split(',').map(|item| item.trim().to_owned()).collect();
+            builder.set_override(key, items).map_err(setting)?
+        } else {
+            builder.set_override(key, value.as_str()).map_err(setting)?
+        };
+    }
+    builder.build().and_then(Config::try_deserialize).map_err(setting)
+}
+
+/// Resolves `paths` relative to the folder of `file`.
+pub(super) fn resolve(file: &Path, paths: &mut [&mut PathBuf]) {
+    let folder = file.parent().unwrap_or(Path::new("."));
+    for path in paths {
+        **path = folder.join(&**path);
+    }
+}
