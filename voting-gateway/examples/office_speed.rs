@@ -1,8 +1,10 @@
-//! What a large election costs its office: reading a membership list, and writing to everybody:
-//! `cargo run --release -p voting-gateway --example office_speed [VOTERS] [MAILS]`, after `cargo build --release --bin voting`.
+//! Measures importing a large membership list and mailing its voters.
 //!
-//! The server is `voting serve`, a process of its own with its ledgers on disk; a mail server on this machine takes all. Beside each figure
-//! stands what the same work takes without us: the library that reads CSV, the store, and the library that sends mail, each in a loop.
+//! Run `cargo build --release --bin voting`, then
+//! `cargo run --release -p voting-gateway --features testing --example office_speed [VOTERS] [MAILS]`.
+//!
+//! The server is a separate `voting serve` process with its ledgers on disk, and the mail server is local. Each figure has a
+//! baseline: the CSV library, the store or the mail library alone in a loop.
 
 #![allow(clippy::print_stdout, clippy::unwrap_used, reason = "it prints figures, and ends where something is wrong")]
 
@@ -31,7 +33,7 @@ use voting_gateway::testing::smtp::{MailServer, Treatment};
 
 const OFFICE: &str = "secretary@example.org";
 const MEGABYTE: f64 = 1_048_576.0;
-/// Between two looks at a mailing.
+/// How often to poll a mailing.
 const LOOK: Duration = Duration::from_millis(50);
 
 #[tokio::main]
@@ -66,7 +68,7 @@ async fn main() {
     println!("{:<22} {:>9} {:>12} {:>24}", "mail server", "mails/s", "memory", "");
     for (name, security) in [("in clear", Security::None), ("after STARTTLS", Security::Starttls), ("with TLS", Security::Tls)] {
         let post = MailServer::with(security, |_, _| Treatment::Take);
-        // The library by itself cannot be kept from waiting where TLS comes first; the work is the same.
+        // With implicit TLS the library cannot disable Nagle's algorithm, so the baseline uses STARTTLS.
         let peer = if security == Security::Tls { &MailServer::start() } else { &post };
         let alone = send_by_library(peer, mails).await;
         let before_ours = post.taken().len();
@@ -190,7 +192,7 @@ struct Server {
     _folder: tempfile::TempDir,
 }
 
-/// The program, which stands beside the folder of this one.
+/// Returns the path of the `voting` binary.
 fn program() -> PathBuf {
     let own = std::env::current_exe().unwrap();
     let program = own.parent().and_then(Path::parent).unwrap().join("voting");
@@ -220,7 +222,7 @@ impl Server {
             .stderr(Stdio::null())
             .spawn()
             .unwrap();
-        // It says where it is once it is there.
+        // The server prints its address once it is ready.
         let mut said = String::new();
         let mut lines = BufReader::new(process.stdout.take().unwrap()).lines();
         while serde_json::from_str::<Value>(&said).is_err() {
@@ -243,7 +245,7 @@ impl Server {
         self.http.request(method, format!("{}{path}", self.url)).bearer_auth(&self.token)
     }
 
-    /// A draft with one question, whose votes are taken whenever somebody says so.
+    /// Creates a draft with one question and manual timing.
     async fn election(&self) -> String {
         let new = json!({
             "title": "Board", "candidates": ["Ada", "Ben"], "timing": "officer", "secrecy": "open",
@@ -252,20 +254,20 @@ impl Server {
         answered(self.request(Method::POST, "/elections").json(&new)).await["id"].as_str().unwrap().to_owned()
     }
 
-    /// A line of what Linux tells of the process, in bytes.
+    /// Returns a memory figure of the process from `/proc`, in bytes.
     fn told(&self, name: &str) -> f64 {
         let status = fs::read_to_string(format!("/proc/{}/status", self.process.id())).unwrap_or_default();
         let line = status.lines().find_map(|line| line.strip_prefix(name));
         line.and_then(|line| line.split_whitespace().nth(1)?.parse::<f64>().ok()).unwrap_or(f64::NAN) * 1_024.0
     }
 
-    /// Bytes of memory now; the peak is counted anew.
+    /// Returns the current memory use in bytes, and resets the peak.
     fn memory_from_here(&self) -> f64 {
         let _ = fs::write(format!("/proc/{}/clear_refs", self.process.id()), "5"); // only Linux has it
         self.told("VmRSS")
     }
 
-    /// How many megabytes it has more now, and had more at the peak.
+    /// Returns the current and the peak growth in megabytes.
     fn grown_since(&self, before: f64) -> (f64, f64) {
         ((self.told("VmRSS") - before) / MEGABYTE, (self.told("VmHWM") - before) / MEGABYTE)
     }

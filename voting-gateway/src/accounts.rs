@@ -1,9 +1,9 @@
-//! Accounts and passwords, in the store.
+//! Accounts and passwords, held in the store.
 //!
-//! Who was invited has an account without a password, and a link on which to set one.
+//! An invited person has an account without a password, and a link for setting one.
 //!
-//! Passwords are hashed with Argon2id on blocking threads, a few at a time. An unknown account costs
-//! the same time and gives the same answer as a wrong password.
+//! Passwords are hashed with Argon2id on blocking threads, a few at a time. An unknown account takes the same time and gets the
+//! same response as a wrong password.
 
 mod address;
 mod directory;
@@ -29,7 +29,7 @@ pub(crate) use self::dismissal::Dismissal;
 use self::setup::Setup;
 use crate::roll::{self, Entitled};
 
-/// Fewest characters of a password without a second factor.
+/// Minimum length of a password in characters. There is no second factor.
 pub const MIN_PASSWORD_CHARS: usize = 15;
 const MAX_PASSWORD_BYTES: usize = 1_024;
 const MAX_NAME_BYTES: usize = 200;
@@ -39,30 +39,30 @@ const PASSES: u32 = 2;
 /// Hashes computed at once: each takes 19 MiB and a core for tens of milliseconds.
 const CONCURRENT_HASHES: usize = 2;
 
-/// The id of the office itself; those of people are hashes.
+/// The account id of the office. All other ids are hashes.
 const OFFICE: &str = "office";
 
-/// What an account may do.
+/// A set of permissions that an account can have.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, Enum)]
 #[serde(rename_all = "lowercase")]
 #[oai(rename_all = "lowercase")]
 pub enum Role {
-    /// Votes where entitled.
+    /// Votes in elections that list them on the roll.
     Voter,
-    /// Sets up and runs all elections, and decides who else may do what.
+    /// Sets up and runs all elections, and manages accounts.
     Admin,
-    /// Sets up elections, and runs these and those to which others have added them.
+    /// Sets up elections. Runs their own, and those that name them as a helper.
     Organiser,
     /// Holds a share of a sealed election's key.
     Trustee,
     /// Reads audit material.
     Auditor,
-    /// Looks on.
+    /// Observes, without further permissions.
     Observer,
 }
 
 impl Role {
-    /// Name in the API.
+    /// Returns the role's name in the API.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
@@ -83,27 +83,27 @@ pub struct Account {
     pub id: String,
     /// Address, in lower case.
     pub email: String,
-    /// Name as shown.
+    /// Display name.
     pub name: String,
-    /// What they may do.
+    /// The account's roles.
     pub roles: BTreeSet<Role>,
-    /// Another one with every password; empty, like the hash, as long as there is none.
+    /// New for every password. Salt and hash are empty until a password is set.
     salt: String,
     hash: String,
-    /// The link on which a password can be set now.
+    /// The current link for setting a password.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     setup: Option<Setup>,
-    /// The voter for whom this stands in, if somebody came with a voting link and has no account.
+    /// Set if this is no stored account, but represents a voter who signed in with a link or a key.
     #[serde(skip)]
     linked: Option<(ElectionId, Linked)>,
 }
 
-/// How a voter without an account is known.
+/// The identity of a voter who has no account.
 #[derive(Debug, Clone, PartialEq, Eq)]
 enum Linked {
-    /// By the label on the roll.
+    /// The label on the roll.
     Label(String),
-    /// By the ledger alone, where their key stands.
+    /// The pseudonym under which the ledger holds the voter's key.
     Pseudonym(Pseudonym),
 }
 
@@ -113,12 +113,12 @@ impl Account {
         !self.hash.is_empty()
     }
 
-    /// Which password it is: sessions end with the one that they were begun with.
+    /// Identifies the current password. A session ends when this value changes.
     pub(crate) fn password_mark(&self) -> &str {
         &self.salt
     }
 
-    /// By which label a roll would name this person. Whoever came with a voting link is nobody in other elections.
+    /// Returns this person's label on the roll of an election. A voting link gives no label in other elections.
     pub(crate) fn label_in(&self, election: ElectionId) -> Option<&str> {
         match &self.linked {
             None => Some(&self.email),
@@ -127,7 +127,7 @@ impl Account {
         }
     }
 
-    /// Under which pseudonym the ledger of an election would know this person.
+    /// Returns this person's pseudonym in an election.
     pub(crate) fn pseudonym_in(&self, secret: &[u8; 32], election: ElectionId) -> Option<Pseudonym> {
         match &self.linked {
             Some((only, Linked::Pseudonym(pseudonym))) => (*only == election).then_some(*pseudonym),
@@ -135,12 +135,12 @@ impl Account {
         }
     }
 
-    /// The only election that this person may take part in, if they came with a voting link.
+    /// Returns the only election that this person has access to, if they signed in with a link or a key.
     pub(crate) fn only_election(&self) -> Option<ElectionId> {
         self.linked.as_ref().map(|(election, _)| *election)
     }
 
-    /// A voter who came with the link of an election.
+    /// Represents a voter who signed in with a voting link.
     pub(crate) fn of_link(election: ElectionId, voter: &Entitled) -> Self {
         let id = hashed(&format!("link:{election}:{}", voter.label))[..16].to_owned();
         let email = voter.mail_address().unwrap_or_default().to_owned();
@@ -148,14 +148,14 @@ impl Account {
         Self { id, email, name: voter.name.clone(), roles: BTreeSet::from([Role::Voter]), linked, ..Self::nobody() }
     }
 
-    /// A voter who has shown that a key of an election is theirs.
+    /// Represents a voter who proved ownership of a certified key.
     pub(crate) fn of_key(election: ElectionId, key: &PublicKey, pseudonym: Pseudonym) -> Self {
         let id = hashed(&format!("key:{election}:{key}"))[..16].to_owned();
         let linked = Some((election, Linked::Pseudonym(pseudonym)));
         Self { id, roles: BTreeSet::from([Role::Voter]), linked, ..Self::nobody() }
     }
 
-    /// The office on its own machine.
+    /// Represents a caller with an [office token](crate::office).
     pub(crate) fn of_office() -> Self {
         let id = OFFICE.to_owned();
         Self { name: id.clone(), id, roles: BTreeSet::from([Role::Admin]), ..Self::nobody() }
@@ -166,44 +166,44 @@ impl Account {
         self.id == OFFICE
     }
 
-    /// No hash fits, so that nobody can sign in.
+    /// Returns an empty account that no password matches.
     fn nobody() -> Self {
         let [id, email, name, salt, hash] = [const { String::new() }; 5];
         Self { id, email, name, roles: BTreeSet::new(), salt, hash, setup: None, linked: None }
     }
 }
 
-/// Why an account was not made.
+/// The reason why an account could not be created.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum AccountError {
-    /// Not an address.
+    /// The e-mail address is invalid.
     #[error("`{0}` is not an e-mail address")]
     Email(String),
-    /// An unusable name.
+    /// The name is invalid.
     #[error("the name {0}")]
     Name(TextError),
-    /// Too short or too long a password.
+    /// The password is too short or too long.
     #[error("a password has at least {MIN_PASSWORD_CHARS} characters and at most {MAX_PASSWORD_BYTES} bytes")]
     Password,
     /// The store failed.
     #[error(transparent)]
     Store(#[from] StoreError),
-    /// The operating system gave no randomness.
+    /// The operating system's random number generator failed.
     #[error("no randomness: {0}")]
     Randomness(String),
 }
 
-/// Which passwords are acceptable.
+/// The rule that a new password must satisfy.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum PasswordRule {
     /// At least [`MIN_PASSWORD_CHARS`] characters.
     Strong,
-    /// Anything: for demonstrations only.
+    /// No minimum length. For demonstrations only.
     Demo,
 }
 
-/// Accounts in a store.
+/// Creates, finds and authenticates the accounts in a store.
 pub struct Accounts {
     hashing: Semaphore,
 }
@@ -220,20 +220,20 @@ impl std::fmt::Debug for Accounts {
     }
 }
 
-/// Hexadecimal SHA-256, for keys that must not show what they stand for.
+/// Returns the SHA-256 of `text` in hexadecimal, for store keys that must not reveal the text.
 pub(crate) fn hashed(text: &str) -> String {
     HEXLOWER.encode(&Sha256::digest(text.as_bytes()))
 }
 
-/// The id that an account has, or would have.
+/// Returns the account id for an address, whether or not the account exists.
 pub(crate) fn account_id(email: &str) -> String {
     hashed(email)[..16].to_owned()
 }
 
-/// What stands before the hash in the path of an account.
+/// The prefix of an account's path in the store.
 pub(crate) const PATHS: &str = "user:";
 
-/// Accounts whose hash begins with this digit.
+/// Returns the store tag of the accounts whose hash begins with `digit`.
 pub(crate) fn tag(digit: char) -> String {
     format!("accounts:{digit}")
 }
@@ -244,7 +244,7 @@ fn key_of(email: &str) -> Result<StoreKey, StoreError> {
 }
 
 impl Accounts {
-    /// Makes an account; one that exists already is left as it is. Returns whether it is new.
+    /// Creates an account unless it exists. Returns whether it was created.
     ///
     /// # Errors
     /// [`AccountError`].
@@ -283,7 +283,7 @@ impl Accounts {
         }
     }
 
-    /// The account of an address.
+    /// Returns the account with this address.
     ///
     /// # Errors
     /// [`StoreError`].
@@ -291,7 +291,7 @@ impl Accounts {
         store.get(&key_of(email)?).await?.map(|found| from_json(&found.value)).transpose()
     }
 
-    /// The account, if the password is right. Takes the same time whether the account exists or not.
+    /// Returns the account if the password is correct. Takes the same time whether or not the account exists.
     ///
     /// # Errors
     /// [`StoreError`].
@@ -305,7 +305,7 @@ impl Accounts {
         Turn { _permit: self.hashing.acquire().await.ok() }
     }
 
-    /// The same as [`Self::authenticate`] for whoever has waited for a turn.
+    /// Like [`Self::authenticate`], for a caller that already holds a permit.
     pub(crate) async fn authenticate_in(
         &self,
         turn: Turn<'_>,
@@ -324,7 +324,7 @@ impl Accounts {
     }
 }
 
-/// The right to hash one password.
+/// A permit to hash one password.
 pub(crate) struct Turn<'a> {
     _permit: Option<SemaphorePermit<'a>>,
 }
@@ -339,7 +339,7 @@ impl Turn<'_> {
                 .expect("password and salt are within Argon2's bounds");
             out
         });
-        hashing.await.unwrap_or([0xff; 32]) // only at shutdown; matches no stored hash but by chance of 2^-256
+        hashing.await.unwrap_or([0xff; 32]) // fails only at shutdown; the fallback matches no stored hash
     }
 }
 
@@ -347,7 +347,7 @@ fn check_name(name: &str) -> Result<(), AccountError> {
     check_line(name, MAX_NAME_BYTES).map_err(AccountError::Name)
 }
 
-/// Whether a password is acceptable.
+/// Checks a new password against `rule`.
 pub(crate) fn check_password(password: &str, rule: PasswordRule) -> Result<(), AccountError> {
     let too_short = rule == PasswordRule::Strong && password.chars().count() < MIN_PASSWORD_CHARS;
     if too_short || password.is_empty() || password.len() > MAX_PASSWORD_BYTES { Err(AccountError::Password) } else { Ok(()) }

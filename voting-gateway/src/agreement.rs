@@ -1,7 +1,6 @@
-//! What takes two people who run an election: one asks, and another one agrees.
+//! Two-person approval: one person who runs an election proposes a change, and another approves it.
 //!
-//! A request stays as it was made, so that the second person agrees to just what stands there. Who asked and who agreed is also in the
-//! audit log.
+//! A proposal is immutable, so the second person approves exactly what the first one wrote. The audit log also names both.
 
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -13,16 +12,16 @@ use crate::accounts::{Account, from_json, to_json};
 use crate::problem::Problem;
 use crate::state::GatewayState;
 
-/// Requests of a kind about one election.
+/// Maximum number of requests of one kind per election.
 const MAX_REQUESTS: usize = 1_000;
 
-/// A kind of thing that people ask for.
+/// A kind of change that needs approval.
 pub(crate) trait Matter: Clone + Serialize + DeserializeOwned {
-    /// What stands before the number of a request in the store.
+    /// The prefix of these requests' paths in the store.
     const PATHS: &'static str;
 }
 
-/// Somebody asks for something.
+/// A stored proposal and its answer.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Request<M> {
     pub(crate) number: u32,
@@ -32,35 +31,35 @@ pub(crate) struct Request<M> {
     pub(crate) answer: Option<Answer>,
 }
 
-/// Who said something, and when.
+/// The author and the time of a request or an answer.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Said {
     /// Id of the account.
     pub(crate) account: String,
-    /// What people know it by.
+    /// The account's e-mail address, for display.
     pub(crate) name: String,
     pub(crate) at: Timestamp,
 }
 
-/// What came of a request.
+/// The approval or rejection of a request.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Answer {
     pub(crate) said: Said,
     pub(crate) agrees: bool,
-    /// Whether it is carried out.
+    /// Whether the change has been carried out.
     pub(crate) is_done: bool,
 }
 
-/// A request that somebody has answered.
+/// The state of a request after an answer.
 pub(crate) enum Answered<M> {
     /// Nothing is left to do.
     Settled(Request<M>),
-    /// It is to be carried out; the number is the version in the store.
+    /// The change must now be carried out. The number is the record's version in the store.
     Agreed(Request<M>, u64),
 }
 
 impl<M> Request<M> {
-    /// Whether somebody can agree to it: a second person, or anybody once one has and it is not carried out yet.
+    /// Whether `account` can approve it. The author cannot, except to resume an approved change that was interrupted.
     pub(crate) fn awaits(&self, account: &Account) -> bool {
         match &self.answer {
             None => self.asked.account != account.id,
@@ -68,7 +67,7 @@ impl<M> Request<M> {
         }
     }
 
-    /// Where it stands, by name; `done` is the word for what is carried out.
+    /// Returns the name of its state in the API. `done` names the state after the change is carried out.
     pub(crate) fn state(&self, done: &'static str) -> &'static str {
         match &self.answer {
             None => "asked",
@@ -87,7 +86,7 @@ fn key<M: Matter>(election: ElectionId, number: u32) -> Result<StoreKey, StoreEr
     StoreKey::new(tag(election), KeyClass::Account, format!("{}{number:06}", M::PATHS))
 }
 
-/// Every request of a kind about an election, in order.
+/// Returns an election's requests of one kind, oldest first.
 pub(crate) async fn requests<M: Matter>(store: &dyn Store, election: ElectionId) -> Result<Vec<Request<M>>, StoreError> {
     let found = store.list(&tag(election), KeyClass::Account, M::PATHS, None, MAX_REQUESTS).await?;
     found.iter().map(|(_, found)| from_json(&found.value)).collect()
@@ -98,7 +97,7 @@ impl GatewayState {
         Said { account: account.id.clone(), name: account.email.clone(), at: self.backend.clock.now() }
     }
 
-    /// Writes down what somebody asks for.
+    /// Stores a new request under the next free number.
     pub(crate) async fn ask<M: Matter>(&self, id: ElectionId, account: &Account, matter: M) -> Result<Request<M>, Problem> {
         let store = self.backend.store.as_ref();
         let asked = self.said(account);
@@ -109,14 +108,16 @@ impl GatewayState {
             }
             let request = Request { number, matter: matter.clone(), asked: asked.clone(), answer: None };
             match store.put(key::<M>(id, number)?, to_json(&request)?, Condition::Absent, None).await {
-                Err(StoreError::Conflict { .. }) => {} // somebody else has just asked for something else
+                Err(StoreError::Conflict { .. }) => {} // a concurrent request took this number
                 written => return Ok(written.map(|()| request)?),
             }
         }
     }
 
-    /// Writes down what somebody says to a request. After a yes it is to be carried out, and then [`GatewayState::settle`]d; `may` says
-    /// whether that is possible. If something fails on the way, saying yes again goes on.
+    /// Stores the answer to a request. `may` checks that the change is still possible.
+    ///
+    /// After an approval, the caller carries out the change and calls [`GatewayState::settle`]. If that fails, approving again
+    /// resumes it.
     pub(crate) async fn answer<M: Matter>(
         &self,
         id: ElectionId,
@@ -158,7 +159,7 @@ impl GatewayState {
         }
     }
 
-    /// Writes down that a request is carried out.
+    /// Marks a request as carried out.
     pub(crate) async fn settle<M: Matter>(
         &self,
         id: ElectionId,
@@ -170,7 +171,7 @@ impl GatewayState {
         }
         let key = key::<M>(id, request.number)?;
         match self.backend.store.put(key, to_json(&request)?, Condition::Version(version), None).await {
-            Err(StoreError::Conflict { .. }) => {} // somebody else has gone on, too
+            Err(StoreError::Conflict { .. }) => {} // a concurrent call has completed it
             written => written?,
         }
         Ok(request)

@@ -1,9 +1,8 @@
-//! The web application, built from `web/` and carried in this program.
+//! Serves the web application, which is built from `web/` and embedded in the binary.
 //!
-//! Files below `/assets/` bear a hash or version in their names and are kept by browsers for good. Everything else is
-//! asked for anew each time, which costs a few bytes as long as it has not changed. Paths below `/app` belong to the
-//! application, which finds its page itself. Where the gateway is reached below a path of its host, that path stands before
-//! the addresses in the page; programs and styles find each other by where they are.
+//! Files under `/assets/` have a hash or version in their names, so browsers cache them for ever. Everything else is revalidated
+//! on each use. The application routes paths under `/app` itself. If the gateway is mounted under a path prefix, the URLs in the
+//! index page get that prefix; scripts and styles use relative URLs.
 
 mod asset;
 
@@ -25,20 +24,20 @@ use asset::Asset;
 struct Files;
 
 const INDEX: &str = "index.html";
-/// Where files never change under their names.
+/// The folder of files whose content never changes.
 const IMMUTABLE: &str = "assets/";
-/// The worker that counts files. It alone may run WebAssembly, and as it may not connect to anything, no file can leave it.
+/// The worker that counts ballot files. Only it may run WebAssembly. It may open no connection, so no file can leave the browser.
 const COUNTER: &str = "assets/counter-";
 const COUNTER_POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'";
-/// How the built page names them.
+/// The start of an asset URL in the built index page.
 const IN_PAGE: &str = "\"./assets/";
 
-/// The page that every path of the application begins with, for where this gateway is reached.
+/// The application's index page, adjusted to the gateway's path prefix.
 #[derive(Clone)]
 pub(crate) struct Index(Arc<Asset>);
 
 impl Index {
-    /// `prefix` is the path below which the gateway is reached, as `/voting`, or nothing.
+    /// Builds the page for a path prefix such as `/voting`, which may be empty.
     pub(crate) fn below(prefix: &str) -> Self {
         let built = Files::get(INDEX).map(|found| found.data).unwrap_or_default();
         let completed = String::from_utf8_lossy(&built).replace(IN_PAGE, &format!("\"{prefix}/assets/"));
@@ -46,7 +45,7 @@ impl Index {
     }
 }
 
-/// Every file, by its path.
+/// Returns all embedded files by path.
 fn assets() -> &'static BTreeMap<String, Asset> {
     static ASSETS: OnceLock<BTreeMap<String, Asset>> = OnceLock::new();
     ASSETS.get_or_init(|| {
@@ -58,13 +57,13 @@ fn assets() -> &'static BTreeMap<String, Asset> {
     })
 }
 
-/// A page of the application.
+/// Serves the index page.
 #[handler]
 pub(crate) fn page(index: Data<&Index>, headers: &HeaderMap) -> Response {
     index.0.0.answer("no-cache", headers)
 }
 
-/// A file of the application; one that does not exist is not the application.
+/// Serves an asset. A missing file gives 404, not the index page.
 #[handler]
 pub(crate) fn file(headers: &HeaderMap, Path(path): Path<String>) -> Result<Response, Problem> {
     let path = format!("{IMMUTABLE}{path}");

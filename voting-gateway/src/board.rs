@@ -1,9 +1,8 @@
-//! The public board of an election, as other people's tools read it: `/board/{election_id}/…`.
+//! The public board of an election, in the formats of transparency log tools: `/board/{election_id}/…`.
 //!
-//! Checkpoints are what a quorum of the authorities signs, tiles and proofs come from this gateway's own copy of the ledger: whoever
-//! reads them compares their hashes with the checkpoint's root. Hashes are for everyone who may see the election; the ballots
-//! themselves for those who may see its result. Witnesses look on from outside and bring their cosignatures, which are kept for
-//! everyone in the store; if it forgets them they are brought again.
+//! A quorum of authorities signs the checkpoints. Tiles and proofs come from this gateway's replica, so readers compare their
+//! hashes with the checkpoint's root. Everyone who may see the election can read the hashes; reading ballots needs permission to
+//! see the result. Witnesses post their cosignatures, and post them again if the store loses them.
 
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -26,24 +25,24 @@ use crate::live::Viewer;
 use crate::problem::Problem;
 use crate::state::GatewayState;
 
-/// How long a quorum of the authorities is waited for.
+/// How long to wait for a quorum to sign a checkpoint.
 const PATIENCE: Duration = Duration::from_secs(2);
-/// What never changes, as caches may keep it.
+/// The `Cache-Control` value for immutable content.
 const FOREVER: &str = "public, max-age=31536000, immutable";
 const TEXT: &str = "text/plain; charset=utf-8";
-/// Tries to write where several witnesses come at once.
+/// Attempts to store a cosignature when several witnesses post at once.
 const TRIES: usize = 8;
 
-/// The newest checkpoint of an election that is known here.
+/// The newest signed checkpoint of one election.
 struct Known {
     signed: SignedCheckpoint,
-    /// The authorities that have signed it.
+    /// The epoch whose authorities signed it.
     epoch: u32,
 }
 
 type Slot = Arc<tokio::sync::Mutex<Option<Known>>>;
 
-/// Checkpoints by election; each is asked for once at a time.
+/// Signed checkpoints by election. Each has a lock, so only one request at a time fetches it.
 #[derive(Default)]
 pub(crate) struct Checkpoints(Mutex<HashMap<ElectionId, Slot>>);
 
@@ -54,7 +53,7 @@ impl Checkpoints {
 }
 
 impl GatewayState {
-    /// The checkpoint of all entries that are final here, signed by a quorum. Whoever asks meanwhile waits for the same.
+    /// Returns a signed checkpoint that covers all entries in the replica. Concurrent callers share one fetch.
     async fn checkpoint(&self, election: ElectionId) -> Result<SignedCheckpoint, Problem> {
         let slot = self.checkpoints.slot(election);
         let mut known = slot.lock().await;
@@ -73,15 +72,15 @@ impl GatewayState {
         Ok(signed)
     }
 
-    /// The newest checkpoint of an election that a witness has cosigned, with the version that it has in the store.
+    /// Returns the newest cosigned checkpoint of an election, and its version in the store.
     async fn witnessed(&self, election: ElectionId) -> Result<Option<(SignedCheckpoint, u64)>, Problem> {
         let Some(found) = self.backend.store.get(&witnessed_key(election)?).await? else { return Ok(None) };
         let text = String::from_utf8(found.value).map_err(Problem::internal)?;
         Ok(Some((text.parse().map_err(Problem::internal)?, found.version)))
     }
 
-    /// What is to be kept of a checkpoint that somebody says a witness has cosigned: its signatures by authorities and witnesses,
-    /// if it is one of the log here.
+    /// Verifies a cosigned checkpoint against the local log. Returns it with only the signatures of authorities and known
+    /// witnesses.
     fn cosigned(&self, election: ElectionId, text: &str) -> Result<SignedCheckpoint, Problem> {
         let malformed = |error: CheckpointError| Problem::unprocessable("malformed_checkpoint", error.to_string());
         let offered: SignedCheckpoint = text.parse().map_err(malformed)?;
@@ -107,7 +106,7 @@ impl GatewayState {
         Ok(offered.only(&[authorities, self.config.witnesses.clone()].concat()))
     }
 
-    /// Keeps a cosigned checkpoint, if it is not older than the one that is kept.
+    /// Stores a cosigned checkpoint, unless the store has a newer one.
     async fn keep_witnessed(&self, election: ElectionId, offered: &SignedCheckpoint) -> Result<(), Problem> {
         for _ in 0..TRIES {
             let (merged, condition) = match self.witnessed(election).await? {
@@ -129,7 +128,7 @@ impl GatewayState {
         Err(Problem::conflict("changed_meanwhile", "other witnesses cosign at the same moment; try again"))
     }
 
-    /// The ballots in these places of the ledger, as they stand there.
+    /// Reads the bytes of the entries at these ledger positions.
     async fn entries_at(&self, places: &[Position]) -> Result<Vec<Vec<u8>>, Problem> {
         let mut entries = Vec::with_capacity(places.len());
         for of_block in places.chunk_by(|one, next| one.height == next.height) {
@@ -171,7 +170,7 @@ fn witnessed_key(election: ElectionId) -> Result<StoreKey, StoreError> {
     StoreKey::new("boards:0", KeyClass::Ephemeral, format!("witnessed:{election}"))
 }
 
-/// What a witness brings.
+/// The request body that a witness posts.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Cosigned {
@@ -182,14 +181,14 @@ fn answer(content_type: &'static str, cached: &'static str, body: impl Into<poem
     Response::builder().content_type(content_type).header("cache-control", cached).body(body)
 }
 
-/// The newest checkpoint: size and root of the log, signed by a quorum of the authorities.
+/// Serves the newest checkpoint: the size and root of the log, signed by a quorum.
 #[handler]
 pub(crate) async fn checkpoint(state: Data<&GatewayState>, Path(id): Path<String>) -> Result<Response, Problem> {
     let election = state.election(&id, false)?;
     Ok(answer(TEXT, "no-cache", state.checkpoint(election.id()).await?.to_string()))
 }
 
-/// The newest checkpoint that a witness has cosigned.
+/// Serves the newest checkpoint that a witness has cosigned.
 #[handler]
 pub(crate) async fn witnessed(state: Data<&GatewayState>, Path(id): Path<String>) -> Result<Response, Problem> {
     let election = state.election(&id, false)?;
@@ -198,7 +197,7 @@ pub(crate) async fn witnessed(state: Data<&GatewayState>, Path(id): Path<String>
     Ok(answer(TEXT, "no-cache", known.to_string()))
 }
 
-/// Takes in the cosignature of a witness.
+/// Accepts a witness's cosignature.
 #[handler]
 pub(crate) async fn cosign(state: Data<&GatewayState>, Path(id): Path<String>, body: Vec<u8>) -> Result<Response, Problem> {
     let election = state.election(&id, false)?.id();
@@ -209,7 +208,7 @@ pub(crate) async fn cosign(state: Data<&GatewayState>, Path(id): Path<String>, b
     Ok(StatusCode::NO_CONTENT.into_response())
 }
 
-/// A tile, of hashes or of ballots.
+/// Serves a tile of hashes or of ballots.
 #[handler]
 pub(crate) async fn tile(
     state: Data<&GatewayState>,
@@ -228,7 +227,7 @@ pub(crate) async fn tile(
     Ok(answer("application/octet-stream", cached, bytes))
 }
 
-/// That a ballot is in the log: <https://c2sp.org/tlog-proof>.
+/// Serves the proof that a ballot is in the log: <https://c2sp.org/tlog-proof>.
 #[handler]
 pub(crate) async fn proof(state: Data<&GatewayState>, Path((id, ballot)): Path<(String, String)>) -> Result<Response, Problem> {
     let election = state.election(&id, false)?;

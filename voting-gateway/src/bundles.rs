@@ -1,4 +1,4 @@
-//! The bundle of an election, written from the ledger.
+//! Writes an election's bundle from the ledger.
 
 use std::time::Duration;
 
@@ -12,13 +12,14 @@ use crate::state::GatewayState;
 
 /// Blocks read at a time.
 const PAGE: usize = 64;
-/// Tries to end a bundle at a block that has its own certificate, and the wait for the next block.
+/// Attempts to end a bundle at a block that has its own certificate.
 const TRIES: usize = 20;
 const NEXT_BLOCK: Duration = Duration::from_millis(500);
 
 impl GatewayState {
-    /// A bundle up to the newest block; a short one of an archived election ends at its anchor. The last block needs a certificate of its
-    /// own: if it has none, the next will.
+    /// Returns a bundle that ends at the newest block. The short bundle of an archived election ends at its anchor instead.
+    ///
+    /// The last block needs its own certificate. If it has none, this waits for the next block.
     pub(crate) async fn bundle(&self, id: ElectionId, is_short: bool) -> Result<Vec<u8>, Problem> {
         let replica = &self.backend.replica;
         let archive = replica.archive(id).filter(|_| is_short);

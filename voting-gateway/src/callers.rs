@@ -1,12 +1,12 @@
-//! Whom requests come from where proxies stand in between.
+//! Finds the client's address behind trusted proxies.
 //!
 //! ```text
-//!  voter ──▶ proxy ──▶ proxy ──▶ gateway          X-Forwarded-For: what the voter wrote, the voter, the first proxy
+//!  voter ──▶ proxy ──▶ proxy ──▶ gateway          X-Forwarded-For: text sent by the voter, the voter, the first proxy
 //!                     (peer)                                       ◀── read from the end, as far as proxies are trusted
 //! ```
 //!
-//! What a caller writes into such a header stands before what proxies add, so nobody can pass for somebody else. `Forwarded` (RFC 7239) is
-//! read only where there is no `X-Forwarded-For`: most proxies write the latter, and pass the former on as it came.
+//! Proxies append to the header, after any text from the client, so a client cannot spoof its address. `Forwarded` (RFC 7239) is
+//! read only if `X-Forwarded-For` is absent: most proxies write the latter and pass the former on unchanged.
 
 use std::fmt;
 use std::io;
@@ -22,27 +22,27 @@ use thiserror::Error;
 use tokio::io::{AsyncRead, AsyncReadExt as _};
 
 const X_FORWARDED_FOR: HeaderName = HeaderName::from_static("x-forwarded-for");
-/// Longest beginning of a connection by which a proxy tells the caller: more than any proxy adds to the addresses.
+/// Maximum size of a PROXY protocol header: more than any proxy sends.
 const MAX_PREFACE_BYTES: usize = 4 * 1024;
 
-/// Longest line by which the first version of the protocol does so.
+/// Maximum length of a header line in version 1 of the PROXY protocol.
 const MAX_LINE_BYTES: usize = 107;
 
-/// The proxies whose word on callers is taken.
+/// The proxies that are trusted to report the client's address.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Proxies {
     networks: Vec<IpNet>,
-    /// Whether their connections begin with the caller's address, by the PROXY protocol.
+    /// Whether their connections begin with a PROXY protocol header.
     begin_with_address: bool,
 }
 
-/// What is neither an address nor a network.
+/// The text is neither an IP address nor a network in CIDR notation.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[error("`{0}` is no address and no network: write it like 10.0.0.5, 10.0.0.0/8 or 2001:db8::/32")]
 pub struct NoNetwork(String);
 
 impl Proxies {
-    /// Proxies by their addresses, or the networks that they are in.
+    /// Parses the proxies' addresses or networks.
     ///
     /// # Errors
     /// [`NoNetwork`] names the first that is neither.
@@ -56,25 +56,25 @@ impl Proxies {
         Ok(Self { networks, begin_with_address: false })
     }
 
-    /// The same proxies, whose connections begin with the caller's address by the PROXY protocol, or do not.
+    /// Sets whether connections from these proxies begin with a PROXY protocol header.
     #[must_use]
     pub fn beginning_with_address(self, begin_with_address: bool) -> Self {
         Self { begin_with_address, ..self }
     }
 
-    /// Whether an address is one of theirs.
+    /// Whether `address` belongs to a trusted proxy.
     #[must_use]
     pub fn include(&self, address: IpAddr) -> bool {
         let address = address.to_canonical();
         self.networks.iter().any(|network| network.contains(&address))
     }
 
-    /// Whether a connection from an address begins with the caller's.
+    /// Whether a connection from `peer` begins with a PROXY protocol header.
     pub(crate) fn introduce_callers(&self, peer: IpAddr) -> bool {
         self.begin_with_address && self.include(peer)
     }
 
-    /// Who made a request, as far as trusted proxies tell it; `peer` is who sent it here.
+    /// Returns the client's address: the nearest hop, starting at `peer`, that is not a trusted proxy.
     pub(crate) fn caller(&self, peer: IpAddr, headers: &HeaderMap) -> IpAddr {
         static STRANGER: Once = Once::new();
         let mut caller = peer.to_canonical();
@@ -87,7 +87,7 @@ impl Proxies {
             return caller;
         }
         for told in forwarded(headers) {
-            // A proxy that hides who it was asked by stands for them.
+            // A proxy that hides its client is treated as the client.
             let Some(address) = told else { break };
             caller = address;
             if !self.include(caller) {
@@ -98,9 +98,9 @@ impl Proxies {
     }
 }
 
-/// The addresses in the headers that proxies add to, the nearest first; `None` for what is no address.
+/// Returns the addresses in the forwarding headers, nearest first, with `None` for each invalid one.
 fn forwarded(headers: &HeaderMap) -> Vec<Option<IpAddr>> {
-    // Bytes that are no text must not cost a line the address that a proxy has put behind them.
+    // Decode lossily: invalid bytes from the client must not hide the address that a proxy appended.
     let lines = |name| headers.get_all(name).iter().rev().map(|line| String::from_utf8_lossy(line.as_bytes())).collect::<Vec<_>>();
     if headers.contains_key(X_FORWARDED_FOR) {
         return lines(X_FORWARDED_FOR).iter().flat_map(|line| line.rsplit(',')).map(address).collect();
@@ -114,8 +114,9 @@ fn forwarded(headers: &HeaderMap) -> Vec<Option<IpAddr>> {
     lines(FORWARDED).iter().flat_map(|line| unquoted(line, ',')).map(told).collect()
 }
 
-/// The parts of a text between separators that do not stand in quotation marks, the last first. Read from the beginning, a mark that a
-/// caller has left open would swallow what proxies have added.
+/// Splits `text` at separators outside quotation marks, last part first.
+///
+/// It scans from the end, because an unclosed quote from the client would otherwise swallow the parts that proxies appended.
 fn unquoted(text: &str, separator: char) -> Vec<&str> {
     let (mut parts, mut end, mut is_quoted) = (Vec::new(), text.len(), false);
     for (at, c) in text.char_indices().rev() {
@@ -130,7 +131,7 @@ fn unquoted(text: &str, separator: char) -> Vec<&str> {
     parts
 }
 
-/// An address as proxies write it: alone, or with a port, which may be disguised as `_name`.
+/// Parses an address with an optional port. The port may be obfuscated as `_name`.
 fn address(text: &str) -> Option<IpAddr> {
     let text = text.split_once(":_").map_or(text, |(address, _)| address).trim();
     let alone = text.strip_prefix('[').and_then(|text| text.strip_suffix(']')).unwrap_or(text);
@@ -138,7 +139,7 @@ fn address(text: &str) -> Option<IpAddr> {
     address.ok().map(|address: IpAddr| address.to_canonical())
 }
 
-/// What one home, office or phone has of the addresses of the world: of the sixth version 2^64 that it can change at will.
+/// Returns the address that limits apply to. For IPv6 this is the /64 network, in which a client can pick any address.
 pub(crate) fn home(address: IpAddr) -> IpAddr {
     match address.to_canonical() {
         IpAddr::V6(address) => Ipv6Addr::from_bits(address.to_bits() & !u128::from(u64::MAX)).into(),
@@ -146,7 +147,9 @@ pub(crate) fn home(address: IpAddr) -> IpAddr {
     }
 }
 
-/// Reads the address with which a proxy begins a connection, and what came behind it. A proxy that asks for itself gives none.
+/// Reads a PROXY protocol header. Returns the client's address and any bytes read after the header.
+///
+/// There is no address if the proxy connects on its own behalf.
 pub(crate) async fn introduced(stream: &mut (impl AsyncRead + Unpin)) -> io::Result<(Option<IpAddr>, Vec<u8>)> {
     let wrong = |what: &dyn fmt::Display| io::Error::new(io::ErrorKind::InvalidData, format!("no PROXY header: {what}"));
     let mut read = Vec::with_capacity(256);
@@ -154,7 +157,7 @@ pub(crate) async fn introduced(stream: &mut (impl AsyncRead + Unpin)) -> io::Res
         if stream.read_buf(&mut read).await? == 0 || read.len() > MAX_PREFACE_BYTES {
             return Err(wrong(&"the connection has none"));
         }
-        // Of a line that has not ended the parser takes some for wrong.
+        // The parser rejects some incomplete lines, so wait for the end of the line.
         let is_begun = read.starts_with(b"P") && read.len() < MAX_LINE_BYTES && !read.contains(&b'\n');
         let header = HeaderResult::parse(&read);
         if is_begun || header.is_incomplete() {
@@ -205,7 +208,7 @@ mod tests {
         for (peer, lines, expected) in [
             ("127.0.0.1", &[(xff, "198.51.100.7")][..], "198.51.100.7"),
             ("::ffff:127.0.0.1", &[(xff, "198.51.100.7")], "198.51.100.7"),
-            // What a caller writes stands before what the proxy adds.
+            // The proxy appends to the client's text.
             ("127.0.0.1", &[(xff, "203.0.113.1, 198.51.100.7")], "198.51.100.7"),
             ("127.0.0.1", &[(xff, "203.0.113.1"), (xff, "198.51.100.7")], "198.51.100.7"),
             ("127.0.0.1", &[(xff, "203.0.113.1, 198.51.100.7, 10.0.0.5")], "198.51.100.7"),

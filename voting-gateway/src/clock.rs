@@ -1,4 +1,4 @@
-//! How the clocks are, for people and for programs that watch.
+//! Reports the state of the clocks in the API, the readiness check and the metrics.
 
 use poem_openapi::{Enum, Object};
 use voting_cluster::NetworkView;
@@ -11,17 +11,17 @@ use crate::network::name_of;
 
 const STATES: [ClockState; 4] = [ClockState::Unsynced, ClockState::Synced, ClockState::Holdover, ClockState::Faulty];
 
-/// How far a clock can be relied on.
+/// The synchronisation state of a clock.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[oai(rename_all = "kebab-case")]
 pub(crate) enum ClockStateModel {
-    /// Nothing has been agreed on yet: it shows its machine's time.
+    /// The authorities have not agreed on a time yet. The clock shows its machine's time.
     Unsynced,
-    /// It follows the master, within what a quorum agrees on.
+    /// The clock follows the master, within the interval that a quorum agrees on.
     Synced,
-    /// There is nobody to follow: it runs on, together with the others as far as they are heard.
+    /// There is no master. The clock keeps running, in step with the authorities that it can reach.
     Holdover,
-    /// It is outside of what a quorum agrees on, and on its way back.
+    /// The clock is outside the interval that a quorum agrees on, and is being corrected.
     Faulty,
 }
 
@@ -36,27 +36,27 @@ impl From<ClockState> for ClockStateModel {
     }
 }
 
-/// A clock. Times are microseconds, and positive where something is ahead.
+/// The status of a clock. Times are in microseconds; a positive offset means ahead.
 #[derive(Debug, Clone, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub(crate) struct ClockModel {
-    /// How far it can be relied on.
+    /// The synchronisation state.
     pub state: ClockStateModel,
     /// The authority whose clock is followed, as long as the others agree with it.
     pub master: Option<String>,
-    /// What is followed against the corrected time; absent where nothing is.
+    /// Offset of the followed time from the corrected time. Absent if the clock follows nothing.
     pub offset_us: Option<i64>,
-    /// The true time is within this of the corrected time.
+    /// Maximum distance between the corrected time and the true time.
     pub bound_us: i64,
-    /// The way to the master and back.
+    /// Round-trip time to the master.
     pub delay_us: Option<i64>,
     /// The correction of the machine's rate, in parts per million.
     pub ppm: f64,
-    /// The machine's own time against the corrected time.
+    /// Offset of the machine's own time from the corrected time.
     pub machine_us: Option<i64>,
-    /// Authorities whose machines' clocks are not where a quorum agrees they should be.
+    /// Authorities whose machine clocks are outside the interval that a quorum agrees on.
     pub outliers: Vec<String>,
-    /// What should be looked after, in words.
+    /// Warnings for the operator.
     pub alarms: Vec<String>,
 }
 
@@ -77,7 +77,7 @@ impl From<&ClockReport> for ClockModel {
 }
 
 impl ClockModel {
-    /// What an authority says of its clock.
+    /// Converts the clock summary from an authority's heartbeat.
     pub(crate) fn said(summary: &ClockSummary, epoch: &Epoch) -> Self {
         let name = |index: AuthorityIndex| name_of(epoch, index);
         let master = summary.master.and_then(name);
@@ -96,7 +96,7 @@ impl ClockModel {
     }
 }
 
-/// Whether times can be told.
+/// Checks that the gateway's clock is usable, and describes its state.
 pub(crate) fn readiness(network: &NetworkView) -> Result<String, String> {
     let report = network.clock();
     let within = format!("{}, within {:.0} ms", report.state, report.bound_us as f64 / 1_000.0);
@@ -104,7 +104,7 @@ pub(crate) fn readiness(network: &NetworkView) -> Result<String, String> {
     if report.state.is_usable() { Ok(within + &alarms) } else { Err(format!("{}{alarms}", report.state)) }
 }
 
-/// Sets the gauges of this gateway's clock and of every authority's that is heard of.
+/// Updates the clock gauges of this gateway and of every authority.
 pub(crate) fn measure(gateway: &str, network: &NetworkView) {
     let report = network.clock();
     set(gateway, &ClockSummary::from(&report));
@@ -116,7 +116,7 @@ pub(crate) fn measure(gateway: &str, network: &NetworkView) {
     }
 }
 
-/// Of a clock that nobody hears of no state holds: the last one heard of would stay for ever.
+/// Clears the gauges of a silent authority, which would otherwise keep their last values for ever.
 fn forget(node: &str) {
     for state in STATES {
         metrics::gauge!("clock_state", "node" => node.to_owned(), "state" => state.name()).set(0.0);

@@ -1,4 +1,4 @@
-//! How a gateway behaves: the defaults are for an election, not for a benchmark.
+//! The configuration of a gateway. The defaults suit an election, not a benchmark.
 
 use std::time::Duration;
 
@@ -7,32 +7,32 @@ use voting_core::election::Trustees;
 
 use crate::callers::Proxies;
 
-/// Bounds on what callers may ask. Every one answers with 413, 429 or 503 when it is reached.
+/// Configurable limits on connections, request sizes and request rates.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Limits {
-    /// Connections from one address at a time, which may be a hall full of voters. Half of them may rest between requests.
+    /// Concurrent connections from one address, which may be a hall full of voters. Half of them may be idle.
     pub connections_per_address: usize,
-    /// Connections in all.
+    /// Concurrent connections in total.
     pub connections: usize,
-    /// WebSockets in all.
+    /// WebSockets in total.
     pub sockets: usize,
     /// WebSockets from one address.
     pub sockets_per_address: usize,
-    /// A request's header must be complete after this long.
+    /// Timeout for receiving a request's header.
     pub header_timeout: Duration,
-    /// A request's body must be complete after this long.
+    /// Timeout for receiving a request's body.
     pub body_timeout: Duration,
-    /// A request must be answered after this long.
+    /// Timeout for handling a request.
     pub handler_timeout: Duration,
-    /// Bytes of a body, unless said otherwise.
+    /// Bytes of a body, unless the route has its own limit.
     pub body_bytes: usize,
     /// Bytes of a body that carries a ballot: the largest ballot in base64, with room for its readable form.
     pub ballot_body_bytes: usize,
     /// Bytes of an uploaded list of voters.
     pub list_body_bytes: usize,
-    /// Logins per account and minute.
+    /// Failed logins per account and minute.
     pub logins_per_account: u32,
-    /// Logins per address and minute.
+    /// Failed logins per address and minute.
     pub logins_per_address: u32,
     /// Ballots per voter's key and minute.
     pub ballots_per_voter: u32,
@@ -63,28 +63,28 @@ impl Default for Limits {
 pub struct Config {
     /// The commit that the program was built from, if that is known.
     pub commit: Option<&'static str>,
-    /// What this gateway is called.
+    /// The name of this gateway.
     pub name: String,
     /// Whether this is a demonstration, whose accounts and passwords are shown to everyone.
     pub is_demo: bool,
-    /// Bounds on callers.
+    /// Limits on callers.
     pub limits: Limits,
-    /// How long a cast ballot is waited for before the answer is 202.
+    /// How long to wait for a ballot to be recorded before responding with 202.
     pub ballot_wait: Duration,
-    /// How long an officer's act or a certification is waited for.
+    /// How long to wait for an officer's act or a certification to become final.
     pub act_wait: Duration,
     /// Whether cookies are marked `Secure`; only a demo on loopback does without.
     pub secure_cookies: bool,
     /// Web origins, besides its own, that may call the API from a browser.
     pub allowed_origins: Vec<String>,
-    /// Proxies in front, whose word on where a request comes from is taken.
+    /// The proxies that are trusted to report the client's address.
     pub proxies: Proxies,
     /// Name shown to voters as the creator of elections made here.
     pub office: String,
-    /// Keys of the witnesses whose cosignatures are kept below checkpoints.
+    /// Keys of the witnesses whose cosignatures the boards accept.
     pub witnesses: Vec<VerifierKey>,
-    /// The office's trustees, who decrypt elections that are set up here and name none of their own. Without them each
-    /// election names its own, or says that its ballots are open.
+    /// The default trustees, for elections that name none. Without them, each election must name its own trustees or choose open
+    /// ballots.
     pub trustees: Option<Trustees>,
 }
 

@@ -1,9 +1,8 @@
-//! A demonstration: accounts with well-known passwords and three elections to try. Never for a real one.
+//! Demonstration data: accounts with public passwords, and three elections. Never use it for a real election.
 //!
-//! The ballots of one of them are sealed. Its trustees are simulated: this process holds the keys of all five, which is just what
-//! trustees are there to prevent.
+//! One election is sealed. Its five trustees are simulated: this process holds all their keys, which defeats their purpose.
 //!
-//! Everything here can be repeated: what exists is left as it is, what was interrupted is completed.
+//! Seeding is idempotent, and resumes after an interruption.
 
 use std::time::Duration;
 
@@ -36,10 +35,10 @@ pub const ACCOUNTS: [(&str, &str, &str, Role); 4] = [
 /// How long the demonstration's elections stay open.
 const OPEN_FOR: Duration = Duration::from_secs(30 * 86_400);
 
-/// Makes accounts and elections that do not exist yet.
+/// Creates the accounts and elections that do not exist yet.
 ///
 /// # Errors
-/// The [`Problem`] of the first step that failed; repeating the call goes on from there.
+/// The [`Problem`] of the first step that failed. Calling again resumes there.
 pub async fn seed(state: &GatewayState) -> Result<(), Problem> {
     for (email, name, password, role) in ACCOUNTS {
         state.create_account(email, name, password, &[role], PasswordRule::Demo).await.map_err(Problem::internal)?;
@@ -55,7 +54,7 @@ const ELECTIONS: u8 = 3;
 /// Simulated trustees, and how many of them decrypt.
 const TRUSTEES: u16 = 5;
 const THRESHOLD: u16 = 3;
-/// How often the simulated trustees look whether they are needed.
+/// How often the simulated trustees check for work.
 const TRUSTEES_LOOK: Duration = Duration::from_millis(500);
 
 /// The key of a simulated trustee, numbered from 1.
@@ -63,14 +62,14 @@ fn trustee_key(secret: &[u8; 32], number: u16) -> SigningKey {
     SigningKey::from_seed(Digest::of_parts("voting/demo-trustee/v1", &[secret.as_slice(), &number.to_le_bytes()]).0)
 }
 
-/// The simulated trustees of the office with this secret, as a definition names them. In a demonstration they are the office's own.
+/// Returns the simulated trustees, whose keys derive from `secret`. A demonstration uses them as its default trustees.
 #[must_use]
 pub fn trustees(secret: &[u8; 32]) -> Trustees {
     let trustee = |number| Trustee { name: format!("Simulated trustee {number}"), key: trustee_key(secret, number).public() };
     Trustees { threshold: THRESHOLD, min_ballots: 1, trustees: (1..=TRUSTEES).map(trustee).collect() }
 }
 
-/// Has the simulated trustees do their part in every election that names them, until `stop` becomes true.
+/// Runs the simulated trustees for every election that names them, until `stop` becomes true.
 pub async fn run_trustees(state: GatewayState, mut stop: watch::Receiver<bool>) {
     loop {
         let waiting: Vec<_> = state.backend().replica.state().elections().map(|election| election.id()).collect();
@@ -86,7 +85,7 @@ pub async fn run_trustees(state: GatewayState, mut stop: watch::Receiver<bool>) 
     }
 }
 
-/// Everything that the simulated trustees can do now in one election. Fewer than all decrypt: the others are not needed.
+/// Submits the simulated trustees' pending steps in one election. Only as many decrypt as the threshold requires.
 async fn trustees_act(state: &GatewayState, id: ElectionId) -> Result<(), Problem> {
     let snapshot = state.backend().replica.state();
     let Some(election) = snapshot.election(id) else { return Ok(()) };

@@ -1,26 +1,26 @@
-//! Results that would tell how single people voted, although their ballots are sealed.
+//! Detects results that would reveal individual votes although the ballots are sealed.
 //!
-//! Of few ballots each voter learns much about the others; and where all ballots are alike, everybody knows everybody's. Such a result is not
-//! published by the clock: whoever runs the election sees it first, and decides.
+//! With few ballots, each voter learns much about the others. If all ballots are alike, every vote is known. The scheduler does
+//! not publish such a result: an organiser sees it first and decides.
 
 use voting_core::election::{Contest, Phase};
 use voting_core::state::ElectionState;
 use voting_core::tally::ContestTally;
 
-/// Fewer ballots than this are few.
+/// A result with fewer ballots than this reveals too much.
 const MANY: u64 = 10;
 
-/// What a result would tell of single voters.
+/// The ways in which a result would reveal individual votes.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Disclosure {
-    /// How many ballots count, if they are few.
+    /// The number of ballots, if it is too small.
     pub(crate) few: Option<u64>,
-    /// Questions that all of them answer alike, from 0.
+    /// Indices of the contests in which all ballots are alike.
     pub(crate) alike: Vec<u16>,
 }
 
 impl Disclosure {
-    /// What is to be looked at before the result of a sealed election is published; nothing once it is, and as long as nobody knows the sums.
+    /// Examines a sealed election between decryption and publication. Returns `None` at other times, or if nothing is revealed.
     pub(crate) fn of(election: &ElectionState) -> Option<Self> {
         let definition = election.definition();
         if definition.secrecy.trustees().is_none() || !matches!(election.phase(), Phase::Closed | Phase::Tallied) {
@@ -34,7 +34,7 @@ impl Disclosure {
     }
 }
 
-/// Whether every ballot gives each option all that it can, or every ballot nothing.
+/// Whether each option got either the maximum or nothing from all ballots.
 fn are_alike(rules: &Contest, tally: &ContestTally) -> bool {
     let highest = tally.weight.saturating_mul(u64::from(rules.max_score.max(1)));
     let is_common = |total: u64, most: u64| total == 0 || total == most;

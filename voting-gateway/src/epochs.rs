@@ -1,4 +1,4 @@
-//! The authorities, as they have changed: who trusts the genesis is shown who followed whom.
+//! Changes of the authorities, and the handovers that prove them.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -13,12 +13,12 @@ use crate::state::GatewayState;
 use crate::submit::{refused, undecided};
 
 impl GatewayState {
-    /// Proofs of every change of the authorities up to a state.
+    /// Returns the handovers from the genesis up to `state`.
     pub(crate) async fn handovers(&self, state: &LedgerState) -> Result<Vec<Handover>, Problem> {
         voting_cluster::handovers(self.backend.ledger.as_ref(), state).await.map_err(Problem::internal)
     }
 
-    /// Puts an approved change before the authorities, and returns once it is final.
+    /// Submits an approved change of the authorities, and waits until it is final.
     pub(crate) async fn change_authorities(&self, encoded: &str) -> Result<(), Problem> {
         let wrong = |reason: String| Problem::bad_request("malformed_entry", format!("change: {reason}"));
         let bytes = STANDARD.decode(encoded).map_err(|error| wrong(format!("not base64: {error}")))?;

@@ -1,4 +1,4 @@
-//! What happened in an election, read from finalized blocks: the same for every client of every gateway.
+//! The events of an election. They are read from final blocks, so every gateway gives the same ones.
 
 use poem_openapi::{Object, Union};
 use voting_core::codec::Canonical;
@@ -11,16 +11,16 @@ use voting_core::time::Timestamp;
 use crate::problem::Problem;
 use crate::state::GatewayState;
 
-/// Blocks read for one answer, so that one request does not read a whole ledger.
+/// Maximum number of blocks per scan, so that no request reads the whole ledger.
 pub(crate) const MAX_BLOCKS: u64 = 2_000;
 const PAGE: usize = 64;
 
 /// The election entered a phase.
 #[derive(Debug, Clone, PartialEq, Eq, Object)]
 pub(crate) struct PhaseEvent {
-    /// Place in the ledger: `height.index`.
+    /// Position in the ledger: `height.index`.
     pub position: String,
-    /// When.
+    /// Time of the block.
     pub at: String,
     /// The phase entered.
     pub phase: String,
@@ -29,24 +29,24 @@ pub(crate) struct PhaseEvent {
 /// Voters' keys were certified.
 #[derive(Debug, Clone, PartialEq, Eq, Object)]
 pub(crate) struct CertifiedEvent {
-    /// Place in the ledger: `height.index`.
+    /// Position in the ledger: `height.index`.
     pub position: String,
-    /// When.
+    /// Time of the block.
     pub at: String,
-    /// How many.
+    /// Number of keys.
     pub count: u32,
 }
 
 /// A ballot was recorded.
 #[derive(Debug, Clone, PartialEq, Eq, Object)]
 pub(crate) struct BallotEvent {
-    /// Place in the ledger: `height.index`.
+    /// Position in the ledger: `height.index`.
     pub position: String,
-    /// When.
+    /// Time of the block.
     pub at: String,
-    /// The ballot.
+    /// Hash of the ballot.
     pub ballot_hash: String,
-    /// Its code.
+    /// Short code of the ballot.
     pub code: String,
 }
 
@@ -56,7 +56,7 @@ impl BallotEvent {
     }
 }
 
-/// One thing that happened.
+/// An event in an election.
 #[derive(Debug, Clone, PartialEq, Eq, Union)]
 #[oai(one_of = true, discriminator_name = "type")]
 pub(crate) enum Event {
@@ -71,12 +71,12 @@ pub(crate) enum Event {
     Ballot(BallotEvent),
 }
 
-/// Events in order, and where to go on.
+/// A page of events, in ledger order.
 #[derive(Debug, Clone, Object)]
 pub(crate) struct Events {
     /// The events.
     pub events: Vec<Event>,
-    /// Give this as `after` to get what follows.
+    /// Pass this as `after` to get the next page.
     pub next: String,
 }
 
@@ -84,7 +84,7 @@ pub(crate) fn show(position: Position) -> String {
     format!("{}.{}", position.height, position.index)
 }
 
-/// Reads a cursor `height.index`.
+/// Parses a cursor.
 pub(crate) fn parse(text: &str) -> Result<Position, Problem> {
     let wrong = || {
         Problem::bad_request(
@@ -96,16 +96,17 @@ pub(crate) fn parse(text: &str) -> Result<Position, Problem> {
     Ok(Position { height: Height(height.parse().map_err(|_| wrong())?), index: index.parse().map_err(|_| wrong())? })
 }
 
-/// What a reader of the ledger found, and how far it came.
+/// The result of a ledger scan.
 pub(crate) struct Walked<T> {
     pub(crate) found: Vec<T>,
-    /// Everything up to here is in `found`.
+    /// The last position scanned.
     pub(crate) until: Position,
 }
 
 impl GatewayState {
-    /// Entries of an election after a position, as `pick` shows them, at most `limit`. One walk reads a bounded part of
-    /// the ledger, so that it may end with fewer although there are more.
+    /// Maps an election's entries after a position through `pick`, and returns at most `limit` items.
+    ///
+    /// One scan reads a bounded number of blocks, so a short result does not mean that there are no more.
     pub(crate) async fn walk<T>(
         &self,
         election: &ElectionState,
@@ -145,14 +146,14 @@ impl GatewayState {
         Ok(walked)
     }
 
-    /// Events of an election after a position, at most `limit`.
+    /// Returns at most `limit` events of an election after a position.
     pub(crate) async fn events(&self, election: &ElectionState, after: Option<Position>, limit: usize) -> Result<Events, Problem> {
         let Walked { found, until } = self.walk(election, after, limit, event).await?;
         Ok(Events { events: found, next: show(until) })
     }
 }
 
-/// The phase that an act leads to, if it is about phases.
+/// Returns the phase that an act leads to, if it sets one.
 pub(crate) const fn phase_after(act: &Act) -> Option<Phase> {
     match act {
         Act::Define(_) => Some(Phase::Draft),

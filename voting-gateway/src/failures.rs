@@ -1,4 +1,4 @@
-//! Failed attempts to sign in, counted by who makes them. What succeeds costs nothing: a whole assembly may come through one address.
+//! Limits failed sign-in attempts. Successful ones are free, because a whole assembly may share one address.
 
 use std::collections::HashMap;
 use std::hash::Hash;
@@ -7,16 +7,16 @@ use std::time::Duration;
 
 use tokio::time::Instant;
 
-/// Time in which all failures are forgiven, one after the other.
+/// A full allowance of failures expires over this period, one failure at a time.
 const WINDOW: Duration = Duration::from_secs(60);
 /// Names remembered before those that are forgiven are dropped: they come from outside.
 const MAX_NAMES: usize = 10_000;
 
-/// So many failures a minute for each name.
+/// Allows each name a fixed number of failures per minute.
 pub(crate) struct Failures<K> {
-    /// When the last failure of a name is forgiven.
+    /// When the last failure of each name expires.
     forgiven_at: Mutex<HashMap<K, Instant>>,
-    /// Time that a failure takes to be forgiven.
+    /// The time that one failure takes to expire.
     each: Duration,
 }
 
@@ -25,7 +25,7 @@ impl<K: Clone + Eq + Hash> Failures<K> {
         Self { forgiven_at: Mutex::default(), each: WINDOW / per_minute.max(1) }
     }
 
-    /// Whether a name may try; otherwise how long it has to wait.
+    /// Checks that `name` may try again. The error is the time to wait.
     pub(crate) fn check(&self, name: &K) -> Result<(), Duration> {
         let known = self.forgiven_at.lock().unwrap_or_else(PoisonError::into_inner);
         let owed = known.get(name).map_or(Duration::ZERO, |at| at.saturating_duration_since(Instant::now()));
@@ -35,7 +35,7 @@ impl<K: Clone + Eq + Hash> Failures<K> {
         }
     }
 
-    /// An attempt failed.
+    /// Records a failed attempt.
     pub(crate) fn note(&self, name: &K) {
         let now = Instant::now();
         let mut known = self.forgiven_at.lock().unwrap_or_else(PoisonError::into_inner);

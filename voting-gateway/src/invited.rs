@@ -1,8 +1,8 @@
-//! Trustees who are asked by a link to make their key.
+//! Invitation links with which trustees submit their own keys.
 //!
-//! An election names its trustees by their keys, and a draft cannot wait for them: so the key of somebody who was asked is stood in for by one
-//! that is derived from a secret of the gateways. Nothing else is kept. Whoever sends a key with the link takes the place of the stand-in, and
-//! no election is published before all have. The private halves of stand-ins are never used.
+//! A definition names trustees by key, but a draft exists before they have one. So an invited trustee gets a placeholder key,
+//! derived from the gateways' secret; nothing else is stored. The key submitted through the link replaces the placeholder. An
+//! election with a placeholder cannot be published, and the placeholders' private keys are never used.
 
 use data_encoding::BASE64URL_NOPAD;
 use voting_core::crypto::{PublicKey, SigningKey};
@@ -15,12 +15,12 @@ use crate::accounts::constant_time_eq;
 use crate::problem::Problem;
 use crate::state::GatewayState;
 
-/// Bytes of a link's code that cannot be guessed.
+/// Length of the secret code in a link.
 const CODE: usize = 16;
-/// Attempts to send a key while others change the draft.
+/// Attempts to store a key while others change the draft.
 const TRIES: usize = 8;
 
-/// Links and stand-ins for the trustees of one election. They belong to names: another name has another link.
+/// Derives the link codes and placeholder keys of one election from the trustees' names.
 #[derive(Clone, Copy)]
 pub(crate) struct Invitations<'a> {
     secret: &'a [u8; 32],
@@ -32,12 +32,12 @@ impl Invitations<'_> {
         Digest::of_parts(what, &[self.secret, &self.election.0, name.as_bytes()])
     }
 
-    /// What stands behind the `#` of a trustee's link.
+    /// Returns the code that follows the `#` in a trustee's link.
     pub(crate) fn code(self, name: &str) -> String {
         BASE64URL_NOPAD.encode(&self.derived("voting/trustee-link/v1", name).0[..CODE])
     }
 
-    /// The key that stands in for one that is awaited.
+    /// Returns the placeholder for a trustee's key.
     pub(crate) fn stand_in(self, name: &str) -> PublicKey {
         SigningKey::from_seed(self.derived("voting/trustee-awaited/v1", name).0).public()
     }
@@ -47,13 +47,13 @@ impl Invitations<'_> {
         trustee.key == self.stand_in(&trustee.name)
     }
 
-    /// The place of the trustee whose link has this code.
+    /// Returns the index of the trustee whose link has this code.
     fn place_of(self, trustees: &Trustees, code: &str) -> Option<usize> {
         trustees.trustees.iter().position(|trustee| constant_time_eq(self.code(&trustee.name).as_bytes(), code.as_bytes()))
     }
 }
 
-/// An election, and who was asked to be its trustee.
+/// An invited trustee and their election.
 pub(crate) struct Asked<'a> {
     pub(crate) definition: &'a ElectionDefinition,
     pub(crate) trustees: &'a Trustees,
@@ -62,18 +62,18 @@ pub(crate) struct Asked<'a> {
 }
 
 impl GatewayState {
-    /// Links and stand-ins for the trustees of an election.
+    /// Returns the trustee invitations of an election.
     pub(crate) fn invitations(&self, election: ElectionId) -> Invitations<'_> {
         Invitations { secret: &self.backend.pseudonym_secret, election }
     }
 
-    /// The link of a trustee. Without a public address it begins with `/`.
+    /// Returns a trustee's link. It begins with `/` if no public URL is configured.
     pub(crate) fn trustee_link(&self, election: ElectionId, name: &str) -> String {
         let here = self.post.public_url.as_deref().unwrap_or_default();
         format!("{here}/app/trustee/{election}#{}", self.invitations(election).code(name))
     }
 
-    /// Whether all trustees who were asked for a key have sent one.
+    /// Checks that every invited trustee has submitted a key.
     pub(crate) fn check_trustees(&self, election: &ElectionState) -> Result<(), Problem> {
         let Some(trustees) = election.definition().secrecy.trustees() else { return Ok(()) };
         let invitations = self.invitations(election.id());
@@ -91,7 +91,7 @@ impl GatewayState {
         Err(Problem::conflict("trustees_awaited", detail))
     }
 
-    /// Whom a link asks to be a trustee of an election.
+    /// Returns the trustee whose link has this code.
     pub(crate) fn asked<'a>(&self, election: &'a ElectionState, code: &str) -> Result<Asked<'a>, Problem> {
         let definition = election.definition();
         let invitations = self.invitations(election.id());
@@ -106,7 +106,7 @@ impl GatewayState {
         })
     }
 
-    /// Puts the key of a trustee in the place that was kept for it. The same key may be sent again.
+    /// Replaces a trustee's placeholder with their key. Submitting the same key again succeeds.
     pub(crate) async fn take_trustee_key(&self, id: &str, code: &str, key: PublicKey) -> Result<(), Problem> {
         for attempt in 1.. {
             let election = self.election(id, true)?;

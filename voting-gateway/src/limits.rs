@@ -29,7 +29,7 @@ use crate::shapes::Shapes;
 use crate::state::GatewayState;
 use crate::{audit, pages, spec, strict_json};
 
-/// Headers of every answer. Nothing of ours is framed, sniffed, or allowed to load from elsewhere.
+/// Headers of every response. They forbid framing, content sniffing and loading from other origins.
 const SECURITY_HEADERS: [(&str, &str); 5] = [
     (
         "content-security-policy",
@@ -41,7 +41,7 @@ const SECURITY_HEADERS: [(&str, &str); 5] = [
     ("cross-origin-resource-policy", "same-origin"),
 ];
 
-/// Headers for pages of the origins that are allowed.
+/// Additional headers for allowed origins.
 const CORS_HEADERS: [(&str, &str); 5] = [
     ("access-control-allow-credentials", "true"),
     ("access-control-allow-headers", "authorization, content-type, if-match"),
@@ -50,11 +50,11 @@ const CORS_HEADERS: [(&str, &str); 5] = [
     ("access-control-max-age", "600"),
 ];
 
-/// The content type of a list of voters as its sender wrote it.
+/// Passes a voter list's original `Content-Type`, including its parameters, to the handler.
 pub(crate) const SAID_TYPE: HeaderName = HeaderName::from_static("x-said-content-type");
-/// Longest list of voters: 50,000 with all that a membership list says of them.
+/// A voter list may always be this large: enough for 50,000 voters with all the columns of a membership list.
 const ROLL_BYTES: usize = 32 * 1024 * 1024;
-/// Types of files that a list of voters may be. What they really are, they say themselves.
+/// The content types accepted for a voter list. The parser detects the actual format from the bytes.
 const FILES: [&str; 7] = [
     "text/csv",
     "text/tab-separated-values",
@@ -150,12 +150,12 @@ async fn answer(endpoint: Arc<impl Endpoint>, request: Request, state: GatewaySt
     response
 }
 
-/// A panic ends its request, with an answer that tells nothing.
+/// Turns a panic into a response that reveals nothing about it.
 fn panicked(_: Box<dyn Any + Send + 'static>) -> Problem {
     Problem::internal("a handler panicked")
 }
 
-/// Methods as the metrics name them: callers may invent others without end.
+/// Returns the metrics label of a method. Unknown methods share one, because callers can invent any number.
 fn known_method(method: &Method) -> &'static str {
     match method.as_str() {
         "GET" => "GET",
@@ -168,7 +168,7 @@ fn known_method(method: &Method) -> &'static str {
     }
 }
 
-/// The origin of a page elsewhere that may call the API. All others get no permission, which browsers obey.
+/// Returns the request's origin if the configuration allows it to call the API.
 fn allowed_origin(headers: &HeaderMap, config: &Config) -> Option<HeaderValue> {
     let origin = headers.get(ORIGIN)?;
     config.allowed_origins.iter().any(|allowed| allowed.as_bytes() == origin.as_bytes()).then(|| origin.clone())
@@ -199,7 +199,7 @@ async fn admit(endpoint: Arc<impl Endpoint>, request: Request, limits: Limits, s
     }
 }
 
-/// Reads the body within its bounds and checks what it claims to be. Gives it back beside the request, which carries it as well.
+/// Reads the body within its limits, and validates it against its content type. Returns the request and a copy of the body.
 async fn checked(mut request: Request, limits: Limits) -> Result<(Request, Bytes), Problem> {
     if request.headers().contains_key(CONTENT_ENCODING) {
         return Err(Problem::unsupported_media("send the body as it is: no Content-Encoding is accepted"));
@@ -221,7 +221,7 @@ async fn checked(mut request: Request, limits: Limits) -> Result<(Request, Bytes
     let content_type = request.headers().get(CONTENT_TYPE).and_then(|value| value.to_str().ok());
     let kind = content_type.map(|value| value.split(';').next().unwrap_or_default().trim().to_ascii_lowercase());
     match kind.as_deref() {
-        // Nothing at all is as good as an object without fields.
+        // Treat an empty body as an empty object.
         None | Some("application/json") if bytes.is_empty() && request.method() == Method::POST => {
             request.headers_mut().insert(CONTENT_TYPE, HeaderValue::from_static("application/json"));
             bytes = Bytes::from_static(b"{}");
@@ -231,7 +231,7 @@ async fn checked(mut request: Request, limits: Limits) -> Result<(Request, Bytes
             strict_json::check(&bytes).map_err(|detail| Problem::bad_request("invalid_json", detail))?;
         }
         Some(kind) if is_roll(request.uri().path()) && FILES.contains(&kind) => {
-            // The API tells types apart without their parameters.
+            // The framework needs the content type without parameters.
             let said =
                 request.headers_mut().insert(CONTENT_TYPE, HeaderValue::from_str(kind).unwrap_or(HeaderValue::from_static("")));
             request.headers_mut().remove(SAID_TYPE);
@@ -246,7 +246,7 @@ async fn checked(mut request: Request, limits: Limits) -> Result<(Request, Bytes
     Ok((request, bytes))
 }
 
-/// Whether a list of voters may be sent to this address.
+/// Whether this path accepts a voter list.
 fn is_roll(path: &str) -> bool {
     let path = path.strip_suffix("/preview").unwrap_or(path);
     path.starts_with("/elections/") && (path.ends_with("/voters") || path.ends_with("/late-voters"))
@@ -264,14 +264,14 @@ fn max_body(path: &str, limits: Limits) -> usize {
     }
 }
 
-/// The process's metrics, installed once.
+/// Returns the process's metrics recorder, and installs it on first use.
 pub(crate) fn metrics_handle() -> PrometheusHandle {
     static HANDLE: OnceLock<PrometheusHandle> = OnceLock::new();
     HANDLE
         .get_or_init(|| {
             let recorder = PrometheusBuilder::new().build_recorder();
             let handle = recorder.handle();
-            // Another recorder was installed by the program that embeds us: it sees the metrics, and /metrics is empty.
+            // This fails if an embedding program has its own recorder. That one then gets the metrics, and /metrics is empty.
             let _ = metrics::set_global_recorder(recorder);
             handle
         })

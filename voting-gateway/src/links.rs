@@ -1,16 +1,16 @@
-//! Voting links: a voter who holds the access code of an election needs no account.
+//! Voting links: an access code admits a voter to one election without an account.
 //!
-//! A code is derived from a secret of the gateways and stored nowhere, so that a reminder carries the same one. It has
-//! twenty digits of Crockford's base 32:
+//! A code is derived from the gateways' secret and never stored, so a reminder carries the same one. It has twenty digits in
+//! Crockford's base 32:
 //!
 //! ```text
-//!  3 digits   where to look on the roll: the beginning of the hash of the voter's label
-//! 16 digits   80 bits that only the gateways can derive
-//!  1 digit    finds every mistyped digit, and every two that were exchanged
+//!   3 digits   locator: the start of the hash of the voter's label
+//!  16 digits   80 bits that only the gateways can derive
+//!   1 digit    check digit: detects any one wrong digit, and any swap of two
 //! ```
 //!
-//! In a link the code stands behind the `#`, which browsers send to nobody: it is in no log, and in no `Referer`. Whoever opens the
-//! link uses nothing up.
+//! In a link the code follows the `#`. Browsers do not send that part, so it appears in no log and no `Referer`. A link can be
+//! used any number of times.
 
 use std::fmt;
 use std::str::FromStr;
@@ -25,21 +25,21 @@ use crate::roll::{self, Entitled};
 use crate::sessions::REFRESH_TTL;
 use crate::state::{Caller, GatewayState, is_visible};
 
-/// Digits that say where on the roll the voter stands.
+/// Digits that locate the voter on the roll.
 const PLACE: usize = 3;
 /// Digits that cannot be guessed.
 const SECRET: usize = 16;
-/// All of them, with the one that finds mistakes.
+/// Total length, including the check digit.
 const DIGITS: usize = PLACE + SECRET + 1;
 
-/// Elections in which a typed code is looked for, those that end last before the others.
+/// Maximum number of elections to search for a typed code, starting with those that end last.
 const MAX_SEARCHED: usize = 500;
 
 /// The access code of a voter in an election.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct AccessCode([u8; DIGITS]);
 
-/// Why a text is no access code.
+/// The reason why a text is not an access code.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 pub(crate) enum ParseAccessCodeError {
     #[error("`{0}` does not occur in access codes")]
@@ -50,22 +50,22 @@ pub(crate) enum ParseAccessCodeError {
     Mistyped,
 }
 
-/// Whose code it is.
+/// The result of looking up an access code.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Holder {
     Voter(Box<Entitled>),
-    /// The voter has been sent another one since.
+    /// A newer code has replaced this one.
     Replaced,
     Nobody,
 }
 
 impl AccessCode {
-    /// The code of a voter.
+    /// Derives a voter's current code.
     pub(crate) fn of(secret: &[u8; 32], election: ElectionId, voter: &Entitled) -> Self {
         Self::numbered(secret, election, &voter.label, voter.link)
     }
 
-    /// The code that is a voter's after so many were replaced.
+    /// Derives a voter's code after `number` replacements.
     fn numbered(secret: &[u8; 32], election: ElectionId, label: &str, number: u32) -> Self {
         let parts: [&[u8]; 4] = [secret, &election.0, label.as_bytes(), &number.to_le_bytes()];
         let drawn = Digest::of_parts("voting/access-code/v1", &parts).0;
@@ -85,7 +85,7 @@ impl AccessCode {
     /// Finds the voter whose code it is.
     pub(crate) async fn holder(self, store: &dyn Store, secret: &[u8; 32], election: ElectionId) -> Result<Holder, StoreError> {
         let place = self.0.iter().take(PLACE).fold(0, |place, digit| (place << 5) | u32::from(*digit));
-        // Twelve bits are three digits of the hash, by which voters are listed.
+        // Twelve bits are three hexadecimal digits of the hash that the store sorts voters by.
         let beginning = format!("{:03x}", place >> 3);
         for voter in roll::beginning_with(store, election, &beginning).await? {
             if place_of(&hashed(&voter.label)) != place {
@@ -107,35 +107,36 @@ fn place_of(hash: &str) -> u32 {
     hash.get(..4).and_then(|digits| u32::from_str_radix(digits, 16).ok()).unwrap_or_default() >> 1
 }
 
-/// The digit that makes the weighted sum of all digits zero, in the field of 32 elements. Weights are different powers of the same
-/// element, so that no single mistake and no exchange leaves the sum as it is.
+/// Returns the digit that makes the weighted sum of all digits zero in GF(32).
+///
+/// The weights are distinct powers of one element, so any single error and any swap changes the sum.
 fn sum_of(digits: &[u8; DIGITS]) -> u8 {
     let double = |digit: u8| if digit & 16 == 0 { digit << 1 } else { (digit << 1 & 31) ^ 0b0_0101 };
     digits.iter().take(DIGITS - 1).fold(0, |sum, digit| double(sum ^ digit))
 }
 
-/// What stands before a token that consists of election and code.
+/// The prefix of a bearer token that holds an election and a code.
 const TOKEN: &str = "link.";
 
-/// The bearer token of a voter who came with a link.
+/// Returns the bearer token for a voter who signed in with a link.
 pub(crate) fn token(election: ElectionId, code: AccessCode) -> String {
     format!("{TOKEN}{election}.{code}")
 }
 
-/// Election and code of such a token.
+/// Parses such a token.
 pub(crate) fn parse_token(token: &str) -> Option<(ElectionId, AccessCode)> {
     let (election, code) = token.strip_prefix(TOKEN)?.split_once('.')?;
     Some((election.parse().ok()?, code.parse().ok()?))
 }
 
 impl GatewayState {
-    /// The link of a voter; none where nobody has said under which address people reach this service.
+    /// Returns a voter's link, or `None` if no public URL is configured.
     pub(crate) fn link_of(&self, election: ElectionId, voter: &Entitled) -> Option<String> {
         let code = AccessCode::of(&self.backend.pseudonym_secret, election, voter);
         self.post.public_url.as_ref().map(|url| format!("{url}/vote/{election}#{code}"))
     }
 
-    /// Lets a voter in by their code: into the election named, or else into the one that the code was made for.
+    /// Authenticates a voter by access code. Without `election`, it searches for the election that the code belongs to.
     pub(crate) async fn enter(&self, election: Option<ElectionId>, code: AccessCode) -> Result<Caller, Problem> {
         let state = self.backend.replica.state();
         let mut elections: Vec<_> = state
@@ -179,7 +180,7 @@ impl fmt::Display for AccessCode {
     }
 }
 
-/// As people type it: in either case, with or without hyphens and blanks, with letters that are taken for digits.
+/// Ignores case, hyphens and spaces, and accepts letters that look like digits.
 impl FromStr for AccessCode {
     type Err = ParseAccessCodeError;
 

@@ -1,5 +1,7 @@
-//! Counts and times requests. The recorder keeps every single time until somebody has it add them up, and nobody may ever ask for
-//! `/metrics`. So requests see to that themselves, also in a program that embeds the service without our listener.
+//! Request metrics.
+//!
+//! The recorder buffers every duration until its upkeep runs, and `/metrics` may never be scraped. So requests trigger the upkeep
+//! themselves, which also works in a program that embeds the service without our listener.
 
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
@@ -7,7 +9,7 @@ use std::time::Duration;
 use metrics_exporter_prometheus::PrometheusHandle;
 use poem::http::StatusCode;
 
-/// Times that wait at most: few enough that the request which adds them up does not notice.
+/// Requests between two upkeeps: few enough that an upkeep causes no noticeable delay.
 const UPKEEP_EVERY: usize = 256;
 
 /// The metrics of one service's requests.
@@ -21,7 +23,7 @@ impl Meter {
         Self { recorder, requests: AtomicUsize::new(1) }
     }
 
-    /// A request was answered.
+    /// Records a finished request.
     pub(crate) fn note(&self, method: &'static str, status: StatusCode, took: Duration) {
         metrics::counter!("http_requests_total", "method" => method, "status" => status.as_str().to_owned()).increment(1);
         metrics::histogram!("http_request_seconds", "method" => method).record(took.as_secs_f64());
@@ -43,7 +45,7 @@ mod tests {
         let meter = Meter::new(recorder.handle());
         for request in 1..=UPKEEP_EVERY {
             metrics::with_local_recorder(&recorder, || meter.note("GET", StatusCode::OK, Duration::from_secs(1)));
-            // Rendering would add them up itself.
+            // Inspect the debug output, because rendering would run the upkeep itself.
             assert_eq!(format!("{:?}", meter.recorder).contains("RollingSummary"), request == UPKEEP_EVERY);
         }
     }

@@ -1,4 +1,4 @@
-//! The network as it is right now: what is heard of its authorities, its newest block, its Redis servers.
+//! The status of the network: its authorities, its newest block and its Redis servers.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -17,22 +17,22 @@ use voting_core::state::{Accused, LedgerState};
 use crate::clock::ClockModel;
 use crate::state::GatewayState;
 
-/// How old an answer may be: many look at the same moment.
+/// How long a status is cached. Many clients ask at once.
 const FRESH: Duration = Duration::from_millis(900);
-/// Redis gets this long to tell how it is, so that its failure shows instead of delaying the answer.
+/// Timeout for querying Redis, so that a failure appears in the status instead of delaying it.
 const REDIS_PATIENCE: Duration = Duration::from_secs(1);
 
-/// Whether an authority is heard of.
+/// The health of an authority, judged by its heartbeats.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[oai(rename_all = "kebab-case")]
 pub(crate) enum HealthModel {
-    /// Not heard of yet.
+    /// No heartbeat has arrived yet.
     Unknown,
-    /// Heard of a moment ago.
+    /// A heartbeat arrived recently.
     Alive,
-    /// Silent for longer than it should be.
+    /// Its heartbeat is overdue.
     Suspect,
-    /// Silent for so long that it is taken for down.
+    /// It has been silent for so long that it is considered down.
     Down,
 }
 
@@ -47,31 +47,31 @@ impl From<Health> for HealthModel {
     }
 }
 
-/// An authority as this gateway hears of it.
+/// The status of an authority, from its last heartbeat.
 #[derive(Debug, Clone, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub(crate) struct AuthorityStatus {
     /// Name.
     pub name: String,
-    /// Whether it is heard of.
+    /// Its health.
     pub health: HealthModel,
     /// Whether it holds the coordinator's lease.
     pub coordinates: bool,
     /// Height of its last final block.
     pub height: Option<u64>,
-    /// Blocks behind the highest.
+    /// Number of blocks by which it trails the most advanced authority.
     pub lag: Option<u64>,
-    /// That block.
+    /// Hash of its last final block.
     pub head: Option<String>,
     /// The view it is in.
     pub view: Option<u64>,
-    /// Who leads that view, as it sees it.
+    /// The leader of that view, according to this authority.
     pub leader: Option<String>,
-    /// Milliseconds since it was heard of.
+    /// Milliseconds since its last heartbeat.
     pub silent_ms: Option<u64>,
-    /// Its machine's clock against what the authorities agree on, in milliseconds; positive when ahead.
+    /// Offset of its machine's clock from the agreed time, in milliseconds; positive when ahead.
     pub clock_ahead_ms: Option<i32>,
-    /// Its clock, as it says.
+    /// The clock status that it reports.
     pub clock: Option<ClockModel>,
     /// Processor time of its process, in thousandths of one core.
     pub cpu_permille: Option<u32>,
@@ -107,7 +107,7 @@ pub(crate) struct RedisShardModel {
     pub servers: Vec<RedisServerModel>,
 }
 
-/// Redis as it describes itself.
+/// The topology that Redis reports.
 #[derive(Debug, Clone, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub(crate) struct RedisModel {
@@ -115,7 +115,7 @@ pub(crate) struct RedisModel {
     pub slots_served: u32,
     /// The shards.
     pub shards: Vec<RedisShardModel>,
-    /// Why nothing is known.
+    /// The reason why the topology is unavailable.
     pub error: Option<String>,
 }
 
@@ -136,7 +136,7 @@ pub(crate) struct BlockModel {
     pub ballots: u32,
     /// Bytes of the entries.
     pub bytes: u64,
-    /// Names of those whose signatures made it final; empty where a later block's did.
+    /// The authorities that signed its certificate. Empty if a later block made it final.
     pub signers: Vec<String>,
 }
 
@@ -147,7 +147,7 @@ pub(crate) struct AccusedModel {
     pub name: String,
     /// Number of the epoch in which it did.
     pub epoch: u32,
-    /// The view in which it signed two votes that no honest authority signs both.
+    /// The view in which it signed two conflicting consensus votes.
     pub view: u64,
     /// Height of the block with the proof.
     pub height: u64,
@@ -155,23 +155,23 @@ pub(crate) struct AccusedModel {
     pub entry: String,
 }
 
-/// The network as it is right now.
+/// The current status of the network.
 #[derive(Debug, Clone, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub(crate) struct NetworkStatus {
-    /// When this was found out.
+    /// When this status was collected.
     pub at: String,
     /// The gateway that answers.
     pub gateway: String,
-    /// Authorities heard of.
+    /// Number of authorities that are alive.
     pub alive: u16,
     /// Authorities that make a quorum.
     pub quorum: u16,
     /// Height of the last final block, as far as this gateway knows.
     pub height: u64,
-    /// Since when nothing has been decided although ballots or other entries wait; left out while all is well.
+    /// The start of a standstill: entries are waiting, but none becomes final. Absent in normal operation.
     pub undecided_since: Option<String>,
-    /// The view that most authorities alive are in, and who leads it.
+    /// The view that most live authorities are in.
     pub view: Option<u64>,
     /// Its leader.
     pub leader: Option<String>,
@@ -179,22 +179,22 @@ pub(crate) struct NetworkStatus {
     pub clock: ClockModel,
     /// The authorities, in their order.
     pub authorities: Vec<AuthorityStatus>,
-    /// Authorities that contradicted themselves, by the ledger's proof.
+    /// Authorities that the ledger proves to have contradicted themselves.
     pub accused: Vec<AccusedModel>,
     /// The newest final block.
     pub block: Option<BlockModel>,
-    /// Redis, where the network has it.
+    /// The status of Redis, if the network uses it.
     pub redis: Option<RedisModel>,
 }
 
-/// The last answer.
+/// The most recent status, and when it was collected.
 #[derive(Default)]
 pub(crate) struct Cached(tokio::sync::Mutex<Option<(Instant, Arc<NetworkStatus>)>>);
 
 impl GatewayState {
-    /// How the network is; found out at most about once a second.
+    /// Returns the status of the network. It is collected at most about once a second.
     pub(crate) async fn network_status(&self) -> Arc<NetworkStatus> {
-        // Held while Redis is asked, so that one asks for all.
+        // Hold the lock while querying Redis, so that concurrent callers share one query.
         let mut cached = self.network_status.0.lock().await;
         if let Some((_, status)) = cached.as_ref().filter(|(at, _)| at.elapsed() < FRESH) {
             return Arc::clone(status);
@@ -283,7 +283,7 @@ fn authorities(members: &[Member], epoch: &Epoch, coordinator: Option<AuthorityI
     shown.collect()
 }
 
-/// The view that most of the living are in, the later one of two, and who leads it.
+/// Returns the view that most live authorities are in, and its leader. The later view wins a tie.
 fn most_common_view(members: &[Member], epoch: &Epoch) -> (Option<u64>, Option<String>) {
     let alive = members.iter().filter(|member| member.health == Health::Alive).filter_map(|member| member.heartbeat.as_ref());
     let mut views: Vec<_> = alive.map(|said| (said.view.0, said.leader)).collect();
@@ -295,7 +295,7 @@ fn most_common_view(members: &[Member], epoch: &Epoch) -> (Option<u64>, Option<S
     }
 }
 
-/// A block that just became final.
+/// Describes a final block.
 pub(crate) fn block(committed: &Committed) -> BlockModel {
     let FinalizedBlock { block, certificate, .. } = committed.block.as_ref();
     let number = block.header.epoch;

@@ -1,7 +1,7 @@
-//! The office on its own machine: whoever can read the key that signs officers' acts may do what administrators do, without an
-//! account. So there is a first administrator, and a way back for one who has lost everything.
+//! Office tokens: the holder of the officer's key can act as an administrator without an account.
 //!
-//! The key stays where it is. It signs what time it is, and the signature opens the API for a minute.
+//! This is how the first administrator is created, and how lost access is recovered. A token is the key's signature over the
+//! current time, and is valid for a minute. The key itself is never sent.
 
 use std::time::Duration;
 
@@ -12,16 +12,16 @@ use voting_core::epoch::Genesis;
 use voting_core::ids::Digest;
 use voting_core::time::Timestamp;
 
-/// What stands before such a token.
+/// The prefix of an office token.
 const PREFIX: &str = "office.";
-/// How far the clocks of a command and a gateway may be apart, on one machine.
+/// Maximum difference between the token's time and the gateway's clock.
 const GOOD_FOR: Duration = Duration::from_secs(60);
 
 fn content(genesis: Digest, time: &str) -> Vec<u8> {
     Digest::of_parts("voting/office/v1", &[&genesis.0, time.as_bytes()]).0.to_vec()
 }
 
-/// A token for the header `Authorization: Bearer …`, good for a minute at the gateways of this network.
+/// Returns a token for `Authorization: Bearer …` that this network's gateways accept for a minute.
 #[must_use]
 pub fn token(genesis: &Genesis, officer: &SigningKey, now: Timestamp) -> String {
     let time = now.as_millis().to_string();
@@ -29,7 +29,7 @@ pub fn token(genesis: &Genesis, officer: &SigningKey, now: Timestamp) -> String 
     format!("{PREFIX}{time}.{signature}")
 }
 
-/// Whether a token is the office's own, and good now.
+/// Whether `token` is an office token that is valid at `now`.
 pub(crate) fn is_of(token: &str, genesis: &Genesis, officer: &PublicKey, now: Timestamp) -> bool {
     let Some((time, signature)) = token.strip_prefix(PREFIX).and_then(|rest| rest.split_once('.')) else { return false };
     let Some(at) = time.parse().ok().and_then(Timestamp::from_millis) else { return false };

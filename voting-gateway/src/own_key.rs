@@ -1,4 +1,4 @@
-//! The key with which a voter signs: the first one, and others when they go on on other devices.
+//! Certifies a voter's signing key, and replaces it when the voter moves to another device.
 
 use tokio::time::timeout;
 use voting_core::crypto::PublicKey;
@@ -9,19 +9,19 @@ use crate::problem::Problem;
 use crate::state::GatewayState;
 use crate::submit::AHEAD;
 
-/// Attempts while the same voter has a key certified elsewhere.
+/// Attempts when another request certifies a key for the same voter at the same time.
 const ATTEMPTS: usize = 3;
 
-/// A key that is certified now.
+/// The result of certifying a voter's key.
 pub(crate) struct OwnKey {
-    /// What the voter's vote weighs.
+    /// The voter's weight.
     pub(crate) weight: u64,
     /// Whether it was not certified before.
     pub(crate) is_new: bool,
 }
 
 impl GatewayState {
-    /// Has a voter's key certified, in the place of the one that they had before, if there is one.
+    /// Certifies a voter's key, replacing their previous key if they have one.
     pub(crate) async fn certify_own(
         &self,
         election: ElectionId,
@@ -44,7 +44,7 @@ impl GatewayState {
                 return Ok(OwnKey { weight: record.map_or(weight, |record| record.weight), is_new: true });
             };
             match problem.code() {
-                // The same voter elsewhere, or the same request twice, in this very moment: this gateway is about to see it.
+                // A concurrent request came first. Wait for its block, then check again.
                 "already_certified" | "key_replaced" | "key_in_use" if attempt < ATTEMPTS => {
                     let _ = timeout(AHEAD, heights.changed()).await;
                 }
@@ -59,7 +59,7 @@ impl GatewayState {
     }
 }
 
-/// A key that somebody had before.
+/// Returns the problem for a key that is, or was, certified for `holder`.
 fn taken(voter: &Pseudonym, holder: &Pseudonym) -> Problem {
     if voter == holder {
         Problem::conflict("key_replaced", "you went on on another device; to go on here, make another key")

@@ -1,4 +1,4 @@
-//! What is not the API: the web application, live updates, the public boards, the API reference, health, metrics.
+//! The handlers outside the JSON API: the web application, the boards, the API reference, health and metrics.
 
 mod reference;
 
@@ -22,28 +22,28 @@ struct Reference {
     spec: String,
 }
 
-/// Paths served here, besides those below [`TREES`].
+/// The exact paths of the pages. See also [`TREES`].
 const PATHS: [&str; 12] =
     ["/", "/app", "/vote", "/count", "/ws", "/style.css", "/docs", "/openapi.json", "/healthz", "/readyz", "/metrics", "/version"];
-/// Everything below these is served here, too.
+/// Every path under these prefixes is a page too.
 const TREES: [&str; 4] = ["/app/", "/vote/", "/assets/", "/board/"];
 
-/// Every path served here, in part with a slash at the end.
+/// Returns all paths and path prefixes of the pages.
 pub(crate) fn paths() -> impl Iterator<Item = &'static str> {
     PATHS.into_iter().chain(TREES)
 }
 
-/// Whether a path is one of those served here.
+/// Whether `path` belongs to a page rather than to the API.
 pub(crate) fn is_page(path: &str) -> bool {
     PATHS.contains(&path) || TREES.iter().any(|tree| path.starts_with(tree))
 }
 
-/// The methods that a path answers, if it is one of those served here.
+/// Returns the `Allow` header for the path of a page.
 pub(crate) fn methods(path: &str) -> Option<&'static str> {
     is_page(path).then(|| if path.starts_with("/board/") && path.ends_with("/cosignatures") { "POST" } else { "GET, HEAD" })
 }
 
-/// Routes beside the API.
+/// Returns the routes outside the API.
 pub(crate) fn routes(state: &GatewayState, spec: &str) -> Route {
     let reference = Reference { page: reference::page(spec), spec: spec.to_owned() };
     let index = assets::Index::below(state.post.path());
@@ -89,7 +89,7 @@ fn openapi(reference: Data<&Reference>) -> Response {
     typed("application/json", reference.spec.clone())
 }
 
-/// The process answers.
+/// Liveness: succeeds while the process responds.
 #[handler]
 fn healthz() -> Response {
     typed("text/plain; charset=utf-8", "ok\n")
@@ -114,7 +114,7 @@ fn prometheus(state: Data<&GatewayState>) -> Response {
     typed("text/plain; version=0.0.4; charset=utf-8", state.metrics.render())
 }
 
-/// The process can do its work: every condition by name.
+/// Readiness: lists every check by name, and responds with 503 if one fails.
 #[handler]
 async fn readyz(state: Data<&GatewayState>) -> Response {
     let backend = state.backend();

@@ -9,8 +9,9 @@ use crate::state::GatewayState;
 pub(crate) use crate::mail::PersonMail;
 pub(crate) use teams::{PATHS, TAG, Team, Teams, parse_path};
 
-/// A new link on which somebody sets a password, good once and for 24 hours; `None` if there is no such account. The link before it is
-/// worthless from now on. Without a public address it begins with `/`.
+/// Issues a link for setting a password, and invalidates the previous one. Returns `None` if the account does not exist.
+///
+/// The link works once, within 24 hours. It begins with `/` if no public URL is configured.
 pub(crate) async fn setup_link(state: &GatewayState, email: &str) -> Result<Option<String>, Problem> {
     let (store, now) = (state.backend.store.as_ref(), state.backend.clock.now());
     let token = state.accounts.draw_token(store, email, now).await.map_err(refused)?;
@@ -18,7 +19,7 @@ pub(crate) async fn setup_link(state: &GatewayState, email: &str) -> Result<Opti
     Ok(token.map(|token| format!("{here}/app/password#{token}")))
 }
 
-/// What an account is refused for.
+/// Converts an account error into a response.
 pub(crate) fn refused(error: AccountError) -> Problem {
     match error {
         AccountError::Store(error) => error.into(),

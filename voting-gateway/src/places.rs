@@ -1,4 +1,4 @@
-//! A bounded number of places, in all and for each address: for connections, and for sockets that stay.
+//! Limits the number of open connections or WebSockets, in total and per address.
 
 use std::collections::HashMap;
 use std::net::IpAddr;
@@ -8,25 +8,26 @@ use tokio::sync::watch;
 
 use crate::callers::home;
 
-/// Places that are taken and given back.
+/// A pool with one slot per connection.
 pub(crate) struct Places {
     taken: Mutex<HashMap<IpAddr, usize>>,
     count: watch::Sender<usize>,
     max: usize,
     max_per_address: usize,
-    /// The metric that shows how many are taken.
+    /// The metric that reports the number of slots in use.
     gauge: &'static str,
 }
 
-/// One place, given back when it is dropped.
+/// A slot in use. Dropping it releases it.
 pub(crate) struct Place {
     places: Arc<Places>,
-    /// Whose it is, if that is known.
+    /// The client's address, if known.
     address: Option<IpAddr>,
 }
 
 impl Place {
-    /// Whether more than half of the places are taken, of its address or in all. A proxy's never is: it uses its places for many.
+    /// Whether more than half of the slots are in use, for this address or in total. Never true for a proxy, which serves many
+    /// clients.
     pub(crate) fn is_scarce(&self) -> bool {
         let Some(address) = self.address else { return false };
         let places = &self.places;
@@ -34,13 +35,13 @@ impl Place {
         here > places.max_per_address.div_ceil(2) || *places.count.borrow() > places.max.div_ceil(2)
     }
 
-    /// The same place for the address that it turned out to be for; `None` if that has no more.
+    /// Assigns the slot to a client whose address is now known. Returns `None` if that address has reached its limit.
     pub(crate) fn of(mut self, address: IpAddr) -> Option<Self> {
         let places = Arc::clone(&self.places);
         let mut taken = places.taken.lock().unwrap_or_else(PoisonError::into_inner);
         let address = Some(home(address));
         let has_more = self.address.is_none() && places.take(&mut taken, address);
-        drop(taken); // as giving this place back takes it
+        drop(taken); // dropping `self` takes the same lock
         if has_more {
             self.address = address;
         }
@@ -53,7 +54,7 @@ impl Places {
         Arc::new(Self { taken: Mutex::default(), count: watch::Sender::new(0), max, max_per_address, gauge })
     }
 
-    /// Takes a place; `None` if there is none, in all or for this address. Whose address is not known yet has only the first bound.
+    /// Acquires a slot, or returns `None` if a limit is reached. Without an address, only the total limit applies.
     pub(crate) fn enter(self: &Arc<Self>, address: Option<IpAddr>) -> Option<Place> {
         let mut taken = self.taken.lock().unwrap_or_else(PoisonError::into_inner);
         let address = address.map(home);
@@ -78,7 +79,7 @@ impl Places {
         metrics::gauge!(self.gauge).set(*self.count.borrow() as f64);
     }
 
-    /// How many are taken, as that changes.
+    /// Watches the number of slots in use.
     pub(crate) fn count(&self) -> watch::Receiver<usize> {
         self.count.subscribe()
     }

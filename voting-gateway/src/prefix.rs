@@ -1,27 +1,28 @@
-//! Being reached below a path of a host, as `https://example.org/voting`. Some proxies take that path away before they pass a
-//! request on, others leave it: both find what they ask for.
+//! Supports a gateway that is mounted under a path, such as `https://example.org/voting`.
+//!
+//! Some proxies strip the prefix before they forward a request, and others do not. Both work.
 
 use std::collections::BTreeSet;
 
 use poem::Request;
 use poem::http::Uri;
 
-/// What stands before the paths of requests, if the proxy leaves it there.
+/// The path prefix that the gateway is mounted under.
 pub(crate) struct Prefix {
-    /// As `/voting`; empty at the root of a host.
+    /// For example `/voting`. Empty at the root of a host.
     path: String,
-    /// First segments of all that is served. What follows the prefix begins with one of them; so `/vote` can be the prefix,
-    /// though voting links have it, too.
+    /// The first segments of all routes. The prefix is stripped only if one of them follows it, so `/vote` can be both the prefix
+    /// and a route.
     served: BTreeSet<String>,
 }
 
 impl Prefix {
-    /// `paths` are those that are served.
+    /// `paths` are the paths of all routes.
     pub(crate) fn new(path: &str, paths: impl IntoIterator<Item = String>) -> Self {
         Self { path: path.to_owned(), served: paths.into_iter().map(|path| first_segment(&path).to_owned()).collect() }
     }
 
-    /// Gives a request the path that it would have at the root of a host.
+    /// Removes the prefix from a request's path, if present.
     pub(crate) fn take_from(&self, request: &mut Request) {
         let uri = request.uri();
         let rest = self.behind(uri.path());
@@ -29,7 +30,7 @@ impl Prefix {
             return;
         }
         let rest = uri.query().map_or_else(|| rest.to_owned(), |query| format!("{rest}?{query}"));
-        // What follows a path's prefix is a path.
+        // The rest of a valid path always parses.
         if let Ok(uri) = rest.parse::<Uri>() {
             *request.uri_mut() = uri;
         }

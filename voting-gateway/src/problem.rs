@@ -1,4 +1,4 @@
-//! Everything that goes wrong, as `application/problem+json` (RFC 9457) with a stable code.
+//! Error responses: `application/problem+json` (RFC 9457) with a stable [`Code`].
 
 use std::time::Duration;
 
@@ -15,33 +15,33 @@ use voting_core::state::Refusal;
 use crate::codes;
 use crate::submit::refused;
 
-/// A refusal or failure, for programs and people.
+/// The body of an error response.
 #[derive(Debug, Clone, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct ProblemBody {
-    /// Always `about:blank`: the code says more.
+    /// Always `about:blank`. Use `code` to tell errors apart.
     #[oai(rename = "type")]
     pub kind: String,
-    /// What happened, in a few words.
+    /// A short description of the HTTP status.
     pub title: String,
     /// The HTTP status.
     pub status: u16,
     /// Stable code for programs.
     pub code: String,
-    /// What is wrong, by name.
+    /// An explanation for people.
     pub detail: String,
     /// When the ballot that counts was recorded; only with `already_voted`.
     pub recorded_at: Option<String>,
     /// The ballot that counts; only with `already_voted`.
     pub ballot_hash: Option<String>,
-    /// Single errors of an uploaded list.
+    /// The errors in individual lines of an uploaded list.
     pub errors: Option<Vec<LineError>>,
-    /// The request, as the header `x-request-id` names it: for asking the operator about it.
+    /// The value of the `x-request-id` header. Quote it when you contact the operator.
     pub request_id: Option<String>,
 }
 
 tokio::task_local! {
-    /// Name of the request that is being answered.
+    /// The id of the current request.
     pub(crate) static REQUEST_ID: String;
 }
 
@@ -50,11 +50,11 @@ tokio::task_local! {
 pub struct LineError {
     /// Line in the file, from 1; for JSON the place in the list, from 1.
     pub line: u64,
-    /// What is wrong with it.
+    /// A description of the error.
     pub message: String,
 }
 
-/// The error answers of the API.
+/// An error response of the API, with one variant per HTTP status.
 #[derive(Debug, Clone, ApiResponse)]
 pub enum Problem {
     /// The request is not understood.
@@ -66,37 +66,37 @@ pub enum Problem {
     /// Not allowed.
     #[oai(status = 403, content_type = "application/problem+json")]
     Forbidden(Json<ProblemBody>),
-    /// No such thing.
+    /// The resource does not exist.
     #[oai(status = 404, content_type = "application/problem+json")]
     NotFound(Json<ProblemBody>),
-    /// The address is right, the method is not.
+    /// The path does not support this method.
     #[oai(status = 405, content_type = "application/problem+json")]
     MethodNotAllowed(Json<ProblemBody>),
     /// The request was not complete in time.
     #[oai(status = 408, content_type = "application/problem+json")]
     TooSlow(Json<ProblemBody>),
-    /// Contradicts what is already there.
+    /// The request conflicts with the current state.
     #[oai(status = 409, content_type = "application/problem+json")]
     Conflict(Json<ProblemBody>),
-    /// What the request is about is no longer what the caller had looked at.
+    /// The resource has changed since the caller read it.
     #[oai(status = 412, content_type = "application/problem+json")]
     PreconditionFailed(Json<ProblemBody>),
-    /// Larger than allowed.
+    /// The body is too large.
     #[oai(status = 413, content_type = "application/problem+json")]
     TooLarge(Json<ProblemBody>),
-    /// Not a type of content that is accepted here.
+    /// The content type is not accepted.
     #[oai(status = 415, content_type = "application/problem+json")]
     UnsupportedMedia(Json<ProblemBody>),
-    /// Understood, and not acceptable.
+    /// The request is well-formed but invalid.
     #[oai(status = 422, content_type = "application/problem+json")]
     Unprocessable(Json<ProblemBody>),
-    /// The caller asks too often.
+    /// The caller has exceeded a rate limit.
     #[oai(status = 429, content_type = "application/problem+json")]
     TooMany(Json<ProblemBody>, #[oai(header = "Retry-After")] u64),
     /// A fault of this server.
     #[oai(status = 500, content_type = "application/problem+json")]
     Internal(Json<ProblemBody>),
-    /// This server cannot take it now.
+    /// The service is temporarily unavailable.
     #[oai(status = 503, content_type = "application/problem+json")]
     Unavailable(Json<ProblemBody>, #[oai(header = "Retry-After")] u64),
 }
@@ -122,7 +122,7 @@ fn seconds(after: Duration) -> u64 {
     after.as_secs() + u64::from(after.subsec_nanos() > 0).max(u64::from(after.is_zero()))
 }
 
-/// What a problem says, whichever it is: to read, or to add to.
+/// Borrows the body of any variant, mutably or not.
 macro_rules! body_of {
     ($problem:expr) => {
         match $problem {
@@ -298,12 +298,12 @@ impl From<StoreError> for Problem {
     }
 }
 
-/// Whether the body of a request had not the form that its operation takes.
+/// Whether a request body did not match its operation's schema.
 pub(crate) fn is_misread(error: &poem::Error) -> bool {
     error.is::<ParseRequestPayloadError>() && !error.to_string().contains("unknown field `")
 }
 
-/// The one place where errors of routers, extractors and handlers become answers.
+/// Converts any error of a router, extractor or handler into a response.
 pub(crate) async fn answer(error: poem::Error) -> Response {
     if error.is_from_response() {
         return error.into_response();

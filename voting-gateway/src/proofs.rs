@@ -1,12 +1,11 @@
-//! Voters whose keys were made apart from the servers. They need neither an account nor an access code: a signature shows that a key is
-//! theirs.
+//! Key proofs: voters whose keys were generated offline sign in with a signature instead of an account or an access code.
 //!
 //! ```text
 //!  link with the key ─▶ browser or command ── key.ELECTION.KEY.SIGNATURE ──▶ certified here? ─▶ signed with it? ─▶ Caller
 //! ```
 //!
-//! The signature says for which election it is and nothing else. It is good on every device as long as the election is there, and nothing
-//! is stored for it. Whoever gets hold of it sees what the voter sees, such as whether they have voted; a ballot takes a signature of its own.
+//! The signature covers only the election and the key. It works on every device, never expires, and is not stored. Anyone who
+//! obtains it sees what the voter sees, such as whether they have voted, but cannot vote: a ballot needs its own signature.
 
 use data_encoding::HEXLOWER;
 use voting_core::crypto::{PublicKey, Signature, SigningKey};
@@ -17,10 +16,10 @@ use crate::problem::Problem;
 use crate::sessions::REFRESH_TTL;
 use crate::state::{Caller, GatewayState};
 
-/// What stands before such a proof.
+/// The prefix of a key proof.
 const PREFIX: &str = "key.";
 
-/// Shows that a voter's key is theirs.
+/// A voter's proof that they own a key.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct KeyProof {
     pub(crate) election: ElectionId,
@@ -32,7 +31,7 @@ fn content(election: ElectionId, key: &PublicKey) -> [u8; 32] {
     Digest::of_parts("voting/key-proof/v1", &[&election.0, &key.0]).0
 }
 
-/// What a voter with a key of their own sends in the place of an access code, and then as `Authorization: Bearer …`.
+/// Returns the proof that a voter sends instead of an access code, and afterwards as `Authorization: Bearer …`.
 #[must_use]
 pub fn proof(election: ElectionId, key: &SigningKey) -> String {
     let public = key.public();
@@ -41,7 +40,7 @@ pub fn proof(election: ElectionId, key: &SigningKey) -> String {
 }
 
 impl KeyProof {
-    /// Reads a proof; whether it holds, [`GatewayState::enter_by_key`] tells.
+    /// Parses a proof. [`GatewayState::enter_by_key`] verifies it.
     pub(crate) fn parse(text: &str) -> Option<Self> {
         let mut parts = text.strip_prefix(PREFIX)?.split('.');
         let (election, key) = (parts.next()?.parse().ok()?, parts.next()?.parse().ok()?);
@@ -51,7 +50,7 @@ impl KeyProof {
 }
 
 impl GatewayState {
-    /// Lets a voter in by their key.
+    /// Authenticates a voter by key proof.
     pub(crate) fn enter_by_key(&self, proof: &KeyProof) -> Result<Caller, Problem> {
         let KeyProof { election, key, signature } = proof;
         let unknown = || {
@@ -59,7 +58,7 @@ impl GatewayState {
             Problem::unauthorized("unknown_voter_key", detail)
         };
         let known = self.election(&election.to_string(), false)?;
-        // Only after this: nobody but a voter can have signatures verified.
+        // Look up the key first, so that unknown keys cost no signature verification.
         let (pseudonym, _) = known.voter_of_key(key).ok_or_else(unknown)?;
         if !key.verify(&content(*election, key), signature) {
             return Err(unknown());

@@ -1,5 +1,4 @@
-//! Receipts, built on demand. What the receipts of a block share is kept for the newest blocks: many
-//! voters of one block ask at the same moment.
+//! Builds receipts and election proofs on demand.
 
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -15,11 +14,11 @@ use voting_core::time::Timestamp;
 use crate::problem::Problem;
 use crate::state::GatewayState;
 
-/// Blocks read at a time on the way to the next certificate; mostly the first has its own.
+/// Blocks read at a time in search of the next certificate. Usually the first block has one.
 const PAGE: usize = 8;
-/// Blocks between a ballot and a certificate: pipelining is far shallower.
+/// Maximum number of blocks between a ballot and a certificate. Pipelining is far shallower.
 const MAX_BLOCKS: usize = 256;
-/// How long a block above the newest one, and with it a certificate, is waited for.
+/// How long to wait for a block that has its own certificate.
 const CERTIFICATE_WAIT: Duration = Duration::from_secs(5);
 /// Blocks whose receipts are prepared at a time.
 const PREPARED: usize = 32;
@@ -44,7 +43,7 @@ impl Prepared {
 }
 
 impl GatewayState {
-    /// The receipt of the ballot at a position, and when it was recorded.
+    /// Returns the receipt of the ballot at `position`, and the time when it was recorded.
     pub(crate) async fn receipt(&self, position: Position) -> Result<(Receipt, Timestamp), Problem> {
         let block = match self.prepared.get(position.height) {
             Some(block) => block,
@@ -53,8 +52,8 @@ impl GatewayState {
         Ok((block.receipt(position.index).map_err(Problem::internal)?, block.header().timestamp))
     }
 
-    /// Proof of what a quorum has certified of an election. Of the newest block whose certificate is known; if the newest of all has
-    /// none yet, one is waited for.
+    /// Returns a proof of an election's state at the newest block. If that block has no certificate of its own, waits for one
+    /// that has.
     pub(crate) async fn election_proof(&self, election: ElectionId) -> Result<ElectionProof, Problem> {
         let replica = &self.backend.replica;
         let (mut heights, until) = (replica.heights(), Instant::now() + CERTIFICATE_WAIT);

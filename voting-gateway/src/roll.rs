@@ -1,11 +1,10 @@
-//! The roll of an election: who is entitled, and under which pseudonym the ledger knows them.
+//! The roll of an election: its voters and their pseudonyms.
 //!
-//! A voter is named by a *label*: the e-mail address of an account, or a name that an administrator
-//! chose for a pre-registered credential. The pseudonym is derived from the label with a secret, so the
-//! roll maps one to the other and the ledger alone does not.
+//! A *label* identifies a voter: an e-mail address, a member number, or the name of a pre-registered credential. The pseudonym is
+//! derived from the label with a secret, so the ledger alone does not identify anyone.
 //!
-//! This file keeps the voters in the store. [`change`] is how they get there while others may change the roll too, or publish
-//! the election: whoever writes here without it must be alone.
+//! This file defines how a roll is stored. [`change`] coordinates concurrent changes with each other and with publication. Code
+//! that writes voters without it needs exclusive access to the roll.
 
 mod change;
 pub(crate) mod columns;
@@ -52,7 +51,7 @@ const MAX_POSTAL_BYTES: usize = 500;
 /// Voters looked up at a time.
 const READ_AT_ONCE: usize = 1_000;
 
-/// One entitled voter: the label, which never changes, and facts, which can.
+/// A voter on the roll. The label never changes; the other fields can.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Entitled {
     pub(crate) label: String,
@@ -60,13 +59,13 @@ pub(crate) struct Entitled {
     pub(crate) weight: u64,
     /// The key of a pre-registered credential.
     pub(crate) key: Option<PublicKey>,
-    /// Where mail goes, as far as the roll says so; see [`Self::mail_address`].
+    /// The explicit e-mail address; see [`Self::mail_address`].
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) email: Option<String>,
-    /// The language that they read, as `de`.
+    /// A language code such as `de`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) language: Option<String>,
-    /// Where letters go, line by line.
+    /// The postal address, with line breaks.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) postal: Option<String>,
     /// Why mail does not arrive, if that is known.
@@ -85,30 +84,29 @@ fn is_default<T: Default + PartialEq>(value: &T) -> bool {
 }
 
 impl Entitled {
-    /// A voter of whom nothing but the label is known, with one vote.
+    /// Returns a voter with weight 1 and no further details.
     pub(crate) fn new(label: impl Into<String>) -> Self {
         Self { label: label.into(), weight: 1, ..Self::default() }
     }
 
-    /// Where mail for the voter goes. Of voters who are known by their address it is that one, unless the roll says another; an empty
-    /// one says that there is none.
+    /// Returns the voter's e-mail address: `email` if set, otherwise the label if it is an address. An empty `email` means none.
     pub(crate) fn mail_address(&self) -> Option<&str> {
         let by_label = Some(self.label.as_str()).filter(|label| label.contains('@'));
         self.email.as_deref().or(by_label).filter(|address| !address.is_empty())
     }
 }
 
-/// What a list says of a voter; what it does not say stays as it is.
+/// A voter in an imported list. Fields that are `None` leave the roll unchanged.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Listed {
-    /// Where in the list.
+    /// The line number in the list.
     pub(crate) line: u64,
     pub(crate) label: String,
     pub(crate) name: Option<String>,
     pub(crate) weight: Option<Weight>,
     /// The key of a credential to be registered.
     pub(crate) key: Option<PublicKey>,
-    /// Where mail goes, if the voter is known by something else.
+    /// The e-mail address, if it is not the label.
     pub(crate) email: Option<String>,
     pub(crate) language: Option<String>,
     pub(crate) postal: Option<String>,
@@ -118,41 +116,41 @@ pub(crate) struct Listed {
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct List {
     pub(crate) voters: Vec<Listed>,
-    /// Most decimals of a weight.
+    /// The largest number of decimals in any weight.
     pub(crate) decimals: u8,
 }
 
-/// What a list led to.
+/// The result of an import.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) struct Added {
     /// Voters who are new on the roll.
     pub(crate) added: u64,
-    /// Voters who were there with another name or weight.
+    /// Voters whose details were updated.
     pub(crate) corrected: u64,
-    /// Voters who were there as the list says.
+    /// Voters who were already on the roll with the same details.
     pub(crate) already: u64,
     pub(crate) total: u64,
 }
 
-/// One voter to be written, or to be struck out. Doing it twice is as good as once.
+/// An idempotent write or removal of one voter.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Change {
     voter: Entitled,
-    /// Version of the record that it takes the place of; none if the voter is new.
+    /// The version of the record to replace, or `None` for a new voter.
     replaces: Option<u64>,
-    /// What the voter's vote weighed before; nothing if the voter is new.
+    /// The previous weight, or 0 for a new voter.
     weighed: u64,
     #[serde(default, skip_serializing_if = "is_default")]
     is_struck_out: bool,
 }
 
 impl Size {
-    /// The same as the ledger has it.
+    /// Converts to the ledger's type.
     const fn roll(self) -> Roll {
         Roll { voters: self.voters, weight: Some(self.weight) }
     }
 
-    /// The roll with some changes.
+    /// Returns the size after `changes`.
     fn with(self, changes: &[Change]) -> Self {
         changes.iter().fold(self, |Self { voters, weight }, change| Self {
             voters: (voters + u64::from(change.replaces.is_none())).saturating_sub(u64::from(change.is_struck_out)),
@@ -171,27 +169,27 @@ impl Change {
     }
 }
 
-/// A roll in figures.
+/// The size of a roll.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) struct Size {
     pub(crate) voters: u64,
-    /// What their votes weigh together.
+    /// The sum of all weights.
     pub(crate) weight: u64,
 }
 
-/// The pseudonym of a voter in an election.
+/// Derives a voter's pseudonym in an election.
 #[must_use]
 pub(crate) fn pseudonym(secret: &[u8; 32], election: ElectionId, label: &str) -> Pseudonym {
     Pseudonym(Digest::of_parts("voting/pseudonym/v1", &[secret, &election.0, label.as_bytes()]).0)
 }
 
-/// First digits of a voter's hash: each is a bucket, so that a large roll spreads over the shards of the store.
+/// The first digit of a record's hash selects its bucket, so that accounts and large rolls spread over the store's shards.
 pub(crate) const BUCKETS: &str = "0123456789abcdef";
-/// What stands before the hash in the path of a voter.
+/// The prefix of a voter's path in the store.
 pub(crate) const PATHS: &str = "voter:";
-/// The tag of the list of rolls: a store cannot tell its tags, so what must be found again is listed.
+/// The tag of the index of all rolls. It exists because a store cannot list its tags.
 const ROLLS: &str = "rolls";
-/// What stands before an election in that list.
+/// The prefix of a path in that index.
 const LISTED: &str = "election:";
 
 pub(crate) fn tag(election: ElectionId, bucket: char) -> String {
@@ -208,20 +206,19 @@ fn count_key(election: ElectionId, bucket: char) -> Result<StoreKey, StoreError>
     StoreKey::new(tag(election, bucket), KeyClass::Account, "count")
 }
 
-/// Notes that an election has a roll, before the first voter stands on it, so that a backup misses none.
-/// Repeating the call changes nothing.
+/// Adds an election to the index of rolls. Call it before writing the first voter, so that backups miss none. Idempotent.
 pub(crate) async fn register(store: &dyn Store, election: ElectionId) -> Result<(), StoreError> {
     let key = StoreKey::new(ROLLS, KeyClass::Account, format!("{LISTED}{election}"))?;
     if store.get(&key).await?.is_some() {
         return Ok(());
     }
     match store.put(key, Vec::new(), Condition::Absent, None).await {
-        Err(StoreError::Conflict { .. }) => Ok(()), // someone else noted it
+        Err(StoreError::Conflict { .. }) => Ok(()), // a concurrent call added it
         other => other,
     }
 }
 
-/// Elections that have a roll.
+/// Returns the elections that have a roll.
 pub(crate) async fn registered(store: &dyn Store) -> Result<BTreeSet<ElectionId>, StoreError> {
     let (mut elections, mut listed) = (BTreeSet::new(), Walk::new(store, ROLLS, LISTED));
     while let Some(page) = listed.page().await? {
@@ -233,10 +230,10 @@ pub(crate) async fn registered(store: &dyn Store) -> Result<BTreeSet<ElectionId>
     Ok(elections)
 }
 
-/// Counts the voters of a bucket and corrects their number if it is wrong. Returns whether it was.
+/// Recomputes the stored number of voters in a bucket. Returns whether it was wrong.
 pub(crate) async fn recount(store: &dyn Store, election: ElectionId, bucket: char) -> Result<bool, StoreError> {
     loop {
-        // Read before the voters: whoever adds some meanwhile changes its version.
+        // Read the total before the voters: a concurrent write changes its version.
         let known = store.get(&count_key(election, bucket)?).await?;
         let voters = listed(store, election, bucket).await?;
         if stated(known.as_ref()) == Some(voters) {
@@ -250,18 +247,18 @@ pub(crate) async fn recount(store: &dyn Store, election: ElectionId, bucket: cha
     }
 }
 
-/// Whether the number of a bucket's voters would be wrong with so many more of them.
+/// Whether a bucket's stored total would be wrong after restoring `more` voters.
 pub(crate) async fn miscounted(store: &dyn Store, election: ElectionId, bucket: char, more: u64) -> Result<bool, StoreError> {
     let known = store.get(&count_key(election, bucket)?).await?;
     Ok(stated(known.as_ref()) != Some(listed(store, election, bucket).await? + more))
 }
 
-/// The number that a bucket states, if it can be read; without one there are none.
+/// Parses a bucket's stored total. A missing record means 0, an unreadable one `None`.
 fn stated(known: Option<&Versioned>) -> Option<u64> {
     known.map_or(Some(0), |found| from_json(&found.value).ok())
 }
 
-/// The number of a bucket's voters, counted.
+/// Returns the actual number of voters in a bucket, by reading them all.
 async fn listed(store: &dyn Store, election: ElectionId, bucket: char) -> Result<u64, StoreError> {
     let (mut voters, mut all) = (0, Walk::new(store, tag(election, bucket), PATHS));
     while let Some(page) = all.page().await? {
@@ -270,12 +267,12 @@ async fn listed(store: &dyn Store, election: ElectionId, bucket: char) -> Result
     Ok(voters)
 }
 
-/// The voter with a label.
+/// Returns the voter with this label.
 pub(crate) async fn find(store: &dyn Store, election: ElectionId, label: &str) -> Result<Option<Entitled>, StoreError> {
     store.get(&voter_key(election, label)?).await?.map(|found| from_json(&found.value)).transpose()
 }
 
-/// Number of voters on the roll.
+/// Returns the number of voters on the roll.
 pub(crate) async fn count(store: &dyn Store, election: ElectionId) -> Result<u64, StoreError> {
     let counts = BUCKETS.chars().map(|bucket| async move {
         match store.get(&count_key(election, bucket)?).await? {
@@ -286,19 +283,19 @@ pub(crate) async fn count(store: &dyn Store, election: ElectionId) -> Result<u64
     Ok(try_join_all(counts).await?.into_iter().sum())
 }
 
-/// Decimals of the weights on a roll.
+/// Returns the number of decimals in the roll's weights.
 async fn decimals(store: &dyn Store, election: ElectionId) -> Result<u8, StoreError> {
     Ok(page(store, election, None, 1).await?.first().map_or(0, |(_, voter)| voter.decimals))
 }
 
-/// Voters in the order of their keys, from after a cursor on.
+/// Returns a page of voters in key order, each with its cursor.
 pub(crate) async fn page(
     store: &dyn Store,
     election: ElectionId,
     after: Option<&str>,
     limit: usize,
 ) -> Result<Vec<(String, Entitled)>, StoreError> {
-    // Keys begin with the bucket's digit, so buckets one after the other are all keys in order.
+    // Keys begin with the bucket's digit, so reading the buckets in turn gives all keys in order.
     let first = after.and_then(|after| after.strip_prefix(PATHS)).and_then(|hash| hash.chars().next());
     let mut voters = Vec::new();
     for bucket in BUCKETS.chars().filter(|bucket| first.is_none_or(|first| *bucket >= first)) {
@@ -313,7 +310,7 @@ pub(crate) async fn page(
     Ok(voters)
 }
 
-/// Voters whose label has a hash that begins like this.
+/// Returns the voters whose label's hash begins with `hash`.
 pub(crate) async fn beginning_with(store: &dyn Store, election: ElectionId, hash: &str) -> Result<Vec<Entitled>, StoreError> {
     let Some(bucket) = hash.chars().next() else { return Ok(Vec::new()) };
     let (mut voters, mut alike) = (Vec::new(), Walk::new(store, tag(election, bucket), format!("{PATHS}{hash}")));
@@ -325,7 +322,7 @@ pub(crate) async fn beginning_with(store: &dyn Store, election: ElectionId, hash
     Ok(voters)
 }
 
-/// Counts the voters and what their votes weigh, one by one.
+/// Computes the size of the roll by reading every voter.
 pub(crate) async fn weigh(store: &dyn Store, election: ElectionId) -> Result<Size, StoreError> {
     let buckets = try_join_all(BUCKETS.chars().map(async |bucket| {
         let (mut size, mut all) = (Size::default(), Walk::new(store, tag(election, bucket), PATHS));

@@ -1,9 +1,9 @@
-//! Opens and closes elections at their times, and states and publishes their results.
+//! Opens and closes elections on time, has their results certified, and publishes them.
 //!
-//! Mails go out from here, too: both are work for one gateway at a time.
+//! It also runs the mail sender, because both jobs belong on one gateway at a time.
 //!
-//! Every step is an officer's act that the ledger accepts once; several schedulers at work do each
-//! other no harm. Nothing is remembered: what is due follows from the finalized state and the clock.
+//! Every step is an officer's act that the ledger accepts once, so concurrent schedulers are harmless. The scheduler has no
+//! state: the due steps follow from the replica and the clock.
 
 use std::time::Duration;
 
@@ -22,10 +22,10 @@ use crate::problem::Problem;
 use crate::state::GatewayState;
 use crate::viable;
 
-/// How often the clock is looked at.
+/// How often to check for due steps.
 const TICK: Duration = Duration::from_millis(500);
 
-/// Runs until `stop` becomes true.
+/// Runs the scheduler and the mail sender until `stop` becomes true.
 pub async fn run(state: GatewayState, stop: watch::Receiver<bool>) {
     tokio::join!(keep_times(state.clone(), stop.clone()), mail::run(state, stop));
 }
@@ -62,17 +62,17 @@ fn due(state: &GatewayState) -> Vec<(ElectionId, Step)> {
     snapshot.elections().filter_map(|election| Some((election.id(), due_step(election, now)?))).collect()
 }
 
-/// The next step of an election that keeps its stated times; elections run by hand are left alone.
+/// Returns the step that is due in an election, if any.
 fn due_step(election: &ElectionState, now: Timestamp) -> Option<Step> {
     let definition = election.definition();
     match election.phase() {
-        // Trustees decrypt when they do; what they did is counted at once, whoever closed the election.
+        // A sealed election is counted as soon as it is decrypted, even without fixed times.
         Phase::Closed if election.definition().secrecy.trustees().is_some() => election.tally().map(|_| Step::StateTally),
         _ if definition.timing != Timing::Fixed => None,
         Phase::Scheduled if now >= definition.opens_at && !viable::has_ended(election, now) => Some(Step::Enter(Phase::Open)),
         Phase::Open if now >= election.closes_at() => Some(Step::Enter(Phase::Closed)),
         Phase::Closed => Some(Step::StateTally),
-        // What would tell how single people voted is published by hand.
+        // A result that would reveal individual votes must be published manually.
         Phase::Tallied if Disclosure::of(election).is_some() => None,
         Phase::Tallied => Some(Step::Enter(Phase::Published)),
         _ => None,
@@ -80,14 +80,14 @@ fn due_step(election: &ElectionState, now: Timestamp) -> Option<Step> {
 }
 
 impl GatewayState {
-    /// States the count of a closed election: what the authorities compare with their own.
+    /// Counts a closed election and submits the report's digest. The authorities certify it if their own count agrees.
     pub(crate) async fn state_tally(&self, id: ElectionId) -> Result<(), Problem> {
         let snapshot = self.backend.replica.state();
         let election =
             snapshot.election(id).ok_or_else(|| Problem::not_found("unknown_election", format!("there is no election {id}")))?;
         let seed = match (election.lot_seed(), election.closed_height()) {
             (Some(seed), _) => seed,
-            // The closing block is the last one, or else its child would have given the seed.
+            // The closing block is the newest one. Otherwise its child would have set the seed.
             (None, Some(height)) => {
                 let block = self.backend.ledger.block(height).await.map_err(Problem::internal)?;
                 Digest(block.ok_or_else(|| Problem::internal("the closing block is not in the ledger"))?.block.hash().0)

@@ -1,4 +1,4 @@
-//! The listener: bounded connections, header time-outs, and a shutdown that lets requests finish.
+//! The HTTP server: connection limits, timeouts and graceful shutdown.
 
 use std::convert::Infallible;
 use std::io;
@@ -29,20 +29,21 @@ use crate::stream::{Prompt, Requests};
 
 /// Largest request header; hyper refuses more with 431.
 const MAX_HEADER_BYTES: usize = 16 * 1024;
-/// How long a connection may rest between requests: longer than proxies keep theirs, which is up to two minutes. A request that a proxy sends
-/// on a connection that is being closed would be lost.
+/// How long a connection may be idle between requests.
+///
+/// Proxies keep idle connections for up to two minutes. This is longer, because a request sent on a closing connection is lost.
 const REST: Duration = Duration::from_secs(150);
-/// Requests that are under way at shutdown get this long to finish.
+/// How long running requests may take to finish at shutdown.
 const GRACE: Duration = Duration::from_secs(10);
-/// Pause after the operating system refused a connection, e.g. for want of file descriptors.
+/// Pause after `accept` fails, for example for lack of file descriptors.
 const ACCEPT_PAUSE: Duration = Duration::from_millis(50);
-/// Refusals that may be given while their request is still being sent.
+/// Statuses that may be sent before the whole request has arrived.
 const EARLY: [StatusCode; 3] = [StatusCode::REQUEST_TIMEOUT, StatusCode::PAYLOAD_TOO_LARGE, StatusCode::UNSUPPORTED_MEDIA_TYPE];
 
-/// Serves until `stop` becomes true, then finishes the requests under way.
+/// Serves HTTP until `stop` becomes true, then lets running requests finish.
 ///
 /// # Errors
-/// If the listener has no address; single connections that fail only end themselves.
+/// If the listener has no local address. A failed connection does not stop the server.
 pub async fn serve(listener: TcpListener, state: GatewayState, mut stop: watch::Receiver<bool>) -> io::Result<()> {
     let local = listener.local_addr()?;
     let limits = state.config.limits;
@@ -65,10 +66,11 @@ pub async fn serve(listener: TcpListener, state: GatewayState, mut stop: watch::
                 continue;
             }
         };
-        // Beyond the bounds the connection is closed at once: an answer would cost what the bound saves. Those of a proxy are many callers'.
+        // Close a connection over the limit at once: a response would use the resources that the limit protects. A proxy serves
+        // many clients, so it has no per-address limit.
         let caller = Some(remote.ip()).filter(|address| !state.config.proxies.include(*address));
         let Some(place) = places.enter(caller) else { continue };
-        let _ = stream.set_nodelay(true); // without it answers are only slower
+        let _ = stream.set_nodelay(true); // a failure only adds latency
         let server =
             Server { endpoint: Arc::clone(&endpoint), proxies: Arc::clone(&proxies), local, header_timeout: limits.header_timeout };
         connections.spawn(server.connection(stream, remote, stop.clone(), place));
@@ -76,7 +78,7 @@ pub async fn serve(listener: TcpListener, state: GatewayState, mut stop: watch::
     drop(listener);
     let requests = async { while connections.join_next().await.is_some() {} };
     let _ = tokio::time::timeout(GRACE, async { tokio::join!(requests, state.live.stop()) }).await;
-    let _ = audit.await; // it ends with what was refused last
+    let _ = audit.await; // it writes the last refusals before it ends
     Ok(())
 }
 
@@ -84,11 +86,11 @@ async fn told_to_stop(stop: &mut watch::Receiver<bool>) {
     let _ = stop.wait_for(|stop| *stop).await; // without a sender nobody wants this server any more
 }
 
-/// What all connections have in common.
+/// The settings that all connections share.
 struct Server {
     endpoint: Arc<BoxEndpoint<'static>>,
     proxies: Arc<Proxies>,
-    /// Where it listens.
+    /// The listening address.
     local: SocketAddr,
     header_timeout: Duration,
 }
@@ -110,7 +112,7 @@ impl Server {
             read = rest;
             if let Some(caller) = caller {
                 remote = SocketAddr::new(caller, 0);
-                // It may be a proxy in its turn.
+                // The client may itself be a proxy.
                 if !self.proxies.include(caller) {
                     place = place.and_then(|place| place.of(caller));
                 }
@@ -140,17 +142,17 @@ impl Server {
             let (endpoint, requests, place) = (Arc::clone(&endpoint), Arc::clone(&requests), Arc::clone(&place));
             async move {
                 let request = Request::from((request, addresses.0, addresses.1, Scheme::HTTP));
-                // A panic ends this request with an answer that tells nothing, and no other request.
+                // A separate task confines a panic to this request.
                 let mut response = match tokio::spawn(async move { endpoint.call(request).await }).await {
                     Ok(Ok(response)) => response,
                     Ok(Err(error)) => problem::answer(error).await,
                     Err(panic) => crate::problem::Problem::internal(panic).into_response(),
                 };
-                // What comes on a live connection are no headers.
+                // The header timeout does not apply to a WebSocket.
                 if response.status() != StatusCode::SWITCHING_PROTOCOLS {
                     let is_early = EARLY.contains(&response.status());
                     requests.answered(is_early);
-                    // Browsers keep several connections each: those that rest must leave room for who has something to ask.
+                    // Browsers keep several connections open. Idle ones must not crowd out new clients.
                     if is_early || place.is_scarce() {
                         response.headers_mut().insert(CONNECTION, HeaderValue::from_static("close"));
                     }
@@ -183,7 +185,7 @@ mod tests {
     const REQUEST: &[u8] = b"GET / HTTP/1.1\r\nHost: x\r\n\r\n";
     const WINDOW: usize = 1_024;
 
-    /// A connection in memory, so that time can be simulated, to a server whose answers have so many bytes.
+    /// Connects in memory, so that time can be simulated, to a server whose responses have `bytes` bytes.
     fn connect(places: &Arc<Places>, bytes: usize) -> DuplexStream {
         let (ours, theirs) = tokio::io::duplex(WINDOW);
         let endpoint = Arc::new(poem::endpoint::make_sync(move |_| vec![0u8; bytes].into_response()).boxed());

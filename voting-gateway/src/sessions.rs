@@ -1,10 +1,12 @@
-//! Sessions: opaque tokens, of which only hashes are stored, so that whoever reads the store cannot
-//! use them. A login starts a *family*; refreshing rotates its refresh token, and using an old one ends
-//! the family, because then two parties hold it. Ending a family ends its access tokens at once.
+//! Sessions with opaque, rotating tokens.
 //!
-//! A browser that leaves a page while it refreshes never sees the answer, and has its old cookie still: so a cookie
-//! that was spent is taken for [`BROWSER_GRACE`] more. Whoever else holds the cookie gains nothing that lasts: two lines
-//! of tokens come of it, and the next refresh of the older one ends the family.
+//! The store holds only the tokens' hashes, so reading it gives no access. A login starts a *family* of tokens. Refreshing
+//! rotates the refresh token. Reusing an old one shows that two parties hold it, so it ends the family and its access tokens at
+//! once.
+//!
+//! A browser that leaves a page during a refresh misses the response and keeps its old cookie. A spent cookie is therefore
+//! accepted for [`BROWSER_GRACE`]. A thief gains no lasting access: the tokens fork, and the next refresh on the older branch
+//! ends the family.
 
 use std::time::Duration;
 
@@ -16,24 +18,24 @@ use voting_core::time::Timestamp;
 use crate::accounts::{Account, AccountError, from_json, hashed, random_bytes, to_json};
 use crate::problem::Problem;
 
-/// How long an access token is good for.
+/// Lifetime of an access token.
 pub(crate) const ACCESS_TTL: Duration = Duration::from_secs(600);
 /// How long a session lives without being refreshed.
 pub(crate) const REFRESH_TTL: Duration = Duration::from_secs(12 * 3600);
-/// How long a browser may present a cookie that was spent meanwhile.
+/// How long a spent cookie is still accepted.
 pub(crate) const BROWSER_GRACE: Duration = Duration::from_secs(10);
 /// Spent tokens that a family remembers; a browser that reloads more often than this signs in again.
 const MAX_SPENT: usize = 16;
-/// Attempts to rotate while others rotate too.
+/// Attempts to rotate a token during concurrent refreshes.
 const ATTEMPTS: usize = 8;
-/// Sessions listed when all of an account's are ended; more than anyone has.
+/// Maximum number of sessions that "sign out everywhere" ends: more than anyone has.
 const MAX_FAMILIES: usize = 1_000;
 
-/// Whose a session is: somebody's, as long as they keep the password that it was begun with.
+/// The account and the password that a session belongs to.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Holder {
     pub(crate) email: String,
-    /// Sessions begun before this was noted have none.
+    /// Identifies the password. Absent in sessions that older versions stored.
     #[serde(default)]
     password: Option<String>,
 }
@@ -43,19 +45,19 @@ impl Holder {
         Self { email: account.email.clone(), password: Some(account.password_mark().to_owned()) }
     }
 
-    /// Whether an account is the holder's as it was: not made anew, and with no other password.
+    /// Whether `account` is still the same account, with the same password.
     pub(crate) fn is(&self, account: &Account) -> bool {
         self.email == account.email && self.password.as_deref().is_none_or(|password| password == account.password_mark())
     }
 }
 
-/// A login and all that came of it.
+/// The refresh tokens that descend from one login.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 struct Family {
     #[serde(flatten)]
     holder: Holder,
     refresh_hash: String,
-    /// Tokens spent not long ago, the latest last.
+    /// Recently spent tokens, oldest first.
     #[serde(default)]
     spent: Vec<Spent>,
 }
@@ -92,15 +94,15 @@ struct Access {
     expires_at: Timestamp,
 }
 
-/// Fresh tokens, to be handed out and forgotten.
+/// New tokens for the client. They are never stored in clear.
 pub(crate) struct Tokens {
     pub(crate) access: String,
     pub(crate) refresh: String,
-    /// When the access token ends.
+    /// When the access token expires.
     pub(crate) expires_at: Timestamp,
 }
 
-/// Who is signed in, and by which login.
+/// The session that a valid access token belongs to.
 pub(crate) struct SignedIn {
     pub(crate) holder: Holder,
     pub(crate) family: String,
@@ -125,7 +127,7 @@ fn token() -> Result<String, Problem> {
     Ok(BASE64URL_NOPAD.encode(&bytes))
 }
 
-/// A refresh token names its account and family, so that it can be looked up: `email.family.secret`, base64.
+/// Splits a refresh token, which is the base64 of three lines: address, family and secret.
 fn split_refresh(refresh: &str) -> Option<(String, String, String)> {
     let text = String::from_utf8(BASE64URL_NOPAD.decode(refresh.as_bytes()).ok()?).ok()?;
     let mut parts = text.split('\n').map(str::to_owned);
@@ -160,7 +162,7 @@ async fn issue(
     Ok(Tokens { access, refresh, expires_at })
 }
 
-/// Rotates a refresh token. One that was spent more than the grace ago ends the session.
+/// Rotates a refresh token. A token that was spent more than `grace` ago ends the session.
 pub(crate) async fn refresh(
     store: &dyn Store,
     refresh: &str,
@@ -179,7 +181,7 @@ pub(crate) async fn refresh(
         let holder = record.holder.clone();
         match issue(store, &holder, &family, record.spend(now), Condition::Version(found.version), now).await {
             Ok(tokens) => return Ok((holder, tokens)),
-            // Someone else rotated the same token in this very moment: whether two may, the next look tells.
+            // A concurrent refresh came first. The next attempt checks whether the grace period covers this one.
             Err(Problem::Conflict(_)) => {}
             Err(problem) => return Err(problem),
         }
@@ -191,7 +193,7 @@ pub(crate) async fn refresh(
     ))
 }
 
-/// Who an access token belongs to, if its session lives.
+/// Returns the session of an access token, unless it has ended.
 pub(crate) async fn signed_in(store: &dyn Store, access: &str) -> Result<Option<SignedIn>, Problem> {
     let Ok(key) = access_key(access) else { return Ok(None) };
     let Some(found) = store.get(&key).await? else { return Ok(None) };
@@ -251,10 +253,10 @@ mod tests {
         let (store, first) = begun().await;
         let lost = rotate(&store, &first, BROWSER_GRACE, at(600)).await.unwrap();
         let second = rotate(&store, &first, BROWSER_GRACE, at(609)).await.unwrap();
-        // The answer that was thought lost may come late, and be what the browser keeps.
+        // The lost response may still arrive, and the browser may keep its token.
         let third = rotate(&store, &lost, BROWSER_GRACE, at(618)).await.unwrap();
         let fourth = rotate(&store, &third, BROWSER_GRACE, at(1_200)).await.unwrap();
-        // Whoever has the other line holds a token that is long spent.
+        // The token on the other branch was spent long ago.
         assert_eq!(rotate(&store, &second, BROWSER_GRACE, at(1_300)).await.unwrap_err(), "refresh_reused");
         assert_eq!(rotate(&store, &fourth, BROWSER_GRACE, at(1_301)).await.unwrap_err(), "invalid_refresh_token");
 

@@ -1,8 +1,8 @@
-//! Which field of a request is not as the description has it. The framework says only which type it did not find.
+//! Checks requests against the OpenAPI description, to name the invalid field. The framework reports only the expected type.
 
 use serde_json::{Map, Value};
 
-/// The bodies that operations take.
+/// The API's operations and the schemas of their request bodies.
 pub(crate) struct Shapes {
     bodies: Vec<Body>,
     /// Path and method of every operation.
@@ -12,13 +12,13 @@ pub(crate) struct Shapes {
 
 struct Body {
     method: String,
-    /// As in `/elections/{id}`.
+    /// A path template such as `/elections/{id}`.
     path: String,
     schema: Value,
 }
 
 impl Shapes {
-    /// Those of a description.
+    /// Extracts them from an OpenAPI description.
     pub(crate) fn of(spec: &str) -> Self {
         let mut spec: Value = serde_json::from_str(spec).unwrap_or_default();
         let schemas = match spec["components"]["schemas"].take() {
@@ -37,16 +37,16 @@ impl Shapes {
         Self { bodies, operations, schemas }
     }
 
-    /// The methods that a path answers, as `Allow` lists them.
+    /// Returns the `Allow` header for a path.
     pub(crate) fn methods(&self, path: &str) -> String {
         let fitting = self.operations.iter().filter(|(described, _)| is_at(path, described));
-        // As for the router, a word comes before a parameter.
+        // As in the router, a literal segment takes precedence over a parameter.
         let best = fitting.clone().map(|(described, _)| described).min_by_key(|described| described.matches('{').count());
         let methods = fitting.filter(|(described, _)| Some(described) == best);
         methods.map(|(_, method)| if method == "GET" { "GET, HEAD" } else { method }).collect::<Vec<_>>().join(", ")
     }
 
-    /// What is wrong with the first field that is not as described, if one is.
+    /// Describes the first field of `body` that does not match the schema, if any.
     pub(crate) fn fault(&self, method: &str, path: &str, body: &[u8]) -> Option<String> {
         let body_of = |body: &&Body| body.method == method && is_at(path, &body.path);
         self.fault_of(&self.bodies.iter().find(body_of)?.schema, &serde_json::from_slice(body).ok()?, "")
@@ -98,7 +98,7 @@ impl Shapes {
     }
 }
 
-/// Whether a whole number is one of a type that has no sign.
+/// Whether `value` fits an unsigned integer format. True for all other formats.
 fn fits(format: &str, value: &Value) -> bool {
     let Some(bits) = format.strip_prefix("uint").and_then(|bits| bits.parse::<u32>().ok()) else { return true };
     value.as_u64().is_some_and(|number| number.checked_shr(bits).unwrap_or(0) == 0)

@@ -1,8 +1,8 @@
-//! The description of the API: what the framework derives, and what only we know about sessions.
+//! Completes the OpenAPI description that the framework derives from the handlers.
 
 use serde_json::{Value, json};
 
-/// Operations that need no session and do not look at one.
+/// Operations that ignore the session.
 const WITHOUT_SESSION: [&str; 17] = [
     "login",
     "enterByLink",
@@ -22,11 +22,11 @@ const WITHOUT_SESSION: [&str; 17] = [
     "getTrusteeInvitation",
     "putTrusteeKey",
 ];
-/// Operations that show a caller who is signed in more.
+/// Operations that work without a session, and show more with one.
 const SESSION_OPTIONAL: [&str; 7] =
     ["listElections", "getElection", "getElectionProof", "listCandidates", "getResults", "listEvents", "getBundle"];
 
-/// Adds how sessions are shown, operation by operation (every other one needs a session), and what is left empty.
+/// Adds security requirements and missing response descriptions. An operation needs a session unless it is listed above.
 pub(crate) fn complete(derived: &str) -> String {
     let Ok(mut spec) = serde_json::from_str::<Value>(derived) else { return derived.to_owned() };
     spec["components"]["securitySchemes"] = json!({
@@ -52,7 +52,7 @@ pub(crate) fn complete(derived: &str) -> String {
     text
 }
 
-/// Every path that the description names.
+/// Returns all paths in the description.
 pub(crate) fn paths(spec: &str) -> Vec<String> {
     let spec: Value = serde_json::from_str(spec).unwrap_or_default();
     spec["paths"].as_object().into_iter().flat_map(|paths| paths.keys().cloned()).collect()

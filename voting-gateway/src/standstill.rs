@@ -1,4 +1,4 @@
-//! Whether the authorities still decide. Where entries wait and nothing becomes final, people are told since when.
+//! Detects a standstill: entries are waiting, but none becomes final.
 
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
@@ -10,9 +10,9 @@ use voting_core::time::Timestamp;
 
 use crate::state::GatewayState;
 
-/// Ballots wait for less than this even where authorities fail or lie: the simulator holds them to it.
+/// The wait that indicates a standstill. The simulator checks that ballots wait less, even with faulty authorities.
 const TOO_LONG: Duration = Duration::from_secs(20);
-/// The queue gets this long to say how much waits.
+/// Timeout for reading the queue's depth.
 const PATIENCE: Duration = Duration::from_secs(1);
 
 /// What was seen of the authorities' decisions.
@@ -22,7 +22,7 @@ pub(crate) struct Standstill(Mutex<Seen>);
 #[derive(Debug, Default)]
 struct Seen {
     height: Height,
-    /// Since when entries wait without anything becoming final: by the clock that never goes back, and as people read it.
+    /// Since when entries have waited without a new final block, in monotonic time and in wall time.
     waiting: Option<(Duration, Timestamp)>,
 }
 
@@ -42,12 +42,12 @@ impl Seen {
 }
 
 impl GatewayState {
-    /// Looks whether anything has become final since the last look. To be called about once a second.
+    /// Updates the standstill detector. Call it about once a second.
     pub(crate) async fn look_for_standstill(&self) {
         let backend = &self.backend;
         let queued = match timeout(PATIENCE, backend.queue.depth()).await {
             Ok(Ok(depth)) => depth.waiting + depth.taken,
-            _ => 0, // that the queue is away is told elsewhere; what the authorities hold still counts
+            _ => 0, // readiness reports a failed queue; the authorities may still hold entries
         };
         let members = backend.network.members();
         let alive = |member: &&Member| member.health == Health::Alive;
@@ -58,7 +58,7 @@ impl GatewayState {
         self.standstill.0.lock().unwrap_or_else(PoisonError::into_inner).look(height, is_waiting, at);
     }
 
-    /// Since when nothing has been decided although entries wait; `None` while all is well.
+    /// Returns the start of the current standstill, if there is one.
     pub(crate) fn undecided_since(&self) -> Option<Timestamp> {
         self.standstill.0.lock().unwrap_or_else(PoisonError::into_inner).since(self.backend.clock.monotonic())
     }

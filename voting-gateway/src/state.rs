@@ -1,4 +1,6 @@
-//! What every request works with.
+//! The state that all requests share: the backend, the configuration and the caches.
+//!
+//! Operations are methods of [`GatewayState`], defined in the module of their topic.
 
 use std::collections::{HashMap, VecDeque};
 use std::num::NonZeroU32;
@@ -29,25 +31,25 @@ use crate::proofs::KeyProof;
 use crate::sessions::{self, SignedIn};
 use crate::{links, office};
 
-/// One condition of being ready: its name, and whether it holds or why not.
+/// A readiness check: its name, and a function that returns a description or the reason for failure.
 pub type Check = (&'static str, Arc<dyn Fn() -> Result<String, String> + Send + Sync>);
 
-/// What a gateway stands on.
+/// The services and keys that a gateway depends on.
 #[derive(Clone)]
 pub struct Backend {
-    /// What the network is founded on.
+    /// The genesis of the network.
     pub genesis: Arc<Genesis>,
-    /// The chain served.
+    /// The partition whose chain this gateway serves.
     pub partition: PartitionId,
-    /// What is final.
+    /// The local copy of the ledger's state.
     pub replica: Arc<Replica>,
-    /// Where finalized blocks are read from.
+    /// The source of final blocks.
     pub ledger: Arc<dyn Ledger>,
-    /// Where entries go.
+    /// The queue that carries entries to the authorities.
     pub queue: Arc<dyn BallotQueue>,
     /// Accounts, sessions, rolls.
     pub store: Arc<dyn Store>,
-    /// What time it is.
+    /// The source of the current time.
     pub clock: Arc<dyn Clock>,
     /// Signs officers' acts.
     pub officer: SigningKey,
@@ -55,11 +57,11 @@ pub struct Backend {
     pub registrar: SigningKey,
     /// Secret from which voters' pseudonyms are derived.
     pub pseudonym_secret: [u8; 32],
-    /// The network as it is right now.
+    /// A live view of the authorities.
     pub network: NetworkView,
     /// The audit log of this gateway.
     pub audit: Trail,
-    /// Conditions of being ready, besides those that the gateway checks itself.
+    /// Additional readiness checks.
     pub checks: Vec<Check>,
 }
 
@@ -69,11 +71,11 @@ impl std::fmt::Debug for Backend {
     }
 }
 
-/// Shared by all requests; cheap to clone.
+/// The state of a gateway. All requests share it, and it is cheap to clone.
 #[derive(Clone)]
 pub struct GatewayState(Arc<Inner>);
 
-/// A [`GatewayState`] that does not keep it alive.
+/// A weak reference to a [`GatewayState`].
 pub(crate) struct WeakState(Weak<Inner>);
 
 impl WeakState {
@@ -82,7 +84,7 @@ impl WeakState {
     }
 }
 
-/// What [`GatewayState`] shares; its parts are the gateway's own.
+/// The private contents of a [`GatewayState`].
 pub struct Inner {
     pub(crate) backend: Backend,
     pub(crate) config: Config,
@@ -94,9 +96,9 @@ pub struct Inner {
     pub(crate) ballots_under_way: UnderWay,
     /// Receipts of the newest blocks.
     pub(crate) prepared: crate::receipts::Prepared,
-    /// Officers' acts on one gateway are done one after the other, so that they do not collide.
+    /// Serialises this gateway's acts, so that they do not compete for a sequence number.
     pub(crate) acting: tokio::sync::Mutex<()>,
-    /// Rolls are changed one after the other, for the same reason.
+    /// Serialises changes to rolls, for the same reason.
     pub(crate) rolls: tokio::sync::Mutex<()>,
     pub(crate) directories: crate::roll::Directories,
     pub(crate) imports: crate::roll::Imports,
@@ -105,7 +107,7 @@ pub struct Inner {
     pub(crate) standstill: crate::standstill::Standstill,
     pub(crate) checkpoints: crate::board::Checkpoints,
     pub(crate) live: crate::live::Live,
-    /// What was refused in this minute, for the audit log.
+    /// The refusals of the current minute, for the audit log.
     pub(crate) refusals: Refusals,
 }
 
@@ -135,33 +137,33 @@ impl UnderWay {
     }
 }
 
-/// Bounds by who asks.
+/// The rate limiters of one gateway.
 pub(crate) struct Buckets {
     /// Failed attempts to sign in, by account.
     pub(crate) login_account: Failures<String>,
     /// Failed attempts to sign in, by address.
     pub(crate) login_address: Failures<String>,
     pub(crate) ballots: DefaultKeyedRateLimiter<PublicKey>,
-    /// Mails for those who have forgotten their password, by account.
+    /// Password reset mails, by account.
     pub(crate) resets: DefaultKeyedRateLimiter<String>,
-    /// The same by the address that asks for them.
+    /// Password reset mails, by client address.
     pub(crate) resets_address: DefaultKeyedRateLimiter<String>,
 }
 
-/// Mails for one account that has forgotten its password, and the time in which one more is allowed.
+/// Password reset mails per account: the burst, and the period after which one more is allowed.
 const RESETS: (NonZeroU32, Duration) = (NonZeroU32::new(3).expect("not zero"), Duration::from_secs(600));
-/// The same for all that one address asks for: many people may stand behind it.
+/// The same per client address, which many people may share.
 const RESETS_OF_ADDRESS: (NonZeroU32, Duration) = (NonZeroU32::new(20).expect("not zero"), Duration::from_secs(30));
 
-/// So many at once, and one more each time that a period has passed.
+/// Returns a quota that allows a burst, and then one request per period.
 fn now_and_then((burst, period): (NonZeroU32, Duration)) -> Quota {
     Quota::with_period(period).unwrap_or(Quota::per_hour(burst)).allow_burst(burst)
 }
 
-/// Buckets kept before those that are full again are dropped.
+/// A rate limiter drops its expired keys when it holds this many. Callers choose the keys, so they could pile up.
 const MAX_BUCKETS: usize = 10_000;
 
-/// Takes one from a bucket. Names come from outside, so buckets that say nothing any more do not pile up.
+/// Takes one token from the bucket of `key`. Returns whether there was one.
 pub(crate) fn take_one<K: Clone + Eq + std::hash::Hash>(buckets: &DefaultKeyedRateLimiter<K>, key: &K) -> bool {
     if buckets.len() >= MAX_BUCKETS {
         buckets.retain_recent();
@@ -187,12 +189,12 @@ fn per_minute(times: u32) -> Quota {
     Quota::per_minute(NonZeroU32::new(times).unwrap_or(NonZeroU32::MIN))
 }
 
-/// Someone who is signed in.
+/// An authenticated caller.
 pub(crate) struct Caller {
     pub(crate) account: Account,
-    /// The session to be ended by signing out; those who come with a link or from the office have none.
+    /// The session that signing out ends. Links, key proofs and office tokens have none.
     pub(crate) session: Option<SignedIn>,
-    /// When the token ends.
+    /// When the token expires.
     pub(crate) expires_at: Timestamp,
 }
 
@@ -203,13 +205,13 @@ impl Caller {
 }
 
 impl GatewayState {
-    /// A gateway on a backend, from which nobody gets mail.
+    /// Creates a gateway that sends no mail.
     #[must_use]
     pub fn new(backend: Backend, config: Config) -> Self {
         Self::with_post(backend, config, Post::default())
     }
 
-    /// A gateway on a backend that reaches people by mail.
+    /// Creates a gateway that sends mail through `post`.
     #[must_use]
     pub fn with_post(backend: Backend, config: Config, post: Post) -> Self {
         let limits = config.limits;
@@ -221,8 +223,8 @@ impl GatewayState {
             resets_address: RateLimiter::keyed(now_and_then(RESETS_OF_ADDRESS)),
         };
         let metrics = crate::limits::metrics_handle();
-        metrics::gauge!("mail_server_closed").set(0.0); // until a mail shows that it is
-        metrics::counter!("backup_failures_total").increment(0); // a counter that begins with 1 shows no increase
+        metrics::gauge!("mail_server_closed").set(0.0); // until a delivery fails
+        metrics::counter!("backup_failures_total").increment(0); // start at 0, so that the first failure shows as an increase
         let imports = crate::roll::Imports::new(Arc::clone(&backend.store));
         Self(Arc::new(Inner {
             backend,
@@ -250,13 +252,13 @@ impl GatewayState {
         WeakState(Arc::downgrade(&self.0))
     }
 
-    /// The backend.
+    /// Returns the backend.
     #[must_use]
     pub fn backend(&self) -> &Backend {
         &self.0.backend
     }
 
-    /// Makes an account; one that exists already is left as it is. Returns whether it is new.
+    /// Creates an account unless it exists. Returns whether it was created.
     ///
     /// # Errors
     /// [`crate::AccountError`].
@@ -271,7 +273,7 @@ impl GatewayState {
         self.accounts.create(self.backend.store.as_ref(), email, name, password, roles, rule).await
     }
 
-    /// Who makes a request, if anyone is signed in.
+    /// Authenticates a request. Returns `None` if it has no `Authorization` header.
     pub(crate) async fn caller(&self, headers: &HeaderMap) -> Result<Option<Caller>, Problem> {
         let Some(value) = headers.get(AUTHORIZATION) else { return Ok(None) };
         let token = value.to_str().ok().and_then(|text| text.split_once(' '));
@@ -282,7 +284,7 @@ impl GatewayState {
         Ok(Some(caller))
     }
 
-    /// Who holds a token: of a session, of a voting link, of a voter's key, or of the office itself.
+    /// Authenticates a bearer token of any kind: office token, voting link, key proof or session.
     pub(crate) async fn holder(&self, token: &str) -> Result<Option<Caller>, Problem> {
         let now = self.backend.clock.now();
         if office::is_of(token, &self.backend.genesis, &self.backend.officer.public(), now) {
@@ -305,17 +307,17 @@ impl GatewayState {
         Ok(account.map(|account| Caller { account, session: Some(session), expires_at }))
     }
 
-    /// Who makes a request; refuses those who are not signed in.
+    /// Authenticates a request, and refuses anonymous callers.
     pub(crate) async fn signed_in(&self, headers: &HeaderMap) -> Result<Caller, Problem> {
         self.caller(headers).await?.ok_or_else(|| Problem::unauthorized("not_signed_in", "sign in first: POST /auth/login"))
     }
 
-    /// Refuses everyone without a role.
+    /// Authenticates a request, and requires `role`.
     pub(crate) async fn require(&self, headers: &HeaderMap, role: Role) -> Result<Caller, Problem> {
         self.require_any(headers, &[role]).await
     }
 
-    /// Refuses everyone who has none of the roles.
+    /// Authenticates a request, and requires one of `roles`.
     pub(crate) async fn require_any(&self, headers: &HeaderMap, roles: &[Role]) -> Result<Caller, Problem> {
         let caller = self.signed_in(headers).await?;
         if roles.iter().any(|role| caller.is(*role)) {
@@ -325,7 +327,7 @@ impl GatewayState {
         Err(Problem::forbidden("role_required", format!("this needs the role {}", named.join(" or "))))
     }
 
-    /// An election, which may be a draft where those are seen. Who sees them: [`Self::manages`] and [`Self::election_for`].
+    /// Looks up an election. [`Self::manages`] and [`Self::election_for`] also decide whether the caller may see a draft.
     pub(crate) fn election(&self, id: &str, sees_drafts: bool) -> Result<Arc<ElectionState>, Problem> {
         let known: ElectionId = id.parse().map_err(|_| unknown_election(id))?;
         let state = self.backend.replica.state();
@@ -334,12 +336,12 @@ impl GatewayState {
     }
 }
 
-/// What is said of an election that is not there, or not for whoever asks.
+/// Returns the problem for an election that does not exist, or that the caller may not see.
 pub(crate) fn unknown_election(id: &str) -> Problem {
     Problem::not_found("unknown_election", format!("there is no election `{}`", id.chars().take(64).collect::<String>()))
 }
 
-/// How many have voted, as far as it is shown.
+/// The turnout that the API shows.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) struct Turnout {
     /// Voters whose ballot counts.
@@ -349,7 +351,7 @@ pub(crate) struct Turnout {
 }
 
 impl Turnout {
-    /// Ballots of a cancelled election count for nothing, so that there are none to show.
+    /// Returns an election's turnout, which is zero once it is cancelled.
     pub(crate) fn of(election: &ElectionState) -> Self {
         if election.phase() == Phase::Cancelled {
             return Self::default();
@@ -358,10 +360,10 @@ impl Turnout {
     }
 }
 
-/// Drafts are for those who run them, also when they came to nothing; one that was deleted is for nobody.
+/// Whether an election is visible. A draft, even a cancelled one, needs `sees_drafts`. A deleted draft is never visible.
 pub(crate) fn is_visible(election: &ElectionState, sees_drafts: bool) -> bool {
     election.was_announced() || (sees_drafts && election.cancel_reason() != Some(DELETED))
 }
 
-/// The reason by which the ledger knows that a draft was deleted.
+/// The cancellation reason that marks a draft as deleted on the ledger.
 pub(crate) const DELETED: &str = "This draft was deleted.";

@@ -1,5 +1,5 @@
-//! A connection on which requests come. Between two of them it may rest, longer than proxies keep theirs; a header that has begun has to be
-//! complete soon, and an answer has to be taken.
+//! Timeouts that hyper lacks. A connection may be idle for long, but the client must finish a started header soon, and must keep
+//! reading a response.
 
 use std::io::{self, ErrorKind, IoSlice};
 use std::pin::Pin;
@@ -11,13 +11,14 @@ use std::time::Duration;
 use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tokio::time::{Instant, Sleep, sleep, sleep_until};
 
-/// Who takes nothing of an answer for this long loses the connection: hyper has a limit for headers alone.
+/// A connection is closed if the client reads nothing of a response for this long.
 const STALL: Duration = Duration::from_secs(120);
-/// How long the rest of a refused request is read and dropped. Closing with unread bytes resets the connection, and the caller would
-/// see that instead of the refusal (RFC 9112, 9.6).
+/// How long to read and discard the rest of a refused request.
+///
+/// Closing with unread bytes resets the connection, and the client would see the reset instead of the refusal (RFC 9112, 9.6).
 const LINGER: Duration = Duration::from_secs(5);
 
-/// How many requests of a connection have begun to be answered, and how many answers have begun.
+/// The numbers of requests received and of responses started on one connection.
 #[derive(Debug, Default)]
 pub(crate) struct Requests {
     asked: AtomicUsize,
@@ -26,30 +27,30 @@ pub(crate) struct Requests {
 }
 
 impl Requests {
-    /// A header is complete.
+    /// Records that a request's header is complete.
     pub(crate) fn asked(&self) {
         self.asked.fetch_add(1, Ordering::Relaxed);
     }
 
-    /// The next header may come, or after an early answer the rest of its request.
+    /// Records that a response has started. `is_early` means that the client may still be sending the request.
     pub(crate) fn answered(&self, is_early: bool) {
         self.was_early.store(is_early, Ordering::Relaxed);
         self.answered.fetch_add(1, Ordering::Relaxed);
     }
 }
 
-/// A stream that ends where a header or an answer takes too long.
+/// A stream that fails when a header or a response takes too long.
 pub(crate) struct Prompt<S> {
     stream: S,
-    /// What was read before anybody knew that it belonged here.
+    /// Bytes that were read together with the PROXY header.
     read: Vec<u8>,
     header_timeout: Duration,
     requests: Arc<Requests>,
-    /// The request whose header has begun, by how many came before it, and when it has to be complete.
+    /// The index of the request whose header is arriving, and its deadline.
     begun: Option<(usize, Pin<Box<Sleep>>)>,
-    /// When a write that waits is given up.
+    /// The deadline of a blocked write.
     stalled: Option<Pin<Box<Sleep>>>,
-    /// When reading ends, once writing has.
+    /// The deadline for discarding input after shutdown.
     lingering: Option<Pin<Box<Sleep>>>,
 }
 
@@ -58,7 +59,7 @@ impl<S> Prompt<S> {
         Self { stream, read, header_timeout, requests, begun: None, stalled: None, lingering: None }
     }
 
-    /// Whether the header that has begun is late; `more` if some of it has just come.
+    /// Whether the current header has missed its deadline. `more` means that bytes have just arrived.
     fn is_late(&mut self, cx: &mut Context<'_>, more: bool) -> bool {
         let (asked, answered) = (self.requests.asked.load(Ordering::Relaxed), self.requests.answered.load(Ordering::Relaxed));
         self.begun = self.begun.take().filter(|(before, _)| asked == answered && *before == asked);
@@ -68,7 +69,7 @@ impl<S> Prompt<S> {
         self.begun.as_mut().is_some_and(|(_, late)| late.as_mut().poll(cx).is_ready())
     }
 
-    /// An answer that is on its way gives the next header time; one that stands still ends.
+    /// Fails a write that is blocked for too long. A successful write extends the next header's deadline.
     fn wrote(&mut self, cx: &mut Context<'_>, written: Poll<io::Result<usize>>) -> Poll<io::Result<usize>> {
         if written.is_pending() {
             ready!(self.stalled.get_or_insert_with(|| Box::pin(sleep(STALL))).as_mut().poll(cx));

@@ -1,17 +1,17 @@
-//! JSON that can be read in only one way: no duplicate keys, bounded depth, nothing after the end.
+//! Rejects ambiguous JSON: duplicate keys, excessive nesting and trailing data.
 
 use std::collections::HashSet;
 use std::fmt;
 
 use serde::de::{DeserializeSeed, Deserializer, Error, MapAccess, SeqAccess, Visitor};
 
-/// Nesting that no request of ours needs.
+/// Maximum nesting of a JSON body: more than any request needs.
 const MAX_DEPTH: usize = 32;
 
-/// Checks a document.
+/// Checks that `bytes` are strict JSON.
 ///
 /// # Errors
-/// What is wrong, and where.
+/// A description of the error and its position.
 pub(crate) fn check(bytes: &[u8]) -> Result<(), String> {
     if bytes.starts_with(b"\xEF\xBB\xBF") {
         return Err("the JSON begins with a byte order mark; leave it out".to_owned());
@@ -21,7 +21,7 @@ pub(crate) fn check(bytes: &[u8]) -> Result<(), String> {
     deserializer.end().map_err(|error| error.to_string())
 }
 
-/// Walks a value at a depth.
+/// A visitor that knows its nesting depth.
 struct Strict(usize);
 
 impl<'de> DeserializeSeed<'de> for Strict {

@@ -1,4 +1,4 @@
-//! Putting an entry on the queue and waiting until the authorities have decided on it.
+//! Submits entries to the queue and waits for the authorities' decision.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -20,16 +20,17 @@ use voting_core::state::{ElectionState, Refusal};
 use crate::problem::Problem;
 use crate::state::GatewayState;
 
-/// Times an act is tried again when another one came first.
+/// Attempts to submit an act when other acts take its sequence number.
 const ACT_TRIES: usize = 5;
 
-/// Another gateway may be ahead of this one by so much: a few blocks, on a busy machine.
+/// How far this replica may lag behind another gateway's: a few blocks on a busy machine.
 pub(crate) const AHEAD: Duration = Duration::from_millis(500);
 
 impl GatewayState {
-    /// Whether a ballot may be submitted. Another gateway may have told the voter of what this one is about to learn, that
-    /// the key is certified or the election open: it is looked for with every block that arrives, for a moment.
-    /// Returns the election as it then was.
+    /// Checks that a ballot may be submitted, and returns the election state that accepted it.
+    ///
+    /// Another gateway may already have told the voter that the key is certified or the election is open. In those two cases,
+    /// this briefly waits for new blocks before it refuses.
     pub(crate) async fn check_ballot(&self, ballot: &Ballot) -> Result<Arc<ElectionState>, Refusal> {
         let replica = &self.backend.replica;
         let (mut heights, until) = (replica.heights(), Instant::now() + AHEAD);
@@ -47,17 +48,18 @@ impl GatewayState {
         }
     }
 
-    /// Whether the next block could contain an entry, so that nothing is put on the queue for strangers. A step of a ceremony may
-    /// only have come before this gateway has seen the one before.
+    /// Checks that the next block could contain `entry`, so that strangers cannot fill the queue.
+    ///
+    /// A ceremony step in the wrong phase passes, because this replica may not have the previous step yet.
     pub(crate) fn judge(&self, entry: &VerifiedEntry) -> Result<(), Problem> {
-        // The parent's hash draws lots, which no such entry asks for.
+        // The parent's hash only seeds lots, which these entries do not use.
         match self.backend.replica.state().could_follow(BlockHash::GENESIS, entry) {
             Err(Refusal::Ceremony(CeremonyRefusal::Phase { .. })) => Ok(()),
             judged => Ok(judged?),
         }
     }
 
-    /// What became of a ballot, as far as this gateway can tell.
+    /// Returns the status of a ballot, as far as this gateway knows.
     pub(crate) fn ballot_status(&self, ballot: BallotHash) -> EntryStatus {
         let replica = &self.backend.replica;
         if let Some((_, position)) = replica.find_ballot(ballot) {
@@ -70,7 +72,7 @@ impl GatewayState {
         }
     }
 
-    /// Submits an entry and waits for its fate; `Pending` after `wait`.
+    /// Submits an entry and waits until it is final or refused. Returns `Pending` after `wait`.
     pub(crate) async fn submit(&self, entry: &Entry, wait: Duration) -> Result<EntryStatus, Problem> {
         let bytes = entry.to_bytes();
         let hash = bytes.hash();
@@ -80,13 +82,13 @@ impl GatewayState {
         if matches!(known, EntryStatus::Final(_)) {
             return Ok(known);
         }
-        // Refused a moment ago, of which the queue is yet to hear: nobody will look at it again.
+        // The entry was just refused, but the queue still lists it. No authority will process it again.
         if self.backend.queue.submit(bytes).await? == Submitted::Present && matches!(known, EntryStatus::Refused { .. }) {
             return Ok(known);
         }
         replica.note_pending(hash);
         let status = waiter.wait(wait).await;
-        // A refusal that came before the note must not be hidden by it.
+        // `note_pending` may have overwritten a refusal that arrived just before it.
         if let EntryStatus::Refused { code, reason } = &status {
             replica.note_refused(hash, code.clone(), reason.clone());
         }
@@ -98,7 +100,7 @@ impl GatewayState {
         self.act_if(election, act, |_| Ok(())).await
     }
 
-    /// Carries out an officer's act on what was looked at just before: no other act can come between.
+    /// Carries out an officer's act if `may` accepts the election's state. No other act can come between the check and this act.
     pub(crate) async fn act_if(
         &self,
         election: ElectionId,
@@ -130,8 +132,7 @@ impl GatewayState {
         self.step_to(election, to, self.act(election, Act::Advance { to })).await
     }
 
-    /// Takes the step that brings an election into a phase, until it is there: somebody else may take it at the same moment, as the
-    /// scheduler does or another gateway, and then what was asked for is done.
+    /// Runs `step` to bring an election into `phase`. Also succeeds if the scheduler or another gateway gets it there first.
     pub(crate) async fn step_to(
         &self,
         election: ElectionId,
@@ -153,7 +154,7 @@ impl GatewayState {
         if let Err(Problem::Conflict(Json(body))) = &came
             && body.code == "wrong_phase"
         {
-            // This gateway comes to know of what it is about a little later than of the refusal.
+            // The refusal can arrive before the block that caused it.
             let _ = timeout(self.config.act_wait, arrived).await;
         }
         match (now(), came) {
@@ -189,7 +190,7 @@ impl GatewayState {
     }
 }
 
-/// An entry of the gateway's own that did not become final.
+/// Returns the problem for an entry that did not become final.
 pub(crate) fn undecided(status: EntryStatus) -> Problem {
     match status {
         EntryStatus::Refused { code, reason } => refused(&code, reason),

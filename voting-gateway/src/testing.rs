@@ -1,4 +1,4 @@
-//! For tests: what takes any bytes, and a mail server.
+//! Test support: fuzz targets and a mail server.
 
 pub mod fuzz;
 pub mod smtp;

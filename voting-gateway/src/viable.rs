@@ -1,4 +1,4 @@
-//! What cannot work is refused before anybody votes, not when the last voter comes.
+//! Preconditions that reject an unworkable election before anyone votes.
 
 use voting_core::election::{ElectionDefinition, Timing};
 use voting_core::sealed::MAX_TOTAL;
@@ -8,7 +8,7 @@ use voting_core::time::Timestamp;
 use crate::problem::Problem;
 use crate::roll::Size;
 
-/// Whether an election can be held with its roll.
+/// Checks that an election can be held with its roll.
 pub(crate) fn check(election: &ElectionState, roll: Size, now: Timestamp) -> Result<(), Problem> {
     let definition = election.definition();
     // A draft may be older than some of the rules.
@@ -30,7 +30,7 @@ pub(crate) fn check(election: &ElectionState, roll: Size, now: Timestamp) -> Res
     check_weight(definition, roll)
 }
 
-/// Whether sums of ballots can be decrypted when everybody on the roll votes.
+/// Checks that the sealed tally can still be decrypted if everyone on the roll votes.
 pub(crate) fn check_weight(definition: &ElectionDefinition, roll: Size) -> Result<(), Problem> {
     let (weight, most) = (roll.weight, most_weight(definition));
     if definition.secrecy.trustees().is_none() || weight <= most {
@@ -43,7 +43,7 @@ pub(crate) fn check_weight(definition: &ElectionDefinition, roll: Size) -> Resul
     Err(Problem::unprocessable("sealed_weight", detail))
 }
 
-/// Whether there is time left to vote.
+/// Checks that there is time left to vote.
 pub(crate) fn check_end(election: &ElectionState, now: Timestamp) -> Result<(), Problem> {
     if has_ended(election, now) {
         let detail = format!(
@@ -56,7 +56,7 @@ pub(crate) fn check_end(election: &ElectionState, now: Timestamp) -> Result<(), 
     Ok(())
 }
 
-/// Whether an election's own times leave none to vote.
+/// Whether an election has fixed times and its end has passed.
 pub(crate) fn has_ended(election: &ElectionState, now: Timestamp) -> bool {
     election.definition().timing == Timing::Fixed && election.closes_at() <= now
 }

@@ -1,11 +1,11 @@
-//! Going through the records of a tag, however many there are.
+//! Helpers for the store: JSON values, buckets and paging.
 
 use voting_core::seams::{KeyClass, Store, StoreError, StoreKey, Versioned};
 
-/// Records read at a time, unless said otherwise.
+/// The default number of records per page.
 const PAGE: usize = 1_000;
 
-/// A way through the records of a tag whose paths begin alike, in ascending order.
+/// Pages through the records with a given tag and path prefix, in ascending order.
 pub(crate) struct Walk<'a> {
     store: &'a dyn Store,
     tag: String,
@@ -19,12 +19,12 @@ impl<'a> Walk<'a> {
         Self { store, tag: tag.into(), prefix: prefix.into(), size: PAGE, after: None }
     }
 
-    /// Reads so many at a time.
+    /// Sets the page size.
     pub(crate) fn in_pages_of(self, size: usize) -> Self {
         Self { size, ..self }
     }
 
-    /// The next records; none after the last.
+    /// Returns the next page, or `None` after the last.
     pub(crate) async fn page(&mut self) -> Result<Option<Vec<(StoreKey, Versioned)>>, StoreError> {
         let page = self.store.list(&self.tag, KeyClass::Account, &self.prefix, self.after.as_deref(), self.size).await?;
         let Some((last, _)) = page.last() else { return Ok(None) };

@@ -1,7 +1,7 @@
-//! Who withdraws or dies after the election was published, and is left out of the count.
+//! Removes an option from the count after publication, for example when a candidate withdraws or dies.
 //!
-//! It can decide who is elected, and nothing brings anybody back: so one person who runs the election asks, and says why, and another one
-//! agrees. The ledger then tells everybody who was left out, when and for which reason.
+//! This is irreversible and can decide the election, so it needs two-person approval. The ledger makes the option, the time and
+//! the reason public.
 
 use serde::{Deserialize, Serialize};
 use voting_core::election::Phase;
@@ -15,14 +15,14 @@ use crate::agreement::{Answered, Matter, Request};
 use crate::problem::Problem;
 use crate::state::GatewayState;
 
-/// Whom somebody asks to leave out.
+/// A proposal to remove an option from the count.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Gone {
-    /// Place of the contest.
+    /// Index of the contest.
     pub(crate) contest: u16,
-    /// Place of the option.
+    /// Index of the option.
     pub(crate) option: u16,
-    /// Why, for everybody to read.
+    /// The public reason.
     pub(crate) reason: String,
 }
 
@@ -36,7 +36,7 @@ impl Gone {
         rules.is_some_and(|rules| rules.withdrawn.contains(&self.option))
     }
 
-    /// Whether the ledger would take it: people hear of it when they ask, not when the second one agrees.
+    /// Checks that the ledger would accept it, so that a mistake shows before the second person is asked.
     fn check(&self, election: &ElectionState) -> Result<(), Problem> {
         match election.phase() {
             Phase::Draft | Phase::Ready => {
@@ -56,7 +56,7 @@ impl Gone {
 }
 
 impl GatewayState {
-    /// Asks to leave somebody out of the count.
+    /// Requests approval for a withdrawal.
     pub(crate) async fn ask_to_leave_out(
         &self,
         election: &ElectionState,
@@ -68,7 +68,7 @@ impl GatewayState {
         self.ask(election.id(), account, gone).await
     }
 
-    /// Answers a request. With a yes, the option is left out afterwards; if something fails on the way, saying yes again goes on.
+    /// Answers a request. An approval withdraws the option; if that fails, approving again resumes it.
     pub(crate) async fn answer_withdrawal(
         &self,
         id: ElectionId,
@@ -86,7 +86,7 @@ impl GatewayState {
         }
     }
 
-    /// Leaves an option out, if nobody else has meanwhile.
+    /// Withdraws an option, unless that has already happened.
     async fn leave_out(&self, id: ElectionId, gone: &Gone) -> Result<(), Problem> {
         let is_out = || self.backend.replica.state().election(id).is_some_and(|election| gone.is_out(election));
         if is_out() {

@@ -1,4 +1,4 @@
-//! Every operation of the API on its good path, over HTTP, against four authorities.
+//! The success path of every API operation, over HTTP, with four authorities.
 
 use std::collections::HashSet;
 use std::sync::{Arc, Mutex};
@@ -30,7 +30,7 @@ async fn an_election_from_draft_to_verified_bundle() {
 
     let id = gateway.draft(&admin, |_| {}).await;
     let path = format!("/elections/{id}");
-    // A draft is the administrators' own.
+    // Only those who run a draft see it.
     for caller in [None, Some(alice.as_str())] {
         assert_eq!(gateway.get(&path, caller).await.1["code"], "unknown_election");
         assert_eq!(gateway.get("/elections", caller).await.1, json!([]));
@@ -84,7 +84,7 @@ async fn an_election_from_draft_to_verified_bundle() {
     let (_, rest) = gateway.get(&format!("{path}/voters?after={}", page["next"].as_str().unwrap()), Some(&admin)).await;
     assert_eq!(rest["voters"].as_array().unwrap().len(), 1);
 
-    // What somebody else has changed since is not announced either.
+    // A draft that someone else has changed is not published either.
     let publish = gateway.http.post(gateway.url(&format!("{path}/publish"))).bearer_auth(&admin).header("if-match", &seen);
     let stale = publish.send().await.unwrap();
     assert_eq!(
@@ -151,7 +151,7 @@ async fn an_election_from_draft_to_verified_bundle() {
     let (status, answer) = gateway.cast(&id, &gateway.ballot(&id, &key_of(50), 1, marks(&[2])).await).await;
     assert_eq!(status, 201, "{answer}");
 
-    // Who voted sees the count; who did not does not.
+    // Only those who have voted see the tally.
     let (_, election) = gateway.get(&path, Some(&alice)).await;
     assert_eq!((&election["hasVoted"], &election["reason"]), (&json!(true), &json!("already_voted")));
     let (status, running) = gateway.get(&format!("{path}/results"), Some(&alice)).await;
@@ -165,7 +165,7 @@ async fn an_election_from_draft_to_verified_bundle() {
     assert_eq!((voted.as_array().unwrap().len(), &voted[0]["id"], &voted[0]["secrecy"]), (1, &json!(id), &json!("open")));
     assert_eq!(gateway.get("/user/voted-elections", Some(&bob)).await.1, json!([]));
 
-    // Closing without a body is closing with the defaults, whether or not it says what it has none of.
+    // Closing without a body uses the defaults, with or without a content type.
     let close = gateway.http.post(gateway.url(&format!("{path}/close"))).bearer_auth(&admin);
     let closed = close.header("content-type", "application/json").send().await.unwrap();
     assert_eq!((closed.status().as_u16(), closed.json::<Value>().await.unwrap()["phase"].as_str()), (200, Some("published")));
@@ -253,7 +253,7 @@ async fn several_may_open_or_close_an_election_at_the_same_moment() {
         let id = gateway.announce(&admin, |_| {}).await;
         let path = format!("/elections/{id}/open");
         let open = || gateway.post(&path, Some(&admin), json!({}));
-        // Who comes when it is open is told so, as ever; nobody is left waiting, or told that it cannot be.
+        // A request that arrives after the opening gets the usual refusal. None hangs or fails otherwise.
         let opened = <[_; 4]>::from(tokio::join!(open(), open(), open(), open()));
         let is_told = |(status, answer): &(u16, Value)| match *status {
             200 => answer["phase"] == "open",
@@ -276,7 +276,7 @@ async fn several_may_open_or_close_an_election_at_the_same_moment() {
     gateway.stop().await;
 }
 
-/// A queue that is never told what became of entries: it has seen them, and has them still.
+/// A queue that never settles its entries, and so reports them as present.
 #[derive(Default)]
 struct Unsettled(Mutex<HashSet<EntryHash>>);
 

@@ -1,4 +1,4 @@
-//! The web application as it is served, and whether what is committed is what its sources give.
+//! Serving the web application, and the freshness of its committed build.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -13,7 +13,7 @@ use voting_gateway::mail::Post;
 
 use crate::support::{Gateway, roomy};
 
-/// What a page needs before it shows anything: bytes of scripts as browsers get them.
+/// The budget for compressed scripts before the first render.
 const MAX_SCRIPT_BYTES: usize = 120_000;
 /// The same for styles.
 const MAX_STYLE_BYTES: usize = 12_000;
@@ -101,7 +101,7 @@ async fn the_application_is_served_below_a_path_whether_its_proxy_passes_that_on
     gateway.stop().await;
 }
 
-/// Addresses in a page or script that begin like this, up to a quote.
+/// Returns the quoted URLs in `text` that start with `prefix`.
 fn references<'a>(text: &'a str, prefix: &str) -> Vec<&'a str> {
     text.match_indices(prefix).map(|(at, _)| text[at..].split(['"', '\'', '`', ')']).next().unwrap()).collect()
 }

@@ -1,4 +1,4 @@
-//! The audit log: what officers do stands in it, what voters do does not, and nobody changes it unseen.
+//! The audit log records administrative requests, omits voters' requests, and reveals tampering.
 
 use std::path::Path;
 
@@ -19,7 +19,7 @@ async fn audited(path: &Path) -> Gateway {
     .await
 }
 
-/// The records of a log, which holds.
+/// Verifies a log and returns its records.
 fn records(path: &Path, officer: PublicKey) -> Vec<Record> {
     let head = std::fs::read_to_string(path.with_extension("jsonl.head")).unwrap();
     let mut records = Vec::new();
@@ -85,7 +85,7 @@ async fn officers_acts_and_refusals_are_recorded_and_voters_acts_are_not() {
     }
 }
 
-/// Somebody who administers votes as anybody does.
+/// An administrator's vote is logged no more than any other.
 #[tokio::test(flavor = "multi_thread")]
 async fn an_officer_who_votes_is_a_voter() {
     let folder = tempfile::tempdir().unwrap();
@@ -112,7 +112,7 @@ async fn officers_go_on_where_the_log_cannot_be_written_and_operators_are_told()
     let path = folder.path().join("log.jsonl");
     let gateway = audited(&path).await;
     let admin = gateway.login("admin").await;
-    // Nothing can be put in the place of a folder with something in it.
+    // A rename cannot replace a non-empty folder.
     let head = path.with_extension("jsonl.head");
     std::fs::remove_file(&head).unwrap();
     std::fs::create_dir_all(head.join("in the way")).unwrap();

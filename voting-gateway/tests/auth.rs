@@ -1,4 +1,4 @@
-//! Signing in and out, and what the store and the browser get to see of it.
+//! Signing in and out, stored sessions and cookies.
 
 use std::sync::Arc;
 
@@ -101,7 +101,7 @@ async fn signing_out_takes_effect_at_once() {
     let (two, refresh_two) = login_cli(&gateway).await;
     let bob = gateway.login("bob").await;
     let out = gateway.send(Method::POST, "/auth/logout", Some(&one), Some(json!({}))).await;
-    // A browser forgets a cookie if all but its value and its life is as it was set.
+    // A browser deletes a cookie only if the other attributes match.
     let cookie = out.headers()[SET_COOKIE].to_str().unwrap().to_owned();
     assert_eq!(
         (out.status().as_u16(), cookie.starts_with("refresh=;"), cookie.contains("Max-Age=0")),
@@ -144,7 +144,7 @@ async fn the_cookie_is_for_this_site_and_no_script() {
         let answer = gateway.http.post(gateway.url("/auth/refresh")).header(COOKIE, &pair).send().await.unwrap();
         assert_eq!(answer.status(), 200);
         assert!(!answer.headers()[SET_COOKIE].to_str().unwrap().starts_with(&pair));
-        // A browser that was not there any more for the answer sends the old one once more.
+        // A browser that missed the response sends the old cookie again.
         let again = gateway.http.post(gateway.url("/auth/refresh")).header(COOKIE, &pair).send().await.unwrap();
         assert_eq!(again.status(), 200);
         let token = pair.split_once('=').unwrap().1;

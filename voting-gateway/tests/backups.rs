@@ -1,4 +1,4 @@
-//! Backups at regular times: a manual clock, a whole network in memory, and folders with other people's files in them.
+//! Periodic backups, with a manual clock and folders that also hold unrelated files.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -12,7 +12,7 @@ use voting_gateway::backup::{BackupError, verify};
 
 use crate::support::{Gateway, roomy};
 
-/// Metrics are the process's: tests that look at them take turns.
+/// Metrics are global, so tests that read them run one at a time.
 static IN_TURN: tokio::sync::Mutex<()> = tokio::sync::Mutex::const_new(());
 const HOUR: Duration = Duration::from_secs(3_600);
 
@@ -64,7 +64,7 @@ async fn backups_are_made_on_time_and_the_oldest_of_ours_make_room() {
     assert!(schedule.look(&gateway.state).await.is_none(), "a second too early");
     assert!(Schedule::new(plan(&folder, 2)).look(&gateway.state).await.is_none(), "nor does a restart make one");
 
-    // What is not ours, or does not say that it is, stays whatever its name.
+    // Files that are not this network's backups are never deleted.
     let strangers = [
         format!("voting-{}-20200101T000000Z.backup", &genesis[..8]), // our name, not a backup
         format!("voting-{}-20200101T000000Z.backup.old", &genesis[..8]),

@@ -1,4 +1,4 @@
-//! What others may send: refused by name, at no cost to anyone else, and without changing anything.
+//! Invalid input gets a specific error code, changes nothing, and does not affect other clients.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -168,7 +168,7 @@ async fn every_ballot_that_is_not_right_is_refused_by_name() {
     let bytes = good.to_canonical();
     let mut flipped = bytes.clone();
     *flipped.last_mut().unwrap() ^= 1;
-    // s + ℓ signs the same to those who do not look.
+    // A lax verifier accepts s + ℓ in place of s.
     let mut large = good.clone();
     large.signature = Signature(add_order(large.signature.0));
     let mut elsewhere = gateway.unsigned(&id, &key, 1, marks(&[0, 1]));
@@ -362,7 +362,7 @@ async fn a_full_queue_says_so_and_forgets_nothing() {
     let ready = gateway.http.get(format!("{url}/readyz")).send().await.unwrap();
     assert_eq!(ready.status(), 503);
 
-    // What it took is all there.
+    // The queue still holds every ballot that it accepted.
     use voting_core::seams::BallotQueue as _;
     let taken = queue.take("test", 10, Duration::ZERO).await.unwrap();
     assert_eq!(taken.len(), 2);
@@ -426,7 +426,7 @@ async fn requests_that_are_too_large_too_slow_or_not_http_are_ended() {
         let answer = gateway.raw(nonsense).await;
         assert!(answer.is_empty() || answer.starts_with("HTTP/1.1 4") || answer.starts_with("HTTP/1.0 4"), "{answer}");
     }
-    // Two lengths: never two answers to what one sender meant as one request.
+    // A request with two lengths must never get two responses.
     let smuggled =
         format!("{head}Content-Length: 4\r\nTransfer-Encoding: chunked\r\n{end}0\r\n\r\nGET /version HTTP/1.1\r\nHost: x\r\n\r\n");
     let answer = gateway.raw(smuggled.as_bytes()).await;

@@ -1,5 +1,5 @@
-//! The public board over HTTP, read by programs that know nothing of this one: `signed_note` for checkpoints, `tlog_tiles` for
-//! trees and tiles.
+//! The public board over HTTP, verified with independent libraries: `signed_note` for checkpoints, `tlog_tiles` for trees and
+//! tiles.
 
 use std::collections::BTreeMap;
 
@@ -40,7 +40,7 @@ impl TileReader for Tiles {
     fn save_tiles(&self, _: &[Tile], _: &[Vec<u8>]) {}
 }
 
-/// What lies at a path of a board.
+/// Fetches a path of a board.
 async fn read(gateway: &Gateway, id: &str, path: &str, token: Option<&str>) -> Vec<u8> {
     let response = gateway.send(Method::GET, &format!("/board/{id}/{path}"), token, None).await;
     assert_eq!(response.status(), 200, "{path}: {}", response.text().await.unwrap());
@@ -51,7 +51,7 @@ async fn read_text(gateway: &Gateway, id: &str, path: &str) -> String {
     String::from_utf8(read(gateway, id, path, None).await).unwrap()
 }
 
-/// The checkpoint, once another program has found the signatures of a quorum below it and read the same size and root.
+/// Fetches the checkpoint, and verifies its signatures, size and root with the independent libraries.
 async fn checkpoint(gateway: &Gateway, id: &str) -> (u64, Hash, String) {
     let text = read_text(gateway, id, "checkpoint").await;
     let genesis = &gateway.network.identity().genesis;

@@ -1,4 +1,4 @@
-//! A cancelled election has no figures, for nobody, whatever it had before.
+//! A cancelled election shows no figures to anyone.
 
 use serde_json::json;
 use voting_core::election::Phase;

@@ -1,5 +1,5 @@
-//! Administrators who click anything at any time, as the pages would let them and as they would not. An election beside theirs must
-//! not notice: its votes are recorded, and its result is right.
+//! Administrators send random requests, valid and invalid. A concurrent election must still record its votes and get the right
+//! result.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -14,7 +14,7 @@ use crate::support::{Gateway, key_of, marks};
 
 /// For how many seconds they click; `make soak` sets it.
 const SECONDS: &str = "VOTING_CLICK_SECONDS";
-/// Which clicks they are.
+/// The seed of the random requests.
 const SEED: &str = "VOTING_CLICK_SEED";
 /// A voter votes this often.
 const EVERY: Duration = Duration::from_millis(200);
@@ -125,9 +125,9 @@ struct Clicker<'a> {
     numbers: Numbers,
     elections: Vec<String>,
     clicks: u64,
-    /// Clicks that did something.
+    /// The number of successful requests.
     done: u64,
-    /// What the answers said, how often, and after how long at most.
+    /// The frequency and the longest latency of each response.
     told: BTreeMap<String, (u64, Duration)>,
 }
 

@@ -1,4 +1,4 @@
-//! Trustees who are asked by a link: nobody pastes keys, and no election is published before all have made theirs.
+//! Trustees submit their keys through invitation links, and publication waits for all of them.
 
 use reqwest::Method;
 use serde_json::{Value, json};
@@ -11,7 +11,7 @@ fn sealing(names: &[&str]) -> Value {
     json!({"min_ballots": 1, "trustees": names.iter().map(|name| json!({"name": name})).collect::<Vec<_>>()})
 }
 
-/// The code in the link of a trustee, as those see it who run the election.
+/// Returns the code in a trustee's link.
 async fn code(gateway: &Gateway, admin: &str, id: &str, place: usize) -> String {
     let (_, election) = gateway.get(&format!("/elections/{id}"), Some(admin)).await;
     let link = election["sealing"]["trustees"][place]["link"].as_str().unwrap().to_owned();
@@ -73,7 +73,7 @@ async fn a_link_belongs_to_a_name_and_an_election() {
         let (status, refused) = send(&gateway, election, code, key).await;
         assert_eq!((status, &refused["code"]), (401, &json!("unknown_trustee_link")));
     }
-    // Somebody else is asked in the place of Ann, by a program that sends back what it was shown.
+    // A client replaces Ann's name, and sends her placeholder key back.
     let (_, shown) = gateway.get(&format!("/elections/{id}"), Some(&admin)).await;
     let renamed = json!({"min_ballots": 1, "trustees": [{"name": "Zoe", "key": shown["sealing"]["trustees"][0]["key"]}]});
     let mut body = new_election();

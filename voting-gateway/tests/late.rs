@@ -1,4 +1,4 @@
-//! What still changes while voting is open: who was forgotten is added, and voters go on on other devices.
+//! Changes during voting: adding late voters, and moving to another device.
 
 use std::time::Duration;
 
@@ -53,7 +53,7 @@ async fn who_was_forgotten_votes_once_a_second_person_agrees() {
     let ballot = gateway.ballot(&id, &key_of(30), 1, marks(&[0])).await;
     assert_eq!(gateway.cast(&id, &ballot).await.0, 201);
 
-    // Somebody else's no, and one's own.
+    // A request is declined by a colleague, and another by its author.
     ask(&gateway, &id, &olga, &["other@example.com"], "Forgotten").await;
     assert_eq!(gateway.post(&format!("{path}/late-voters/2/decline"), Some(&admin), json!({})).await.1["state"], "declined");
     assert_eq!(gateway.post(&format!("{path}/late-voters/2/agree"), Some(&admin), json!({})).await.1["code"], "already_answered");
@@ -80,7 +80,7 @@ async fn nobody_is_asked_before_the_election_is_published() {
     gateway.stop().await;
 }
 
-/// A gateway that dies between the act on the ledger and the roll leaves what the next one needs.
+/// If a gateway stops between the act and the write to the roll, the next approval completes the change.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_yes_that_was_interrupted_is_finished_by_the_next() {
     let gateway = Gateway::start().await;
@@ -92,7 +92,7 @@ async fn a_yes_that_was_interrupted_is_finished_by_the_next() {
     ask(&gateway, &id, &olga, &["new@example.com"], "Forgotten").await;
     let another = gateway.another(|_| {}).await;
     let agree = format!("{path}/late-voters/1/agree");
-    // Whoever asks goes away at once; what their gateway has begun goes on or stops anywhere.
+    // The client disconnects at once, so the request is cancelled at an arbitrary point.
     for _ in 0..5 {
         let request = gateway.http.post(gateway.url(&agree)).bearer_auth(&admin).json(&json!({}));
         let _ = tokio::time::timeout(Duration::from_millis(3), request.send()).await; // its answer is not wanted
@@ -204,7 +204,7 @@ async fn a_draft_is_deleted_and_nobody_sees_it_any_more() {
     gateway.stop().await;
 }
 
-/// Unless the organiser wants it, nobody knows how it stands: neither who has voted nor who runs it.
+/// By default, neither voters nor organisers see the running tally.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn nobody_sees_figures_before_the_close() {
     let gateway = Gateway::start().await;

@@ -1,4 +1,4 @@
-//! Voting links: the way to one ballot, and to nothing else.
+//! A voting link gives access to one ballot and nothing else.
 
 use reqwest::Method;
 use serde_json::{Value, json};

@@ -247,7 +247,7 @@ async fn who_has_missed_too_much_starts_anew() {
         assert_eq!(frame["t"], "event");
         take_ballots(&frame, &mut seen);
     }
-    // Who has missed no ballot, though the ledger has gone on, is told so: nothing is missing before what comes next.
+    // A client that missed blocks but no ballots gets an empty frame that closes the gap.
     let last = near.positions[&board];
     gateway.draft(&admin, |_| {}).await;
     let mut idle = Client::hello(gateway.address, None, json!({&board: format!("{}.{}", last.0, last.1)})).await;

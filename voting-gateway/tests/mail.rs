@@ -141,7 +141,7 @@ async fn open(gateway: &Gateway, admin: &str, voters: &[&str]) -> String {
     id
 }
 
-/// Looks at a mailing until it is done.
+/// Polls a mailing until it is done.
 async fn done(gateway: &Gateway, admin: &str, path: &str) -> Value {
     let done = async {
         loop {
@@ -198,7 +198,7 @@ async fn everybody_gets_their_link_once_and_the_page_says_who_did_not() {
     assert_eq!((&counts["sent"], &counts["refused"]), (&json!(3), &json!(1)), "{counts}");
     assert_eq!(recipients(&server.taken()), once);
 
-    // Whoever has no address that works is found in one place, until there is one.
+    // Voters are listed as unreachable until they have a working address.
     let unreached = async || gateway.get(&mailings, Some(&admin)).await.1["unreached_voters"].clone();
     let missing = unreached().await;
     assert_eq!(
@@ -351,7 +351,7 @@ async fn after_a_restore_it_is_known_who_had_which_mail() {
     gateway.stop().await;
 }
 
-/// What a mail server writes of a mail that it could not deliver.
+/// Returns a bounce for `mail`.
 fn bounce(mail: &Taken) -> String {
     let id = mail.data.lines().find(|line| line.starts_with("Message-ID:")).unwrap();
     format!(
@@ -415,7 +415,7 @@ async fn of_several_senders_one_sends() {
     gateway.post(&mailings, Some(&admin), json!({"kind": "invitation"})).await;
     let waiting = Arc::clone(&server);
     tokio::task::spawn_blocking(move || waiting.wait_for(50)).await.unwrap();
-    // A third begins, as if the lease of the first had ended: it takes over, and the first keeps still.
+    // A third sender starts, as if the first one's lease had ended. It takes over, and the first backs off.
     let third = gateway.another_with_post(post(&server), |_| {}).await;
     let page = done(&gateway, &admin, &format!("{mailings}/1")).await;
     assert_eq!(page["mailing"]["counts"]["sent"], 202, "{page}");

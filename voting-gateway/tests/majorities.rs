@@ -1,4 +1,4 @@
-//! Majorities, quorums, ties and shares as the API takes and tells them.
+//! Majorities, quorums, ties and shares in requests and responses.
 
 use serde_json::{Value, json};
 

@@ -1,4 +1,4 @@
-//! Names with joiners, which Persian, Sinhala and emoji need, wherever names come in.
+//! Every input accepts names with joiners, which Persian, Sinhala and emoji need.
 
 use serde_json::{Value, json};
 

@@ -1,4 +1,4 @@
-//! Who gets in, how, and how they are put out again.
+//! Inviting people, setting passwords and removing accounts.
 
 use std::sync::Arc;
 
@@ -18,7 +18,7 @@ use crate::support::{Gateway, roomy};
 
 const PASSWORD: &str = "correct horse battery staple";
 
-/// The office itself, as a command on the server is.
+/// Returns an office token.
 fn office_of(gateway: &Gateway) -> String {
     let officer: &SigningKey = &gateway.network.identity().officer;
     office::token(&gateway.network.identity().genesis, officer, gateway.network.clock().now())
@@ -128,7 +128,7 @@ async fn who_is_removed_is_signed_out_everywhere_and_stays_in_the_audit_log() {
     assert!(lines.iter().any(|line| line["who"] == id.as_str() && line["what"] == "POST /elections"), "{lines:?}");
     assert!(lines.iter().any(|line| line["what"] == format!("POST /people/{id}/remove") && line["outcome"] == "done"), "{lines:?}");
 
-    // Whoever comes back is somebody new, whom no old session lets in.
+    // Old sessions give no access to a recreated account.
     invite(&gateway, &admin, "olga@example.com", "organiser").await;
     assert_eq!(gateway.get("/auth/me", Some(&olga)).await.1["code"], "session_ended");
     gateway.stop().await;
@@ -169,7 +169,7 @@ async fn roles_count_at_once_and_an_administrator_is_left() {
     gateway.stop().await;
 }
 
-/// Tells of every letter.
+/// A transport that sends every mail to a channel.
 struct Letters(mpsc::UnboundedSender<Letter>);
 
 #[async_trait]

@@ -1,4 +1,4 @@
-//! Callers behind proxies: limits count people, and a hall full of them has room.
+//! Behind a proxy, limits apply per client and leave room for a hall full of voters.
 
 use std::time::Duration;
 

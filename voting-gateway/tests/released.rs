@@ -1,4 +1,4 @@
-//! What programs were written against stays: the API of released versions, as `tests/released/N/openapi.json` describes it.
+//! The API stays compatible with every released `tests/released/N/openapi.json`.
 
 use std::collections::BTreeSet;
 
@@ -6,22 +6,22 @@ use serde_json::{Map, Value};
 
 const RELEASED: [(&str, &str); 1] = [("1", include_str!("../../tests/released/1/openapi.json"))];
 
-/// What looks as if it were gone: the key of a trustee may be left out in requests, whose type this answer shares, and is in every answer.
+/// A false positive: a trustee's key is optional in requests, whose type this response shares, but every response has it.
 const STILL_THERE: [&str; 1] = ["get /network 200.trustees.trustees[].\"key\" is required on one side alone"];
 
-/// Which side writes a value: whoever reads it relies on more.
+/// The side that writes a value, which determines the changes that are compatible.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum By {
     Caller,
     Gateway,
 }
 
-/// A released description beside the present one, and what has gone.
+/// A released description, the current one, and the incompatibilities found.
 struct Compared<'a> {
     old: &'a Value,
     new: &'a Value,
     gone: Vec<String>,
-    /// Schemas that were compared, so that those that contain themselves end.
+    /// The schemas already compared, so that recursive ones terminate.
     seen: BTreeSet<(By, &'a str)>,
 }
 
@@ -33,7 +33,7 @@ fn list(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }
 
-/// The one that a reference means.
+/// Resolves a schema reference.
 fn resolved<'a>(spec: &'a Value, schema: &'a Value) -> &'a Value {
     match schema["$ref"].as_str().or_else(|| schema["allOf"][0]["$ref"].as_str()) {
         Some(name) => &spec["components"]["schemas"][name.rsplit('/').next().unwrap()],
@@ -98,7 +98,7 @@ impl<'a> Compared<'a> {
     }
 }
 
-/// What clients of an old description can no longer do.
+/// Returns the changes that would break clients of `old`.
 fn gone(old: &Value, new: &Value) -> Vec<String> {
     let mut compared = Compared { old, new, gone: Vec::new(), seen: BTreeSet::new() };
     for (path, methods) in object(&old["paths"]) {

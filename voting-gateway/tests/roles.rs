@@ -1,4 +1,4 @@
-//! Who may do what: every operation of the API, asked by everybody there is.
+//! Permissions: every kind of caller tries every API operation.
 //!
 //! A new operation fails this suite until the table says who may call it.
 
@@ -11,15 +11,15 @@ use voting_gateway::Role;
 use crate::organisers::someone;
 use crate::support::{Gateway, new_election};
 
-/// Those who ask, in the order of the letters below. The organiser and the helper run the elections that are asked about.
+/// The callers, in the order of the symbols below. The organiser and the helper run the elections under test.
 const WHO: [&str; 8] = ["nobody", "voter", "voter by link", "organiser", "another organiser", "helper", "auditor", "administrator"];
 
-// What each of them gets:
-//   +  let in: done, or refused for what was asked, not for who asks
-//   1  to sign in first
-//   3  that the account lacks the role
-//   4  that there is no such election
-//   -  that results are not shown yet
+// The expected response for each caller:
+//   +  authorised, although the request itself may be refused
+//   1  not signed in
+//   3  role required
+//   4  unknown election
+//   -  results hidden
 const EVERYONE: &str = "++++++++";
 const SIGNED_IN: &str = "1+++++++";
 const ORGANISERS: &str = "133+++3+";
@@ -30,8 +30,7 @@ const DRAFT_OF_ONES_OWN: &str = "444+4+4+";
 const NOT_BEFORE_THE_RESULT: &str = "--------";
 const NOBODY: &str = "44444444";
 
-/// An operation, who gets what of a draft and of an announced election, and what is sent: nothing that changes much. Where it is about
-/// no election, both are the same.
+/// An operation, its expected responses for a draft and for a published election, and a harmless request body.
 type Row = (&'static str, &'static str, &'static str, fn() -> Value);
 
 const TABLE: [Row; 80] = [
@@ -129,7 +128,7 @@ fn untitled() -> Value {
     new
 }
 
-/// The tokens of those who ask.
+/// Returns the callers' tokens.
 async fn everybody(gateway: &Gateway, code: Option<&str>) -> [Option<String>; 8] {
     let link = match code {
         Some(code) => gateway.post("/auth/link", None, json!({"code": code})).await.1["access_token"].as_str().map(str::to_owned),

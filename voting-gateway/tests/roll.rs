@@ -1,4 +1,4 @@
-//! Membership lists as organisations have them, and what becomes of the voters on them.
+//! Importing real-world membership lists, and correcting their voters.
 
 use reqwest::Method;
 use serde_json::{Value, json};
@@ -80,7 +80,7 @@ async fn a_membership_list_is_shown_before_it_is_taken() {
     let ann = json!({"label": "17", "name": "Ann Lee", "weight": 125, "decimals": 1, "email": "home@example.org", "certified": false, "has_voted": false});
     assert_eq!(office.roll("").await["voters"][0], ann);
 
-    // Later lists mean the same votes, and say only what they say.
+    // Later lists use the same scale of weights, and change only the fields that they have.
     let (_, preview) = office.list("/preview", "text/csv", "Member no;Votes;Mail\n17;12,5;ann@example.org\n18;2;\n19;1;\n").await;
     let facts = |at: usize| preview["corrections"][at]["facts"].clone();
     assert_eq!(facts(0), json!([{"fact": "email", "old": "home@example.org", "new": "ann@example.org"}]), "{preview}");
@@ -161,7 +161,7 @@ async fn voters_are_corrected_and_struck_out_until_the_roll_is_fixed() {
     assert_eq!(office.ask(Method::POST, "/credentials", Some(credential)).await.0, 200);
     assert_eq!(office.ask(Method::DELETE, "/voters/seat", None).await.1["code"], "already_certified");
 
-    // Afterwards: what is no matter of the ledger.
+    // After publication, only fields outside the ledger can change.
     assert_eq!(office.ask(Method::POST, "/publish", Some(json!({}))).await.0, 200);
     assert_eq!(office.ask(Method::DELETE, "/voters/18", None).await.1["code"], "wrong_phase");
     assert_eq!(office.ask(Method::PUT, "/voters/18", Some(json!({"weight": 9}))).await.1["code"], "wrong_phase");
@@ -202,7 +202,7 @@ async fn the_roll_is_in_order_of_name_and_can_be_searched() {
         let page = office.roll(&format!("?limit=2{after}")).await;
         seen.extend(labels(&page).into_iter().map(str::to_owned));
         let Some(next) = page["next"].as_str() else { break };
-        // Who is struck out meanwhile leaves no gap, and brings nobody twice.
+        // Removing a voter between two pages neither skips nor repeats anyone.
         if after.is_empty() {
             assert_eq!(office.ask(Method::DELETE, "/voters/2", None).await.0, 200);
         }

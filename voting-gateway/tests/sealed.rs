@@ -1,4 +1,4 @@
-//! Sealed elections over HTTP: the life cycle with its trustees, and what is refused before anything reaches the authorities.
+//! Sealed elections over HTTP: their life cycle, and the gateway's own checks.
 
 use std::sync::Arc;
 
@@ -77,7 +77,7 @@ impl Sealed<'_> {
         Ceremony::replay(&CeremonyRecord::from_canonical(&record).unwrap()).unwrap()
     }
 
-    /// What a trustee says now, as an entry.
+    /// Returns a trustee's next ceremony entry.
     async fn step(&self, number: u64) -> Option<Entry> {
         let ceremony = self.ceremony().await;
         let dealer = Dealer::of_key(&ceremony.record().setup, trustee(number)).unwrap();
@@ -123,7 +123,7 @@ async fn a_sealed_election_runs_over_http() {
     let active: Vec<_> = shown["sealing"]["trustees"].as_array().unwrap().iter().map(|trustee| trustee["active"] == true).collect();
     assert_eq!(active, [true, true, false]);
 
-    // What a quorum certifies is what ballots are bound to.
+    // The certified proof contains the context that ballots are bound to.
     let (_, answer) = gateway.get(&format!("/elections/{id}/proof"), None).await;
     let proof = ElectionProof::from_canonical(&BASE64.decode(answer["proof"].as_str().unwrap()).unwrap()).unwrap();
     let epochs = Epochs::founded(&gateway.network.identity().genesis, PartitionId(0)).unwrap();
@@ -174,7 +174,7 @@ async fn a_sealed_election_runs_over_http() {
         assert_eq!(sealed.post(&sealed.act(number, TrusteeStep::Decrypt(wrong))).await.1["code"], "sealed_decryption_proof");
         assert_eq!(sealed.post(&sealed.act(number, TrusteeStep::Decrypt(part))).await.0, 201);
     }
-    // What the only voter has chosen is known to nobody but who runs the election, until it is published.
+    // With a single ballot, only the organiser sees the result before publication.
     let election = format!("/elections/{id}");
     let (_, shown) = gateway.get(&election, Some(&admin)).await;
     assert_eq!(shown["discloses"], json!({"few": 1, "alike": []}));
@@ -188,7 +188,7 @@ async fn a_sealed_election_runs_over_http() {
     gateway.stop().await;
 }
 
-/// Who ends a phase leaves out those whom it waits for, and nobody whom the next one waits for.
+/// Ending a phase excludes only the trustees missing from that phase.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn two_who_end_a_phase_of_the_ceremony_end_one() {
     let gateway = Gateway::start().await;
@@ -217,7 +217,7 @@ async fn two_who_end_a_phase_of_the_ceremony_end_one() {
     gateway.stop().await;
 }
 
-/// What an election that says nothing of secrecy is set up with, beyond what it says.
+/// Creates an election that does not specify its secrecy, with `more` fields.
 async fn unsaid(gateway: &Gateway, admin: &str, more: Value) -> (u16, Value) {
     let mut election = new_election();
     let fields = election.as_object_mut().unwrap();

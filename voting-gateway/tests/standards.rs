@@ -1,4 +1,4 @@
-//! What HTTP, WebSocket and Prometheus ask of a server; docs/testing.md has the sources.
+//! Conformance to HTTP, WebSocket and the Prometheus format.
 
 use std::io::{Seek as _, Write as _};
 use std::process::Command;

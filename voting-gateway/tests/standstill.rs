@@ -1,4 +1,4 @@
-//! Nothing is decided any more: whoever asks how the network is reads since when.
+//! The network status reports when a standstill began.
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -1,4 +1,4 @@
-//! Several people at once, at two gateways of one network: either both hold, or one is told what has happened.
+//! Concurrent requests at two gateways: either both take effect, or one is refused with the reason.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
@@ -13,16 +13,16 @@ use crate::support::held::Held;
 use crate::support::lagging::Lag;
 use crate::support::{Another, Gateway, key_of, new_election};
 
-/// What happens to a gateway in the middle of its work.
+/// The fault injected into a gateway.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Fate {
-    /// It stops for a while, until it is let go on.
+    /// It pauses until the test resumes it.
     Sleeps,
     /// It never writes again.
     Dies,
 }
 
-/// A gateway's way to the store, which ends after some writes to rolls.
+/// A store that stops after a number of writes to rolls.
 struct Fragile {
     store: Arc<dyn Store>,
     fate: Fate,
@@ -39,7 +39,7 @@ impl Fragile {
         Arc::new(Self { store: Arc::clone(store), fate, writes_left, is_reached, reached, go_on })
     }
 
-    /// Whether it has got so far.
+    /// Whether the fault has occurred.
     fn is_reached(&self) -> bool {
         self.is_reached.load(Ordering::SeqCst)
     }
@@ -80,7 +80,7 @@ impl Store for Fragile {
     }
 }
 
-/// Something that somebody asks for.
+/// One request.
 struct Click {
     method: Method,
     path: String,
@@ -88,7 +88,7 @@ struct Click {
     body: Value,
 }
 
-/// What two clicks led to, in the order in which they were given.
+/// The responses to two requests, in order.
 type Answers = [(u16, Value); 2];
 
 /// Two administrators, each at a gateway of their own.
@@ -186,7 +186,7 @@ fn members(numbers: std::ops::Range<u32>) -> Value {
     json!({"voters": numbers.map(|number| json!({"email": format!("member{number}@example.com")})).collect::<Vec<_>>()})
 }
 
-/// Whoever is told to be on the roll can vote, whoever comes first.
+/// In either order, every voter whose import succeeded can vote.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_import_counts_or_is_refused_while_a_colleague_publishes() {
     let office = Office::open().await;
@@ -453,7 +453,7 @@ async fn a_key_is_certified_before_the_roll_is_frozen_or_not_at_all() {
     office.close().await;
 }
 
-/// A gateway shows what it has heard of: who clicks there may not know that an election was published or changed elsewhere.
+/// A lagging gateway may not know yet that an election was published or changed.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_gateway_that_lags_behind_loses_no_voters() {
     let here = Gateway::start().await;
@@ -487,7 +487,7 @@ async fn a_gateway_that_lags_behind_loses_no_voters() {
     here.stop().await;
 }
 
-/// Who freezes a roll leaves out all who have no key yet, whatever others do with the draft.
+/// Freezing excludes all voters without a key, despite concurrent changes to the draft.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_frozen_roll_stays_as_it_is() {
     let office = Office::open().await;

@@ -1,4 +1,4 @@
-//! What cannot work is refused before anybody votes.
+//! An unworkable election is refused before anyone votes.
 
 use std::sync::Arc;
 
@@ -33,14 +33,14 @@ async fn a_sealed_election_has_no_more_weight_than_can_be_decrypted() {
         assert!(detail.contains("120000010") && detail.contains("100000000"), "the limit is named: {detail}");
     };
     let heavy = voters(&[60_000_000, 60_000_000, 10]);
-    // Said with the list, of which nothing is taken.
+    // The import is refused as a whole.
     let id = gateway.draft(&admin, sealed(1)).await;
     let path = format!("/elections/{id}");
     too_heavy(gateway.post(&format!("{path}/voters"), Some(&admin), heavy.clone()).await);
     assert_eq!(gateway.get(&format!("{path}/voters"), Some(&admin)).await.1["total"], 0);
     let fits = voters(&[60_000_000, 40_000_000]);
     assert_eq!(gateway.post(&format!("{path}/voters"), Some(&admin), fits).await.0, 200, "the limit itself can be decrypted");
-    // Said when it is published, if the ballots were to be open when the list came.
+    // Publication is refused if the election was still open-ballot during the import.
     let id = gateway.draft(&admin, |_| {}).await;
     let path = format!("/elections/{id}");
     assert_eq!(gateway.post(&format!("{path}/voters"), Some(&admin), heavy).await.0, 200);

@@ -1,4 +1,4 @@
-//! Who withdraws or dies after the publication is left out of the count, once two people say so.
+//! Withdrawing an option after publication, with two-person approval.
 
 use serde_json::{Value, json};
 use voting_gateway::Role;
@@ -61,7 +61,7 @@ async fn who_has_died_is_left_out_once_a_second_person_agrees() {
         [json!(["Bob", 2, "100.0", false]), json!(["Cyd", 0, "0.0", false]), json!(["Ada", 1, null, false])]
     );
 
-    // Somebody else's no.
+    // A colleague declines a request.
     ask(&olga, 1, "Has withdrawn").await;
     assert_eq!(gateway.post(&format!("{path}/withdrawals/2/decline"), Some(&admin), json!({})).await.1["state"], "declined");
     let log = audit_log(&gateway).await;

@@ -1,4 +1,4 @@
-//! Mail addresses, in the one form in which they are stored and compared.
+//! Normalises e-mail addresses.
 
 use unicode_normalization::UnicodeNormalization as _;
 
@@ -7,7 +7,7 @@ use super::AccountError;
 /// Longest e-mail address in bytes (RFC 5321).
 pub const MAX_EMAIL_BYTES: usize = 254;
 
-/// An address in the form it is stored and compared in: in lower case, the domain as mail servers look it up.
+/// Returns the form in which an address is stored and compared: lower case, with the domain in ASCII.
 ///
 /// # Errors
 /// [`AccountError::Email`] unless it has one `@` with something on both sides, no blanks and no control characters.
@@ -23,7 +23,7 @@ fn plain(text: &str) -> Option<String> {
     (usable && printable && email.len() <= MAX_EMAIL_BYTES).then_some(email)
 }
 
-/// An address with letters of other alphabets (RFC 6531). All else is judged as in any other address.
+/// Normalises an address with non-ASCII letters (RFC 6531). The other rules apply unchanged.
 fn international(text: &str) -> Option<String> {
     let address: String = text.trim().nfc().collect();
     let (local, domain) = address.rsplit_once('@')?;

@@ -1,4 +1,4 @@
-//! Who has an account: who is invited, changed and removed.
+//! Lists, invites and updates accounts.
 
 use std::collections::BTreeSet;
 
@@ -11,13 +11,13 @@ use super::{
 use crate::roll::BUCKETS;
 use crate::walk::Walk;
 
-/// Attempts to change an account that others change too.
+/// Attempts to update an account during concurrent writes.
 const ATTEMPTS: usize = 8;
 /// Digits of an account's id.
 const ID_DIGITS: usize = 16;
 
 impl Accounts {
-    /// Everybody who has an account.
+    /// Returns all accounts.
     pub(crate) async fn all(&self, store: &dyn Store) -> Result<Vec<Account>, StoreError> {
         let mut accounts = Vec::new();
         for digit in BUCKETS.chars() {
@@ -31,18 +31,18 @@ impl Accounts {
         Ok(accounts)
     }
 
-    /// The account with an id.
+    /// Returns the account with this id.
     pub(crate) async fn with_id(&self, store: &dyn Store, id: &str) -> Result<Option<Account>, StoreError> {
         let Some(digit) = id.chars().next().filter(|_| id.len() == ID_DIGITS && id.chars().all(|digit| BUCKETS.contains(digit)))
         else {
             return Ok(None);
         };
-        // An id is the beginning of the hash that accounts are listed by.
+        // An id is a prefix of the hash in the account's path.
         let found = store.list(&tag(digit), KeyClass::Account, &format!("{PATHS}{id}"), None, 1).await?;
         found.first().map(|(_, found)| from_json(&found.value)).transpose()
     }
 
-    /// Makes an account without a password; `None` if there is one already.
+    /// Creates an account without a password. Returns `None` if it exists.
     pub(crate) async fn invite(
         &self,
         store: &dyn Store,
@@ -60,7 +60,7 @@ impl Accounts {
         }
     }
 
-    /// Changes an account, and returns it; `None` if there is none, or if `change` says that it is not to be changed after all.
+    /// Updates an account and returns it. Returns `None` if it does not exist, or if `change` returns false.
     pub(crate) async fn change(
         &self,
         store: &dyn Store,
@@ -83,7 +83,7 @@ impl Accounts {
         }
     }
 
-    /// Gives an account another name and other roles, as far as they are said. The last administrator stays one, unless `may_be_last`.
+    /// Sets an account's name and roles, where given. The last administrator keeps that role unless `may_be_last`.
     pub(crate) async fn describe(
         &self,
         store: &dyn Store,

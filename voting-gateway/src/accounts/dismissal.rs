@@ -1,8 +1,9 @@
-//! How administrators lose their role, so that somebody is always left who can sign in as one.
+//! Removes or demotes administrators, and ensures that one who can sign in always remains.
 //!
-//! At another gateway the one who would be left may lose the role at the same time. So they vouch first: their record is written anew, as
-//! it is, and then that of whoever goes is changed, each only if nobody has written it since both were read. Of two who dismiss each other,
-//! each needs the other's record as it was and has written it as well, so that at most one succeeds; the other looks again.
+//! Another gateway may demote the remaining administrator at the same time. So this first rewrites the remaining administrator's
+//! record unchanged, and then changes the target's record. Both writes are conditional on the versions read. If two
+//! administrators dismiss each other, each invalidates a version that the other needs. At most one succeeds, and the other
+//! retries.
 
 use voting_core::seams::{Condition, Store, StoreError};
 
@@ -10,10 +11,10 @@ use super::{Account, Accounts, PATHS, Role, from_json, key_of, tag, to_json};
 use crate::roll::BUCKETS;
 use crate::walk::Walk;
 
-/// Attempts to change accounts that others change too.
+/// Attempts during concurrent writes.
 const ATTEMPTS: usize = 8;
 
-/// What came of a change.
+/// The outcome of updating or removing an account.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Dismissal {
     /// The account as it is now, or as it was when it was removed.
@@ -34,7 +35,7 @@ impl Accounts {
         Ok(Dismissal::Done(Box::new(account)))
     }
 
-    /// Changes an account, or removes it where `change` leaves nothing, unless nobody else could sign in as administrator then.
+    /// Updates an account, or removes it if `change` returns `None`. Does nothing to the last administrator.
     pub(super) async fn dismiss(
         &self,
         store: &dyn Store,
@@ -42,7 +43,7 @@ impl Accounts {
         change: impl Fn(&Account) -> Option<Account> + Send + Sync,
     ) -> Result<Dismissal, StoreError> {
         for attempt in 1.. {
-            // Read before all others: whatever happens to it from here on is noticed.
+            // Read the target first, so that any later write to it causes a conflict.
             let Some(found) = store.get(&key_of(email)?).await? else { return Ok(Dismissal::Unknown) };
             let account: Account = from_json(&found.value)?;
             let done = async {
@@ -68,7 +69,7 @@ impl Accounts {
     }
 }
 
-/// Somebody else who can sign in as administrator, with the version of their record.
+/// Returns another administrator who can sign in, and the version of their record.
 async fn another_administrator(store: &dyn Store, account: &Account) -> Result<Option<(Account, u64)>, StoreError> {
     for digit in BUCKETS.chars() {
         let mut those = Walk::new(store, tag(digit), PATHS);
@@ -103,7 +104,7 @@ mod tests {
         Some(Account { roles: [Role::Voter].into(), ..account.clone() })
     }
 
-    /// A gateway's way to the store that is slow: before one of its writes, others dismiss these administrators at another gateway.
+    /// A store on which another gateway dismisses some administrators just before a chosen write.
     struct Slow {
         store: Arc<MemoryStore>,
         writes_before: AtomicUsize,

@@ -1,10 +1,10 @@
-//! Links on which people set a password: for whoever is invited, and for whoever has forgotten theirs.
+//! Links for setting a password, after an invitation or a reset request.
 //!
-//! A link carries a token behind its `#`. It is good once, for a day, and until a newer one is drawn:
+//! The token follows the `#` of the link. It works once, for a day, and until a newer one is issued:
 //!
 //! ```text
-//!   8 bytes   whose it is: the account's id
-//!  16 bytes   drawn at random; the account keeps their hash only
+//!   8 bytes   the account's id
+//!  16 bytes   random; the account stores only a hash
 //! ```
 
 use std::time::Duration;
@@ -16,14 +16,14 @@ use voting_core::time::Timestamp;
 
 use super::{Account, AccountError, Accounts, PasswordRule, check_password, constant_time_eq, hashed, random_bytes};
 
-/// How long a link is good for.
+/// Lifetime of a link.
 const GOOD_FOR: Duration = Duration::from_secs(24 * 3600);
 /// Bytes of the id.
 const ID: usize = 8;
 /// Bytes that cannot be guessed.
 const SECRET: usize = 16;
 
-/// What an account knows of its link.
+/// The stored part of an account's link.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Setup {
     hash: String,
@@ -31,7 +31,7 @@ pub(super) struct Setup {
 }
 
 impl Account {
-    /// Whether a token is that of the account's newest link, and good now.
+    /// Whether `token` is the account's newest token and has not expired.
     fn takes(&self, token: &str, now: Timestamp) -> bool {
         let is_newest = |setup: &&Setup| constant_time_eq(setup.hash.as_bytes(), hashed(token).as_bytes());
         self.setup.as_ref().filter(is_newest).is_some_and(|setup| now < setup.ends_at)
@@ -39,7 +39,7 @@ impl Account {
 }
 
 impl Accounts {
-    /// Draws the token of a new link, which makes the one before worthless; `None` if there is no such account.
+    /// Issues a token and invalidates the previous one. Returns `None` if the account does not exist.
     pub(crate) async fn draw_token(&self, store: &dyn Store, email: &str, now: Timestamp) -> Result<Option<String>, AccountError> {
         let secret = random_bytes::<SECRET>()?;
         let Some(account) = self.find(store, email).await? else { return Ok(None) };
@@ -53,7 +53,7 @@ impl Accounts {
         Ok(drawn.await?.map(|_| token))
     }
 
-    /// The account that a token lets in.
+    /// Returns the account that a valid token belongs to.
     async fn holder_of(&self, store: &dyn Store, token: &str, now: Timestamp) -> Result<Option<Account>, StoreError> {
         let Ok(bytes) = BASE64URL_NOPAD.decode(token.as_bytes()) else { return Ok(None) };
         let Some(id) = bytes.get(..ID).filter(|_| bytes.len() == ID + SECRET) else { return Ok(None) };
@@ -61,7 +61,7 @@ impl Accounts {
         Ok(account.filter(|account| account.takes(token, now)))
     }
 
-    /// Sets a password with the token of a link, which is used up by it; `None` if the token is not good.
+    /// Sets a password and consumes the token. Returns `None` if the token is invalid.
     pub(crate) async fn set_password(
         &self,
         store: &dyn Store,

@@ -1,4 +1,4 @@
-//! The audit log, for those who audit.
+//! The route that reads the audit log.
 
 use poem::http::HeaderMap;
 use poem_openapi::param::Query;
@@ -18,19 +18,19 @@ pub(crate) struct AuditApi(pub(super) GatewayState);
 /// Lines of a gateway's audit log.
 #[derive(Debug, Object)]
 pub(crate) struct AuditPage {
-    /// The lines as they stand in the log, without their ends: each is an object in JSON, and names the SHA-256 of the one before.
+    /// The exact lines, without line breaks. Each is a JSON object that contains the SHA-256 of the previous line.
     pub lines: Vec<String>,
     /// Number of lines in the log.
     pub size: u64,
-    /// That number and the hash of the last line, signed by the gateway: a signed note of the C2SP.
+    /// The number of lines and the hash of the last one, signed by the gateway as a C2SP signed note.
     pub head: String,
 }
 
 #[OpenApi]
 impl AuditApi {
-    /// The audit log of this gateway
+    /// Read this gateway's audit log
     ///
-    /// For auditors and administrators. Every gateway has a log of its own. `after` is the number of lines already known.
+    /// For auditors and administrators. Each gateway has its own log. `after` is the number of lines to skip.
     #[oai(path = "/audit", method = "get", operation_id = "readAuditLog")]
     async fn read(
         &self,

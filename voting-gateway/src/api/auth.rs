@@ -1,4 +1,4 @@
-//! Signing in and out.
+//! Routes for signing in and out, and for passwords.
 
 use std::time::Duration;
 
@@ -19,12 +19,12 @@ use crate::proofs::KeyProof;
 use crate::sessions::{self, REFRESH_TTL, Tokens};
 use crate::state::{Caller, GatewayState, take_one};
 
-/// When to ask again for a link that was asked for too often.
+/// The `Retry-After` of a refused password reset.
 const RESETS_WAIT: Duration = Duration::from_secs(600);
 
 pub(crate) struct AuthApi(pub(super) GatewayState);
 
-/// Nothing to say.
+/// An empty response.
 #[derive(ApiResponse)]
 enum Done {
     /// Done.
@@ -32,7 +32,7 @@ enum Done {
     NoContent,
 }
 
-/// An account as its holder sees it.
+/// Describes an account to its owner.
 pub(crate) fn user(account: &Account) -> User {
     User {
         id: account.id.clone(),
@@ -47,15 +47,15 @@ pub(crate) fn user(account: &Account) -> User {
 impl AuthApi {
     /// Sign in
     ///
-    /// The refresh token comes as an HttpOnly cookie, or in the answer if `client` is `cli`. An unknown
-    /// account and a wrong password get the same answer.
+    /// Returns the refresh token as an HttpOnly cookie, or in the body if `client` is `cli`. An unknown account and a wrong
+    /// password get the same response.
     #[oai(path = "/auth/login", method = "post", operation_id = "login")]
     async fn login(&self, remote: &RemoteAddr, cookies: &CookieJar, body: Json<Login>) -> Result<Json<Session>, Problem> {
         let state = &self.0;
         let address = address_of(remote);
         let account_key = normalize_email(&body.email).unwrap_or_else(|_| "unusable".to_owned());
         let store = state.backend.store.as_ref();
-        // Others may have failed while this attempt waited for its turn to be hashed.
+        // Check the limits after waiting for the permit: other attempts may have failed in the meantime.
         let turn = state.accounts.turn().await;
         self.check_failures(&address, Some(&account_key))?;
         let found = state.accounts.authenticate_in(turn, store, &body.email, &body.password).await?;
@@ -72,8 +72,8 @@ impl AuthApi {
 
     /// Sign in with a voting link
     ///
-    /// For the election that the code was made for, and nothing else. Nothing is used up: the same code may be sent again, on any
-    /// device, until it is replaced. Voters whose keys were made apart from the servers send a proof that a key is theirs instead.
+    /// Gives access only to the election that the code belongs to. The code works repeatedly, on any device, until it is
+    /// replaced. Voters whose keys were generated offline send a key proof instead.
     #[oai(path = "/auth/link", method = "post", operation_id = "enterByLink")]
     async fn link(&self, remote: &RemoteAddr, body: Json<AccessCodeModel>) -> Result<Json<Session>, Problem> {
         let address = address_of(remote);
@@ -102,7 +102,7 @@ impl AuthApi {
 
     /// Set a password
     ///
-    /// With the token of a link for it, which is good once. Signs in, and ends all other sessions of the account.
+    /// Consumes the token from a password link. Signs the caller in and ends the account's other sessions.
     #[oai(path = "/auth/password", method = "post", operation_id = "setPassword")]
     async fn password(&self, remote: &RemoteAddr, cookies: &CookieJar, body: Json<NewPassword>) -> Result<Json<Session>, Problem> {
         let (state, address) = (&self.0, address_of(remote));
@@ -124,9 +124,9 @@ impl AuthApi {
         Ok(Json(self.session(&account, tokens, body.client.as_deref() == Some("cli"), cookies)))
     }
 
-    /// Ask for a link to set a new password
+    /// Request a password reset
     ///
-    /// It goes to the address, if there is an account for it; the answer is the same if there is none.
+    /// Mails a link to the address if it has an account. The response is the same if it has none.
     #[oai(path = "/auth/forgotten", method = "post", operation_id = "forgotPassword")]
     async fn forgotten(&self, remote: &RemoteAddr, body: Json<Forgotten>) -> Result<Done, Problem> {
         let state = self.0.clone();
@@ -140,7 +140,7 @@ impl AuthApi {
                 "this was asked for several times: look into the mailbox, also where unwanted mail goes, or wait some minutes";
             return Err(Problem::too_many(detail, RESETS_WAIT));
         }
-        // Nobody waits for it, so that the time of the answer does not tell whether there is an account.
+        // Run in the background, so that the response time does not reveal whether the account exists.
         tokio::spawn(async move {
             if let Err(problem) = state.send_to_person(&email, PersonMail::Reset).await {
                 tracing::warn!(code = problem.code(), "a mail for a forgotten password was not sent");
@@ -149,7 +149,7 @@ impl AuthApi {
         Ok(Done::NoContent)
     }
 
-    /// Get fresh tokens
+    /// Refresh a session
     ///
     /// Rotates the refresh token. Using an old one ends the session on all devices that share it.
     #[oai(path = "/auth/refresh", method = "post", operation_id = "refresh")]
@@ -169,7 +169,7 @@ impl AuthApi {
         Ok(Json(self.session(&account, tokens, in_body, cookies)))
     }
 
-    /// Sign out here
+    /// Sign out of this session
     #[oai(path = "/auth/logout", method = "post", operation_id = "logout")]
     async fn logout(&self, headers: &HeaderMap, cookies: &CookieJar) -> Result<Done, Problem> {
         let caller = self.0.signed_in(headers).await?;
@@ -191,7 +191,7 @@ impl AuthApi {
         Ok(Done::NoContent)
     }
 
-    /// Who is signed in
+    /// Get the signed-in user
     #[oai(path = "/auth/me", method = "get", operation_id = "me")]
     async fn me(&self, headers: &HeaderMap) -> Result<Json<User>, Problem> {
         let caller = self.0.signed_in(headers).await?;
@@ -199,13 +199,13 @@ impl AuthApi {
     }
 }
 
-/// Where a request comes from, as far as that cannot be changed at will.
+/// Returns the client address that rate limits apply to.
 fn address_of(remote: &RemoteAddr) -> String {
     remote.0.as_socket_addr().map_or_else(String::new, |address| home(address.ip()).to_string())
 }
 
 impl AuthApi {
-    /// Refuses those who have failed too often.
+    /// Refuses an address or account with too many failed attempts.
     fn check_failures(&self, address: &String, account: Option<&String>) -> Result<(), Problem> {
         let busy = |what: &str, wait| {
             Problem::too_many(format!("too many failed attempts to sign in from this {what}; wait a minute"), wait)
@@ -214,14 +214,15 @@ impl AuthApi {
         account.map_or(Ok(()), |account| self.0.buckets.login_account.check(account).map_err(|wait| busy("account", wait)))
     }
 
-    /// Gateways below different paths of one host have a cookie each. Its name tells them apart, not its path: `__Host-` allows
-    /// none, and where a gateway is asked without its proxy the cookie would be lost.
+    /// Returns the cookie's name, which includes the path prefix so that gateways on one host do not share a cookie.
+    ///
+    /// The `Path` attribute cannot do this: `__Host-` requires `/`, and requests that bypass the proxy would lose the cookie.
     fn cookie_name(&self) -> String {
         let name = if self.0.config.secure_cookies { "__Host-refresh" } else { "refresh" };
         format!("{name}{}", self.0.post.path().replace('/', "+"))
     }
 
-    /// The cookie with a refresh token. Browsers drop it at once if it lives for no time, but only where everything else is as it was set.
+    /// Builds the refresh cookie. A lifetime of zero deletes it, provided that all other attributes are the same.
     fn cookie(&self, token: String, lives: Duration) -> Cookie {
         let mut cookie = Cookie::new_with_str(self.cookie_name(), token);
         cookie.set_http_only(true);

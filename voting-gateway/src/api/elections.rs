@@ -1,4 +1,4 @@
-//! Elections: list, set up, run.
+//! Routes that list, set up and run elections.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -42,9 +42,9 @@ enum Created {
     Created(Json<Election>),
 }
 
-/// What the ledger and the roll say about a caller in one election.
+/// A caller's status in one election, from the roll and the ledger.
 struct Standing {
-    /// What their vote weighs, if they are on the roll.
+    /// Their weight, if they are on the roll.
     weight: Option<u64>,
     record: Option<VoterRecord>,
 }
@@ -63,23 +63,23 @@ impl Standing {
 impl ElectionsApi {
     /// List elections
     ///
-    /// Announced, open and finished ones; organisers also see their own drafts, administrators all.
+    /// Lists every published election. Organisers also see their own drafts, and administrators see all drafts.
     #[oai(path = "/elections", method = "get", operation_id = "listElections")]
     async fn list(&self, headers: &HeaderMap) -> Result<Json<Vec<ElectionListItem>>, Problem> {
         let caller = self.0.caller(headers).await?;
         self.items(caller.as_ref(), |_| true).await
     }
 
-    /// Elections the caller has voted in
+    /// List the elections that the caller has voted in
     #[oai(path = "/user/voted-elections", method = "get", operation_id = "listVotedElections")]
     async fn voted(&self, headers: &HeaderMap) -> Result<Json<Vec<ElectionListItem>>, Problem> {
         let caller = self.0.signed_in(headers).await?;
         self.items(Some(&caller), Standing::has_voted).await
     }
 
-    /// Set up an election
+    /// Create an election
     ///
-    /// For organisers and administrators. It begins as a draft, which only those see who run it.
+    /// For organisers and administrators. It starts as a draft, visible only to those who run it.
     #[oai(path = "/elections", method = "post", operation_id = "createElection")]
     async fn create(&self, headers: &HeaderMap, body: Json<NewElection>) -> Result<Created, Problem> {
         let caller = self.0.require_any(headers, &[Role::Admin, Role::Organiser]).await?;
@@ -90,7 +90,7 @@ impl ElectionsApi {
         Ok(Created::Created(self.show(id, Some(&caller)).await?))
     }
 
-    /// One election
+    /// Get an election
     #[oai(path = "/elections/:id", method = "get", operation_id = "getElection")]
     async fn get(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<Election>, Problem> {
         let caller = self.0.caller(headers).await?;
@@ -98,10 +98,10 @@ impl ElectionsApi {
         self.show(election.id(), caller.as_ref()).await
     }
 
-    /// What a quorum has certified of an election
+    /// Get a proof of an election's state
     ///
-    /// Above all what ballots are bound to, which covers the key that sealed ballots are sealed to: whoever relies on the
-    /// authorities need not rely on this server for it.
+    /// A quorum certifies the state, including the context that ballots are bound to and thus the key of a sealed election. A
+    /// client that trusts the authorities need not trust this server for them.
     #[oai(path = "/elections/:id/proof", method = "get", operation_id = "getElectionProof")]
     async fn proof(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<ElectionProofModel>, Problem> {
         let caller = self.0.caller(headers).await?;
@@ -112,8 +112,8 @@ impl ElectionsApi {
 
     /// Replace a draft
     ///
-    /// For those who run it, until it is published. With `If-Match` and the `context` of the draft that was looked at, in
-    /// quotes, it is refused with 412 if somebody else has replaced that draft meanwhile.
+    /// For those who run the election, until it is published. To detect a concurrent edit, send the draft's `context` in quotes
+    /// as `If-Match`. The response is 412 if the draft has changed.
     #[oai(path = "/elections/:id", method = "put", operation_id = "replaceElection")]
     async fn replace(
         &self,
@@ -130,7 +130,7 @@ impl ElectionsApi {
         self.show(id, Some(&caller)).await
     }
 
-    /// Candidates of an election
+    /// List an election's candidates
     #[oai(path = "/elections/:id/candidates", method = "get", operation_id = "listCandidates")]
     async fn candidates(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<Vec<Candidate>>, Problem> {
         let caller = self.0.caller(headers).await?;
@@ -148,11 +148,11 @@ impl ElectionsApi {
         Ok(Json(candidates.collect()))
     }
 
-    /// Announce an election
+    /// Publish an election
     ///
-    /// For those who run it: fixes the definition and the roll. A sealed election becomes ready first, and its trustees begin the
-    /// key ceremony; called again when that is done, its key is fixed. `If-Match` as for replacing a draft: what nobody has looked at
-    /// is not announced.
+    /// For those who run the election. Fixes the definition and the roll. For a sealed election, the first call starts the key
+    /// ceremony; a second call after the ceremony fixes the key. `If-Match` works as when replacing a draft, and prevents
+    /// publishing unseen changes.
     #[oai(path = "/elections/:id/publish", method = "post", operation_id = "publishElection")]
     async fn publish(
         &self,
@@ -180,7 +180,7 @@ impl ElectionsApi {
 
     /// Delete a draft
     ///
-    /// For those who run the election. Nobody sees it any more; the ledger, which forgets nothing, keeps it. What was published can only be
+    /// For those who run the election. The API hides the draft, but it remains on the ledger. A published election can only be
     /// cancelled.
     #[oai(path = "/elections/:id", method = "delete", operation_id = "deleteDraft")]
     async fn delete(&self, headers: &HeaderMap, id: Path<String>) -> Result<DraftDeleted, Problem> {
@@ -198,9 +198,10 @@ impl ElectionsApi {
         Ok(DraftDeleted::NoContent)
     }
 
-    /// Let voting go on for longer
+    /// Extend the voting period
     ///
-    /// For those who run the election, from its publication to its end. Everybody is shown the new end; an earlier one cannot be set.
+    /// For those who run the election, from its publication to its end. The new end is public, and must be later than the current
+    /// one.
     #[oai(path = "/elections/:id/prolong", method = "post", operation_id = "prolongElection")]
     async fn prolong(&self, headers: &HeaderMap, id: Path<String>, body: Json<Prolong>) -> Result<Json<Election>, Problem> {
         let (caller, election) = self.0.manages(headers, &id).await?;
@@ -215,7 +216,7 @@ impl ElectionsApi {
 
     /// Open an election
     ///
-    /// For those who run it. With fixed times this is done by itself when it is due, and refused before.
+    /// For those who run the election. An election with fixed times opens automatically, and cannot be opened early.
     #[oai(path = "/elections/:id/open", method = "post", operation_id = "openElection")]
     async fn open(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<Election>, Problem> {
         let (_, election) = self.0.manages(headers, &id).await?;
@@ -227,9 +228,8 @@ impl ElectionsApi {
 
     /// Close an election
     ///
-    /// For those who run it. The count is stated for the authorities to certify, and published unless
-    /// `publish` is false. Repeating the call completes what was interrupted. A sealed election is closed only; it is counted
-    /// once its trustees have decrypted the sums.
+    /// For those who run the election. Also has the result certified, and publishes it unless `publish` is false. Repeat the call
+    /// to resume after an interruption. A sealed election is counted later, once its trustees have decrypted the tally.
     #[oai(path = "/elections/:id/close", method = "post", operation_id = "closeElection")]
     async fn close(&self, headers: &HeaderMap, id: Path<String>, body: Json<Close>) -> Result<Json<Election>, Problem> {
         let (caller, election) = self.0.manages(headers, &id).await?;
@@ -254,7 +254,7 @@ impl ElectionsApi {
 
     /// Publish a certified result
     ///
-    /// For those who run it, where closing did not.
+    /// For those who run the election, if closing it did not publish the result.
     #[oai(path = "/elections/:id/publish-result", method = "post", operation_id = "publishResult")]
     async fn publish_result(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<Election>, Problem> {
         self.advance(headers, &id, Phase::Published).await
@@ -262,7 +262,7 @@ impl ElectionsApi {
 
     /// Cancel an election
     ///
-    /// For those who run it, with a reason that everyone can read.
+    /// For those who run the election. The reason is public.
     #[oai(path = "/elections/:id/cancel", method = "post", operation_id = "cancelElection")]
     async fn cancel(&self, headers: &HeaderMap, id: Path<String>, body: Json<Cancel>) -> Result<Json<Election>, Problem> {
         let (caller, election) = self.0.manages(headers, &id).await?;
@@ -272,7 +272,7 @@ impl ElectionsApi {
     }
 }
 
-/// Nothing to say.
+/// An empty response.
 #[derive(ApiResponse)]
 enum DraftDeleted {
     /// Deleted.
@@ -280,12 +280,12 @@ enum DraftDeleted {
     NoContent,
 }
 
-/// When an election entered a phase.
+/// Returns the time when an election entered `phase`.
 fn entered(election: &ElectionState, phase: Phase) -> Option<String> {
     election.acts().iter().find(|act| act.phase == phase).map(|act| act.timestamp.to_string())
 }
 
-/// The context that `If-Match` names, if it is there.
+/// Parses the context in an `If-Match` header.
 fn expected_context(if_match: Option<&str>) -> Result<Option<Digest>, Problem> {
     let Some(value) = if_match else { return Ok(None) };
     let wrong = || {
@@ -296,7 +296,7 @@ fn expected_context(if_match: Option<&str>) -> Result<Option<Digest>, Problem> {
     context.parse().map(Some).map_err(|_| wrong())
 }
 
-/// Whether a draft is still what was looked at.
+/// Checks that a draft still has the expected context.
 fn is_expected(expected: Option<Digest>, draft: Option<&ElectionState>) -> Result<(), Problem> {
     match (expected, draft) {
         (Some(expected), Some(draft)) if draft.context() != expected => Err(Problem::changed(draft.context())),
@@ -318,7 +318,7 @@ impl ElectionsApi {
         let record = pseudonym.and_then(|pseudonym| election.voter(&pseudonym));
         let weighs = record.as_ref().map(|record| record.weight);
         let Some(label) = account.and_then(|account| account.label_in(election.id())) else {
-            return Ok(Standing { weight: weighs, record }); // with a key on the ledger, or nobody here
+            return Ok(Standing { weight: weighs, record }); // signed in by key proof, or not a voter here
         };
         let entitled = roll::find(self.0.backend.store.as_ref(), election.id(), label).await?;
         Ok(Standing { weight: entitled.map(|entitled| weighs.unwrap_or(entitled.weight)), record })
@@ -461,7 +461,7 @@ impl ElectionsApi {
     }
 }
 
-/// Why the caller cannot vote now, by name.
+/// Returns the code of the reason why the caller cannot vote now.
 fn reason(caller: Option<&Caller>, standing: &Standing, election: &ElectionState) -> Option<&'static str> {
     let voted = standing.has_voted() && election.definition().revote == RevoteRule::FirstCounts;
     match election.phase() {
@@ -475,7 +475,7 @@ fn reason(caller: Option<&Caller>, standing: &Standing, election: &ElectionState
     }
 }
 
-/// A contest with the usual rules: a tied motion fails, and between people or lists a lot is drawn.
+/// Returns a contest with the default rules: a tied motion fails, and a lot decides between candidates or lists.
 fn question(title: String, method: CountMethodId, names: Vec<String>) -> Contest {
     let ties = method.usual_ties(&names);
     let usual = Contest::new(title, method, names);
@@ -518,7 +518,7 @@ fn contest((index, new): (usize, NewContest)) -> Result<Contest, Problem> {
     contest.with_order(order).with_settings(&settings).map_err(|error| wrong(format!(": {error}")))
 }
 
-/// The places of all options in an order that is given by their names.
+/// Converts option names to indices. A non-empty list must name each option once.
 fn places(names: &[String], options: &[ContestOption]) -> Result<Vec<u16>, String> {
     let place = |name: &String| {
         let found = (0..).zip(options).find(|(_, option)| option.name == *name).map(|(place, _)| place);

@@ -1,4 +1,4 @@
-//! Who runs an election besides whoever set it up.
+//! Routes for an election's team: its organiser and helpers.
 
 use std::collections::BTreeSet;
 
@@ -14,26 +14,26 @@ use crate::problem::Problem;
 use crate::roll::columns::folded;
 use crate::state::GatewayState;
 
-/// Most people who help with one election.
+/// Maximum number of helpers per election.
 const MAX_HELPERS: usize = 100;
 
 pub(crate) struct HelpersApi(pub(super) GatewayState);
 
 #[OpenApi]
 impl HelpersApi {
-    /// Who runs an election
+    /// Get an election's team
     ///
-    /// For those who do. Administrators run every election, and are not listed.
+    /// For those who run the election. Administrators run every election and are not listed.
     #[oai(path = "/elections/:id/helpers", method = "get", operation_id = "getHelpers")]
     async fn get(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<Team>, Problem> {
         let (_, election) = self.0.manages(headers, &id).await?;
         self.show(self.0.team(election.id()).await?).await
     }
 
-    /// Say who helps to run an election
+    /// Set an election's helpers
     ///
-    /// For those who run it. Helpers may do all that its organiser may; who is not named any more helps no longer. With `If-Match` and
-    /// the `version` of what was looked at, in quotes, it is refused if somebody else has changed it meanwhile.
+    /// For those who run the election. Replaces the whole list. Helpers have the same permissions as the organiser. To detect a
+    /// concurrent edit, send the team's `version` in quotes as `If-Match`.
     #[oai(path = "/elections/:id/helpers", method = "put", operation_id = "setHelpers")]
     async fn set(
         &self,
@@ -57,7 +57,7 @@ impl HelpersApi {
 }
 
 impl HelpersApi {
-    /// The address of an organiser, as it is stored.
+    /// Returns the normalised address, if it belongs to an organiser.
     async fn organiser(&self, email: &str) -> Result<String, Problem> {
         let account = match normalize_email(email) {
             Ok(email) => self.0.accounts.find(self.0.backend.store.as_ref(), &email).await?,
@@ -71,7 +71,7 @@ impl HelpersApi {
         })
     }
 
-    /// The team, without those who have no account any more.
+    /// Describes a team, omitting members whose accounts were removed.
     async fn show(&self, team: people::Team) -> Result<Json<Team>, Problem> {
         let member = async |email: String| -> Result<Option<TeamMember>, Problem> {
             let found = self.0.accounts.find(self.0.backend.store.as_ref(), &email).await?;

@@ -1,4 +1,4 @@
-//! Voters who were forgotten: one person asks, another one agrees.
+//! Routes that add voters after publication, with two-person approval.
 
 use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
@@ -18,18 +18,18 @@ pub(crate) struct LateApi(pub(super) GatewayState);
 
 #[OpenApi]
 impl LateApi {
-    /// Ask to add forgotten voters
+    /// Request to add late voters
     ///
-    /// For those who run the election, from its publication to the close. They are added when somebody else who runs it agrees. Everybody
-    /// can see then how many were added, when, and for which reason.
+    /// For those who run the election, from its publication until it closes. A second person who runs it must approve. The number
+    /// of added voters, the time and the reason then become public.
     #[oai(path = "/elections/:id/late-voters", method = "post", operation_id = "askToAddVoters")]
     async fn ask(
         &self,
         headers: &HeaderMap,
         id: Path<String>,
-        /// Why they were not on the roll, for everybody to read. Without their names.
+        /// The public reason why they were not on the roll. Do not include their names.
         reason: Query<Option<String>>,
-        /// What each column of a file means, in their order, as `number,first_name,last_name,-,email`; found out if left out.
+        /// The field of each column, in order, such as `number,first_name,last_name,-,email`. Detected if omitted.
         columns: Query<Option<String>>,
         body: VoterList,
     ) -> Result<Json<LateRequest>, Problem> {
@@ -42,9 +42,9 @@ impl LateApi {
         Ok(Json(self.show(&election, &caller.account, request)))
     }
 
-    /// Requests to add forgotten voters
+    /// List requests to add late voters
     ///
-    /// For those who run the election, with what came of them.
+    /// For those who run the election. Includes answered requests.
     #[oai(path = "/elections/:id/late-voters", method = "get", operation_id = "listLateRequests")]
     async fn list(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<LateRequests>, Problem> {
         let (caller, election) = self.0.manages(headers, &id).await?;
@@ -53,17 +53,17 @@ impl LateApi {
         Ok(Json(LateRequests { requests: shown.collect() }))
     }
 
-    /// Agree to add forgotten voters
+    /// Approve a request to add late voters
     ///
-    /// For those who run the election, but for who asked. If it cannot be finished, repeating the call goes on.
+    /// For those who run the election, except the request's author. Repeat the call to resume after an interruption.
     #[oai(path = "/elections/:id/late-voters/:number/agree", method = "post", operation_id = "agreeToAddVoters")]
     async fn agree(&self, headers: &HeaderMap, id: Path<String>, number: Path<u32>) -> Result<Json<LateRequest>, Problem> {
         self.answer(headers, &id, number.0, true).await
     }
 
-    /// Decline to add forgotten voters
+    /// Decline a request to add late voters
     ///
-    /// For those who run the election; who asked takes it back so.
+    /// For those who run the election. The author can use this to retract the request.
     #[oai(path = "/elections/:id/late-voters/:number/decline", method = "post", operation_id = "declineToAddVoters")]
     async fn decline(&self, headers: &HeaderMap, id: Path<String>, number: Path<u32>) -> Result<Json<LateRequest>, Problem> {
         self.answer(headers, &id, number.0, false).await

@@ -1,4 +1,4 @@
-//! Voting links, for those who hand them out: by letter, or by a program of their own.
+//! Routes for distributing voting links by letter or with another program.
 
 use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
@@ -19,10 +19,10 @@ pub(crate) struct LinksApi(pub(super) GatewayState);
 
 #[OpenApi]
 impl LinksApi {
-    /// Voting links
+    /// List voting links
     ///
-    /// For those who run the election, in pages: whoever has a voter's link can vote in their place, until the voter has. Voters whose keys were
-    /// made apart from the servers have none.
+    /// For those who run the election. Paged. Keep the links secret: anyone with a link can vote in that voter's place. Voters
+    /// whose keys were generated offline have no link.
     #[oai(path = "/elections/:id/links", method = "get", operation_id = "listLinks")]
     async fn list(
         &self,
@@ -44,19 +44,19 @@ impl LinksApi {
         Ok(Json(VotingLinkPage { links: links.collect(), next }))
     }
 
-    /// How voters get their links
+    /// Get delivery totals for voting links
     ///
-    /// For those who run the election: how many by mail, and how many need a letter.
+    /// For those who run the election. Reports how many voters get their link by mail, and how many need a letter.
     #[oai(path = "/elections/:id/reach", method = "get", operation_id = "getReach")]
     async fn reach(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<VoterReach>, Problem> {
         let (_, election) = self.0.manages(headers, &id).await?;
         Ok(Json(reach_model(self.0.reach(election.id()).await?)))
     }
 
-    /// Note that the letters are out
+    /// Mark letters as sent
     ///
-    /// For those who run the election: that all have theirs who need one now, or that nobody has. Whoever needs one later, as mail to them has
-    /// come back or their link was replaced, counts as without.
+    /// For those who run the election. Marks all currently needed letters as sent, or clears all marks. A voter whose mail
+    /// bounces or whose link is replaced afterwards needs a new letter.
     #[oai(path = "/elections/:id/letters", method = "put", operation_id = "noteLetters")]
     async fn letters(&self, headers: &HeaderMap, id: Path<String>, body: Json<LettersOut>) -> Result<Json<VoterReach>, Problem> {
         let (_, election) = self.0.manages(headers, &id).await?;
@@ -69,7 +69,7 @@ const fn reach_model(reach: Reach) -> VoterReach {
     VoterReach { by_mail, by_letter, letters_out, own_key }
 }
 
-/// The link of a voter, for those who hand it out.
+/// Describes a voter's link for distribution.
 pub(super) fn shown(state: &GatewayState, election: ElectionId, voter: Entitled) -> VotingLink {
     VotingLink {
         code: AccessCode::of(&state.backend.pseudonym_secret, election, &voter).to_string(),

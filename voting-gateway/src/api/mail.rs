@@ -1,4 +1,4 @@
-//! Mail to the voters of an election, and the outbox of a demonstration.
+//! Routes for mail to voters, and for a demonstration's outbox.
 
 use std::time::Duration;
 
@@ -28,9 +28,9 @@ use crate::state::{Caller, GatewayState};
 
 /// Voters on one page.
 const PAGE_MAX: usize = 1_000;
-/// Voters named whom mail does not reach.
+/// Maximum number of unreachable voters in a response.
 const UNREACHED_MAX: usize = 100;
-/// Mails of the outbox that are listed.
+/// Maximum number of outbox mails in a response.
 const OUTBOX_MAX: usize = 200;
 
 pub(crate) struct MailApi(pub(super) GatewayState);
@@ -45,15 +45,15 @@ enum Queued {
 
 #[OpenApi]
 impl MailApi {
-    /// The mails of an election
+    /// List an election's mailings
     ///
-    /// For those who run the election: mailings, what is sent by itself, and whom mail does not reach.
+    /// For those who run the election. Also returns the mail settings and the voters whom mail does not reach.
     #[oai(path = "/elections/:id/mailings", method = "get", operation_id = "listMailings")]
     async fn list(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<Mailings>, Problem> {
         let (_, election) = self.0.manages(headers, &id).await?;
         let (id, store) = (election.id(), self.0.backend.store.as_ref());
         let voters = roll::count(store, id).await?;
-        // Pages ask again and again while mails go out, and the roll stays as it is.
+        // Use the cached directory: clients poll this route during a mailing.
         let directory = self.0.directory(id).await?;
         let first = directory.unreached().take(UNREACHED_MAX).map(|label| roll::find(store, id, label));
         let first = try_join_all(first).await?.into_iter().flatten().map(|voter| {
@@ -71,10 +71,10 @@ impl MailApi {
         }))
     }
 
-    /// Send mails to voters
+    /// Start a mailing
     ///
-    /// For those who run the election. They go out one after the other; reminders go to those who have not voted when it is their turn. Nobody
-    /// gets the same mail twice, unless a server failed just when it was under way.
+    /// For those who run the election. Mails are sent one at a time. A reminder skips voters who have voted by then. Nobody gets
+    /// a mail twice, unless a server fails while sending it.
     #[oai(path = "/elections/:id/mailings", method = "post", operation_id = "sendMailing")]
     async fn send(&self, headers: &HeaderMap, id: Path<String>, body: Json<NewMailing>) -> Result<Queued, Problem> {
         let (caller, election) = self.0.manages(headers, &id).await?;
@@ -106,7 +106,7 @@ impl MailApi {
         Ok(Queued::Queued(Json(self.show(created.ok_or_else(full)?, voters))))
     }
 
-    /// What an election sends by itself
+    /// Configure an election's automatic mails
     ///
     /// For those who run the election.
     #[oai(path = "/elections/:id/mailings", method = "put", operation_id = "setMailSettings")]
@@ -125,9 +125,9 @@ impl MailApi {
         Ok(Json(settings_model(settings)))
     }
 
-    /// The usual words of mails
+    /// Get the default mail templates
     ///
-    /// For everyone who is signed in: what is sent where organisers write nothing else, and what can be filled in.
+    /// For everyone who is signed in. Returns each template with its placeholders.
     #[oai(path = "/mail-words", method = "get", operation_id = "getMailWords")]
     async fn words(&self, headers: &HeaderMap) -> Result<Json<Vec<UsualWords>>, Problem> {
         self.0.signed_in(headers).await?;
@@ -143,9 +143,9 @@ impl MailApi {
         Ok(Json(kinds.map(usual).into()))
     }
 
-    /// Look at a mail before it is sent
+    /// Preview a mail
     ///
-    /// For those who run the election: as it would go to one voter, with a link that opens nothing.
+    /// For those who run the election. Renders the mail for one voter, with a dummy link.
     #[oai(path = "/elections/:id/mailings/preview", method = "post", operation_id = "previewMail")]
     async fn preview(&self, headers: &HeaderMap, id: Path<String>, body: Json<MailDraft>) -> Result<Json<MailPreview>, Problem> {
         let (caller, election) = self.0.manages(headers, &id).await?;
@@ -153,9 +153,9 @@ impl MailApi {
         Ok(Json(MailPreview { to, subject, text, html }))
     }
 
-    /// Send a mail to yourself
+    /// Send a test mail to yourself
     ///
-    /// For those who run the election: at once, and with a link that opens nothing.
+    /// For those who run the election. The mail is sent at once, with a dummy link.
     #[oai(path = "/elections/:id/mailings/test", method = "post", operation_id = "testMail")]
     async fn test(&self, headers: &HeaderMap, id: Path<String>, body: Json<MailDraft>) -> Result<Json<MailTested>, Problem> {
         let (caller, election) = self.0.manages(headers, &id).await?;
@@ -178,9 +178,10 @@ impl MailApi {
         }
     }
 
-    /// A mailing
+    /// Get a mailing
     ///
-    /// For those who run the election: what became of each voter, in pages; with `unsent` only of those who did not get it.
+    /// For those who run the election. Returns each voter's delivery status, paged. `unsent` omits the voters who were sent the
+    /// mail.
     #[oai(path = "/elections/:id/mailings/:number", method = "get", operation_id = "getMailing")]
     async fn get(
         &self,
@@ -219,7 +220,7 @@ impl MailApi {
 
     /// Stop a mailing
     ///
-    /// For those who run the election: what is not sent yet is not sent.
+    /// For those who run the election. The remaining mails are not sent.
     #[oai(path = "/elections/:id/mailings/:number/stop", method = "post", operation_id = "stopMailing")]
     async fn stop(&self, headers: &HeaderMap, id: Path<String>, number: Path<u32>) -> Result<Json<MailingModel>, Problem> {
         let (_, election) = self.0.manages(headers, &id).await?;
@@ -231,10 +232,10 @@ impl MailApi {
         .await
     }
 
-    /// Send a mailing to those who have not had it
+    /// Resend a mailing to voters who missed it
     ///
-    /// For those who run the election: goes through the roll once more. Written to are those who are new, whose address was corrected, or whose link was
-    /// replaced, and whoever was left when the mailing was stopped.
+    /// For those who run the election. Sends it to new voters, to those with a corrected address or a replaced link, and to those
+    /// who remained when it was stopped.
     #[oai(path = "/elections/:id/mailings/:number/again", method = "post", operation_id = "sendMailingAgain")]
     async fn again(
         &self,
@@ -254,10 +255,10 @@ impl MailApi {
         .await
     }
 
-    /// Hand in a mail that came back
+    /// Report a bounce
     ///
-    /// For administrators: a report of a mail server (RFC 3464) on a mail that was sent from here. Its voter counts as out of reach from then
-    /// on. Other mails change nothing.
+    /// For administrators. Takes a delivery status notification (RFC 3464) for a mail from this service, and marks the voter as
+    /// unreachable. Other messages are ignored.
     #[oai(path = "/bounces", method = "post", operation_id = "noteBounce")]
     async fn bounce(&self, headers: &HeaderMap, body: Json<Bounce>) -> Result<Json<BounceNoted>, Problem> {
         self.0.require(headers, Role::Admin).await?;
@@ -266,7 +267,7 @@ impl MailApi {
         Ok(Json(BounceNoted { voters: self.0.note_bounce(&message).await? }))
     }
 
-    /// The outbox of a demonstration
+    /// List a demonstration's outbox
     ///
     /// For administrators: mails that would have been sent, the newest first.
     #[oai(path = "/outbox", method = "get", operation_id = "listOutbox")]
@@ -283,7 +284,7 @@ impl MailApi {
         Ok(Json(OutboxList { total, mails: kept.into_iter().take(OUTBOX_MAX).map(item).collect() }))
     }
 
-    /// A mail in the outbox
+    /// Read a mail in the outbox
     ///
     /// For administrators of a demonstration.
     #[oai(path = "/outbox/:mail", method = "get", operation_id = "readOutbox")]
@@ -312,7 +313,7 @@ impl MailApi {
         Ok(Json(self.show(changed, roll::count(store, id).await?)))
     }
 
-    /// A mail to a voter, to be looked at.
+    /// Renders a mail for a preview or a test.
     async fn draft(&self, caller: &Caller, election: &ElectionState, draft: MailDraft) -> Result<Letter, Problem> {
         let kind = Kind::from(draft.kind);
         let words = checked(draft.words, kind)?;
@@ -372,7 +373,7 @@ fn unknown() -> Problem {
     Problem::not_found("unknown_mailing", "the election has no such mailing")
 }
 
-/// Links open ballots of elections that are announced, and results are there once they are published.
+/// Checks that this kind of mail suits the election's phase.
 fn check_phase(kind: Kind, election: &ElectionState) -> Result<(), Problem> {
     let phase = election.phase();
     let (fits, when) = match kind {
@@ -424,7 +425,7 @@ impl From<Kind> for MailKind {
             Kind::Reminder => Self::Reminder,
             Kind::Correction => Self::Correction,
             Kind::Result => Self::Result,
-            // Nothing else is a mailing.
+            // The other kinds never occur in a mailing.
             _ => Self::Invitation,
         }
     }

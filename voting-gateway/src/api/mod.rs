@@ -1,4 +1,6 @@
-//! The API, a file per resource. `docs/api.md` shows it in use.
+//! The JSON API, with one file per resource. `docs/api.md` shows it in use.
+//!
+//! The doc comments of handlers and models become the OpenAPI description.
 
 mod audit;
 mod auth;
@@ -44,7 +46,7 @@ pub(crate) type Api = (
     withdrawals::WithdrawalsApi,
 );
 
-/// The API on a gateway's state.
+/// Returns the handlers of all resources.
 pub(crate) fn all(state: &GatewayState) -> Api {
     (
         audit::AuditApi(state.clone()),

@@ -1,4 +1,4 @@
-//! The network behind the gateway.
+//! Routes for the network and its authorities.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -21,14 +21,14 @@ pub(crate) struct NetworkApi(pub(super) GatewayState);
 /// The authorities have changed.
 #[derive(ApiResponse)]
 enum Changed {
-    /// The new ones are in office.
+    /// The new authorities have taken over.
     #[oai(status = 201)]
     Changed(Json<Epochs>),
 }
 
 #[OpenApi]
 impl NetworkApi {
-    /// The authorities, and how far the ledger is
+    /// Get the authorities and the ledger's height
     #[oai(path = "/network", method = "get", operation_id = "getNetwork")]
     async fn network(&self) -> Json<Network> {
         let backend = self.0.backend();
@@ -53,19 +53,19 @@ impl NetworkApi {
         })
     }
 
-    /// The network as it is right now
+    /// Get the network's status
     ///
-    /// What this gateway hears of the authorities, the newest block, and Redis where there is one; at most a second old.
-    /// Signed heartbeats are behind it, but nothing may be decided by it.
+    /// Reports the authorities' health, the newest block and, if used, Redis. The data is at most a second old. It comes from
+    /// signed heartbeats, but is for monitoring only.
     #[oai(path = "/network/status", method = "get", operation_id = "getNetworkStatus")]
     async fn status(&self) -> Json<NetworkStatus> {
         Json(self.0.network_status().await.as_ref().clone())
     }
 
-    /// The authorities since the genesis
+    /// List the epochs
     ///
-    /// Each set of them with the first height that it decides on and, from the second one on, the proof that the one before
-    /// handed over to it. Who trusts the genesis needs nothing else to check receipts.
+    /// Returns each set of authorities with its first height and, except for the first set, its handover proof. Together with a
+    /// trusted genesis, this is enough to verify receipts.
     #[oai(path = "/network/epochs", method = "get", operation_id = "listEpochs")]
     async fn epochs(&self) -> Result<Json<Epochs>, Problem> {
         let state = self.0.backend().replica.state();
@@ -83,8 +83,8 @@ impl NetworkApi {
 
     /// Change the authorities
     ///
-    /// For administrators. A quorum of the authorities in force must have approved the change: it is their signatures that
-    /// count. Answers once the new authorities are in office.
+    /// For administrators. The change needs the signatures of a quorum of the current authorities. Responds once the new
+    /// authorities have taken over.
     #[oai(path = "/network/epochs", method = "post", operation_id = "changeAuthorities")]
     async fn change(&self, headers: &HeaderMap, body: Json<Change>) -> Result<Changed, Problem> {
         self.0.require(headers, Role::Admin).await?;
@@ -92,9 +92,9 @@ impl NetworkApi {
         Ok(Changed::Changed(self.epochs().await?))
     }
 
-    /// The canonical bytes of the genesis
+    /// Get the genesis
     ///
-    /// Its SHA-256 under the genesis tag is what clients pin.
+    /// Returns its canonical bytes. Clients pin their SHA-256 under the genesis tag.
     #[oai(path = "/genesis", method = "get", operation_id = "getGenesis")]
     async fn genesis(&self) -> Binary<Vec<u8>> {
         Binary(self.0.backend().genesis.to_canonical())

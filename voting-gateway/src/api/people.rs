@@ -1,4 +1,4 @@
-//! Who has an account, and what they may do.
+//! Routes that manage accounts and roles.
 
 use std::collections::BTreeSet;
 
@@ -22,15 +22,15 @@ const PAGE_MAX: usize = 1_000;
 
 pub(crate) struct PeopleApi(pub(super) GatewayState);
 
-/// Somebody has an account now.
+/// The response to an invitation.
 #[derive(ApiResponse)]
 enum Invited {
-    /// They have an account, and no password yet.
+    /// The account was created. It has no password yet.
     #[oai(status = 201)]
     Created(Json<SetupLink>),
 }
 
-/// Nothing to say.
+/// An empty response.
 #[derive(ApiResponse)]
 enum Removed {
     /// Removed.
@@ -43,16 +43,16 @@ fn person(account: Account) -> Person {
     Person { id: account.id, email: account.email, name: account.name, roles: account.roles.into_iter().collect(), invited }
 }
 
-/// What people are put in order by. Nobody has the same address.
+/// Returns the sort key of an account. The address makes it unique.
 fn order(account: &Account) -> String {
     format!("{}\n{}", folded(&account.name), account.email)
 }
 
 #[OpenApi]
 impl PeopleApi {
-    /// People with accounts
+    /// List accounts
     ///
-    /// For administrators, in order of name, in pages. `search` finds a part of a name or an address.
+    /// For administrators. Sorted by name and paged. `search` matches part of a name or an address.
     #[oai(path = "/people", method = "get", operation_id = "listPeople")]
     async fn list(
         &self,
@@ -76,9 +76,9 @@ impl PeopleApi {
         Ok(Json(PersonPage { total, people: people.into_iter().map(person).collect(), next }))
     }
 
-    /// Invite somebody
+    /// Invite a person
     ///
-    /// For administrators. They get an account, and a link on which they set a password: by mail, if this service sends any.
+    /// For administrators. Creates an account and a link for setting its password. The link is mailed if this service sends mail.
     #[oai(path = "/people", method = "post", operation_id = "addPerson")]
     async fn add(&self, headers: &HeaderMap, body: Json<NewPerson>) -> Result<Invited, Problem> {
         let caller = self.0.require(headers, Role::Admin).await?;
@@ -91,9 +91,9 @@ impl PeopleApi {
         Ok(Invited::Created(self.let_in(&caller, account, PersonMail::Invitation).await?))
     }
 
-    /// Change somebody's name and roles
+    /// Change an account's name and roles
     ///
-    /// For administrators. It counts at once, wherever the person is signed in.
+    /// For administrators. The change applies to all sessions at once.
     #[oai(path = "/people/:id", method = "put", operation_id = "changePerson")]
     async fn change(&self, headers: &HeaderMap, id: Path<String>, body: Json<PersonChange>) -> Result<Json<Person>, Problem> {
         let caller = self.0.require(headers, Role::Admin).await?;
@@ -104,10 +104,9 @@ impl PeopleApi {
         Ok(Json(person(settled(described.await.map_err(refused)?)?)))
     }
 
-    /// Give somebody a new link
+    /// Issue a new password link
     ///
-    /// For administrators: to set a password, when the first link is lost or the password forgotten. The links before it are worthless
-    /// from then on; the password stays until another is set.
+    /// For administrators. Earlier links stop working. The current password stays valid until a new one is set.
     #[oai(path = "/people/:id/link", method = "post", operation_id = "sendSetupLink")]
     async fn link(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<SetupLink>, Problem> {
         let caller = self.0.require(headers, Role::Admin).await?;
@@ -116,9 +115,9 @@ impl PeopleApi {
         self.let_in(&caller, account, mail).await
     }
 
-    /// Remove somebody
+    /// Remove an account
     ///
-    /// For administrators. They are signed out at once. What they did stays in the audit log, and their elections stay as they are.
+    /// For administrators. Its sessions end at once. Its elections and its records in the audit log remain.
     #[oai(path = "/people/:id/remove", method = "post", operation_id = "removePerson")]
     async fn remove(&self, headers: &HeaderMap, id: Path<String>) -> Result<Removed, Problem> {
         let caller = self.0.require(headers, Role::Admin).await?;
@@ -135,8 +134,10 @@ impl PeopleApi {
         self.0.accounts.with_id(self.0.backend.store.as_ref(), id).await?.ok_or_else(unknown)
     }
 
-    /// Sends a link on which somebody sets a password, or hands it to whoever asks: always to the office itself, to administrators only
-    /// where there is no mail, so that none can take over the account of another unseen.
+    /// Mails a password link, or returns it to the caller.
+    ///
+    /// The office always gets the link. Administrators get it only if there is no mail, so that they cannot secretly take over an
+    /// account.
     async fn let_in(&self, caller: &Caller, account: Account, mail: PersonMail) -> Result<Json<SetupLink>, Problem> {
         let mailed = self.0.sends_mail() && !caller.account.is_office();
         let link = if mailed {
@@ -149,7 +150,7 @@ impl PeopleApi {
     }
 }
 
-/// Somebody must be left who can sign in as administrator.
+/// Converts the outcome of an account change into the account or a problem.
 fn settled(dismissal: Dismissal) -> Result<Account, Problem> {
     match dismissal {
         Dismissal::Done(account) => Ok(*account),

@@ -1,4 +1,4 @@
-//! Results, events, and the bundle that anyone verifies.
+//! Routes for results, events and bundles.
 
 use poem::Body;
 use poem::http::HeaderMap;
@@ -31,18 +31,18 @@ use crate::state::GatewayState;
 const EVENTS_MAX: usize = 1_000;
 /// Ballots whose votes are in one answer.
 const VOTES_MAX: usize = 1_000;
-/// Longest wait for a new event.
+/// Maximum time that a request waits for a new event.
 const EVENTS_WAIT_MAX: Duration = Duration::from_secs(20);
 
 pub(crate) struct ResultsApi(pub(super) GatewayState);
 
 #[OpenApi]
 impl ResultsApi {
-    /// The result
+    /// Get an election's result
     ///
-    /// For those who voted while it runs, for everyone once it is published (or from the beginning, where
-    /// the election says so); a cancelled election has none. `final` tells whether the authorities have certified the count. `votes` asks
-    /// for the votes of so many ballots beside it, in the order of the ledger; `votes_after` for those that follow.
+    /// A published result is public. Before that, the election's `results` setting decides who sees it. A cancelled election has
+    /// none. `final` tells whether the authorities have certified it. `votes` adds the votes of that many ballots, in ledger
+    /// order, starting after the cursor `votes_after`.
     #[oai(path = "/elections/:id/results", method = "get", operation_id = "getResults")]
     async fn results(
         &self,
@@ -63,10 +63,10 @@ impl ResultsApi {
         Ok(Json(result))
     }
 
-    /// What happened
+    /// List an election's events
     ///
-    /// Events after a position, in ledger order, the same from every gateway. With `wait_ms` the answer
-    /// waits for the first new one.
+    /// Returns the events after a position, in ledger order. Every gateway returns the same ones. With `wait_ms`, the request
+    /// waits for the first new event.
     #[oai(path = "/elections/:id/events", method = "get", operation_id = "listEvents")]
     async fn events(
         &self,
@@ -92,11 +92,11 @@ impl ResultsApi {
         }
     }
 
-    /// Everything needed to verify the election offline
+    /// Download an election's bundle
     ///
-    /// A file for `voting verify`: docs/SPEC.md describes every byte. Of an open election for those who may see the result,
-    /// which can be counted from it; of a sealed one for everyone. It reaches to the newest block. With `short=true` that of an
-    /// archived election ends soon after its result, and does not grow with the ledger.
+    /// The file lets `voting verify` check the election offline; docs/SPEC.md defines it. The bundle of a sealed election is
+    /// public. That of an open election reveals the result, so it needs the same permission. It ends at the newest block. With
+    /// `short=true`, the bundle of an archived election ends soon after its result, and does not grow with the ledger.
     #[oai(path = "/elections/:id/bundle", method = "get", operation_id = "getBundle")]
     async fn bundle(&self, headers: &HeaderMap, id: Path<String>, short: Query<Option<bool>>) -> Result<Attachment<Body>, Problem> {
         let election = self.visible(headers, &id, Viewer::sees_ballots).await?;
@@ -107,7 +107,7 @@ impl ResultsApi {
 }
 
 impl ResultsApi {
-    /// An election of which the caller may see what is asked for.
+    /// Returns the election if the caller has the permission that `sees` tests.
     async fn visible(
         &self,
         headers: &HeaderMap,
@@ -139,7 +139,7 @@ impl ResultsApi {
     }
 }
 
-/// A ballot's votes, if it is the one of its voter that counts: a vote for each mark.
+/// Returns one vote per mark of a ballot, or `None` if the entry is not a voter's current ballot.
 fn single(election: &ElectionState, position: Position, at: Timestamp, entry: &Entry) -> Option<Vec<VoteRecord>> {
     let Entry::Cast(signed) = entry else { return None };
     let (pseudonym, record) = election.voter_of_key(&signed.ballot.voter)?;
@@ -155,7 +155,7 @@ fn single(election: &ElectionState, position: Position, at: Timestamp, entry: &E
     let contests = signed.ballot.selections.iter().enumerate();
     let votes = contests.flat_map(|(contest, selection)| match selection {
         Selection::Blank => vec![vote(contest, "blank".to_owned())],
-        Selection::Sealed(_) => Vec::new(), // nobody knows
+        Selection::Sealed(_) => Vec::new(), // the marks are encrypted
         Selection::Marks(marks) => marks.iter().map(|mark| vote(contest, mark.to_string())).collect(),
         Selection::Scores(scores) => {
             scores.iter().map(|(option, score)| VoteRecord { score: Some(*score), ..vote(contest, option.to_string()) }).collect()
@@ -168,7 +168,7 @@ fn single(election: &ElectionState, position: Position, at: Timestamp, entry: &E
     Some(votes.collect())
 }
 
-/// How an election stands, or its certified result.
+/// Describes an election's certified result, or else its running tally.
 pub(crate) fn show(election: &ElectionState) -> ElectionResult {
     let certified = election.report().filter(|_| is_counted(election.phase()));
     let contests: Vec<ContestResult> = match certified {

@@ -1,4 +1,4 @@
-//! Lists of voters before they are taken, and corrections of single voters.
+//! Routes that preview an import and correct individual voters.
 
 use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
@@ -19,22 +19,23 @@ use crate::roll::columns::Reading;
 use crate::roll::{Correction, Difference, Progress};
 use crate::state::GatewayState;
 
-/// Problems that are told one by one.
+/// Maximum number of line errors in a preview.
 const TOLD: usize = 1_000;
 
 pub(crate) struct RollApi(pub(super) GatewayState);
 
 #[OpenApi]
 impl RollApi {
-    /// What a list would change
+    /// Preview an import
     ///
-    /// For those who run the election: how each column is understood, who would be new or corrected, and every line with a problem. Changes nothing.
+    /// For those who run the election. Reports the detected columns, the new and corrected voters, and the invalid lines. Changes
+    /// nothing.
     #[oai(path = "/elections/:id/voters/preview", method = "post", operation_id = "previewVoters")]
     async fn preview(
         &self,
         headers: &HeaderMap,
         id: Path<String>,
-        /// What each column means, in their order, as `number,first_name,last_name,-,email`; found out if left out.
+        /// The field of each column, in order, such as `number,first_name,last_name,-,email`. Detected if omitted.
         columns: Query<Option<String>>,
         body: VoterList,
     ) -> Result<Json<ListPreview>, Problem> {
@@ -46,9 +47,9 @@ impl RollApi {
         Ok(Json(preview(&table, &reading, difference)))
     }
 
-    /// How far an import is
+    /// Get an import's progress
     ///
-    /// For those who run the election, while a list is taken, at whichever gateway.
+    /// For those who run the election. Works on any gateway.
     #[oai(path = "/elections/:id/voters/progress", method = "get", operation_id = "getImportProgress")]
     async fn progress(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<ImportProgress>, Problem> {
         let (_, election) = self.0.manages(headers, &id).await?;
@@ -58,7 +59,7 @@ impl RollApi {
 
     /// Correct a voter
     ///
-    /// For those who run the election. The weight can change until the roll is fixed, all else later as well.
+    /// For those who run the election. The weight can change until the roll is fixed; the other fields can change at any time.
     #[oai(path = "/elections/:id/voters/:label", method = "put", operation_id = "correctVoter")]
     async fn correct(
         &self,
@@ -75,7 +76,7 @@ impl RollApi {
         Ok(Json(item(&self.0, &election, voter)))
     }
 
-    /// Strike a voter out
+    /// Remove a voter from the roll
     ///
     /// For those who run the election, until the roll is fixed.
     #[oai(path = "/elections/:id/voters/:label", method = "delete", operation_id = "strikeOutVoter")]
@@ -93,7 +94,7 @@ impl RollApi {
 
     /// Replace a voting link
     ///
-    /// For those who run the election: the voter gets another link, and all that they had before are no longer good.
+    /// For those who run the election. The voter's earlier links stop working.
     #[oai(path = "/elections/:id/voters/:label/link", method = "post", operation_id = "replaceLink")]
     async fn link(&self, headers: &HeaderMap, id: Path<String>, label: Path<String>) -> Result<Json<VotingLink>, Problem> {
         let election = self.0.manages(headers, &id).await?.1.id();

@@ -1,4 +1,4 @@
-//! How ballots are kept: what an election to be set up says of it, and what is shown.
+//! Converts an election's secrecy and trustees from and to API models.
 
 use voting_core::crypto::PublicKey;
 use voting_core::election::{ElectionDefinition, Phase, Secrecy, Trustee, Trustees};
@@ -8,10 +8,10 @@ use super::models::{NewSealing, NewTrustee, SealingModel, SecrecyRule, TrusteeMo
 use crate::invited::Invitations;
 use crate::problem::Problem;
 
-/// The keys of trustees who were named, with stand-ins for those that are awaited.
+/// Chooses each trustee's key: the given one, or a placeholder.
 pub(super) struct Keys<'a> {
     invitations: Invitations<'a>,
-    /// Stand-ins of the draft that is replaced: a program may send one back, maybe under another name.
+    /// The placeholders in the previous draft. A client may send one back, possibly under another name.
     stand_ins: Vec<PublicKey>,
 }
 
@@ -27,7 +27,7 @@ impl<'a> Keys<'a> {
     }
 }
 
-/// What is said of how ballots are kept; nothing, if that is left to the usual.
+/// Returns the secrecy that a request specifies, or `None` if it leaves it to the default.
 pub(super) fn said_secrecy(
     rule: Option<SecrecyRule>,
     sealing: Option<NewSealing>,
@@ -55,8 +55,7 @@ pub(super) fn said_secrecy(
     }
 }
 
-/// Ballots are sealed unless an election says otherwise: that nobody can read them is not to depend on somebody's remembering to
-/// ask for it.
+/// Returns the default secrecy, which is sealed: ballot secrecy must not depend on someone remembering to ask for it.
 pub(super) fn usual_secrecy(definition: &ElectionDefinition, office: Option<&Trustees>) -> Result<Secrecy, Problem> {
     let unsaid = |reason: String| Problem::unprocessable("secrecy_unsaid", format!("secrecy: {reason}"));
     if let Err(error) = definition.sealed_contests() {
@@ -76,7 +75,7 @@ pub(super) const fn secrecy_word(secrecy: &Secrecy) -> &'static str {
     }
 }
 
-/// The sealed side of an election; `links` are those of trustees whose keys are awaited, for whoever may hand them out.
+/// Describes the trustees and the ceremony. `link` returns a trustee's invitation link if the caller may see it.
 pub(super) fn sealing_model(
     trustees: &Trustees,
     election: &ElectionState,
@@ -87,7 +86,7 @@ pub(super) fn sealing_model(
     let ceremony = sealed.map(SealedState::ceremony);
     let fixed = sealed.and_then(SealedState::seal).map(|seal| seal.election());
     let has_decrypted = |number| sealed.is_some_and(|sealed| sealed.parts().iter().any(|part| part.trustee == number));
-    // Nothing is awaited later, and whoever votes need not wait for keys to be derived.
+    // Only drafts have placeholders. Skip the key derivation otherwise, because it would slow voters down.
     let is_draft = election.phase() == Phase::Draft;
     let trustee = |(number, trustee): (u16, &Trustee)| TrusteeModel {
         number,

@@ -1,4 +1,4 @@
-//! What trustees do, and voters who test the seal. Every entry is signed by its maker, so none of this needs a session.
+//! Routes for trustees, and for voters who challenge a sealed ballot. Their entries are signed, so they need no session.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -33,10 +33,10 @@ enum Recorded {
 
 #[OpenApi]
 impl TrusteesApi {
-    /// The key ceremony of a sealed election
+    /// Get a sealed election's key ceremony
     ///
-    /// Everything said so far, to be replayed by trustees and by anyone. Whoever knows the id may ask, also before the
-    /// election is announced: trustees need no account.
+    /// Returns all messages so far, for anyone to replay. Trustees have no accounts, so this needs only the election's id, even
+    /// before publication.
     #[oai(path = "/elections/:id/ceremony", method = "get", operation_id = "getCeremony")]
     async fn ceremony(&self, id: Path<String>) -> Result<Json<CeremonyModel>, Problem> {
         let election = self.0.election(&id, true)?;
@@ -50,13 +50,13 @@ impl TrusteesApi {
         }))
     }
 
-    /// Leave out trustees that the ceremony waits for
+    /// End a ceremony phase without the missing trustees
     ///
-    /// For those who run the election: ends the ceremony's phase without those who have not done their part.
+    /// For those who run the election. Excludes the trustees who have not done their part.
     #[oai(path = "/elections/:id/ceremony/close", method = "post", operation_id = "closeCeremonyPhase")]
     async fn close(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<CeremonyModel>, Problem> {
         let (_, election) = self.0.manages(headers, &id).await?;
-        // Who ends a phase has seen whom it waits for: not those of the next one.
+        // End only the phase that the caller saw. The next one may wait for other trustees.
         let seen = sealed(&election)?.ceremony_phase();
         let is_there = |now: Option<&ElectionState>| match now.and_then(ElectionState::sealed).map(SealedState::ceremony_phase) {
             Some(now) if now != seen => Err(Problem::conflict(
@@ -69,17 +69,17 @@ impl TrusteesApi {
         self.ceremony(id).await
     }
 
-    /// What a trustee's link asks for
+    /// Get a trustee's invitation
     ///
-    /// For whoever was asked to be a trustee: the code stands behind the `#` of the link.
+    /// For invited trustees. The code is the part of the link after the `#`.
     #[oai(path = "/elections/:id/trustees/invitation", method = "post", operation_id = "getTrusteeInvitation")]
     async fn invitation(&self, id: Path<String>, body: Json<TrusteeLink>) -> Result<Json<TrusteeInvitation>, Problem> {
         self.asked(&id, &body.code)
     }
 
-    /// Send a trustee's key
+    /// Submit a trustee's key
     ///
-    /// For whoever was asked to be a trustee, while the election is a draft. It is taken once.
+    /// For invited trustees, while the election is a draft. Each link accepts one key.
     #[oai(path = "/elections/:id/trustees/key", method = "put", operation_id = "putTrusteeKey")]
     async fn key(&self, id: Path<String>, body: Json<TrusteeAnswer>) -> Result<Json<TrusteeInvitation>, Problem> {
         let key =
@@ -88,7 +88,7 @@ impl TrusteesApi {
         self.asked(&id, &body.code)
     }
 
-    /// Take a trustee's step
+    /// Submit a trustee's step
     ///
     /// A step of the ceremony, or a part of the decryption, signed with the key that the election names.
     #[oai(path = "/elections/:id/trustees", method = "post", operation_id = "postTrusteeStep")]
@@ -96,9 +96,9 @@ impl TrusteesApi {
         self.record(&id, &body.entry, "trustee's act", |entry| matches!(entry, Entry::Trustee(_))).await
     }
 
-    /// Test the seal of a ballot
+    /// Challenge a sealed ballot
     ///
-    /// The ballot is opened instead of being cast, for everyone to recompute, and void from then on.
+    /// Opens the ballot instead of casting it, so that anyone can check its encryption. The ballot becomes void.
     #[oai(path = "/elections/:id/challenges", method = "post", operation_id = "postChallenge")]
     async fn challenge(&self, id: Path<String>, body: Json<SignedEntry>) -> Result<Recorded, Problem> {
         self.record(&id, &body.entry, "challenge", |entry| matches!(entry, Entry::Challenge(_))).await
@@ -119,7 +119,7 @@ impl TrusteesApi {
         }))
     }
 
-    /// Puts a signed entry of a kind on the ledger.
+    /// Verifies a signed entry of the expected kind, submits it, and waits until it is final.
     async fn record(&self, id: &str, entry: &str, what: &str, is_kind: fn(&Entry) -> bool) -> Result<Recorded, Problem> {
         let malformed = |reason: String| Problem::bad_request("malformed_entry", format!("entry: {reason}"));
         let bytes = STANDARD.decode(entry).map_err(|error| malformed(format!("not base64: {error}")))?;
@@ -151,7 +151,7 @@ impl TrusteesApi {
     }
 }
 
-/// The sealed side of an election.
+/// Returns an election's sealed state, or a problem that explains its absence.
 fn sealed(election: &Arc<ElectionState>) -> Result<&SealedState, Problem> {
     let reason = match election.definition().secrecy.trustees() {
         None => "this election's ballots are open; it has no trustees",

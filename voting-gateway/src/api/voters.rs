@@ -1,4 +1,4 @@
-//! The roll, and voters' keys.
+//! Routes for the roll and for voters' keys.
 
 use std::collections::HashSet;
 
@@ -32,22 +32,22 @@ pub(super) enum VoterList {
     /// Text with commas, semicolons or tabs between its columns.
     #[oai(content_type = "text/csv")]
     Csv(Binary<Vec<u8>>),
-    /// The same.
+    /// Tab-separated text.
     #[oai(content_type = "text/tab-separated-values")]
     Tabs(Binary<Vec<u8>>),
-    /// The same.
+    /// Plain text with any of these separators.
     #[oai(content_type = "text/plain")]
     Text(Binary<Vec<u8>>),
-    /// Any of these files; which one, it says itself.
+    /// Any supported file. The format is detected.
     #[oai(content_type = "application/octet-stream")]
     File(Binary<Vec<u8>>),
-    /// A workbook of Excel.
+    /// An Excel workbook.
     #[oai(content_type = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet")]
     Excel(Binary<Vec<u8>>),
-    /// One of older versions.
+    /// An Excel workbook in the older binary format.
     #[oai(content_type = "application/vnd.ms-excel")]
     OldExcel(Binary<Vec<u8>>),
-    /// A workbook of LibreOffice.
+    /// A LibreOffice workbook.
     #[oai(content_type = "application/vnd.oasis.opendocument.spreadsheet")]
     LibreOffice(Binary<Vec<u8>>),
     /// Addresses, names and weights as JSON.
@@ -57,26 +57,26 @@ pub(super) enum VoterList {
 /// A key was certified.
 #[derive(ApiResponse)]
 enum Certified {
-    /// It was certified before.
+    /// The key was already certified.
     #[oai(status = 200)]
     Known(Json<CertifiedKey>),
-    /// It is now.
+    /// The key is now certified.
     #[oai(status = 201)]
     Now(Json<CertifiedKey>),
 }
 
 #[OpenApi]
 impl VotersApi {
-    /// Put voters on the roll
+    /// Import voters
     ///
-    /// For those who run the election, until it is published. All or nothing: every bad line is named. Of voters who are on the roll
-    /// already, facts are corrected where the list says others.
+    /// For those who run the election, until it is published. If any line is invalid, nothing is imported and the response names
+    /// each such line. Voters who are already on the roll are updated from the list.
     #[oai(path = "/elections/:id/voters", method = "post", operation_id = "addVoters")]
     async fn add(
         &self,
         headers: &HeaderMap,
         id: Path<String>,
-        /// What each column of a file means, in their order, as `number,first_name,last_name,-,email`; found out if left out.
+        /// The field of each column, in order, such as `number,first_name,last_name,-,email`. Detected if omitted.
         columns: Query<Option<String>>,
         body: VoterList,
     ) -> Result<Json<VotersAdded>, Problem> {
@@ -90,9 +90,9 @@ impl VotersApi {
         Ok(Json(VotersAdded { added, corrected: Some(corrected).filter(|corrected| *corrected > 0), already, total }))
     }
 
-    /// The roll
+    /// List the roll
     ///
-    /// For those who run the election, in order of name, in pages.
+    /// For those who run the election. Sorted by name and paged.
     #[oai(path = "/elections/:id/voters", method = "get", operation_id = "listVoters")]
     async fn list(
         &self,
@@ -100,7 +100,7 @@ impl VotersApi {
         id: Path<String>,
         after: Query<Option<String>>,
         limit: Query<Option<usize>>,
-        /// Words that all stand in the label, the name or the mail address.
+        /// Words that must all occur in the label, the name or the e-mail address.
         search: Query<Option<String>>,
     ) -> Result<Json<VoterPage>, Problem> {
         let (_, election) = self.0.manages(headers, &id).await?;
@@ -144,14 +144,14 @@ impl VotersApi {
 
     /// Freeze the roll
     ///
-    /// For those who run the election, until the election opens: the voters whose keys are certified are all who may vote. From then on no
-    /// server can certify a key for somebody who stays away.
+    /// For those who run the election, until it opens. Only voters whose keys are already certified can then vote, so no server
+    /// can certify a key in the name of an absent voter.
     #[oai(path = "/elections/:id/roll/freeze", method = "post", operation_id = "freezeRoll")]
     async fn freeze(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<FrozenRoll>, Problem> {
         let (_, before) = self.0.manages(headers, &id).await?;
         let id = before.id();
         match self.0.act(id, Act::FreezeRoll).await {
-            // Somebody else has done it at the same moment.
+            // A concurrent request froze it.
             Err(problem) if problem.code() == "roll_frozen" && before.frozen_roll().is_none() => {}
             frozen => frozen?,
         }
@@ -160,10 +160,10 @@ impl VotersApi {
         Ok(Json(FrozenRoll { roll_size: election.roll_size(), root: root.to_string() }))
     }
 
-    /// Have a key certified
+    /// Certify a voter's key
     ///
-    /// For voters on the roll: the key then signs the ballot, without a session. Whoever goes on on another device sends the key of that
-    /// one, which takes the place of the first as long as no ballot is recorded; and later too, where the last ballot counts.
+    /// For voters on the roll. The key then signs the ballot, which needs no session. A voter who moves to another device sends a
+    /// new key. It replaces the old one if no ballot is recorded yet, or if the election lets voters vote again.
     #[oai(path = "/elections/:id/key", method = "post", operation_id = "certifyKey")]
     async fn key(&self, headers: &HeaderMap, id: Path<String>, body: Json<NewKey>) -> Result<Certified, Problem> {
         let caller = self.0.signed_in(headers).await?;
@@ -208,7 +208,7 @@ impl VotersApi {
     }
 }
 
-/// Reads a list as it was brought; what is wrong with single lines is an issue of the reading.
+/// Parses an uploaded voter list. Errors in individual lines are returned as the list's issues.
 pub(super) async fn read_list(body: VoterList, headers: &HeaderMap, columns: Option<&str>) -> Result<(Table, Reading), Problem> {
     let bytes = match body {
         VoterList::Json(Json(list)) => {
@@ -229,7 +229,7 @@ pub(super) async fn read_list(body: VoterList, headers: &HeaderMap, columns: Opt
     let parameters = kind.split(';').skip(1).filter_map(|parameter| parameter.split_once('='));
     let charset = parameters.filter(|(name, _)| name.trim().eq_ignore_ascii_case("charset")).map(|(_, value)| value.trim()).next();
     let wanted = Wanted::new(columns, charset.map(|charset| charset.trim_matches('"').to_owned()))?;
-    // A large workbook takes a while: others are served meanwhile.
+    // A large workbook is slow to parse, and must not block other requests.
     let read = tokio::task::spawn_blocking(move || roll::parse(&bytes, &wanted)).await;
     read.map_err(Problem::internal)?.map_err(|error| match error {
         TableError::NotText | TableError::Encoding { .. } | TableError::UnknownEncoding(_) => {
@@ -243,7 +243,7 @@ pub(super) async fn read_list(body: VoterList, headers: &HeaderMap, columns: Opt
     })
 }
 
-/// A voter, as administrators see them.
+/// Describes a voter to those who run the election.
 pub(super) fn item(state: &GatewayState, election: &ElectionState, voter: Entitled) -> VoterItem {
     let pseudonym = roll::pseudonym(&state.backend.pseudonym_secret, election.id(), &voter.label);
     let record = election.voter(&pseudonym);

@@ -1,4 +1,4 @@
-//! Casting ballots. A ballot signed by a certified key needs no session.
+//! Routes for ballots and receipts. A ballot signed by a certified key needs no session.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -23,16 +23,16 @@ use crate::submit::refused;
 
 pub(crate) struct VotesApi(pub(super) GatewayState);
 
-/// What became of a ballot just cast.
+/// The response to a cast ballot.
 #[derive(ApiResponse)]
 enum Cast {
     /// The same ballot was recorded before.
     #[oai(status = 200)]
     Before(Json<ReceiptModel>),
-    /// It is recorded.
+    /// The ballot is recorded.
     #[oai(status = 201)]
     Recorded(Json<ReceiptModel>),
-    /// It is on its way; ask at the address given, or send the same bytes again.
+    /// The ballot is pending. Poll the status URL, or send the same bytes again.
     #[oai(status = 202)]
     Pending(Json<PendingBallot>, #[oai(header = "Location")] String),
 }
@@ -65,12 +65,12 @@ impl VotesApi {
         if !take_one(&self.0.buckets.ballots, &signed.ballot.voter) {
             return Err(Problem::too_many("too many ballots under this key; wait a minute", Duration::from_secs(60)));
         }
-        // Some 40 µs: handing it to another thread would cost half as much again.
+        // Verify inline: it takes about 40 µs, and a thread handoff would add half of that.
         if !signed.verify() {
             let reason = "the signature is not the one of the key that the ballot names";
             return Err(Problem::unauthorized("invalid_signature", reason));
         }
-        // Only after the signature: nobody but the voter can have the proofs verified, which takes milliseconds.
+        // The proofs take milliseconds to verify. Check them after the signature, so that only the voter can cause that work.
         let signed = if election.sealed().is_some() { check_seal(election, signed).await? } else { signed };
         let entry = Entry::Cast(signed);
         self.0.ballots_under_way.insert(hash, entry.to_bytes().hash());
@@ -86,9 +86,9 @@ impl VotesApi {
         }
     }
 
-    /// What became of a ballot
+    /// Get a ballot's status
     ///
-    /// Any gateway can tell. The ballot is named by its hash or, once it is recorded, by its code.
+    /// Works on any gateway. Identify the ballot by its hash or, once it is recorded, by its code.
     #[oai(path = "/ballots/:hash", method = "get", operation_id = "getBallot")]
     async fn status(&self, hash: Path<String>) -> Result<Json<BallotStatus>, Problem> {
         let hash = named(&self.0, &hash)?;
@@ -118,9 +118,9 @@ impl VotesApi {
         }))
     }
 
-    /// The receipt of a recorded ballot
+    /// Get a recorded ballot's receipt
     ///
-    /// The ballot is named by its hash or its code.
+    /// Identify the ballot by its hash or its code.
     #[oai(path = "/ballots/:hash/receipt", method = "get", operation_id = "getReceipt")]
     async fn receipt(&self, hash: Path<String>) -> Result<Json<ReceiptModel>, Problem> {
         let hash = named(&self.0, &hash)?;
@@ -144,7 +144,7 @@ impl VotesApi {
         }))
     }
 
-    /// The authorities' refusal, with what the state adds to it: when the ballot that counts was recorded.
+    /// Converts the authorities' refusal. For `already_voted`, adds the earlier ballot and its time from the replica.
     fn refusal(&self, entry: &Entry, code: &str, reason: String) -> Problem {
         if let Entry::Cast(signed) = entry
             && let Some(election) = self.0.backend.replica.state().election(signed.ballot.election)
@@ -156,13 +156,13 @@ impl VotesApi {
     }
 }
 
-/// Verifies the proofs of a sealed ballot, where they keep nothing else waiting.
+/// Verifies the proofs of a sealed ballot on a blocking thread.
 async fn check_seal(election: Arc<ElectionState>, signed: SignedBallot) -> Result<SignedBallot, Problem> {
     let verified = tokio::task::spawn_blocking(move || election.check_seal(&signed.ballot).map(|()| signed)).await;
     Ok(verified.map_err(Problem::internal)??)
 }
 
-/// The ballot that a hash or a code names. A code alone names only what is recorded.
+/// Resolves a ballot hash or code. A code resolves only once its ballot is recorded.
 pub(crate) fn named(state: &GatewayState, text: &str) -> Result<BallotHash, Problem> {
     if text.len() == 2 * BallotHash::LEN {
         let parsed = text.parse();
@@ -177,8 +177,7 @@ pub(crate) fn named(state: &GatewayState, text: &str) -> Result<BallotHash, Prob
     Ok(hash)
 }
 
-/// The readable form must say what the signed bytes say: neither a person nor a program is to be told one
-/// thing while another is signed.
+/// Checks that the readable selections match the signed ones, so that nobody sees one choice and signs another.
 fn check_readable(readable: &[Value], signed: &[Selection]) -> Result<(), Problem> {
     let said: Result<Vec<Selection>, _> = readable.iter().map(|value| serde_json::from_value(value.clone())).collect();
     let said = said.map_err(|_| {

@@ -1,4 +1,4 @@
-//! Who withdraws or dies after the election was published: one person asks to leave them out of the count, another one agrees.
+//! Routes that withdraw an option after publication, with two-person approval.
 
 use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
@@ -17,10 +17,10 @@ pub(crate) struct WithdrawalsApi(pub(super) GatewayState);
 
 #[OpenApi]
 impl WithdrawalsApi {
-    /// Ask to leave somebody out of the count
+    /// Request to withdraw an option
     ///
-    /// For those who run the election, from its publication until the count is certified. The option is left out when somebody else who runs
-    /// it agrees. Everybody can see then who was left out, when, and for which reason.
+    /// For those who run the election, from its publication until the result is certified. A second person who runs it must
+    /// approve. The option is then left out of the count, and the time and the reason become public.
     #[oai(path = "/elections/:id/withdrawals", method = "post", operation_id = "askToLeaveOut")]
     async fn ask(
         &self,
@@ -34,9 +34,9 @@ impl WithdrawalsApi {
         Ok(Json(show(&election, &caller.account, request)))
     }
 
-    /// Requests to leave somebody out of the count
+    /// List withdrawal requests
     ///
-    /// For those who run the election, with what came of them.
+    /// For those who run the election. Includes answered requests.
     #[oai(path = "/elections/:id/withdrawals", method = "get", operation_id = "listWithdrawalRequests")]
     async fn list(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<WithdrawalRequests>, Problem> {
         let (caller, election) = self.0.manages(headers, &id).await?;
@@ -45,17 +45,17 @@ impl WithdrawalsApi {
         Ok(Json(WithdrawalRequests { requests: shown.collect() }))
     }
 
-    /// Agree to leave somebody out of the count
+    /// Approve a withdrawal request
     ///
-    /// For those who run the election, but for who asked. If it cannot be finished, repeating the call goes on.
+    /// For those who run the election, except the request's author. Repeat the call to resume after an interruption.
     #[oai(path = "/elections/:id/withdrawals/:number/agree", method = "post", operation_id = "agreeToLeaveOut")]
     async fn agree(&self, headers: &HeaderMap, id: Path<String>, number: Path<u32>) -> Result<Json<WithdrawalRequest>, Problem> {
         self.answer(headers, &id, number.0, true).await
     }
 
-    /// Decline to leave somebody out of the count
+    /// Decline a withdrawal request
     ///
-    /// For those who run the election; who asked takes it back so.
+    /// For those who run the election. The author can use this to retract the request.
     #[oai(path = "/elections/:id/withdrawals/:number/decline", method = "post", operation_id = "declineToLeaveOut")]
     async fn decline(&self, headers: &HeaderMap, id: Path<String>, number: Path<u32>) -> Result<Json<WithdrawalRequest>, Problem> {
         self.answer(headers, &id, number.0, false).await

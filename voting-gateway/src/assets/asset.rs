@@ -1,4 +1,4 @@
-//! One file of the application, and the answer to who asks for it.
+//! One embedded file, with compression and conditional requests.
 
 use std::io::{self, Write as _};
 use std::sync::OnceLock;
@@ -12,11 +12,11 @@ use poem::http::header::{ACCEPT_ENCODING, CACHE_CONTROL, CONTENT_ENCODING, CONTE
 use poem::http::{HeaderMap, HeaderName, StatusCode};
 use sha2::{Digest as _, Sha256};
 
-/// Of 0 to 11: the last step takes three times as long and saves a fiftieth. Who asks first waits for it, which takes seconds in a
-/// program that is not optimised.
+/// On a scale of 0 to 11. Level 11 takes three times as long to save 2%. The first request waits for the compression, which takes
+/// seconds in a debug build.
 const BROTLI_QUALITY: i32 = if cfg!(debug_assertions) { 5 } else { 10 };
 
-/// How a file may be packed, the smallest first.
+/// The supported content codings, best compression first.
 #[derive(Clone, Copy)]
 enum Coding {
     Brotli,
@@ -52,7 +52,7 @@ impl Coding {
 
 pub(super) struct Asset {
     bytes: Bytes,
-    /// By coding, once somebody has asked for it; nothing where it would be no smaller.
+    /// Compressed on first use, per coding. `None` if compression does not shrink the file.
     packed: [OnceLock<Option<Bytes>>; Coding::ALL.len()],
     content_type: &'static str,
     etag: String,
@@ -64,10 +64,10 @@ impl Asset {
         Self { bytes: bytes.into(), packed: Default::default(), content_type: content_type(path), etag }
     }
 
-    /// The file, or that it has not changed since the caller got it.
+    /// Responds with the file, or with 304 if the client's copy is current.
     pub(super) fn answer(&self, cache: &'static str, headers: &HeaderMap) -> Response {
         let text = |name: HeaderName| headers.get(name).and_then(|value| value.to_str().ok()).unwrap_or_default();
-        // Weak, as one tag stands for the file however it is packed (RFC 9110, 8.8.1).
+        // The ETag is weak because all codings share it (RFC 9110, 8.8.1).
         let answer = Response::builder()
             .header(CACHE_CONTROL, cache)
             .header(ETAG, format!("W/{}", self.etag))
@@ -90,7 +90,7 @@ impl Asset {
     }
 }
 
-/// Whether a caller takes a coding, as `Accept-Encoding` says it.
+/// Whether an `Accept-Encoding` value allows the coding `name`.
 fn accepts(accepted: &str, name: &str) -> bool {
     accepted.split(',').any(|coding| {
         let mut parts = coding.split(';').map(str::trim);

@@ -1,4 +1,4 @@
-//! Lines that each name the hash of the one before.
+//! The audit log's hash chain: each line contains the hash of the previous one.
 
 use std::io::{self, BufRead};
 
@@ -10,26 +10,27 @@ use voting_core::crypto::{PublicKey, SigningKey};
 use voting_core::ids::Digest;
 use voting_core::time::Timestamp;
 
-/// Longest line, its end not counted. What is recorded comes from requests, whose parts are cut to far less.
+/// Maximum length of a line, without its line break. Text from requests is truncated to far less.
 pub(super) const MAX_LINE_BYTES: usize = 4_096;
 
-/// One thing that happened.
+/// One event in the audit log.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Record {
-    /// When, by the gateway's clock.
+    /// The time, by the gateway's clock.
     pub at: Timestamp,
-    /// The request, such as `POST /elections/ID/close`, or what happened by itself: `started`, `stopped`, `authority`, `epoch`.
+    /// The request, such as `POST /elections/ID/close`, or a system event: `started`, `stopped`, `authority`, `deciding`,
+    /// `epoch`.
     pub what: String,
-    /// The officer who asked, by the id of the account.
+    /// The account id of the caller.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub who: Option<String>,
-    /// What it is about, where `what` does not say: the account that somebody tried to sign in to, the name of an authority.
+    /// The subject, if `what` does not name it: the account of a failed login, or an authority.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub about: Option<String>,
     /// `done`, the code of a refusal, or the new state.
     pub outcome: String,
-    /// How often, in the minute before; left out if once.
+    /// The number of occurrences in the preceding minute. Omitted if 1.
     #[serde(default = "once", skip_serializing_if = "is_once")]
     pub times: u64,
 }
@@ -44,60 +45,60 @@ const fn is_once(times: &u64) -> bool {
 }
 
 impl Record {
-    /// Something that happened once.
+    /// Creates the record of a single event.
     #[must_use]
     pub fn new(at: Timestamp, what: impl Into<String>, outcome: impl Into<String>) -> Self {
         Self { at, what: what.into(), who: None, about: None, outcome: outcome.into(), times: 1 }
     }
 
-    /// What a line of a log says; whether it follows the one before is not looked at.
+    /// Parses one line of a log, without checking the chain.
     ///
     /// # Errors
-    /// If it is no such line.
+    /// If the line is not a record.
     pub fn of_line(line: &str) -> serde_json::Result<Self> {
         serde_json::from_str::<Line>(line).map(|line| line.record)
     }
 }
 
-/// A record as it stands in the log.
+/// A record with its link in the chain.
 #[derive(Debug, Serialize, Deserialize)]
 struct Line {
-    /// SHA-256 of the line before, without its end; zeros in the first.
+    /// SHA-256 of the previous line without its line break. Zero in the first line.
     previous: Digest,
     #[serde(flatten)]
     record: Record,
 }
 
-/// Why a log does not hold.
+/// The reason why a log fails verification.
 #[derive(Debug, Error)]
 #[non_exhaustive]
 pub enum ChainError {
-    /// A line that is no record.
+    /// A line is not a valid record.
     #[error("line {line} is no record of an audit log: {reason}")]
     Line {
-        /// From 1.
+        /// The line number, from 1.
         line: u64,
-        /// What is wrong.
+        /// A description of the error.
         reason: String,
     },
     /// The line before was changed, or lines between the two are missing.
     #[error("line {line} does not follow the line before it: one of the two was changed, or lines between them are missing")]
     Broken {
-        /// From 1.
+        /// The line number, from 1.
         line: u64,
     },
-    /// Shorter than it was.
+    /// The log was truncated.
     #[error("the log has {actual} lines, and had {known}: its end was cut off")]
     Cut {
-        /// Lines that there are.
+        /// The number of lines present.
         actual: u64,
-        /// Lines that a signed head speaks of.
+        /// The number of lines that a signed head covers.
         known: u64,
     },
-    /// Another history.
+    /// The lines differ from those that were signed.
     #[error("the first {known} lines are not those that were signed: some of them were written anew")]
     Rewritten {
-        /// Lines that a signed head speaks of.
+        /// The number of lines that the signed head covers.
         known: u64,
     },
     /// A head of another log.
@@ -105,16 +106,16 @@ pub enum ChainError {
     OtherLog {
         /// The log that it names.
         actual: String,
-        /// The one that was meant.
+        /// The expected log.
         expected: String,
     },
-    /// A head that is none.
+    /// A head is malformed.
     #[error("the head is not readable: {0}")]
     Head(#[from] CheckpointError),
     /// A head that no officer has signed.
     #[error("the head is not signed by an officer of the network")]
     Unsigned,
-    /// It cannot be read.
+    /// Reading the log failed.
     #[error(transparent)]
     Io(#[from] io::Error),
 }
@@ -142,7 +143,7 @@ impl From<NoteError> for ChainError {
     }
 }
 
-/// What is known of a log: enough to go on with it, and to sign how far it is.
+/// The tip of a log: enough state to append to it and to sign its head.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Chain {
     origin: String,
@@ -150,12 +151,12 @@ pub struct Chain {
     last: Digest,
 }
 
-/// What a verified log says.
+/// The summary of a verified log.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Summary {
     /// Name of the log.
     pub log: String,
-    /// Its lines.
+    /// Number of lines.
     pub lines: u64,
     /// Hash of the last one.
     pub last: Digest,
@@ -168,10 +169,10 @@ pub struct Summary {
 }
 
 impl Chain {
-    /// A log without lines. Its name is `voting/GENESIS/audit/GATEWAY`.
+    /// Creates an empty log named `voting/GENESIS/audit/GATEWAY`.
     #[must_use]
     pub fn new(genesis: Digest, gateway: &str) -> Self {
-        // What no key may be called, no log may either.
+        // The log's name must also be a valid key name.
         let name: String = gateway.chars().map(|c| if c.is_whitespace() || c.is_control() || c == '+' { '-' } else { c }).collect();
         Self::named(format!("voting/{genesis}/audit/{name}"))
     }
@@ -192,10 +193,10 @@ impl Chain {
         self.lines
     }
 
-    /// Adds a record; returns its line, without its end.
+    /// Appends a record and returns its line, without a line break.
     ///
     /// # Errors
-    /// [`ChainError::Line`] if it takes more than the bound on lines; the chain is then as it was.
+    /// [`ChainError::Line`] if the line is too long. The chain is then unchanged.
     pub fn append(&mut self, record: Record) -> Result<String, ChainError> {
         let wrong = |reason: String| ChainError::Line { line: self.lines + 1, reason };
         let line = serde_json::to_string(&Line { previous: self.last, record }).map_err(|error| wrong(error.to_string()))?;
@@ -206,10 +207,10 @@ impl Chain {
         Ok(line)
     }
 
-    /// Takes the next line of a log, without its end.
+    /// Verifies and appends the next line of a log, given without its line break.
     ///
     /// # Errors
-    /// [`ChainError::Line`] or [`ChainError::Broken`]; the chain is then as it was.
+    /// [`ChainError::Line`] or [`ChainError::Broken`]. The chain is then unchanged.
     pub fn accept(&mut self, line: &str) -> Result<Record, ChainError> {
         let number = self.lines + 1;
         let read: Line =
@@ -226,7 +227,7 @@ impl Chain {
         self.lines += 1;
     }
 
-    /// How far the log is, signed: in the form of a checkpoint whose root is the hash of the last line.
+    /// Signs the head: a checkpoint whose root is the hash of the last line.
     ///
     /// # Errors
     /// [`ChainError::Head`] if the log's name cannot be that of a key.
@@ -237,11 +238,11 @@ impl Chain {
         Ok(head)
     }
 
-    /// Reads a log from its first line, and compares it with heads of it that one of the officers has signed. `each` is given every line, without its end,
-    /// and the record in it.
+    /// Verifies a whole log against `heads`, each of which an officer must have signed. Calls `each` with every line, without its
+    /// line break, and its record.
     ///
     /// # Errors
-    /// [`ChainError`], for the first thing that does not hold.
+    /// The first [`ChainError`] found.
     pub fn verify(
         mut text: impl BufRead,
         heads: &[SignedCheckpoint],
@@ -289,7 +290,7 @@ impl Chain {
     }
 }
 
-/// The next line without its end, never more than may be one.
+/// Reads one line of bounded length, and strips its line break.
 fn next_line(text: &mut impl BufRead, number: u64) -> Result<Option<String>, ChainError> {
     let wrong = |reason: &str| ChainError::Line { line: number, reason: reason.to_owned() };
     let mut bytes = Vec::new();
@@ -355,7 +356,7 @@ mod tests {
     }
 
     proptest! {
-        /// With nothing but the newest head at hand.
+        /// Verification needs only the newest head.
         #[test]
         fn whatever_is_done_to_a_signed_log_is_noticed(at in 0usize..9, how in 0u8..5) {
             let (mut lines, heads) = log(9);
@@ -366,7 +367,7 @@ mod tests {
                 2 => lines.truncate(at),
                 3 => { let line = lines[at].clone(); lines.insert(at, line); }
                 _ => {
-                    // Somebody who knows how: every later line is made to follow.
+                    // A careful forger also recomputes all later hashes.
                     let mut chain = Chain::named(String::new());
                     let mut anew = Vec::new();
                     for (n, line) in lines.iter().enumerate() {

@@ -1,16 +1,16 @@
-//! The audit log of a gateway: what officers asked for, who was refused, and how the network fared.
+//! The audit log of a gateway: administrative requests, refusals and network events.
 //!
 //! ```text
-//!  request of an officer ─────────────┐
-//!  refusals of others, by the minute ─┼─▶ Record ─▶ line of JSON, with the hash of the line before ─▶ file
-//!  authorities that come and go ──────┘                                                 signed head ─▶ file.head
+//!  administrative requests ─────┐
+//!  other refusals, per minute ──┼─▶ Record ─▶ JSON line with the hash of the previous line ─▶ file
+//!  network events ──────────────┘                                              signed head ─▶ file.head
 //! ```
 //!
-//! Every line names the hash of the one before it, and the gateway signs how many lines there are and the hash of the last one. Whoever has
-//! kept one signed head notices whatever was changed, left out or cut off up to there: [`Chain::verify`].
+//! The gateway signs the number of lines and the hash of the last one. With one such head, [`Chain::verify`] detects any change,
+//! omission or truncation up to that line.
 //!
-//! What voters do successfully is *not* in it. It stands in the ledger, under pseudonyms; accounts and times beside that would tell who
-//! has cast which ballot.
+//! Successful requests of voters are *not* logged. The ledger records them under pseudonyms, and accounts with times would reveal
+//! who cast which ballot.
 
 mod chain;
 mod notes;

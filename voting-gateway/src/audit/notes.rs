@@ -1,4 +1,4 @@
-//! What is recorded of requests: all that officers ask to be changed, one by one; what others are refused, counted by the minute.
+//! Logs requests that change something: administrative ones individually, and others only if refused, as totals per minute.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -12,17 +12,17 @@ use super::Record;
 use crate::accounts::{Account, Role};
 use crate::state::GatewayState;
 
-/// Kinds of refusals told apart within a minute: an attacker makes up as many as it likes, and they must not fill the disk.
+/// Maximum number of distinct refusals per minute. An attacker can invent any number, and must not fill the disk.
 const MAX_KINDS: usize = 200;
-/// Parts of an address that are kept.
+/// Maximum number of path segments in a record.
 const MAX_PARTS: usize = 5;
-/// Characters of a part that are kept: the longest id has them.
+/// Maximum length of a logged path segment: that of the longest id.
 const MAX_PART: usize = 64;
 
-/// What is known of the request under way.
+/// The audit details of the current request.
 #[derive(Debug, Default)]
 struct Notes {
-    /// Who asks, by the id of the account, if that is an officer.
+    /// The caller's account id, if their requests are logged individually.
     officer: Option<String>,
     about: Option<String>,
     refused: Option<String>,
@@ -33,7 +33,7 @@ tokio::task_local! {
 }
 
 fn note(change: impl FnOnce(&mut Notes)) {
-    let _ = NOTES.try_with(|notes| change(&mut notes.borrow_mut())); // elsewhere there is nothing to note
+    let _ = NOTES.try_with(|notes| change(&mut notes.borrow_mut())); // does nothing outside an audited request
 }
 
 /// Who asks.
@@ -42,17 +42,17 @@ pub(crate) fn note_caller(account: &Account) {
     note(|notes| notes.officer = has_office.then(|| account.id.clone()));
 }
 
-/// What it is about, where the address does not say.
+/// Notes the request's subject, if its path does not name it.
 pub(crate) fn note_about(id: &str) {
     note(|notes| notes.about = Some(id.to_owned()));
 }
 
-/// That it is refused, and by which code.
+/// Notes the error code with which the request is refused.
 pub(crate) fn note_refusal(code: &str) {
     note(|notes| notes.refused = Some(code.to_owned()));
 }
 
-/// Refusals since the last minute ended.
+/// The refusals of the current minute.
 #[derive(Debug, Default)]
 pub(crate) struct Refusals(Mutex<BTreeMap<Refusal, u64>>);
 
@@ -75,7 +75,7 @@ impl Refusals {
         *counts.entry(refusal).or_insert(0) += 1;
     }
 
-    /// Ends the minute.
+    /// Returns one record per kind of refusal, and resets the totals.
     pub(super) fn take(&self, at: Timestamp) -> Vec<Record> {
         let counts = std::mem::take(&mut *self.0.lock().unwrap_or_else(PoisonError::into_inner));
         let record = |(Refusal { what, about, code }, times)| Record { about, times, ..Record::new(at, what, code) };
@@ -83,10 +83,10 @@ impl Refusals {
     }
 }
 
-/// Answers a request, and records it before anyone hears of the answer.
+/// Runs a request, and logs it before the response is sent.
 pub(crate) async fn audited(state: &GatewayState, method: &Method, path: &str, answer: impl Future<Output = Response>) -> Response {
     if !matches!(*method, Method::POST | Method::PUT | Method::DELETE) {
-        return answer.await; // nothing else changes anything
+        return answer.await; // other methods are read-only
     }
     let what = named(method, path);
     let work = async {
@@ -96,7 +96,7 @@ pub(crate) async fn audited(state: &GatewayState, method: &Method, path: &str, a
     let (response, Notes { officer, about, refused }) = NOTES.scope(RefCell::default(), work).await;
     let refused = refused.filter(|_| response.status().is_client_error() || response.status().is_server_error());
     match (officer.filter(|_| !is_of_a_voter(path)), refused) {
-        // Every browser does it every few minutes; and a look at a list changes nothing.
+        // Skip noise: browsers refresh every few minutes, and a preview changes nothing.
         (Some(_), None) if path == "/auth/refresh" || path.ends_with("/voters/preview") => {}
         (officer @ Some(_), refused) => {
             let outcome = refused.unwrap_or_else(|| "done".to_owned());
@@ -108,12 +108,12 @@ pub(crate) async fn audited(state: &GatewayState, method: &Method, path: &str, a
     response
 }
 
-/// What people do as voters is never recorded with their account, whatever offices they hold.
+/// Whether the path is a voter's action. These are never logged with an account, whatever its roles.
 fn is_of_a_voter(path: &str) -> bool {
     path.starts_with("/votes/") || path.ends_with("/key") || path.ends_with("/challenges")
 }
 
-/// Method and address, without whatever a caller may put into an address.
+/// Returns the method and the path, with unusual or overlong segments masked.
 fn named(method: &Method, path: &str) -> String {
     let is_plain = |part: &&str| part.len() <= MAX_PART && part.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
     let parts: Vec<&str> = path.split('/').skip(1).map(|part| Some(part).filter(is_plain).unwrap_or("…")).take(MAX_PARTS).collect();
@@ -121,7 +121,7 @@ fn named(method: &Method, path: &str) -> String {
 }
 
 impl GatewayState {
-    /// Writes to the audit log. What fails is told to the operator: the act itself has taken place.
+    /// Writes to the audit log. A failure is only reported to the operator, because the action has already happened.
     pub(super) async fn record(&self, records: Vec<Record>) {
         let trail = self.backend.audit.clone();
         let written = tokio::task::spawn_blocking(move || trail.write(records)).await;

@@ -1,4 +1,4 @@
-//! Where the log of this gateway is kept, and written to.
+//! Stores the audit log in a file or in memory.
 
 use std::fmt;
 use std::fs::{self, File, OpenOptions};
@@ -13,12 +13,12 @@ use voting_core::ids::Digest;
 
 use super::{Chain, ChainError, Record};
 
-/// Lines between two places that are remembered, so that a page of a long log is found without reading all of it.
+/// Lines between two indexed offsets, so that reading a page does not scan the whole file.
 const MARK_EVERY: u64 = 256;
-/// Lines that are kept where there is no file; the oldest go first.
+/// The number of newest lines that a log in memory retains.
 const LINES_IN_MEMORY: usize = 10_000;
 
-/// Why a log cannot be opened, or gone on with.
+/// The reason why a log cannot be opened, read or written.
 #[derive(Debug, Error)]
 #[non_exhaustive]
 pub enum TrailError {
@@ -27,21 +27,21 @@ pub enum TrailError {
     File {
         /// The file.
         path: PathBuf,
-        /// What happened.
+        /// The I/O error.
         source: io::Error,
     },
-    /// Somebody has changed it.
+    /// The log fails verification.
     #[error("{path}: {source}")]
     Damaged {
         /// The file.
         path: PathBuf,
-        /// What does not hold.
+        /// The verification error.
         source: ChainError,
     },
     /// A log in memory forgets its oldest lines.
     #[error("the first {gone} lines are gone: this log is in memory, which keeps the newest {LINES_IN_MEMORY}")]
     Gone {
-        /// Lines that are no longer there.
+        /// The number of lines dropped.
         gone: u64,
     },
 }
@@ -50,7 +50,7 @@ pub enum TrailError {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Page {
     pub(crate) lines: Vec<String>,
-    /// Number of lines in all, and their signed head.
+    /// The total number of lines in the log.
     pub(crate) size: u64,
     pub(crate) head: String,
 }
@@ -70,18 +70,18 @@ enum Kept {
     File { file: File, path: PathBuf, places: Places },
 }
 
-/// Where lines stand in a file.
+/// A sparse index of the line offsets in a file.
 #[derive(Default)]
 struct Places {
     lines: u64,
-    /// Their length in bytes, ends included: what stands behind them was not written whole.
+    /// The length of all complete lines in bytes. Anything after it is a partial write.
     length: u64,
     /// Where every [`MARK_EVERY`]th line begins.
     marks: Vec<u64>,
 }
 
 impl Places {
-    /// Takes the next line, without its end.
+    /// Adds the next line, given without its line break.
     fn add(&mut self, line: &str) {
         if self.lines.is_multiple_of(MARK_EVERY) {
             self.marks.push(self.length);
@@ -98,18 +98,18 @@ impl fmt::Debug for Trail {
 }
 
 impl Trail {
-    /// A log that is gone when the gateway stops.
+    /// Creates a log in memory. It is lost when the gateway stops.
     #[must_use]
     pub fn in_memory(genesis: Digest, gateway: &str, key: SigningKey) -> Self {
         Self::of(key, Chain::new(genesis, gateway), Kept::Memory(Default::default()))
     }
 
-    /// A log in a file, which is made if there is none. The file beside it, with `.head` behind its name, says how far the log was at
-    /// least; a line behind that which was not written whole, because the power failed, is taken away.
+    /// Opens or creates a log file, and verifies it against the signed head in `PATH.head`. Removes a partial last line, such as
+    /// a power failure leaves.
     ///
     /// # Errors
-    /// [`TrailError::Damaged`] if the log is not what was signed: the office has to look at it, and may then begin another one by moving
-    /// both files away.
+    /// [`TrailError::Damaged`] if verification fails. The operator must investigate, and can then start a new log by moving both
+    /// files away.
     pub fn open(path: &Path, genesis: Digest, gateway: &str, key: SigningKey) -> Result<Self, TrailError> {
         let failed = |path: &Path| {
             let path = path.to_owned();
@@ -159,10 +159,10 @@ impl Trail {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Adds records, durably, and signs how far the log is now. Blocks on the disk.
+    /// Appends records durably and signs the new head. Blocks on disk I/O.
     ///
     /// # Errors
-    /// [`TrailError`]: none of the records is in the log, or all are and only the signed head is as it was.
+    /// [`TrailError`]. Either no record was written, or all were and only the head is out of date.
     pub fn write(&self, records: Vec<Record>) -> Result<(), TrailError> {
         let mut inner = self.lock();
         let Inner { key, chain, kept } = &mut *inner;
@@ -176,7 +176,7 @@ impl Trail {
         kept.sign(&head.to_string())
     }
 
-    /// At most `limit` lines behind the first `after`. Blocks on the disk.
+    /// Returns at most `limit` lines, skipping the first `after`. Blocks on disk I/O.
     ///
     /// # Errors
     /// [`TrailError`].
@@ -208,7 +208,7 @@ impl Kept {
                 let text: String = lines.iter().map(|line| format!("{line}\n")).collect();
                 let written = file.write_all(text.as_bytes()).and_then(|()| file.sync_data());
                 if let Err(source) = written {
-                    // What is there of it must not stay in the way of the next record. If that fails too, opening takes it away.
+                    // Remove the partial write. If that fails too, the next `open` removes it.
                     let _ = file.set_len(places.length);
                     return Err(TrailError::File { path: path.clone(), source });
                 }
@@ -218,7 +218,7 @@ impl Kept {
         }
     }
 
-    /// Replaces the signed head, whole or not at all.
+    /// Replaces the signed head atomically.
     fn sign(&self, head: &str) -> Result<(), TrailError> {
         let Self::File { path, .. } = self else { return Ok(()) };
         let place = head_of(path);
@@ -237,7 +237,7 @@ impl Kept {
                 let failed = |source| TrailError::File { path: path.clone(), source };
                 let mark = usize::try_from(after / MARK_EVERY).unwrap_or(usize::MAX);
                 let Some(start) = places.marks.get(mark) else { return Ok(Vec::new()) };
-                let mut file = File::open(path).map_err(failed)?; // a place of its own to read at
+                let mut file = File::open(path).map_err(failed)?; // a separate handle has its own offset
                 file.seek(SeekFrom::Start(*start)).map_err(failed)?;
                 let skipped = (after % MARK_EVERY) as usize;
                 BufReader::new(file).lines().skip(skipped).take(limit).collect::<io::Result<_>>().map_err(failed)
@@ -246,7 +246,7 @@ impl Kept {
     }
 }
 
-/// The file beside a log that says how far it is: `.head` stands behind the name of the log.
+/// Returns the path of a log's signed head: the log's path with `.head` appended.
 #[must_use]
 pub fn head_of(path: &Path) -> PathBuf {
     let mut name = path.as_os_str().to_owned();
@@ -254,7 +254,7 @@ pub fn head_of(path: &Path) -> PathBuf {
     name.into()
 }
 
-/// Writes a small file anew, whole or not at all.
+/// Replaces a small file atomically.
 fn replace(path: &Path, text: &str) -> io::Result<()> {
     let fresh = path.with_extension("new");
     let mut file = File::create(&fresh)?;
@@ -271,7 +271,7 @@ fn whole_lines(file: &mut File) -> io::Result<u64> {
     let mut bytes = Vec::new();
     file.read_to_end(&mut bytes)?;
     let end = bytes.iter().rposition(|byte| *byte == b'\n').map_or(0, |at| at as u64 + 1);
-    // Without a single end in it, this is no line at all; verifying says so.
+    // A tail without a line break is too long to be a partial line. Leave it for verification to reject.
     Ok(if end == 0 && length > tail { length } else { length - tail + end })
 }
 

@@ -1,5 +1,4 @@
-//! What happens by itself: the gateway starts and stops, authorities come and go, decide nothing any more and go on, epochs begin;
-//! and the minute ends.
+//! The background task that logs start and stop, the authorities' health, standstills, new epochs and each minute's refusals.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -11,9 +10,9 @@ use voting_cluster::membership::Health;
 use super::Record;
 use crate::state::GatewayState;
 
-/// How often the network is looked at.
+/// How often to check the network.
 const TICK: Duration = Duration::from_secs(1);
-/// How long refusals are counted together.
+/// The period over which refusals are added up.
 const MINUTE: Duration = Duration::from_secs(60);
 
 /// Runs until `stop` becomes true.
@@ -44,7 +43,7 @@ pub(crate) async fn run(state: GatewayState, mut stop: watch::Receiver<bool>) {
     }
 }
 
-/// The network as it was seen last.
+/// The network's state at the previous check.
 #[derive(Default)]
 struct Seen {
     authorities: BTreeMap<String, Health>,
@@ -55,7 +54,7 @@ struct Seen {
 impl Seen {
     fn changes(&mut self, state: &GatewayState) -> Vec<Record> {
         let (now, epoch) = (state.backend.clock.now(), state.backend.replica.state().epoch().number);
-        // Several may have begun since the last look.
+        // Several epochs may have begun since the previous check.
         let before = self.epoch.replace(epoch).unwrap_or(epoch);
         let mut records: Vec<_> = (before + 1..=epoch).map(|begun| Record::new(now, "epoch", format!("epoch {begun}"))).collect();
         let stands_still = state.undecided_since().is_some();
@@ -64,7 +63,7 @@ impl Seen {
         }
         for member in state.backend.network.members() {
             let outcome = match member.health {
-                Health::Unknown => continue, // nothing heard yet is no news
+                Health::Unknown => continue, // no heartbeat yet
                 Health::Alive => "alive",
                 Health::Suspect => "suspect",
                 Health::Down => "down",

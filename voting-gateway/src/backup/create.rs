@@ -1,4 +1,4 @@
-//! Making a backup: a walk through the store, page by page.
+//! Creates a backup by reading the store page by page.
 
 use std::path::Path;
 
@@ -15,9 +15,10 @@ use crate::{accounts, people, roll};
 /// Values in memory at a time.
 const PAGE: usize = 500;
 
-/// Writes every account and every roll that the store lists into a file, and the rolls of `elections` besides, which
-/// are then listed as well; with each roll the mails that were sent to it. The file appears under its name, readable by its owner only, when it is complete and
-/// on disk; one that exists stays unless `replace` says otherwise. A dropped call leaves no file of that name.
+/// Writes all accounts, teams, rolls and mailings to a file.
+///
+/// It covers the rolls in the store's index and those of `elections`, which it adds to the index. The file appears only when it
+/// is complete and on disk, and only its owner can read it. An existing file is replaced only if `replace` is set.
 ///
 /// # Errors
 /// [`BackupError::Exists`], [`BackupError::File`], [`BackupError::Store`].
@@ -64,7 +65,7 @@ pub async fn create(
     blocking(to, move || writer.finish(replace)).await
 }
 
-/// Writes all values of a tag; returns how many they are.
+/// Writes all values with a tag and path prefix, and returns their number.
 async fn walk(store: &dyn Store, mut writer: Writer, to: &Path, tag: &str, prefix: &str) -> Result<(Writer, usize), BackupError> {
     let (mut values, mut all) = (0, Walk::new(store, tag, prefix).in_pages_of(PAGE));
     while let Some(page) = all.page().await? {

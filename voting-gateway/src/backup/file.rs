@@ -1,4 +1,4 @@
-//! The file: JSON Lines that say what they are and can be checked without anything else.
+//! The backup format: self-describing JSON Lines with a checksum.
 //!
 //! ```text
 //! {"format":"voting-backup","version":2,"network":…,"genesis":…,"created_at":…,"height":…}
@@ -26,13 +26,13 @@ use voting_core::time::Timestamp;
 
 use super::{About, BackupError, Kept, Summary, kept};
 
-/// What the first line of every backup calls itself.
+/// The format name in the first line of every backup.
 pub const FORMAT: &str = "voting-backup";
 /// The version of the format that is written. Version 1, without mails, is read as well.
 pub const VERSION: u64 = 2;
-/// Longest line: the largest value in base64, its key, and the words around them.
+/// Maximum length of a line: the largest value in base64, its key, and the JSON around them.
 const MAX_LINE_BYTES: usize = MAX_VALUE_BYTES.div_ceil(3) * 4 + MAX_KEY_BYTES + 256;
-/// What files that are not complete yet begin with.
+/// The name prefix of incomplete files.
 pub(super) const UNFINISHED: &str = ".voting-backup-";
 /// Begins the last line and no other.
 const LAST_LINE: &[u8] = b"{\"records\":";
@@ -48,7 +48,7 @@ struct Header {
     height: Option<Height>,
 }
 
-/// What a first line is asked first: other versions may have other fields.
+/// The header fields that all versions share. They are parsed first.
 #[derive(Deserialize)]
 struct Opening {
     format: String,
@@ -71,7 +71,7 @@ struct Last {
     sha256: String,
 }
 
-/// What both sides keep count of, line by line.
+/// The running checksum and totals of a reader or writer.
 #[derive(Default)]
 struct Account {
     hasher: Sha256,
@@ -81,7 +81,7 @@ struct Account {
     voters: u64,
     teams: u64,
     mailings: u64,
-    /// What belongs to mailings, and letters.
+    /// Delivery records, mail settings and letter marks.
     mails: u64,
     election: Option<ElectionId>,
     last: Option<(String, String)>,
@@ -93,7 +93,7 @@ impl Account {
         self.bytes += line.len() as u64;
     }
 
-    /// Takes a key in; says what is wrong with it.
+    /// Validates the next key and adds it to the totals.
     fn key(&mut self, tag: &str, path: &str) -> Result<(), String> {
         match kept(tag, path) {
             None => return Err(format!("`{{{tag}}}{path}` is not a key that a backup holds")),
@@ -149,7 +149,7 @@ fn to_line(value: &impl Serialize) -> io::Result<Vec<u8>> {
     Ok(line)
 }
 
-/// Writes a backup beside its place; it appears under its name when it is complete.
+/// Writes a backup to a temporary file, and renames it when it is complete.
 pub(super) struct Writer {
     file: BufWriter<NamedTempFile>,
     to: PathBuf,
@@ -180,7 +180,7 @@ impl Writer {
         written.map_err(BackupError::file(&self.to))
     }
 
-    /// The next record; keys come in ascending order.
+    /// Writes a record. Keys must come in ascending order.
     pub(super) fn record(&mut self, key: &StoreKey, found: &Versioned) -> Result<(), BackupError> {
         let wrong = |reason: String| BackupError::file(&self.to)(io::Error::new(ErrorKind::InvalidData, reason));
         self.account.key(key.tag(), key.path()).map_err(wrong)?;
@@ -188,7 +188,7 @@ impl Writer {
         self.line(&Record { tag, path, version: found.version, value: BASE64.encode(&found.value) })
     }
 
-    /// Ends it, and gives it its name once it is on disk. Another file of that name stays unless it is to be replaced.
+    /// Writes the last line, syncs the file and renames it. Replaces an existing file only if `replace` is set.
     pub(super) fn finish(mut self, replace: bool) -> Result<Summary, BackupError> {
         let (last, sha256) = (self.account.last_line(), self.account.checksum());
         self.line(&last)?;
@@ -212,7 +212,7 @@ impl Writer {
     }
 }
 
-/// For its owner only, whatever the system's defaults are.
+/// Restricts the file to its owner, regardless of the umask.
 #[cfg(unix)]
 fn private(file: &NamedTempFile) -> io::Result<()> {
     use std::os::unix::fs::PermissionsExt as _;
@@ -224,7 +224,7 @@ fn private(_: &NamedTempFile) -> io::Result<()> {
     Ok(())
 }
 
-/// A name is on disk once its folder is.
+/// Syncs a folder, which makes a rename durable.
 #[cfg(unix)]
 fn sync_folder(folder: &Path) -> io::Result<()> {
     File::open(folder)?.sync_all()
@@ -260,7 +260,7 @@ impl<R: BufRead> Reader<R> {
         let not_a_backup = || BackupError::NotABackup { path: path.to_owned() };
         let first = match reader.next_line() {
             Ok(first) => first,
-            Err(BackupError::Line { .. }) => return Err(not_a_backup()), // as long a line as any file may have
+            Err(BackupError::Line { .. }) => return Err(not_a_backup()), // an overlong first line means another format
             Err(error) => return Err(error),
         };
         let opening: Opening = serde_json::from_slice(&first).map_err(|_| not_a_backup())?;
@@ -277,17 +277,17 @@ impl<R: BufRead> Reader<R> {
         Ok(reader)
     }
 
-    /// What the first line says.
+    /// Returns the metadata from the first line.
     pub(super) const fn about(&self) -> &About {
         &self.about
     }
 
-    /// What the file holds; known once its end has been read.
+    /// Returns the summary, once the whole file has been read.
     pub(super) const fn summary(&self) -> Option<&Summary> {
         self.summary.as_ref()
     }
 
-    /// The next record, or `None` after the last line, which is right then.
+    /// Returns the next record, or `None` after verifying the last line.
     pub(super) fn next(&mut self) -> Result<Option<(StoreKey, Versioned)>, BackupError> {
         if self.summary.is_some() {
             return Ok(None);
@@ -331,7 +331,7 @@ impl<R: BufRead> Reader<R> {
         Ok(())
     }
 
-    /// The next line, with its end.
+    /// Reads the next line, including its line break.
     fn next_line(&mut self) -> Result<Vec<u8>, BackupError> {
         let mut line = Vec::new();
         let limit = MAX_LINE_BYTES as u64;
@@ -360,7 +360,7 @@ pub fn verify(path: &Path) -> Result<Summary, BackupError> {
     read_to_end(Reader::open(path)?)
 }
 
-/// The same for a file in memory.
+/// Like [`verify`], for a file in memory.
 #[cfg(feature = "testing")]
 pub(crate) fn verify_bytes(bytes: &[u8]) -> Result<Summary, BackupError> {
     read_to_end(Reader::new(Path::new("input"), bytes)?)

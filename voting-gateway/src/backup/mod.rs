@@ -1,28 +1,27 @@
-//! Backups of what only the store owns: accounts, rolls, who runs which election, and who was sent which mail.
+//! Backups of the data that only the store holds: accounts, rolls, teams and mail delivery records.
 //!
 //! ```text
 //!  create:   store ──▶ accounts, mails, rolls, teams ──▶ temporary file ──▶ fsync ──▶ FILE
-//!  restore:  FILE ──▶ checked to its last byte ──▶ what is absent ──▶ store ──▶ voters counted anew
-//!  schedule: every few hours one more FILE, then the oldest beyond some are deleted
+//!  restore:  FILE ──▶ verify all of it ──▶ write missing values ──▶ recompute the rolls' totals
+//!  schedule: create a FILE at each interval, then delete the oldest
 //! ```
 //!
-//! What else there is needs none: the ledgers are each other's copies, read models follow from them, and ballots in the
-//! queue are sent again.
+//! Nothing else needs a backup: the ledgers replicate each other, and clients resend queued ballots.
 //!
 //! | key of the class `account` | in a backup |
 //! |---|---|
 //! | `accounts:H` `user:…` | yes |
-//! | `roll:E:H` `voter:…` | yes, drafts included |
-//! | `roll:E:H` `letters` | yes: whose letter is out |
-//! | `roll:E:H` `count` | no: counted anew, so that it agrees with the voters who are there |
-//! | `rolls` `election:E` | no: follows from the rolls |
-//! | `teams` `election:E` | yes: who runs the election |
-//! | `mail:E` `mailing:…`, `voter:…`, `settings`, `mail` `told:E` | yes: whoever got a mail gets it no second time |
-//! | `mail:E` and `mail`, what else there is | no: mails that wait, which may have gone out since |
+//! | `roll:E:H` `voter:…` | yes, including drafts |
+//! | `roll:E:H` `letters` | yes: the letters that were sent |
+//! | `roll:E:H` `count` | no: recomputed from the voters |
+//! | `rolls` `election:E` | no: derived from the rolls |
+//! | `teams` `election:E` | yes |
+//! | `mail:E` `mailing:…`, `voter:…`, `settings`, `mail` `told:E` | yes, so that nobody gets a mail twice |
+//! | other keys of `mail:E` and `mail` | no: queued mails may have been sent since |
 //! | `session:…`, `access:…` | no: people sign in again, and a stolen backup opens no session |
 //!
-//! A backup is no snapshot: what is added while it is made may be in it or not. Each value in it is whole.
-//! Its checksum guards against accidents, not against whoever can write the file: keep backups like keys.
+//! A backup is not a snapshot: it may miss concurrent writes, although each value is complete. Its checksum detects accidents,
+//! not tampering, so protect backups like keys.
 
 mod create;
 mod file;
@@ -48,37 +47,37 @@ pub(crate) use file::verify_bytes;
 pub use file::{FORMAT, VERSION, verify};
 pub use restore::{Options, Restored, restore};
 
-/// Whose backup it is, and of when.
+/// The network and the time that a backup belongs to.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct About {
     /// Name of the network.
     pub network: String,
     /// Digest of its genesis: a backup is restored into this network only.
     pub genesis: Digest,
-    /// When it was begun.
+    /// When the backup started.
     pub created_at: Timestamp,
-    /// Height of the ledger at that time, where it was known; for people.
+    /// The ledger's height at that time, if known. For information only.
     pub height: Option<Height>,
 }
 
-/// What a backup holds.
+/// A summary of a backup's contents.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Summary {
     /// Name of the network.
     pub network: String,
     /// Digest of its genesis.
     pub genesis: Digest,
-    /// When it was begun.
+    /// When the backup started.
     pub created_at: Timestamp,
-    /// Height of the ledger at that time, where it was known.
+    /// The ledger's height at that time, if known.
     pub height: Option<Height>,
-    /// Accounts in it.
+    /// Number of accounts.
     pub accounts: u64,
-    /// Elections with voters in it.
+    /// Number of elections with voters.
     pub rolls: u64,
     /// Voters on all rolls.
     pub voters: u64,
-    /// Mailings to voters in it.
+    /// Number of mailings.
     pub mailings: u64,
     /// Length of the file.
     pub bytes: u64,
@@ -86,34 +85,34 @@ pub struct Summary {
     pub sha256: String,
 }
 
-/// Why a backup was not made, read or restored.
+/// The reason why a backup could not be created, read or restored.
 #[derive(Debug, Error)]
 #[non_exhaustive]
 pub enum BackupError {
     /// A file or folder cannot be read or written.
     #[error("{path}: {source}")]
     File {
-        /// Which one.
+        /// The file or folder.
         path: PathBuf,
-        /// What the system says.
+        /// The I/O error.
         source: io::Error,
     },
-    /// There is a file of that name; it is left as it is.
+    /// The file already exists, and was not changed.
     #[error("{path} exists already")]
     Exists {
-        /// Which one.
+        /// The file.
         path: PathBuf,
     },
-    /// The file is something else.
+    /// The file is not a backup.
     #[error("{path}: line 1 is not that of a backup")]
     NotABackup {
-        /// Which one.
+        /// The file.
         path: PathBuf,
     },
-    /// A backup that this program is too old or too new for.
+    /// This program does not support the backup's format version.
     #[error("{path}: line 1 says version {found} of the format; this program reads versions up to {VERSION}")]
     Version {
-        /// Which one.
+        /// The file.
         path: PathBuf,
         /// Its version.
         found: u64,
@@ -121,60 +120,60 @@ pub enum BackupError {
     /// A backup of another network.
     #[error("{path}: line 1 names the network `{network}` with genesis {found}; this network's is {expected}")]
     OtherNetwork {
-        /// Which one.
+        /// The file.
         path: PathBuf,
-        /// Name of the network it is of.
+        /// The name of the backup's network.
         network: String,
         /// Digest of that network's genesis.
         found: Digest,
         /// Digest of this network's genesis.
         expected: Digest,
     },
-    /// A line that does not belong into a backup.
+    /// A line is invalid.
     #[error("{path}: line {line}: {reason}")]
     Line {
-        /// Which file.
+        /// The file.
         path: PathBuf,
-        /// Which line, from 1.
+        /// The line number, from 1.
         line: u64,
-        /// What is wrong with it.
+        /// A description of the error.
         reason: String,
     },
     /// The last line is missing: the file was cut off.
     #[error("{path}: the file ends after line {line}, without the line that ends a backup")]
     Truncated {
-        /// Which file.
+        /// The file.
         path: PathBuf,
-        /// The last line there is; 0 if it is empty.
+        /// The number of the last complete line, or 0.
         line: u64,
     },
-    /// The file is not what was written.
+    /// The checksum does not match.
     #[error("{path}: line {line} states the checksum {stated}, the lines before it have {actual}")]
     Checksum {
-        /// Which file.
+        /// The file.
         path: PathBuf,
         /// The last line.
         line: u64,
-        /// What it says.
+        /// The checksum in the last line.
         stated: String,
-        /// What the file has.
+        /// The computed checksum.
         actual: String,
     },
-    /// The file is another than the one that was checked a moment ago.
+    /// The file changed between verification and restore.
     #[error("{path} was changed while it was restored")]
     Changed {
-        /// Which file.
+        /// The file.
         path: PathBuf,
     },
     /// The store failed.
     #[error(transparent)]
     Store(#[from] StoreError),
-    /// Others write the same key all the time.
+    /// Every attempt to write a key conflicted with another writer.
     #[error("{key} was changed by others {attempts} times in a row")]
     Busy {
-        /// Which key.
+        /// The key.
         key: StoreKey,
-        /// How often it was tried.
+        /// The number of attempts.
         attempts: u32,
     },
 }
@@ -186,7 +185,7 @@ impl BackupError {
     }
 }
 
-/// What is kept in backups.
+/// The kinds of record in a backup.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Kept {
     Account,
@@ -195,11 +194,11 @@ enum Kept {
     Letters(ElectionId),
     Team,
     Mailing,
-    /// What belongs to a mailing.
+    /// A delivery record or a mail setting.
     Mail,
 }
 
-/// What a key stands for, if it belongs into a backup.
+/// Classifies a key. Returns `None` if it does not belong in a backup.
 fn kept(tag: &str, path: &str) -> Option<Kept> {
     if tag == people::TAG {
         return people::parse_path(path).map(|_| Kept::Team);
@@ -225,7 +224,7 @@ fn is_digit(byte: u8) -> bool {
     BUCKETS.as_bytes().contains(&byte)
 }
 
-/// Runs what waits for the disk where it may wait.
+/// Runs disk I/O on a blocking thread.
 async fn blocking<T: Send + 'static>(
     path: &Path,
     run: impl FnOnce() -> Result<T, BackupError> + Send + 'static,

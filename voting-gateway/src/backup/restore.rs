@@ -1,7 +1,7 @@
-//! Restoring a backup: only what is absent, unless told otherwise; never deleting anything.
+//! Restores a backup. By default it writes only missing values, and it never deletes any.
 //!
-//! The file is read twice: once to its last byte before anything is written, and once to write. Each write is one
-//! atomic batch on conditions, so an interrupted restore is completed by repeating it, and gateways may serve meanwhile.
+//! The file is read twice: first to verify it, then to write. Each write is an atomic, conditional batch, so gateways can keep
+//! running, and repeating an interrupted restore completes it.
 
 use std::path::Path;
 
@@ -20,19 +20,19 @@ use crate::roll::{self, BUCKETS};
 const VALUES_PER_WRITE: usize = 200;
 /// Bytes in one write, the last value excepted.
 const BYTES_PER_WRITE: usize = 1024 * 1024;
-/// How often a write is tried anew because somebody else changed the same keys; each time they made progress.
+/// Attempts to write a batch that conflicts with other writers.
 const ATTEMPTS: u32 = 20;
 
-/// How to restore.
+/// The options of a restore.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Options {
-    /// Whether values of the backup take the place of others; else what is there is kept.
+    /// Whether the backup's values replace different values in the store.
     pub overwrite: bool,
-    /// Whether to write nothing and only tell.
+    /// Whether to report the changes without writing them.
     pub dry_run: bool,
 }
 
-/// What a restore did, or would do.
+/// The changes that a restore made, or that a dry run would make.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize)]
 pub struct Restored {
     /// Values that were absent and were written.
@@ -43,16 +43,15 @@ pub struct Restored {
     pub present_other: u64,
     /// Values that were there with other content and were replaced.
     pub overwritten: u64,
-    /// Parts of rolls, of 16 each, whose number of voters had to be corrected.
+    /// Buckets whose stored number of voters was corrected. Each roll has 16.
     pub counts_corrected: u64,
 }
 
-/// Checks a whole backup, then writes what is absent. Voters are counted anew, so that the number on a roll is that
-/// of the voters who are there. Repeating it changes nothing more.
+/// Verifies a backup, writes the missing values, and recomputes the rolls' totals. Idempotent.
 ///
 /// # Errors
-/// Whatever [`verify`] finds, or [`BackupError::OtherNetwork`], before anything is written; then [`BackupError::Store`],
-/// after which repeating it goes on.
+/// Before any write: the errors of [`verify`], or [`BackupError::OtherNetwork`]. Later: [`BackupError::Store`], after which
+/// calling again resumes.
 pub async fn restore(store: &dyn Store, path: &Path, genesis: Digest, options: Options) -> Result<Restored, BackupError> {
     let file = path.to_owned();
     let checked = blocking(path, move || verify(&file)).await?;
@@ -60,7 +59,7 @@ pub async fn restore(store: &dyn Store, path: &Path, genesis: Digest, options: O
         let path = path.to_owned();
         return Err(BackupError::OtherNetwork { path, network: checked.network, found: checked.genesis, expected: genesis });
     }
-    // What is read now is in the system's cache since it was checked: no reason to leave this thread.
+    // Verification left the file in the page cache, so this needs no blocking thread.
     let mut reader = Reader::open(path)?;
     let made = checked.created_at;
     let mut restoring = Restoring { store, options, made, done: Restored::default(), group: Vec::new(), roll: None };
@@ -114,11 +113,11 @@ impl Restoring<'_> {
             self.enter(roll).await?;
         }
         self.group.push((key, value));
-        // Written apart from the voters, who are counted.
+        // Letter marks get their own batch, so that they do not add to the number of voters.
         if matches!(kept, Some(Kept::Letters(_))) { self.write().await } else { Ok(()) }
     }
 
-    /// Leaves the roll at hand, whose voters are all there now, for the next one.
+    /// Finishes the current roll and starts the next one.
     async fn enter(&mut self, election: Option<ElectionId>) -> Result<(), BackupError> {
         if self.roll.as_ref().map(|roll| roll.election) == election {
             return Ok(());
@@ -145,7 +144,7 @@ impl Restoring<'_> {
         }
     }
 
-    /// Writes the group as one batch; tries anew when somebody else was faster.
+    /// Writes the group as one batch, and retries on conflict.
     async fn write(&mut self) -> Result<(), BackupError> {
         let group = std::mem::take(&mut self.group);
         let Some((first, _)) = group.first() else { return Ok(()) };
@@ -181,7 +180,7 @@ impl Restoring<'_> {
     }
 }
 
-/// What to write, given what is there.
+/// Returns the writes that a group needs, given the store's current values.
 fn decide(group: &[(StoreKey, Versioned)], present: &[Option<Versioned>], overwrite: bool) -> (Vec<Op>, Restored) {
     let (mut ops, mut done) = (Vec::new(), Restored::default());
     for ((key, wanted), present) in group.iter().zip(present) {

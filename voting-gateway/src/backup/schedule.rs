@@ -1,8 +1,7 @@
-//! Backups at regular times, made by whichever gateway runs the schedule of elections.
+//! Periodic backups, made by the gateway that runs the scheduler.
 //!
-//! What is due follows from the files in the folder and the clock: nothing is remembered, so that a restart or another
-//! leader on the same folder makes no backup too many. A failure is logged and counted, and tried again later; it never
-//! takes the gateway out of service.
+//! The files in the folder and the clock determine whether one is due, so a restart or a new leader makes no extra backup. A
+//! failure is logged, added to the metrics and retried. It never stops the gateway.
 
 use std::fs;
 use std::io;
@@ -19,7 +18,7 @@ use super::file::Reader;
 use super::{About, BackupError, Summary, blocking, create};
 use crate::state::GatewayState;
 
-/// How often the clock is looked at: a backup may be late by this much.
+/// How often to check whether a backup is due.
 const TICK: Duration = Duration::from_secs(30);
 /// Time from a first failure to the next attempt; it doubles with each further failure.
 const RETRY_FIRST: Duration = Duration::from_secs(60);
@@ -29,7 +28,7 @@ const RETRY_MAX: Duration = Duration::from_secs(3_600);
 const GENESIS_DIGITS: usize = 8;
 const ENDING: &str = ".backup";
 
-/// Where and how often to make backups.
+/// The folder, interval and retention of periodic backups.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Plan {
     /// The folder; made if it is missing.
@@ -58,21 +57,20 @@ pub async fn run(state: GatewayState, plan: Plan, mut stop: watch::Receiver<bool
             tokio::time::sleep(TICK).await;
         };
         tokio::select! {
-            () = step => {} // dropped half-way it leaves no file behind
+            () = step => {} // a cancelled backup leaves no file behind
             _ = stop.wait_for(|stop| *stop) => return,
         }
     }
 }
 
 impl Schedule {
-    /// Nothing has failed yet.
+    /// Creates a schedule for `plan`.
     #[must_use]
     pub const fn new(plan: Plan) -> Self {
         Self { plan, failures: 0, not_before: Duration::ZERO }
     }
 
-    /// Makes a backup if one is due, then deletes the oldest beyond those to be kept. Returns what came of it, or
-    /// `None` if none was due.
+    /// Makes a backup if one is due, then deletes the oldest surplus ones. Returns `None` if none was due.
     pub async fn look(&mut self, state: &GatewayState) -> Option<Result<Summary, BackupError>> {
         let clock = &state.backend().clock;
         if clock.monotonic() < self.not_before {
@@ -102,7 +100,7 @@ impl Schedule {
             make_folder(&folder).and_then(|()| backups_in(&folder, genesis)).map_err(BackupError::file(&folder))
         })
         .await?;
-        // A date to come was written by a clock that was wrong: it says nothing about when the last one was made.
+        // Ignore future dates, which come from a wrong clock.
         let newest = present.iter().map(|(at, _)| *at).rfind(|at| *at <= now);
         if let Some(newest) = newest {
             shown_as_last(newest);
@@ -125,7 +123,7 @@ impl Schedule {
     }
 }
 
-/// For alarms: `time() - max(backup_last_success_timestamp_seconds)` over all gateways.
+/// Sets the gauge for alerts: `time() - max(backup_last_success_timestamp_seconds)` over all gateways.
 #[allow(clippy::cast_precision_loss, reason = "milliseconds of this age fit")]
 fn shown_as_last(at: Timestamp) {
     metrics::gauge!("backup_last_success_timestamp_seconds").set(at.as_millis() as f64 / 1_000.0);
@@ -146,7 +144,7 @@ fn name_of(genesis: Digest, at: Timestamp) -> String {
     format!("{}{}{ENDING}", prefix_of(genesis), seconds.to_string().replace(['-', ':'], ""))
 }
 
-/// When a file of this name was begun, if it is one of ours.
+/// Parses the time in the file name of one of this network's backups.
 fn time_of(genesis: Digest, name: &str) -> Option<Timestamp> {
     let text = name.strip_prefix(&prefix_of(genesis))?.strip_suffix(ENDING)?;
     let (date, time) = text.split_once('T')?;
@@ -164,7 +162,7 @@ fn make_folder(folder: &Path) -> io::Result<()> {
     builder.create(folder)
 }
 
-/// Backups of this network in a folder, oldest first: files with a name of ours whose first line says the same.
+/// Lists this network's backups in a folder, oldest first. Both the name and the header must match.
 fn backups_in(folder: &Path, genesis: Digest) -> io::Result<Vec<(Timestamp, PathBuf)>> {
     let mut found = Vec::new();
     for entry in fs::read_dir(folder)? {

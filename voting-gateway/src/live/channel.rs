@@ -1,44 +1,44 @@
-//! What a client can ask to be told of.
+//! The channels that clients subscribe to.
 
 use std::fmt;
 
 use voting_core::ids::{BallotHash, ElectionId};
 
-/// Something that changes, and that clients follow.
+/// A stream of updates on one subject.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub(super) enum Channel {
-    /// All elections, with the drafts that somebody sees.
+    /// The list of elections, including the given drafts.
     Elections { drafts: Drafts },
     /// One election.
     Election(ElectionId, Aspect),
     /// An account's own votes, by the account's id.
     Me(String),
-    /// A ballot on its way, by its hash.
+    /// The progress of a ballot, by its hash.
     Ballot(BallotHash),
     /// The network.
     Network,
 }
 
-/// Which drafts somebody sees.
+/// The drafts that a viewer may see.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
 pub(crate) enum Drafts {
     /// None.
     #[default]
     None,
-    /// All: an administrator's.
+    /// All drafts, for an administrator.
     All,
     /// Those that an organiser runs, by the id of the account.
     Of(String),
 }
 
-/// What of an election.
+/// The part of an election that a channel covers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub(super) enum Aspect {
     /// Phase and certified keys.
     Status,
     /// How many have voted.
     Turnout,
-    /// The running count and the result.
+    /// The running tally and the result.
     Results,
     /// Ballots, by their codes.
     Board,
@@ -59,13 +59,14 @@ impl Aspect {
 }
 
 impl Channel {
-    /// Whether what it tells stands in the ledger, so that any gateway can go on with it. Of the others this gateway finds
-    /// out by asking, and their positions mean something on one connection only.
+    /// Whether the channel derives from the ledger, so that a client can resume it on any gateway.
+    ///
+    /// The other channels are polled, and their positions are valid on one connection only.
     pub(super) const fn is_ledger(&self) -> bool {
         !matches!(self, Self::Ballot(_) | Self::Network)
     }
 
-    /// The channel that a viewer means by a name: the account's id, and which drafts it sees.
+    /// Parses a channel name for a viewer with this account id and these drafts.
     pub(super) fn parse(name: &str, account: Option<&str>, drafts: Drafts) -> Result<Self, ChannelError> {
         match name {
             "elections" => return Ok(Self::Elections { drafts }),
@@ -99,7 +100,7 @@ impl fmt::Display for Channel {
     }
 }
 
-/// Why a name is no channel for a viewer.
+/// The reason why a channel name is refused.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum ChannelError {
     Unknown,

@@ -1,4 +1,4 @@
-//! One socket: its beginning, its session, its subscriptions, its end.
+//! The task of one WebSocket: handshake, session, subscriptions and close.
 
 use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
@@ -27,25 +27,25 @@ use crate::places::Place;
 use crate::problem::Problem;
 use crate::state::{Caller, GatewayState};
 
-/// The first frame must come within this.
+/// Timeout for a client's first frame.
 const HELLO_WITHIN: Duration = Duration::from_secs(5);
 /// Time between two pings.
 const PING_EVERY: Duration = Duration::from_secs(15);
-/// A client that is not heard of for so long is gone.
+/// A client that sends nothing for this long is disconnected.
 const SILENCE_MAX: Duration = Duration::from_secs(40);
-/// A frame that is not taken within this ends the connection.
+/// Timeout for sending one frame to a client.
 const SEND_WITHIN: Duration = Duration::from_secs(10);
-/// What is left of a connection that ends gets this long.
+/// Timeout for the closing handshake.
 const CLOSE_WITHIN: Duration = Duration::from_secs(2);
-/// How often it is looked at whether a session still lives: sessions end everywhere within five seconds.
+/// How often to revalidate the session, so that signing out takes effect within five seconds.
 const SESSION_EVERY: Duration = Duration::from_secs(4);
-/// How long before a token ends its client is told.
+/// How early to warn a client that its token expires.
 const EXPIRES_SOON: Duration = Duration::from_secs(60);
 /// Frames a client may send in a second.
 const FRAMES_PER_SECOND: u32 = 20;
-/// Ballots that are read up in the ledger for a client that returns; who has missed more starts anew.
+/// Maximum number of ballots replayed to a reconnecting client. If it has missed more, it gets a reset.
 const REPLAY_MAX: usize = 1_000;
-/// Ballots in one frame of those.
+/// Ballots per replayed frame.
 const REPLAY_FRAME: usize = 250;
 
 /// Close codes of docs/websocket.md.
@@ -65,7 +65,7 @@ const MAX_REASON_BYTES: usize = 123;
 enum End {
     /// Closed with a code and a reason.
     Close(u16, String),
-    /// The client has closed, and waits for the answer to that.
+    /// The client sent a close frame and awaits ours.
     Left,
     /// The client is gone.
     Gone,
@@ -85,7 +85,7 @@ impl End {
     }
 }
 
-/// The session that a socket speaks for.
+/// The session that a socket is authenticated with.
 struct Session {
     token: String,
     /// Id of the account.
@@ -100,11 +100,11 @@ struct Connection {
     socket: WebSocketStream,
     client: ClientId,
     viewer: Viewer,
-    /// Elections that they run, where those are not all.
+    /// The elections that the viewer runs as an organiser.
     own: BTreeSet<ElectionId>,
     session: Option<Session>,
     heard: Instant,
-    /// Start of the present second of the client's, and its frames in it.
+    /// The start of the current one-second window, and the frames received in it.
     frames: (Instant, u32),
 }
 
@@ -125,7 +125,7 @@ pub(super) async fn serve(state: GatewayState, hub: mpsc::Sender<Command>, socke
     drop(place);
 }
 
-/// Ends once both sides have said so (RFC 6455, section 5.5.1).
+/// Performs the closing handshake (RFC 6455, section 5.5.1).
 async fn close(socket: &mut WebSocketStream, end: End) {
     match end {
         End::Close(code, mut reason) => {
@@ -134,7 +134,7 @@ async fn close(socket: &mut WebSocketStream, end: End) {
                 return;
             }
         }
-        // The library has the answer ready, and sends it with the next read.
+        // The library has queued the reply, and sends it with the next read.
         End::Left => {}
         End::Gone => return,
     }
@@ -231,7 +231,7 @@ impl Connection {
         self.send(&welcome).await
     }
 
-    /// Tells that the token ends soon, and ends with it.
+    /// Warns the client before its token expires, and ends the connection when it has.
     async fn look_at_token(&mut self) -> Result<(), End> {
         let now = self.state.backend.clock.now();
         let Some(session) = &mut self.session else { return Ok(()) };
@@ -246,7 +246,7 @@ impl Connection {
         self.send(&frame::token_expiring(left / 1_000)).await
     }
 
-    /// Ends with the session. While sessions cannot be looked up the token's own end bounds what is seen.
+    /// Ends the connection if its session has ended. While the store is down, only the token's expiry applies.
     async fn look_at_session(&mut self) -> Result<(), End> {
         let Some(session) = &self.session else { return Ok(()) };
         let account = match self.state.holder(&session.token).await {
@@ -316,7 +316,7 @@ impl Connection {
         }
     }
 
-    /// Follows a channel, from where the client is if that can be.
+    /// Subscribes to a channel, resuming after the client's position if possible.
     async fn begin(&mut self, name: &str, after: Option<&str>) -> Result<Result<(), LiveError>, End> {
         let channel = match self.channel(name) {
             Ok(channel) => channel,
@@ -347,10 +347,10 @@ impl Connection {
         Ok(Ok(()))
     }
 
-    /// The ballots after a position and up to another, unless they are too many to send one after the other.
+    /// Returns the ballots between two positions, or `None` if there are too many to replay.
     async fn missed(&mut self, election: ElectionId, after: Position, until: Position) -> Option<Vec<(Position, BallotEvent)>> {
         if after >= until {
-            return Some(Vec::new()); // this gateway is not further; what follows comes by itself
+            return Some(Vec::new()); // the client is not behind this gateway
         }
         if until.height.0 - after.height.0 > MAX_BLOCKS {
             return None;
@@ -376,7 +376,7 @@ impl Connection {
         while after < until {
             let (chunk, later) = rest.split_at(REPLAY_FRAME.min(rest.len()));
             rest = later;
-            // The last frame reaches to where what comes by itself begins, even if there is nothing in it.
+            // The last frame, even if empty, must end where the hub's frames begin.
             let position = chunk.last().filter(|_| !later.is_empty()).map_or(until, |(position, _)| *position);
             let items = news::ballots(chunk.iter().map(|(_, ballot)| ballot));
             let frame = frame::event(name, after, position, "ballots", &serde_json::json!({"ballots": items}));
@@ -406,7 +406,7 @@ impl Connection {
     }
 }
 
-/// The elections that an organiser runs.
+/// Returns the elections that an organiser runs.
 async fn run_by(state: &GatewayState, account: &Account) -> Result<BTreeSet<ElectionId>, Problem> {
     if account.roles.contains(&Role::Organiser) {
         state.teams.look(state.backend.store.as_ref()).await?;
@@ -414,7 +414,7 @@ async fn run_by(state: &GatewayState, account: &Account) -> Result<BTreeSet<Elec
     Ok(state.teams.of(account))
 }
 
-/// What it means that no text has come.
+/// Maps an unexpected read result to the reason for ending the connection.
 fn end_of(message: Option<std::io::Result<Message>>) -> End {
     match message {
         Some(Ok(Message::Close(_))) => End::Left,

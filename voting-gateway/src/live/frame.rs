@@ -1,4 +1,4 @@
-//! Frames, as docs/websocket.md describes them.
+//! Parses and builds the frames that docs/websocket.md defines.
 
 use std::collections::BTreeMap;
 
@@ -10,10 +10,10 @@ use crate::events;
 
 /// Version of the protocol.
 const VERSION: u64 = 1;
-/// Longest id a client may give.
+/// Maximum length of the `id` in a client's frame.
 pub(super) const MAX_ID_BYTES: usize = 64;
 
-/// What a client says.
+/// A frame from a client.
 #[derive(Debug, PartialEq, Eq, Deserialize)]
 #[serde(tag = "t", rename_all = "lowercase")]
 pub(super) enum FromClient {
@@ -21,20 +21,20 @@ pub(super) enum FromClient {
     Hello {
         /// An access token.
         token: Option<String>,
-        /// Channels to go on with, and after which positions.
+        /// The channels to resume, each with the last position received.
         #[serde(default)]
         resume: BTreeMap<String, String>,
     },
-    /// Send this channel.
+    /// Subscribes to a channel.
     Subscribe {
-        /// The client's word for this frame.
+        /// An id that an error frame echoes.
         id: String,
         /// The channel.
         ch: String,
-        /// The position the client has.
+        /// The last position received.
         after: Option<String>,
     },
-    /// No more of it.
+    /// Ends a subscription.
     Unsubscribe {
         /// The channel.
         ch: String,
@@ -49,7 +49,7 @@ pub(super) enum FromClient {
 }
 
 impl FromClient {
-    /// Reads a frame.
+    /// Parses a frame.
     pub(super) fn parse(text: &str) -> Result<Self, String> {
         let value: Value = serde_json::from_str(text).map_err(|error| format!("not JSON: {error}"))?;
         if value.get("v").and_then(Value::as_u64) != Some(VERSION) {
@@ -65,12 +65,12 @@ impl FromClient {
     }
 }
 
-/// Why a frame is refused, which does not end the connection.
+/// An error that refuses one frame and leaves the connection open.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct LiveError {
     pub(super) code: &'static str,
     pub(super) detail: String,
-    /// Whether the same may succeed later.
+    /// Whether a retry may succeed.
     pub(super) retry: bool,
 }
 
@@ -105,7 +105,7 @@ pub(super) fn snapshot(channel: &str, position: Position, data: Value) -> String
     frame("snapshot", json!({"ch": channel, "pos": events::show(position), "data": data}))
 }
 
-/// What happened in a channel after one position and up to another.
+/// Builds an event frame that covers the range from `after` (exclusive) to `position`.
 pub(super) fn event(channel: &str, after: Position, position: Position, kind: &str, data: &Value) -> String {
     let (prev, pos) = (events::show(after), events::show(position));
     frame("event", json!({"ch": channel, "prev": prev, "pos": pos, "type": kind, "data": data}))

@@ -1,4 +1,4 @@
-//! Reads the finalized blocks in order and makes frames of them, each once for all who want it.
+//! The hub turns final blocks into frames. It builds each frame once for all subscribers.
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 use std::sync::{Arc, OnceLock};
@@ -26,33 +26,33 @@ use crate::events::{self, BallotEvent};
 use crate::network;
 use crate::state::{Turnout, is_visible};
 
-/// Frames that may wait for one client.
+/// Maximum number of frames queued for one client.
 pub(super) const QUEUE: usize = 64;
-/// Channels of one client.
+/// Maximum number of subscriptions per client.
 pub(super) const MAX_CHANNELS: usize = 32;
-/// Requests of connections that may wait for the hub.
+/// Capacity of the hub's command queue.
 pub(super) const COMMANDS: usize = 1_024;
 
 /// A client of this gateway.
 pub(super) type ClientId = u64;
 
-/// Why the hub lets a client go.
+/// The reason why the hub disconnects a client.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Farewell {
-    /// It does not take its frames.
+    /// The client's queue is full.
     Slow,
     /// The gateway stops.
     Stopping,
 }
 
-/// Where the hub puts a client's frames; what it leaves behind when it lets the client go.
+/// A client's frame queue, and the cell in which the hub stores its reason for disconnecting.
 #[derive(Debug)]
 pub(super) struct Outbox {
     pub(super) frames: mpsc::Sender<Arc<str>>,
     pub(super) farewell: Arc<OnceLock<Farewell>>,
 }
 
-/// What a connection asks of the hub.
+/// A message to the hub.
 pub(super) enum Command {
     Enter {
         viewer: Viewer,
@@ -62,7 +62,7 @@ pub(super) enum Command {
     Subscribe {
         client: ClientId,
         channel: Channel,
-        /// How things are, for a channel that does not follow from the ledger.
+        /// The snapshot, for a channel that does not derive from the ledger.
         looked_up: Option<Value>,
         reply: oneshot::Sender<Result<Beginning, LiveError>>,
     },
@@ -73,17 +73,17 @@ pub(super) enum Command {
     Leave {
         client: ClientId,
     },
-    /// The client sees other drafts than before.
+    /// The set of drafts that the client may see has changed.
     Relist {
         client: ClientId,
     },
-    /// How the network is.
+    /// A new network status.
     Network(Value),
-    /// How far ballots on their way are.
+    /// The progress of pending ballots.
     Ballots(Vec<(BallotHash, Value)>),
 }
 
-/// Where a subscription begins: frames from after `position` on come by themselves.
+/// The start of a subscription. The hub sends all frames after `position`.
 #[derive(Debug)]
 pub(super) struct Beginning {
     pub(super) position: Position,
@@ -96,32 +96,32 @@ struct Client {
     channels: HashSet<Channel>,
 }
 
-/// What somebody wants to know that does not follow from the ledger.
+/// Tells the polling tasks which data has subscribers.
 #[derive(Debug)]
 struct Wanted {
     network: watch::Sender<bool>,
     ballots: watch::Sender<BTreeSet<BallotHash>>,
 }
 
-/// What others find out for the hub, while somebody wants to know.
+/// The polling tasks' end of [`Wanted`].
 pub(super) struct Questions {
     pub(super) network: watch::Receiver<bool>,
     pub(super) ballots: watch::Receiver<BTreeSet<BallotHash>>,
 }
 
-/// The hub's own world; nobody else touches it.
+/// The hub's state, owned by its task.
 pub(super) struct Hub {
     secret: [u8; 32],
     clients: HashMap<ClientId, Client>,
     next_client: ClientId,
     topics: HashMap<Channel, Topic>,
-    /// The lists of elections that somebody follows.
+    /// The election lists that have subscribers.
     lists: HashSet<Drafts>,
-    /// Whose votes somebody wants to hear of: pseudonyms of the accounts with a `me` channel.
+    /// Account ids by pseudonym, for the accounts that subscribe to `me`.
     accounts: HashMap<Pseudonym, String>,
     state: LedgerState,
     head: Position,
-    /// Counts what is sent of that which has no places in the ledger.
+    /// The sequence number of frames that have no ledger position.
     unplaced: u32,
     wanted: Wanted,
     newest: Option<Arc<Committed>>,
@@ -147,7 +147,7 @@ impl Hub {
         (hub, questions)
     }
 
-    /// Runs until nobody can ask any more, or until told to stop.
+    /// Runs until all command senders are dropped or `stop` becomes true.
     pub(super) async fn run(
         mut self,
         replica: Arc<Replica>,
@@ -184,7 +184,7 @@ impl Hub {
         }
     }
 
-    /// Takes the replica's state as it is, and finds out what its last block ends with.
+    /// Adopts the replica's current state and the position of its last entry.
     async fn start_from(&mut self, replica: &Replica, ledger: &dyn Ledger) {
         self.state = replica.state();
         let height = self.state.height();
@@ -193,7 +193,7 @@ impl Hub {
             Some(committed) => Some(committed.block.block.header.entries),
             None => ledger.block(height).await.ok().flatten().map(|finalized| finalized.block.header.entries),
         };
-        // A block that cannot be read now ends at its highest possible place: nothing of it is sent twice.
+        // If the block is unreadable, assume the highest index, so that none of its entries is sent twice.
         let index = if height == Height(0) { 0 } else { entries.map_or(u32::MAX, |entries| entries.saturating_sub(1)) };
         self.head = Position { height, index };
     }
@@ -205,11 +205,11 @@ impl Hub {
                 let client = self.next_client;
                 self.clients.insert(client, Client { outbox, viewer, channels: HashSet::new() });
                 if reply.send(client).is_err() {
-                    self.leave(client); // gone before it was in
+                    self.leave(client); // the connection has already closed
                 }
             }
             Command::Subscribe { client, channel, looked_up, reply } => {
-                let _ = reply.send(self.subscribe(client, channel, looked_up)); // it may be gone
+                let _ = reply.send(self.subscribe(client, channel, looked_up)); // the connection may have closed
             }
             Command::Unsubscribe { client, channel } => self.unsubscribe(client, &channel),
             Command::Leave { client } => self.leave(client),
@@ -220,7 +220,7 @@ impl Hub {
     }
 
     fn subscribe(&mut self, id: ClientId, channel: Channel, looked_up: Option<Value>) -> Result<Beginning, LiveError> {
-        // What waits to be sent is in the snapshot: it goes to those who were there before.
+        // The snapshot includes the pending changes, so send those to the existing subscribers first.
         self.flush(&channel, Instant::now());
         let client = self.clients.get_mut(&id).ok_or_else(|| LiveError::for_now("unavailable", "connect again"))?;
         if client.channels.len() >= MAX_CHANNELS && !client.channels.contains(&channel) {
@@ -313,11 +313,11 @@ impl Hub {
         self.clients.remove(&id);
     }
 
-    /// A block became final: notes what has changed, and sends what does not wait.
+    /// Handles a final block: sends urgent events, and queues the others for coalescing.
     fn block(&mut self, committed: Arc<Committed>) {
         let header = &committed.block.block.header;
         if header.height <= self.state.height() {
-            return; // already in what we started from
+            return; // the initial state includes this block
         }
         self.state = committed.state.clone();
         let at = header.timestamp;
@@ -372,7 +372,7 @@ impl Hub {
         }
     }
 
-    /// The lists on which an election stands, or stood until now.
+    /// Returns the subscribed lists that show this election, or did until now.
     fn lists_with(&self, election: &ElectionState) -> Vec<Channel> {
         let lists = self.lists.iter().map(|drafts| Channel::Elections { drafts: drafts.clone() });
         let runs = |list: &Channel| {
@@ -382,7 +382,7 @@ impl Hub {
         lists.filter(|list| is_visible(election, false) || runs(list)).collect()
     }
 
-    /// An election's figures have changed.
+    /// Marks an election's figures as changed.
     fn touch(&mut self, election: &ElectionState, position: Position) {
         let id = election.id();
         let own = [Aspect::Turnout, Aspect::Results].map(|aspect| Channel::Election(id, aspect));
@@ -423,7 +423,7 @@ impl Hub {
         }
     }
 
-    /// Sends what does not wait for other changes. What has waited goes before it, so that positions only rise.
+    /// Sends an event at once. Flushes pending changes first, so that positions only increase.
     fn send(&mut self, channel: &Channel, position: Position, kind: &str, data: &Value) {
         if !self.topics.contains_key(channel) {
             return;
@@ -445,7 +445,7 @@ impl Hub {
         }
     }
 
-    /// Sends what has waited in a channel.
+    /// Sends a channel's pending changes.
     fn flush(&mut self, channel: &Channel, now: Instant) {
         let Some(topic) = self.topics.get_mut(channel) else { return };
         if topic.due(now).is_none() {
@@ -493,7 +493,7 @@ impl Hub {
         self.emit(channel, self.unplaced_position(), kind, data);
     }
 
-    /// Makes a frame and hands it to all who follow a channel and may see what is in it.
+    /// Builds a frame and queues it for every subscriber who may see it.
     fn emit(&mut self, channel: &Channel, position: Position, kind: &str, data: &Value) {
         let Some(topic) = self.topics.get_mut(channel) else { return };
         if position <= topic.sent {
@@ -515,7 +515,7 @@ impl Hub {
         match client.outbox.frames.try_send(Arc::clone(text)) {
             Ok(()) => {}
             Err(mpsc::error::TrySendError::Full(_)) => {
-                let _ = client.outbox.farewell.set(Farewell::Slow); // once is enough
+                let _ = client.outbox.farewell.set(Farewell::Slow); // the first reason wins
                 metrics::counter!("live_clients_too_slow_total").increment(1);
                 self.leave(id);
             }
@@ -523,7 +523,7 @@ impl Hub {
         }
     }
 
-    /// After a gap of our own: every follower gets its channels as they are now.
+    /// Sends every subscriber a fresh snapshot, after the hub has missed blocks.
     fn start_anew(&mut self) {
         let channels: Vec<Channel> = self.topics.keys().filter(|channel| channel.is_ledger()).cloned().collect();
         for channel in channels {
@@ -534,7 +534,7 @@ impl Hub {
         }
     }
 
-    /// A client gets its list of elections as it is now.
+    /// Sends a client a fresh list of elections.
     fn relist(&mut self, id: ClientId) {
         let channels = self.clients.get(&id).map(|client| client.channels.clone()).unwrap_or_default();
         for channel in channels.iter().filter(|channel| matches!(channel, Channel::Elections { .. })) {
@@ -550,7 +550,7 @@ impl Hub {
     }
 }
 
-/// Rights can end: they are looked at with every frame.
+/// Whether a viewer may see a channel. Checked for every frame, because permissions can end.
 fn may_see(state: &LedgerState, secret: &[u8; 32], viewer: &Viewer, channel: &Channel) -> bool {
     match channel {
         Channel::Election(id, aspect) => state

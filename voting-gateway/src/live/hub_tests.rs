@@ -1,4 +1,4 @@
-//! What the hub does when it or a client falls behind.
+//! Tests of the hub when it or a client falls behind.
 
 use serde_json::json;
 use voting_cluster::boards::Boards;
@@ -10,7 +10,7 @@ use voting_core::testing::{self, TestChain, definition};
 
 use super::*;
 
-/// A chain with an open election, and a hub that follows it. What is done between two awaits, the hub sees at once.
+/// A chain with an open election, and a hub that follows it. The hub sees all changes between two awaits together.
 struct World {
     chain: TestChain,
     election: ElectionId,

@@ -1,13 +1,12 @@
-//! Live updates over a WebSocket; docs/websocket.md describes every frame.
+//! Live updates over a WebSocket. docs/websocket.md describes every frame.
 //!
 //! ```text
-//!  replica ─ finalized blocks ─▶ hub ─ frames, made once for all ─▶ connection ─▶ client
+//!  replica ─ final blocks ─▶ hub ─ shared frames ─▶ connection ─▶ client
 //! ```
 //!
-//! One task, the hub, reads the finalized blocks in order and knows who wants what. It never waits: a
-//! client that does not take its frames is let go. A connection's task talks to its client and does what takes
-//! time: sessions, and reading up in the ledger what a returning client has missed. Whatever is sent follows from the
-//! ledger, so any gateway can go on where another has stopped.
+//! One task, the hub, reads final blocks in order and tracks the subscriptions. It never waits for a client, and disconnects
+//! those that read too slowly. Each connection has a task for the slow work: checking the session and replaying missed ballots.
+//! Events derive from the ledger, so a client can resume on any gateway.
 
 mod channel;
 mod connection;
@@ -22,7 +21,7 @@ mod viewer;
 pub(crate) use sockets::{Live, upgrade};
 pub(crate) use viewer::Viewer;
 
-/// A frame of a client; panics if a rule is broken.
+/// Fuzzes the parsing of a client's frame. Panics if an invariant fails.
 #[cfg(feature = "testing")]
 pub(crate) fn fuzz(text: &str) {
     use frame::FromClient::{Auth, Hello, Ping, Subscribe, Unsubscribe};

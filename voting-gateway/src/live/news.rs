@@ -1,4 +1,4 @@
-//! What frames carry.
+//! The JSON payloads of snapshots and events.
 
 use poem_openapi::types::ToJSON;
 use serde_json::{Value, json};
@@ -56,7 +56,7 @@ pub(super) fn status(election: &ElectionState) -> Value {
     status
 }
 
-/// Figures, and the time of the block that they are of.
+/// An election's turnout at the block time `at`.
 pub(super) fn turnout(election: &ElectionState, at: Timestamp) -> Value {
     let Turnout { voted, ballots } = Turnout::of(election);
     json!({
@@ -68,7 +68,7 @@ pub(super) fn turnout(election: &ElectionState, at: Timestamp) -> Value {
     })
 }
 
-/// The running count: sums that the ledger keeps with every ballot, so that this costs the same however many there are.
+/// The running tally. The ledger maintains the sums, so the cost does not depend on the number of ballots.
 pub(super) fn tally(election: &ElectionState, at: Timestamp) -> Value {
     let contest = |tally: &ContestTally| {
         json!({
@@ -96,7 +96,7 @@ pub(super) fn phase(election: &ElectionState, phase: Phase, position: Position, 
         "at": at.to_string(),
         "phase": phase,
     });
-    // Those who did not know of it learn what it is.
+    // The election may be new to the subscriber, so describe it.
     if matches!(phase, Phase::Draft | Phase::Scheduled) {
         change["title"] = definition.title.clone().into();
         change["start_date"] = definition.opens_at.to_string().into();
@@ -117,7 +117,7 @@ pub(super) fn own_votes(state: &LedgerState, secret: &[u8; 32], account: &Accoun
     json!({"voted": votes})
 }
 
-/// A ballot of the account's own.
+/// One of the account's own ballots.
 pub(super) fn own_vote(election: &ElectionState, position: Position, at: Timestamp, hash: BallotHash) -> Value {
     json!({
         "election_id": election.id(),
@@ -133,5 +133,5 @@ pub(super) fn certified(election: &ElectionState, position: Position, at: Timest
     json!({"election_id": election.id(), "position": events::show(position), "at": at.to_string(), "count": count})
 }
 
-/// What stands for nothing yet: a chain without blocks.
+/// The position of a chain without blocks.
 pub(super) const NOWHERE: Position = Position { height: voting_core::ids::Height(0), index: 0 };

@@ -1,4 +1,4 @@
-//! How far ballots are that somebody waits for: what they are before they are final.
+//! Polls the progress of pending ballots that have subscribers.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -13,19 +13,19 @@ use voting_core::ids::{AuthorityIndex, BallotHash};
 use super::hub::Command;
 use crate::state::{GatewayState, WeakState};
 
-/// How often it is looked after ballots on their way.
+/// How often to poll.
 const EVERY: Duration = Duration::from_millis(150);
-/// How long authorities are waited for: one that takes longer is counted the next time.
+/// Timeout for the authorities' replies. A slower authority appears in a later poll.
 const PATIENCE: Duration = Duration::from_millis(300);
-/// Ballots whose authorities are asked at a time; the others are told of when they are final.
+/// Maximum number of ballots per inquiry. The others report only their stage.
 const MAX_ASKED: usize = 4 * voting_cluster::MAX_INQUIRY;
 
-/// How far a ballot is, without asking anyone.
+/// Returns a ballot's progress from local data only.
 pub(super) fn now(state: &GatewayState, ballot: BallotHash) -> Value {
     show(state.backend.replica.state().epoch(), ballot, &state.ballot_status(ballot), &[])
 }
 
-/// Finds out how far ballots are while somebody waits for them.
+/// Sends the hub the progress of the subscribed ballots.
 pub(super) async fn tell(state: WeakState, hub: mpsc::WeakSender<Command>, mut wanted: watch::Receiver<BTreeSet<BallotHash>>) {
     let mut tick = interval(EVERY);
     tick.set_missed_tick_behavior(MissedTickBehavior::Delay);

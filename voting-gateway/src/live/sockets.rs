@@ -1,4 +1,4 @@
-//! The way in: who may open a socket, and how many.
+//! The WebSocket upgrade: checks the origin and the limits, and starts the hub.
 
 use std::net::IpAddr;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -20,11 +20,11 @@ use crate::places::Places;
 use crate::problem::Problem;
 use crate::state::{GatewayState, WeakState};
 
-/// Largest frame of a client.
+/// Maximum size of a client's frame.
 const MAX_FRAME_BYTES: usize = 4 * 1024;
-/// What is written for a client before it is asked to take it; larger frames are written whole.
+/// The write buffer is flushed at this size. Larger frames are still written whole.
 const WRITE_BUFFER_BYTES: usize = 4 * 1024;
-/// How often those who follow the network are told how it is.
+/// How often subscribers get the network status.
 const NETWORK_EVERY: Duration = Duration::from_secs(1);
 
 /// A gateway's live updates; the hub starts with the first socket.
@@ -39,13 +39,13 @@ impl Live {
         Self { hub: Mutex::default(), stop: watch::Sender::new(false), sockets: Places::new("live_sockets", max, max_per_address) }
     }
 
-    /// Tells every client that this gateway stops, and waits until they are gone.
+    /// Disconnects every client and waits until all sockets are closed.
     pub(crate) async fn stop(&self) {
         self.stop.send_replace(true);
         let _ = self.sockets.count().wait_for(|open| *open == 0).await; // the sender is ours
     }
 
-    /// The hub, started if it does not run.
+    /// Returns the hub's command queue, and starts the hub if it is not running.
     fn hub(&self, state: &GatewayState) -> mpsc::Sender<Command> {
         let mut hub = self.hub.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(commands) = hub.as_ref().filter(|commands| !commands.is_closed()) {
@@ -62,7 +62,7 @@ impl Live {
     }
 }
 
-/// Finds out how the network is while somebody wants to know.
+/// Sends the hub the network status while it has subscribers.
 async fn tell_of_network(state: WeakState, hub: mpsc::WeakSender<Command>, mut wanted: watch::Receiver<bool>) {
     let mut tick = interval(NETWORK_EVERY);
     tick.set_missed_tick_behavior(MissedTickBehavior::Delay);
@@ -85,7 +85,7 @@ pub(crate) async fn upgrade(state: Data<&GatewayState>, request: &Request, remot
     check_origin(request, &state.config)?;
     let Ok(socket) = WebSocket::from_request(request, &mut RequestBody::default()).await else {
         let problem = Problem::bad_request("not_a_websocket", "this address speaks WebSocket only; see docs/websocket.md");
-        // Who asked for another version learns ours (RFC 6455, section 4.2.2).
+        // Name the supported version (RFC 6455, section 4.2.2).
         return Ok(problem.with_header(SEC_WEBSOCKET_VERSION, "13").into_response());
     };
     let address = remote.0.as_socket_addr().map_or(IpAddr::from([0, 0, 0, 0]), std::net::SocketAddr::ip);
@@ -102,7 +102,7 @@ pub(crate) async fn upgrade(state: Data<&GatewayState>, request: &Request, remot
     Ok(socket.config(config).on_upgrade(serve).into_response())
 }
 
-/// Pages of other origins may not listen in the name of who is signed in; programs send no origin.
+/// Refuses pages from other origins unless the configuration allows them. Other programs send no origin.
 fn check_origin(request: &Request, config: &Config) -> Result<(), Problem> {
     let Some(origin) = request.headers().get(ORIGIN) else { return Ok(()) };
     let origin = origin.to_str().unwrap_or_default();

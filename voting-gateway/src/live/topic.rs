@@ -1,4 +1,4 @@
-//! One channel with its subscribers, and what of it has not been sent yet.
+//! The subscribers and the pending changes of one channel.
 
 use std::collections::{BTreeMap, HashSet};
 use std::time::Duration;
@@ -11,10 +11,10 @@ use voting_core::state::Position;
 use super::hub::ClientId;
 use crate::events::BallotEvent;
 
-/// Changes that follow each other faster are sent together.
+/// Changes within this interval are sent together.
 pub(super) const COALESCE: Duration = Duration::from_millis(250);
 
-/// A channel that somebody follows.
+/// A channel that has subscribers.
 #[derive(Debug)]
 pub(super) struct Topic {
     pub(super) subscribers: HashSet<ClientId>,
@@ -23,14 +23,14 @@ pub(super) struct Topic {
     /// When the last coalesced frame was sent.
     last: Option<Instant>,
     pub(super) pending: Pending,
-    /// What was told last of that which does not follow from the ledger.
+    /// The last progress sent on a ballot's channel.
     pub(super) told: Option<Value>,
 }
 
-/// What is to be sent with the next frame.
+/// Changes that wait for the next frame.
 #[derive(Debug, Default)]
 pub(super) struct Pending {
-    /// Elections whose figures have changed, and where last.
+    /// Elections whose figures have changed, with the position of the last change.
     pub(super) figures: BTreeMap<ElectionId, Position>,
     /// New ballots.
     pub(super) ballots: Vec<(Position, BallotEvent)>,
@@ -45,7 +45,7 @@ impl Pending {
 }
 
 impl Topic {
-    /// A topic of which nothing needs to be sent up to a position.
+    /// Creates a topic that is up to date at `from`.
     pub(super) fn new(from: Position, told: Option<Value>) -> Self {
         Self { subscribers: HashSet::new(), sent: from, last: None, pending: Pending::default(), told }
     }
@@ -58,7 +58,7 @@ impl Topic {
         Some(self.last.map_or(now, |last| last + COALESCE))
     }
 
-    /// What there is to send.
+    /// Takes the pending changes and starts a new interval.
     pub(super) fn take(&mut self, now: Instant) -> Pending {
         self.last = Some(now);
         std::mem::take(&mut self.pending)

@@ -1,4 +1,4 @@
-//! Who looks on, and what they may see.
+//! Read permissions: which drafts, ballots and results a person may see.
 
 use std::sync::Arc;
 
@@ -13,7 +13,7 @@ use crate::disclosure::Disclosure;
 use crate::people::Teams;
 use crate::state::is_visible;
 
-/// Someone at the other end of a socket.
+/// A reader of the API or of live updates, signed in or not.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Viewer {
     account: Option<Account>,
@@ -29,7 +29,7 @@ impl Viewer {
         self.account.as_ref()
     }
 
-    /// Which drafts they see.
+    /// Returns the drafts that they may see.
     pub(crate) fn drafts(&self) -> Drafts {
         match &self.account {
             Some(account) if account.roles.contains(&Role::Admin) => Drafts::All,
@@ -44,13 +44,15 @@ impl Viewer {
         self.account.as_ref().is_some_and(runs)
     }
 
-    /// Whether they may know of an election at all: drafts are for those who run them.
+    /// Whether they may see the election. Only those who run a draft see it.
     pub(crate) fn sees(&self, election: &ElectionState) -> bool {
         is_visible(election, self.runs(election.id()))
     }
 
-    /// Whether they may see the ballots: where they are sealed everyone may, where they are open who may see how it stands. Those
-    /// of a cancelled election stay closed if one could count them, and so do those whose sums would tell too much.
+    /// Whether they may see the ballots.
+    ///
+    /// Open ballots are as visible as the result. Sealed ballots are public, unless the election was cancelled after decryption
+    /// or its tally would reveal individual votes.
     pub(crate) fn sees_ballots(&self, secret: &[u8; 32], election: &ElectionState) -> bool {
         let announced = match election.phase() {
             Phase::Draft | Phase::Ready => false,
@@ -60,9 +62,12 @@ impl Viewer {
         (election.definition().secrecy.trustees().is_some() && announced) || self.sees_results(secret, election)
     }
 
-    /// Whether they may see how it stands: everyone once it is published; before, whom the election names, and where it names nobody, those
-    /// who run it once it is counted. What would tell how single people voted only those see who run it, until they publish it. How a
-    /// sealed election stands nobody may see before it is counted; a cancelled one has no result.
+    /// Whether they may see the tally or the result.
+    ///
+    /// * Nobody sees that of a cancelled election, or of a sealed one before its count.
+    /// * Everyone sees a published result.
+    /// * Until then, only those who run the election see a result that would reveal individual votes.
+    /// * Otherwise the election's [`ResultVisibility`] decides.
     pub(crate) fn sees_results(&self, secret: &[u8; 32], election: &ElectionState) -> bool {
         let is_sealed = election.definition().secrecy.trustees().is_some() && !is_counted(election.phase());
         if is_sealed || election.phase() == Phase::Cancelled {

@@ -1,7 +1,7 @@
-//! Mails that came back (RFC 3464): their voters are noted as out of reach, with the reason.
+//! Processes bounces (RFC 3464), and marks their voters as unreachable.
 //!
-//! Anybody can write something that looks like such a report. So the id of every mail to a voter bears a seal that only the gateways can make:
-//! it names the voter, and a report without it changes nothing.
+//! Anyone can forge a bounce. So the Message-ID of each mail names the voter and carries a MAC that only the gateways can
+//! compute. A bounce without a valid one is ignored.
 
 use std::path::{Path, PathBuf};
 
@@ -18,14 +18,14 @@ use crate::state::GatewayState;
 
 /// Digits of a voter's hash in an id.
 const VOTER: usize = 24;
-/// Digits of the seal.
+/// Digits of the MAC.
 const SEAL: usize = 20;
 /// Largest report that is read.
 pub(crate) const MAX_BYTES: u64 = 1024 * 1024;
-/// Reports read in one go.
+/// Maximum number of reports per batch.
 const AT_ONCE: usize = 200;
 
-/// Which mail it was: `ELECTION.NUMBER.VOTER.PASS.SEAL`, the part before the `@` of a Message-ID.
+/// Identifies a mail: `ELECTION.NUMBER.VOTER.PASS.MAC`, the part of its Message-ID before the `@`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct MailId {
     election: ElectionId,
@@ -47,7 +47,7 @@ impl MailId {
         format!("{content}.{}", seal(secret, &content))
     }
 
-    /// Reads an id that was made here.
+    /// Parses an id and verifies its MAC.
     fn read(secret: &[u8; 32], text: &str) -> Option<Self> {
         let (content, sealed) = text.rsplit_once('.')?;
         let mut parts = content.split('.');
@@ -56,23 +56,23 @@ impl MailId {
     }
 }
 
-/// What a report says of a recipient.
+/// A failed delivery to one recipient.
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct Failure {
     recipient: String,
     reason: String,
 }
 
-/// What a report says.
+/// A parsed delivery status notification.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(crate) struct Report {
     failures: Vec<Failure>,
-    /// What might be ids of the mail that came back.
+    /// Candidates for the id of the bounced mail.
     ids: Vec<String>,
 }
 
 impl Report {
-    /// Reads a message; one that is no report says nothing.
+    /// Parses a message. The report has no failures if the message is not a bounce.
     pub(crate) fn read(message: &[u8]) -> Self {
         let Some(message) = MessageParser::default().parse(message) else { return Self::default() };
         let mut report = Self { failures: Vec::new(), ids: Vec::new() };
@@ -102,7 +102,7 @@ impl Report {
     }
 }
 
-/// Recipients who did not get the mail: a group of fields each (RFC 3464, 2.3).
+/// Returns the failed recipients. Each has its own group of fields (RFC 3464, 2.3).
 fn failures(status: &[u8]) -> Vec<Failure> {
     let text = String::from_utf8_lossy(status).replace("\r\n", "\n");
     let failure = |group: &str| {
@@ -122,7 +122,7 @@ fn failures(status: &[u8]) -> Vec<Failure> {
 }
 
 impl GatewayState {
-    /// Notes whose mail came back. Returns how many voters that were.
+    /// Processes one bounce. Returns the number of voters marked as unreachable.
     pub(crate) async fn note_bounce(&self, message: &[u8]) -> Result<u32, Problem> {
         let Report { failures, ids } = Report::read(message);
         let Some(failure) = failures.first() else { return Ok(0) };
@@ -130,7 +130,7 @@ impl GatewayState {
         let Some(id) = ids.iter().find_map(|id| MailId::read(secret, id)) else { return Ok(0) };
         let store = self.backend.store.as_ref();
         let Some(voter) = roll::beginning_with(store, id.election, &id.voter).await?.pop() else { return Ok(0) };
-        // Corrected since: the report is about an address that nobody writes to any more.
+        // Ignore the bounce if the address has been corrected since.
         let address = voter.mail_address().unwrap_or_default().to_owned();
         if address.is_empty() || !failure.recipient.eq_ignore_ascii_case(&address) {
             info!(election = %id.election, "mail came back from an address that is not on the roll");
@@ -142,7 +142,7 @@ impl GatewayState {
         Ok(u32::from(is_noted))
     }
 
-    /// Notes why mail to a voter's address does not arrive, or that it does after all. Returns whether the roll still has that address.
+    /// Sets or clears the reason why a voter's address is undeliverable. Returns whether the roll still has that address.
     pub(super) async fn note_reach(
         &self,
         election: ElectionId,
@@ -150,13 +150,13 @@ impl GatewayState {
         address: &str,
         undeliverable: Option<&str>,
     ) -> Result<bool, Problem> {
-        // A change of the roll that is under way would overlook this one, or be overlooked.
+        // Finish any pending change of the roll first, or one of the two writes would be lost.
         let _one_at_a_time = self.rolls.lock().await;
         self.end_pending(election).await?;
         Ok(roll::note_reach(self.backend.store.as_ref(), election, label, address, undeliverable).await?)
     }
 
-    /// Reads reports from a folder: a Maildir, or one with a file for each. Those that were read are put aside.
+    /// Processes the bounces in a Maildir or a plain folder, and moves each processed file aside.
     pub(super) async fn read_bounces(&self, folder: &Path) {
         let (place, folder) = (folder.to_owned(), folder.display().to_string());
         let found = tokio::task::spawn_blocking(move || waiting(&place)).await.unwrap_or_else(|error| Err(error.into()));
@@ -176,7 +176,7 @@ impl GatewayState {
     }
 }
 
-/// A message in a folder, and where it goes once it was read.
+/// An unread message, with its current and its future path.
 struct Waiting {
     message: Vec<u8>,
     from: PathBuf,

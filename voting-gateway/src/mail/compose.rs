@@ -1,4 +1,4 @@
-//! What a mail to a voter says.
+//! Composes the mail for one voter.
 
 use std::collections::BTreeMap;
 
@@ -10,19 +10,19 @@ use super::words::{Kind, Language, Values, Words, when};
 use crate::roll::{self, Entitled};
 use crate::state::GatewayState;
 
-/// Stands for the access code where a mail is shown to somebody who is not its recipient. It is nobody's.
+/// The dummy access code in previews and test mails.
 const SAMPLE: &str = "00000-00000-00000-00000";
 
-/// Words by language.
+/// Templates by language.
 pub(crate) type WordsByLanguage = BTreeMap<Language, Words>;
 
-/// The code of the ballot of a voter that counts, if there is one.
+/// Returns the code of a voter's current ballot, if they have voted.
 pub(super) fn code_of(state: &GatewayState, election: &ElectionState, label: &str) -> Option<String> {
     let pseudonym = roll::pseudonym(&state.backend.pseudonym_secret, election.id(), label);
     Some(election.voter(&pseudonym)?.counted?.hash.code())
 }
 
-/// A mail to a voter, in their language; with the words of the house, unless there are others.
+/// Composes a mail in the voter's language, from a custom template or the default one.
 pub(super) fn letter(
     state: &GatewayState,
     election: &ElectionState,
@@ -33,7 +33,7 @@ pub(super) fn letter(
 ) -> Letter {
     let own_link = state.link_of(election.id(), voter).unwrap_or_default();
     let link = match kind {
-        // Whoever may see the result without a link gets none that could be passed on.
+        // Avoid the personal link if the result does not need it, because the mail may be forwarded.
         Kind::Result if election.definition().results == ResultVisibility::Public || voter.key.is_some() => {
             page(state, &format!("/app/elections/{}/result", election.id()))
         }
@@ -43,7 +43,7 @@ pub(super) fn letter(
     with_link(state, election, voter, kind, words, language, link)
 }
 
-/// The same for somebody else's eyes: the link in it opens nothing.
+/// Composes a preview, which has a dummy link.
 pub(crate) fn sample(
     state: &GatewayState,
     election: &ElectionState,
@@ -84,7 +84,7 @@ fn with_link(
     write(kind, words, language, &values, (&voter.name, voter.mail_address().unwrap_or_default()))
 }
 
-/// A mail in a language, with the words of the house unless there are others.
+/// Fills in the custom template for `language`, or else the default one.
 pub(super) fn write(
     kind: Kind,
     words: Option<&WordsByLanguage>,

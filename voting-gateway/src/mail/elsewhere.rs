@@ -1,4 +1,4 @@
-//! Mail with voters' keys, for whoever makes them apart from the servers: lists, words and mail servers are the same as for a gateway.
+//! Mail for programs that generate voters' keys offline. It uses the same lists, templates and mail servers as a gateway.
 
 use voting_core::time::Timestamp;
 
@@ -8,28 +8,28 @@ use crate::accounts::hashed;
 use crate::problem::LineError;
 use crate::roll::{self, Wanted};
 
-/// A voter on a list, and how mail reaches them.
+/// A voter's contact details from a list.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Recipient {
-    /// Where in the list.
+    /// The line number in the list.
     pub line: u64,
-    /// What the list calls the voter: a number, or else the mail address.
+    /// The member number, or else the e-mail address.
     pub label: String,
     /// Their name, which may be empty.
     pub name: String,
     /// Their mail address, if they have one.
     pub address: Option<String>,
-    /// The language that they read, as `de`.
+    /// A language code such as `de`.
     pub language: Option<String>,
-    /// Where letters go, line by line.
+    /// The postal address, with line breaks.
     pub postal: Option<String>,
 }
 
 impl Recipient {
-    /// Reads a list as organisations keep them: a workbook, or text with separators.
+    /// Parses a voter list: a workbook, or text with separators.
     ///
     /// # Errors
-    /// What is wrong, line by line.
+    /// One error for each invalid line.
     pub fn read_list(file: &[u8]) -> Result<Vec<Self>, Vec<LineError>> {
         let (_, reading) =
             roll::parse(file, &Wanted::default()).map_err(|error| vec![LineError { line: 1, message: error.to_string() }])?;
@@ -48,15 +48,15 @@ impl Recipient {
     }
 }
 
-/// Words in the place of the usual ones, for every language.
+/// A template that replaces the default one in every language.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct OwnWords(WordsByLanguage);
 
 impl OwnWords {
-    /// Reads a subject from the first line, and the text from the lines below it.
+    /// Parses a template. The first line is the subject, and the rest is the text.
     ///
     /// # Errors
-    /// What is wrong with them.
+    /// A description of the mistake.
     pub fn read(text: &str) -> Result<Self, String> {
         let (subject, text) = text.trim_start_matches('\u{feff}').trim_start().split_once('\n').unwrap_or_default();
         let words = Words { subject: subject.to_owned(), text: text.to_owned() };
@@ -65,31 +65,31 @@ impl OwnWords {
     }
 }
 
-/// What a mail with a key says of its election.
+/// The election details for a mail that carries a voter's key.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Invitation {
     /// The title of the election.
     pub title: String,
-    /// Who holds it.
+    /// The name of the organiser.
     pub organiser: String,
     /// When it opens.
     pub opens_at: Timestamp,
     /// When it closes.
     pub closes_at: Timestamp,
-    /// Whether it is sent to somebody who has been invited before, and has not voted.
+    /// Whether this is a reminder.
     pub reminds: bool,
-    /// What it says, if not the usual.
+    /// A custom template.
     pub words: Option<OwnWords>,
 }
 
 impl Invitation {
-    /// The mail to one voter, in their language.
+    /// Composes the mail for one voter, in their language.
     #[must_use]
     pub fn to(&self, recipient: &Recipient, link: String, post: &Post) -> Letter {
         let language = recipient.language.as_deref().and_then(Language::of).unwrap_or(post.language());
         let kind = if self.reminds { Kind::Reminder } else { Kind::Invitation };
         let address = recipient.address.as_deref().unwrap_or_default();
-        // Of the link only its hash: an id is no secret.
+        // Hash the link, because a Message-ID is not secret.
         let id = hashed(&format!("{address} {link} {}", self.reminds));
         let values = Values::from([
             ("name", recipient.name.clone()),

@@ -42,26 +42,26 @@ pub(crate) use sender::run;
 pub use smtp::{SmtpPostman, SmtpSettingsError};
 pub use voting_cluster::deploy::{Security, SmtpSettings};
 
-/// Mails a minute where nothing else is said: most providers take that many.
+/// The default number of mails per minute, which most providers accept.
 pub const PER_MINUTE: u32 = 60;
-/// A demonstration's mails go nowhere, and nobody waits for them.
+/// The outbox needs no real rate limit.
 const OUTBOX_PER_MINUTE: u32 = 60_000;
-/// How long a mail that was not taken waits at first: as long as servers want that do not know us yet.
+/// The default delay before the first retry: long enough to pass greylisting.
 const RETRY_AFTER: Duration = Duration::from_secs(5 * 60);
 
-/// How people are reached from here.
+/// A gateway's public URL and mail configuration.
 #[derive(Clone)]
 #[non_exhaustive]
 pub struct Post {
-    /// Address under which people reach this service, as `https://vote.example.org`, without a slash at the end.
+    /// The public URL of this service, such as `https://vote.example.org`, without a trailing slash.
     pub public_url: Option<String>,
-    /// Who carries mail away; without one nothing can be sent.
+    /// The mail transport. Without one, no mail is sent.
     pub postman: Option<Arc<dyn Postman>>,
-    /// Most mails in a minute; 0 stands for [`PER_MINUTE`].
+    /// Maximum number of mails per minute. [`Post::new`] replaces 0 with [`PER_MINUTE`].
     pub per_minute: u32,
-    /// How long a mail that was not taken waits before its second try; before each further one three times as long.
+    /// The delay before a deferred mail is retried. It triples with each further attempt.
     pub retry_after: Duration,
-    /// Folder with mails that came back: a Maildir, or one with a file for each. None is read without it.
+    /// The folder to read bounces from: a Maildir, or a folder with one file per message.
     pub bounces: Option<PathBuf>,
     time_zone: Option<Tz>,
     language: Option<Language>,
@@ -81,40 +81,40 @@ pub struct Letter {
     pub name: String,
     /// Address of the recipient.
     pub address: String,
-    /// Where answers go, if not to the sender.
+    /// The `Reply-To` address.
     pub reply_to: Option<String>,
     /// Subject.
     pub subject: String,
-    /// The text for programs that show no HTML.
+    /// The body as plain text.
     pub text: String,
-    /// The same as HTML.
+    /// The body as HTML.
     pub html: String,
-    /// The same whenever this mail is sent again, so that a program can tell a repetition.
+    /// The local part of the Message-ID. Retries reuse it, so that mail programs can detect duplicates.
     pub id: String,
 }
 
-/// Why a mail was not taken.
+/// The reason why a mail was not accepted.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum PostError {
-    /// It will never be taken.
+    /// The server rejected this mail permanently.
     #[error("{0}")]
     Refused(String),
-    /// Neither this mail nor any other: the address takes none.
+    /// The address accepts no mail at all.
     #[error("{0}")]
     Undeliverable(String),
-    /// It may be taken later.
+    /// The failure is temporary.
     #[error("{0}")]
     Later(String),
-    /// Nothing is taken from us at the moment, whoever it is for: the server cannot be reached, or does not let us in.
+    /// No mail can be sent now: the server is unreachable or rejects this sender.
     #[error("{0}")]
     Closed(String),
 }
 
-/// Carries mail away.
+/// A mail transport.
 #[async_trait]
 pub trait Postman: Send + Sync + 'static {
-    /// Hands one mail on. Once it returns, the next server answers for it.
+    /// Sends one mail. On success, the next server has taken responsibility for it.
     ///
     /// # Errors
     /// [`PostError`].
@@ -122,7 +122,7 @@ pub trait Postman: Send + Sync + 'static {
 }
 
 impl Post {
-    /// The address under which people reach this service, and who carries mail away.
+    /// Creates a configuration from a public URL, a transport and a rate limit.
     #[must_use]
     pub fn new(public_url: Option<String>, postman: Option<Arc<dyn Postman>>, per_minute: u32) -> Self {
         Self {
@@ -137,7 +137,7 @@ impl Post {
         }
     }
 
-    /// For demonstrations: mails stay on the store, and administrators read them at `/app/outbox`.
+    /// Creates the configuration of a demonstration: mails go to the store, and administrators read them at `/app/outbox`.
     #[must_use]
     pub fn to_outbox(public_url: String, store: Arc<dyn Store>, clock: Arc<dyn Clock>) -> Self {
         let outbox = Outbox::new(store, clock);
@@ -145,19 +145,19 @@ impl Post {
         Self { outbox: Some(outbox), ..Self::new(Some(public_url), Some(postman), OUTBOX_PER_MINUTE) }
     }
 
-    /// States times in this zone, as `Europe/Vienna`; otherwise in UTC. None if there is no such zone.
+    /// Sets the time zone for dates, such as `Europe/Vienna`. The default is UTC. Returns `None` for an unknown zone.
     #[must_use]
     pub fn in_time_zone(self, name: &str) -> Option<Self> {
         Some(Self { time_zone: Some(name.parse().ok()?), ..self })
     }
 
-    /// Writes to people in this language, as `de`, where theirs is not known; otherwise in English. None if no mails are written in it.
+    /// Sets the fallback language, such as `de`. The default is English. Returns `None` for an unsupported language.
     #[must_use]
     pub fn in_language(self, tag: &str) -> Option<Self> {
         Some(Self { language: Some(Language::of(tag)?), ..self })
     }
 
-    /// Path of the address under which people reach this service, as `/voting`; empty at the root of a host.
+    /// Returns the path of the public URL, such as `/voting`. It is empty at the root of a host.
     pub(crate) fn path(&self) -> &str {
         let host = self.public_url.as_deref().and_then(|url| url.split_once("://")).map_or("", |(_, host)| host);
         host.find('/').map_or("", |path| host[path..].trim_end_matches('/'))
@@ -192,7 +192,7 @@ impl std::fmt::Debug for Post {
     }
 }
 
-/// Text without whatever would end a line: it is in a header or a paragraph to stay.
+/// Replaces line breaks and control characters, so that the text cannot escape from a header or a paragraph.
 fn one_line(text: &str) -> String {
     let breaks = |letter: char| letter.is_control() || matches!(letter, '\u{2028}' | '\u{2029}');
     text.split(breaks).filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" ")

@@ -1,7 +1,7 @@
-//! Mails by themselves: to people with accounts, and to voters whose ballot has become final.
+//! Notices: individual mails to account holders, and confirmations of recorded ballots.
 //!
-//! When a voter's key is certified, [`GatewayState::note_certified`] notes who is behind the pseudonym, if the election wants its voters told.
-//! When the ledger shows a ballot of that pseudonym, one write puts the mail on the queue and notes that the voter is told of this ballot.
+//! If an election sends confirmations, [`GatewayState::note_certified`] stores the label behind each certified pseudonym. When
+//! the ledger shows a ballot of that pseudonym, one atomic write queues the mail and marks the ballot as confirmed.
 
 use std::time::Duration;
 
@@ -26,31 +26,31 @@ use crate::roll;
 use crate::state::GatewayState;
 use crate::walk::Walk;
 
-/// Mails by themselves that are sent before mailings go on.
+/// Maximum number of notices to send before mailings continue.
 const AT_ONCE: usize = 50;
-/// Elections looked at in one reading.
+/// Maximum number of elections to check per pass.
 const PAGE: usize = 1_000;
 const SINGLES: &str = "single:";
 const CERTIFIED: &str = "certified:";
-/// What stands before an election whose voters are told of their ballots.
+/// The path prefix of the elections that send confirmations.
 pub(super) const TOLD: &str = "told:";
-/// Where an election says what is sent by itself.
+/// The path of an election's [`MailSettings`].
 pub(super) const SETTINGS: &str = "settings";
 
-/// What an election wants to be sent by itself.
+/// An election's settings for automatic mails.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct MailSettings {
-    /// Whether voters are told that their vote is recorded.
+    /// Whether voters get a confirmation when their ballot is recorded.
     pub(crate) recorded: bool,
-    /// For voters of whom no language is known.
+    /// The language for voters who have none on the roll.
     pub(crate) language: Language,
 }
 
-/// A voter who is to be told.
+/// A voter who gets confirmations.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 struct Certified {
     label: String,
-    /// The last ballot they were told of.
+    /// The last ballot confirmed.
     told: Option<BallotHash>,
 }
 
@@ -65,7 +65,7 @@ enum Notice {
 struct Single {
     notice: Notice,
     tries: u32,
-    /// Who sends it, and since when.
+    /// The sender that claimed it, and when.
     claim: Option<(String, Timestamp)>,
 }
 
@@ -97,7 +97,7 @@ impl GatewayState {
         Ok(self.backend.store.batch(vec![op]).await?)
     }
 
-    /// What an election wants to be sent by itself.
+    /// Returns an election's mail settings.
     pub(crate) async fn mail_settings(&self, election: ElectionId) -> Result<MailSettings, StoreError> {
         let found = self.backend.store.get(&settings_key(election)?).await?;
         found.map_or(Ok(MailSettings::default()), |found| from_json(&found.value))
@@ -111,7 +111,7 @@ impl GatewayState {
         store.put(settings_key(election)?, to_json(&settings)?, Condition::Any, None).await
     }
 
-    /// Notes who is behind a pseudonym, where voters are told that their vote is recorded.
+    /// Stores the label behind a pseudonym, if the election sends confirmations.
     pub(crate) async fn note_certified(&self, election: ElectionId, label: &str, pseudonym: Pseudonym) -> Result<(), StoreError> {
         if self.post.postman.is_none() || !self.mail_settings(election).await?.recorded {
             return Ok(());
@@ -119,21 +119,21 @@ impl GatewayState {
         let key = StoreKey::new(tag(election), KeyClass::Account, format!("{CERTIFIED}{pseudonym}"))?;
         let value = to_json(&Certified { label: label.to_owned(), told: None })?;
         match self.backend.store.put(key, value, Condition::Absent, None).await {
-            Err(StoreError::Conflict { .. }) => Ok(()), // it was noted before
+            Err(StoreError::Conflict { .. }) => Ok(()), // already stored
             noted => noted,
         }
     }
 }
 
 impl Sender {
-    /// Sends what is to be sent by itself. Returns whether there was something.
+    /// Sends the due notices. Returns whether there were any.
     pub(super) async fn notices(&mut self, stop: &watch::Receiver<bool>) -> Result<bool, StoreError> {
         let mut has_sent = self.singles(COMMON, stop).await?;
         let state = self.state.backend.replica.state();
         for (key, found) in self.state.backend.store.list(COMMON, KeyClass::Account, TOLD, None, PAGE).await? {
             let election = key.path().strip_prefix(TOLD).and_then(|id| state.election(id.parse().ok()?));
             let Some(election) = election else { continue };
-            // Before the ballots are looked at: whatever comes later is looked at again.
+            // The phase and the ballots come from one snapshot, so no ballot is missed.
             let is_over = !matches!(election.phase(), Phase::Draft | Phase::Ready | Phase::Scheduled | Phase::Open);
             if self.ballots.get(&election.id()) != Some(&election.ballots()) {
                 self.tell(election).await?;
@@ -143,14 +143,14 @@ impl Sender {
             has_sent |= had_some;
             let waiting = self.state.backend.store.list(&tag(election.id()), KeyClass::Account, SINGLES, None, 1).await?;
             if is_over && waiting.is_empty() {
-                let _ = self.state.backend.store.delete(key, Condition::Version(found.version)).await; // or next time
+                let _ = self.state.backend.store.delete(key, Condition::Version(found.version)).await; // retried on the next pass
                 self.ballots.remove(&election.id());
             }
         }
         Ok(has_sent)
     }
 
-    /// Puts a mail on the queue for every voter whose ballot they were not told of.
+    /// Queues a confirmation for every ballot that has had none.
     async fn tell(&self, election: &ElectionState) -> Result<(), StoreError> {
         let (store, tag) = (&self.state.backend.store, tag(election.id()));
         let language = self.state.mail_settings(election.id()).await?.language;
@@ -185,7 +185,7 @@ impl Sender {
         Ok(())
     }
 
-    /// Sends mails that are due, of one tag.
+    /// Sends the due notices under one store tag.
     async fn singles(&mut self, tag: &str, stop: &watch::Receiver<bool>) -> Result<bool, StoreError> {
         let store = self.state.backend.store.clone();
         let mut has_sent = false;
@@ -217,7 +217,7 @@ impl Sender {
             let tries = waiting.tries + 1;
             let mut ops = vec![Op::Delete { key, condition: Condition::Any }];
             match sent {
-                Err(PostError::Closed(_)) => break, // it stays with this sender
+                Err(PostError::Closed(_)) => break, // this sender keeps the claim
                 Err(PostError::Later(_)) if tries < MAX_TRIES => {
                     let again = Single { tries, claim: None, ..waiting };
                     ops.push(single(tag, now.saturating_add(self.delay(tries).max(Duration::from_millis(1))), id, &again)?);
@@ -237,7 +237,7 @@ impl Sender {
         Ok(has_sent)
     }
 
-    /// The mail, unless there is nothing to say any more or nobody to say it to.
+    /// Composes a notice. Returns `None` if the election or the recipient is gone, or the address is undeliverable.
     async fn compose(&self, notice: &Notice) -> Result<Option<Letter>, StoreError> {
         match notice {
             Notice::Person { email, mail } => person::compose(&self.state, email, *mail).await,

@@ -13,23 +13,23 @@ use super::queue::in_order;
 use super::{Letter, PostError, Postman};
 use crate::accounts::{from_json, hashed, to_json};
 
-/// Mails that are kept; older ones go.
+/// Maximum number of stored mails.
 const KEPT: usize = 2_000;
-/// As many go at a time.
+/// The number of oldest mails to delete when the outbox is full.
 const GO: usize = 200;
 const TAG: &str = "outbox";
 const MAILS: &str = "mail:";
 
-/// Keeps mails instead of sending them.
+/// A transport that stores mails instead of sending them.
 #[derive(Clone)]
 pub struct Outbox {
     store: Arc<dyn Store>,
     clock: Arc<dyn Clock>,
-    /// How many there are, once that is known.
+    /// The number of stored mails, once known.
     kept: Arc<Mutex<Option<usize>>>,
 }
 
-/// A mail that was kept.
+/// A mail in the outbox.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct KeptMail {
     pub(crate) at: Timestamp,
@@ -43,20 +43,20 @@ impl fmt::Debug for Outbox {
 }
 
 impl Outbox {
-    /// An outbox on a store.
+    /// Creates an outbox in `store`.
     #[must_use]
     pub fn new(store: Arc<dyn Store>, clock: Arc<dyn Clock>) -> Self {
         Self { store, clock, kept: Arc::default() }
     }
 
-    /// All mails, the newest first, each with its id.
+    /// Returns all mails with their ids, newest first.
     pub(crate) async fn list(&self) -> Result<Vec<(String, KeptMail)>, StoreError> {
         let found = self.store.list(TAG, KeyClass::Account, MAILS, None, KEPT + GO).await?;
         let id = |key: &StoreKey| key.path().trim_start_matches(MAILS).to_owned();
         found.iter().rev().map(|(key, found)| Ok((id(key), from_json(&found.value)?))).collect()
     }
 
-    /// One of them.
+    /// Returns the mail with this id.
     pub(crate) async fn find(&self, id: &str) -> Result<Option<KeptMail>, StoreError> {
         let Ok(key) = StoreKey::new(TAG, KeyClass::Account, format!("{MAILS}{id}")) else { return Ok(None) };
         self.store.get(&key).await?.map(|found| from_json(&found.value)).transpose()
@@ -69,7 +69,7 @@ impl Outbox {
             None => self.store.list(TAG, KeyClass::Account, MAILS, None, KEPT + GO).await?.len(),
         };
         let at = self.clock.now();
-        // The same mail sent again stands there once more, as it would with its recipient.
+        // A resent mail appears twice, as it would in a real mailbox.
         let id = hashed(&format!("{}{}", letter.id, letter.address));
         let key = StoreKey::new(TAG, KeyClass::Account, format!("{MAILS}{}-{}", in_order(at), id.get(..12).unwrap_or_default()))?;
         self.store.put(key, to_json(&KeptMail { at, letter: letter.clone() })?, Condition::Any, None).await?;

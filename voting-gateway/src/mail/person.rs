@@ -1,4 +1,4 @@
-//! Mail to people with accounts.
+//! Password links, and the mails that carry them to account holders.
 
 use serde::{Deserialize, Serialize};
 use voting_core::seams::StoreError;
@@ -8,21 +8,21 @@ use super::{Letter, compose};
 use crate::people;
 use crate::state::GatewayState;
 
-/// What is sent to somebody with an account.
+/// The kinds of mail to an account holder.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 #[non_exhaustive]
 pub enum PersonMail {
-    /// An account was made for them: they choose a password.
+    /// Asks the owner of a new account to choose a password.
     Invitation,
-    /// They choose a new password.
+    /// Lets the owner choose a new password.
     Reset,
 }
 
-/// The mail, unless the account is gone.
+/// Composes the mail, or returns `None` if the account was removed.
 pub(super) async fn compose(state: &GatewayState, email: &str, mail: PersonMail) -> Result<Option<Letter>, StoreError> {
     let Some(account) = state.accounts.find(state.backend.store.as_ref(), email).await? else { return Ok(None) };
-    // Made only now, so that no secret stands in the queue.
+    // Issue the link only now, so that the queue holds no secret.
     let link = people::setup_link(state, email).await.map_err(|problem| StoreError::Unavailable(problem.code().to_owned()))?;
     let Some(link) = link else { return Ok(None) };
     let kind = match mail {

@@ -1,16 +1,16 @@
-//! What is to be sent, and what became of it: records on the store.
+//! The mail queue and the delivery records in the store.
 //!
-//! | tag | key | what |
+//! | tag | key | value |
 //! |---|---|---|
-//! | `mail:E` | `mailing:N` | a mailing of election E: its words, how far it is, and whose turn it is |
-//! | | `voter:N:H` | what became of the voter whose label has the hash H |
-//! | | `later:N:T:H` | that this voter is tried again at the time T |
+//! | `mail:E` | `mailing:N` | a mailing of election E: its templates, progress and current sender |
+//! | | `voter:N:H` | the delivery record of the voter whose label has the hash H |
+//! | | `later:N:T:H` | a retry for that voter at time T |
 //! | | `settings`, `certified:P` | see [`notices`](super::notices) |
-//! | `mail`, `mail:E` | `single:T:I` | one mail by itself, from the time T on |
-//! | `mail` | `active:E:N` | that a mailing is not done: a store cannot tell its tags |
+//! | `mail`, `mail:E` | `single:T:I` | a notice that is due at time T |
+//! | `mail` | `active:E:N` | the index of unfinished mailings, because a store cannot list its tags |
 //!
-//! A sender notes what became of one mail and claims the next in one conditional write. So whoever comes after a sender that died finds one
-//! mail of which nobody knows whether it went out, and sends that one again; and of two senders at work only one can claim.
+//! A sender records one mail's outcome and claims the next mail in a single conditional write. So only one of two senders can
+//! claim a mail. After a crash, at most one mail has an unknown outcome, and the next sender resends it.
 
 use std::collections::BTreeMap;
 
@@ -22,14 +22,14 @@ use voting_core::time::Timestamp;
 use super::words::{Kind, Language, Words};
 use crate::accounts::{from_json, to_json};
 
-/// Most mailings of an election.
+/// Maximum number of mailings per election.
 pub(crate) const MAX_MAILINGS: usize = 500;
-/// The tag of what belongs to no election.
+/// The tag of records that belong to no single election.
 pub(super) const COMMON: &str = "mail";
-/// What stands before a mailing that is not done.
+/// The path prefix of the index of unfinished mailings.
 const ACTIVE: &str = "active:";
 pub(super) const MAILINGS: &str = "mailing:";
-/// What stands before what became of voters.
+/// The path prefix of delivery records.
 pub(super) const FATES: &str = "voter:";
 
 /// One kind of mail to the voters of an election.
@@ -37,27 +37,27 @@ pub(super) const FATES: &str = "voter:";
 pub(crate) struct Mailing {
     pub(crate) number: u32,
     pub(crate) kind: Kind,
-    /// For voters of whom no language is known.
+    /// The language for voters who have none on the roll.
     pub(crate) language: Language,
     pub(crate) words: BTreeMap<Language, Words>,
-    /// Who wants it sent, as shown.
+    /// The display name of its author.
     pub(crate) by: String,
-    /// Where answers go.
+    /// The `Reply-To` address.
     pub(crate) reply_to: Option<String>,
     pub(crate) created_at: Timestamp,
-    /// Not before so many hours before the election's end.
+    /// Delays the mailing until this many hours before the election ends.
     pub(crate) hours_before_end: Option<u32>,
     pub(crate) state: MailingState,
-    /// How often it was begun anew, for those whose address was corrected.
+    /// The number of restarts.
     pub(crate) pass: u32,
-    /// Whether this time also those are written to whose mail was refused.
+    /// Whether this pass retries refused mails.
     pub(crate) retries_refused: bool,
-    /// The last voter who was looked at.
+    /// The last voter processed.
     pub(crate) cursor: Option<String>,
-    /// Whose turn it is.
+    /// The claim of the current sender.
     pub(crate) turn: Option<Turn>,
     pub(crate) counts: Counts,
-    /// Why nothing goes out at the moment.
+    /// The reason why sending is held up.
     pub(crate) trouble: Option<String>,
 }
 
@@ -69,28 +69,28 @@ pub(crate) enum MailingState {
     Done,
 }
 
-/// Who sends, and which mail is on its way.
+/// A sender's claim on a mailing, and the mail that it is sending.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Turn {
     pub(crate) sender: String,
     pub(crate) under_way: Option<UnderWay>,
 }
 
-/// A mail of which it is not noted yet what became of it.
+/// A mail whose outcome is not recorded yet.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct UnderWay {
     pub(crate) label: String,
-    /// How often it was tried before.
+    /// The number of earlier attempts.
     pub(crate) tries: u32,
 }
 
-/// What became of a voter.
+/// The delivery record of one voter in one mailing.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Fate {
     pub(crate) label: String,
     pub(crate) name: String,
     pub(crate) address: Option<String>,
-    /// Which of the voter's links it was.
+    /// The number of the link that the mail carried.
     pub(crate) link: u32,
     pub(crate) tries: u32,
     pub(crate) at: Timestamp,
@@ -101,9 +101,9 @@ pub(crate) struct Fate {
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum Became {
     Sent,
-    /// For good, and why.
+    /// Refused permanently, for this reason.
     Refused(String),
-    /// Tried again at this time; why it did not go out.
+    /// Deferred until this time, for this reason.
     Later(Timestamp, String),
     LeftOut(Reason),
 }
@@ -114,11 +114,11 @@ pub(crate) enum Became {
 pub(crate) enum Reason {
     /// The roll has no address for mail.
     NoAddress,
-    /// Mail to the address came back.
+    /// Mail to the address bounced.
     Undeliverable,
-    /// The voter has a key of their own, which no link can stand for.
+    /// The voter has a pre-registered key, and thus no link.
     OwnKey,
-    /// There is no vote to ask for any more.
+    /// The voter has already voted.
     Voted,
     /// No longer on the roll.
     StruckOut,
@@ -136,7 +136,7 @@ impl Reason {
     }
 }
 
-/// Voters by what became of them.
+/// The number of voters per delivery status.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Counts {
     pub(crate) sent: u64,
@@ -155,7 +155,7 @@ impl Counts {
         }
     }
 
-    /// A voter's fate takes the place of what it was before.
+    /// Moves one voter from the status `before` to the status `now`.
     pub(super) fn note(&mut self, before: Option<&Became>, now: &Became) {
         if let Some(before) = before {
             let count = self.of(before);
@@ -164,7 +164,7 @@ impl Counts {
         *self.of(now) += 1;
     }
 
-    /// Voters who were looked at.
+    /// Returns the number of voters processed.
     pub(crate) fn all(&self) -> u64 {
         self.sent + self.refused + self.later + self.left_out.values().sum::<u64>()
     }
@@ -195,29 +195,29 @@ pub(super) fn later_key(election: ElectionId, number: u32, at: Timestamp, label:
     StoreKey::new(tag(election), KeyClass::Account, format!("{}{}:{hash}", laters(number), in_order(at)))
 }
 
-/// A time in digits that are in order as text.
+/// Formats a time so that text order is time order.
 pub(super) fn in_order(at: Timestamp) -> String {
     format!("{:015}", at.as_millis())
 }
 
-/// The mailings of an election.
+/// Returns an election's mailings.
 pub(crate) async fn mailings(store: &dyn Store, election: ElectionId) -> Result<Vec<Mailing>, StoreError> {
     let found = store.list(&tag(election), KeyClass::Account, MAILINGS, None, MAX_MAILINGS).await?;
     found.iter().map(|(_, found)| from_json(&found.value)).collect()
 }
 
-/// One of them, with its version.
+/// Returns a mailing and its version.
 pub(crate) async fn find(store: &dyn Store, election: ElectionId, number: u32) -> Result<Option<(Mailing, u64)>, StoreError> {
     let found = store.get(&mailing_key(election, number)?).await?;
     found.map(|found| Ok((from_json(&found.value)?, found.version))).transpose()
 }
 
-/// What became of one voter.
+/// Returns one voter's delivery record.
 pub(crate) async fn fate(store: &dyn Store, election: ElectionId, number: u32, label: &str) -> Result<Option<Fate>, StoreError> {
     store.get(&fate_key(election, number, label)?).await?.map(|found| from_json(&found.value)).transpose()
 }
 
-/// What became of voters, in pages.
+/// Returns a page of delivery records, each with its cursor.
 pub(crate) async fn page(
     store: &dyn Store,
     election: ElectionId,
@@ -235,12 +235,14 @@ fn active_key(election: ElectionId, number: u32) -> Result<StoreKey, StoreError>
     StoreKey::new(COMMON, KeyClass::Account, format!("{ACTIVE}{election}:{number:06}"))
 }
 
-/// Notes that there is something to do. Before the mailing, so that none is forgotten, and after it, should a sender have tidied up between.
+/// Adds a mailing to the index of unfinished mailings.
+///
+/// Call it before writing the mailing, in case of a crash, and again afterwards, in case a sender removed the entry in between.
 pub(crate) async fn announce(store: &dyn Store, election: ElectionId, number: u32) -> Result<(), StoreError> {
     store.put(active_key(election, number)?, Vec::new(), Condition::Any, None).await
 }
 
-/// A mailing that is not done.
+/// An entry in the index of unfinished mailings.
 pub(super) struct Active {
     pub(super) election: ElectionId,
     pub(super) number: u32,
@@ -249,7 +251,7 @@ pub(super) struct Active {
 }
 
 impl Active {
-    /// Nothing is left to do, unless somebody has announced it anew.
+    /// Removes the entry, unless it was rewritten since it was read.
     pub(super) async fn forget(&self, store: &dyn Store) -> Result<(), StoreError> {
         match store.delete(self.key.clone(), Condition::Version(self.version)).await {
             Err(StoreError::Conflict { .. }) => Ok(()),
@@ -258,7 +260,7 @@ impl Active {
     }
 }
 
-/// Mailings that are not done.
+/// Returns the unfinished mailings.
 pub(super) async fn active(store: &dyn Store) -> Result<Vec<Active>, StoreError> {
     let found = store.list(COMMON, KeyClass::Account, ACTIVE, None, voting_core::seams::store::MAX_LIST).await?;
     let read = |(key, version): (StoreKey, u64)| {
@@ -278,7 +280,7 @@ pub(crate) async fn create(store: &dyn Store, election: ElectionId, mut mailing:
         mailing.number = last + 1;
         announce(store, election, mailing.number).await?;
         match store.put(mailing_key(election, mailing.number)?, to_json(&mailing)?, Condition::Absent, None).await {
-            Err(StoreError::Conflict { .. }) => {} // somebody else has made one at the same moment
+            Err(StoreError::Conflict { .. }) => {} // a concurrent request took this number
             created => {
                 created?;
                 announce(store, election, mailing.number).await?;
@@ -288,7 +290,7 @@ pub(crate) async fn create(store: &dyn Store, election: ElectionId, mut mailing:
     }
 }
 
-/// Changes a mailing that a sender may be at work on. The sender then begins with what it finds.
+/// Updates a mailing. A sender that is working on it continues from the updated record.
 pub(crate) async fn change(
     store: &dyn Store,
     election: ElectionId,
@@ -311,7 +313,7 @@ pub(crate) async fn change(
     }
 }
 
-/// Writes a fate, with whatever follows from it, into a batch.
+/// Adds the writes for a delivery record and its retry entry to a batch.
 pub(super) fn write_fate(
     ops: &mut Vec<Op>,
     (election, number): (ElectionId, u32),
@@ -333,7 +335,7 @@ pub(super) fn write_fate(
     Ok(())
 }
 
-/// A mail that was sent came back: for the mailing it counts as refused.
+/// Changes the status of a bounced mail from sent to refused.
 pub(super) async fn came_back(
     store: &dyn Store,
     (election, number): (ElectionId, u32),

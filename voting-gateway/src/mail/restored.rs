@@ -1,6 +1,7 @@
-//! What backups keep of mails to voters, and how it comes back: what was sent to whom is known again, and nothing goes out by itself.
+//! The mail records that belong in a backup.
 //!
-//! Left out is what would make somebody's mail go out a second time: the mails that wait, and the ballots that voters are yet to be told of.
+//! A restore brings back the delivery records, but sends nothing. Queued mails and pending confirmations are left out, because
+//! they could be sent twice.
 
 use voting_core::ids::ElectionId;
 use voting_core::seams::StoreError;
@@ -13,21 +14,21 @@ use crate::accounts::{from_json, to_json};
 /// Digits of a mailing's number in keys.
 const NUMBER: usize = 6;
 
-/// What stands before the paths that are kept: those of all elections together, and those of each, both in their order.
+/// The global tag and path prefix to back up, followed by the prefixes per election in key order.
 pub(crate) const OF_ALL: (&str, &str) = (COMMON, TOLD);
 pub(crate) const OF_EACH: [&str; 3] = [MAILINGS, SETTINGS, FATES];
 
-/// Where the mails of an election are kept.
+/// Returns the tag of an election's mail records.
 pub(crate) fn tag_of(election: ElectionId) -> String {
     tag(election)
 }
 
-/// Whether a tag is one of mails.
+/// Whether a tag holds mail records.
 pub(crate) fn is_mail(text: &str) -> bool {
     text == COMMON || text.strip_prefix(COMMON).is_some_and(|rest| rest.starts_with(':'))
 }
 
-/// Whether a backup keeps what stands there: `true` for a mailing, `false` for what belongs to one.
+/// Returns `Some(true)` for a mailing, `Some(false)` for another record to back up, and `None` otherwise.
 pub(crate) fn kept(tag: &str, path: &str) -> Option<bool> {
     let is_election = |id: &str| id.parse::<ElectionId>().is_ok();
     let is_number = |text: &str| text.len() == NUMBER && text.bytes().all(|byte| byte.is_ascii_digit());
@@ -43,8 +44,7 @@ pub(crate) fn kept(tag: &str, path: &str) -> Option<bool> {
     (path == SETTINGS || fate.is_some_and(|(number, hash)| is_number(number) && is_hash(hash))).then_some(false)
 }
 
-/// A mailing as it comes back from a backup. One that was not done waits for somebody to decide: who got it since the backup was made, nobody knows
-/// any more.
+/// Prepares a mailing for restore. An unfinished one is stopped, because it is unknown who got it after the backup.
 pub(crate) fn mailing(value: &[u8], made: Timestamp) -> Result<Vec<u8>, StoreError> {
     let mailing: Mailing = from_json(value)?;
     if mailing.state == MailingState::Done {

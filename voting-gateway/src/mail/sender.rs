@@ -1,15 +1,15 @@
-//! Sends what is on the queue, one mail after the other.
+//! Sends the queued mails, one at a time.
 //!
 //! ```text
-//!  ┌─▶ wait until one more mail may go out
-//!  │   who is next?  those to be tried again, then the roll from the cursor on
-//!  │   ONE write:    what became of the last mail · the next is under way · whose turn it is
-//!  └── send it
+//!  ┌─▶ wait for the rate limit
+//!  │   pick a voter: due retries first, then the roll from the cursor on
+//!  │   ONE write:    the last mail's outcome · the next mail in flight · this sender's claim
+//!  └── send the mail
 //! ```
 //!
-//! The write is conditional on the mailing being as this sender has left it. Where another sender has taken its turn the write fails, and this
-//! one keeps still. A sender that has just begun takes over at once, since it was started because another ended; later it waits until nothing
-//! has moved for [`SILENCE`], which is longer than one mail can take.
+//! The write is conditional on the mailing's version. If another sender has taken over, the write fails and this sender backs
+//! off. A new sender takes over at once, because it was started when another one ended. Later, it takes over only after
+//! [`SILENCE`] without progress, which is longer than one mail can take.
 
 use std::collections::{HashMap, VecDeque};
 use std::time::Duration;
@@ -31,27 +31,27 @@ use crate::accounts::{from_json, random_bytes, to_json};
 use crate::roll::{self, Entitled};
 use crate::state::GatewayState;
 
-/// How often the queue is looked at when it is empty.
+/// How often to poll an empty queue.
 const TICK: Duration = Duration::from_millis(500);
-/// How long one mailing is worked on before others have their turn.
+/// How long to work on one mailing before moving to the next.
 const SLICE: Duration = Duration::from_secs(2);
-/// How long a turn is left to another sender that does nothing.
+/// Another sender's claim expires after this long without progress.
 pub(super) const SILENCE: Duration = Duration::from_secs(15 * 60);
-/// How often a mail is tried.
+/// Maximum number of attempts per mail.
 pub(super) const MAX_TRIES: u32 = 8;
 /// Longest time between two tries.
 const MAX_DELAY: Duration = Duration::from_secs(12 * 3_600);
-/// First and longest time for which nothing is sent after the mail server has turned us away.
+/// The first and the longest pause while the mail server is unavailable.
 const CLOSED: (Duration, Duration) = (Duration::from_secs(2), Duration::from_secs(5 * 60));
-/// How often a new sender tries to take a mailing from one that still moves.
+/// Attempts of a new sender to take a mailing over from an active one.
 const TAKEOVERS: usize = 10;
-/// How often mails that came back are looked for.
+/// How often to check for bounces.
 const BOUNCES: Duration = Duration::from_secs(10);
 /// Voters read from the roll at a time.
 const PAGE: usize = 500;
-/// Voters left out in one write.
+/// Maximum number of skipped voters per write.
 const LEFT_AT_ONCE: usize = 200;
-/// Longest reason that is kept, in characters.
+/// Maximum length of a stored reason, in characters.
 const MAX_REASON: usize = 300;
 
 /// Sends until `stop` becomes true.
@@ -77,7 +77,7 @@ pub(crate) async fn run(state: GatewayState, mut stop: watch::Receiver<bool>) {
     }
 }
 
-/// Lets so many mails a minute through; what was not used within a second is lost.
+/// Limits the sending rate. Unused capacity expires after a second.
 struct Pace {
     each: Duration,
     next: Instant,
@@ -101,33 +101,33 @@ impl Pace {
 
 pub(super) struct Sender {
     pub(super) state: GatewayState,
-    /// Tells senders apart.
+    /// A random id for this sender's claims.
     pub(super) name: String,
-    /// Until everything that was there at the beginning was looked at.
+    /// True until the first pass over the queue is complete.
     pub(super) is_new: bool,
-    /// Versions of mailings that others send, and since when they have them.
+    /// The version of each mailing that another sender has claimed, and when that version was first seen.
     watched: HashMap<(ElectionId, u32), (u64, Instant)>,
-    /// How many ballots there were in elections whose voters are told of theirs, when that was last done.
+    /// Each election's number of ballots when its confirmations were last queued.
     pub(super) ballots: HashMap<ElectionId, u64>,
-    /// When mails that came back are looked for again.
+    /// The time of the next check for bounces.
     bounces_at: Instant,
     pace: Pace,
-    /// Until when the mail server is left alone, and for how long next time.
+    /// The end of the current pause, and the length of the next one.
     closed: (Instant, Duration),
 }
 
-/// A mailing as this sender has left it.
+/// This sender's working copy of a mailing.
 struct Round {
     id: (ElectionId, u32),
     mailing: Mailing,
     version: u64,
-    /// What became of the mail under way.
+    /// The outcome of the last mail, until it is stored.
     outcome: Option<Fate>,
-    /// Next on the roll.
+    /// Prefetched voters.
     roll: VecDeque<(String, Entitled)>,
 }
 
-/// What work on a mailing came to.
+/// The outcome of one time slice on a mailing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Worked {
     Sent,
@@ -140,17 +140,17 @@ enum Worked {
 /// The next mail of a mailing.
 enum Next {
     Mail(Box<Letter>, Box<Fate>),
-    /// Nobody now.
+    /// No mail is due.
     Nobody,
     /// Somebody else sends this mailing.
     Lost,
 }
 
-/// What to do about a voter.
+/// The action to take for one voter.
 enum Plan {
     Write(Box<Letter>),
     LeaveOut(Reason),
-    /// Everything was done before.
+    /// Leave the existing delivery record unchanged.
     Keep,
 }
 
@@ -170,7 +170,7 @@ impl Sender {
         }
     }
 
-    /// Works through everything that is due for a moment. Returns whether something was sent.
+    /// Makes one pass over the queue. Returns whether it sent anything.
     async fn look(&mut self, stop: &watch::Receiver<bool>) -> Result<bool, StoreError> {
         if self.is_closed() {
             return Ok(false);
@@ -186,7 +186,7 @@ impl Sender {
             if *stop.borrow() || self.is_closed() {
                 return Ok(has_sent);
             }
-            // Whoever is new takes over, even where the other is about to note its last mail.
+            // A new sender retries, because the previous one may still be recording its last mail.
             for _ in 0..if self.is_new { TAKEOVERS } else { 1 } {
                 match self.work_on(&active, stop).await? {
                     Worked::Lost => {}
@@ -201,7 +201,7 @@ impl Sender {
         Ok(has_sent)
     }
 
-    /// Whether the mail server is left alone for now.
+    /// Whether sending is paused because the mail server is unavailable.
     pub(super) fn is_closed(&self) -> bool {
         self.closed.0 > Instant::now()
     }
@@ -216,7 +216,7 @@ impl Sender {
         let store = self.state.backend.store.clone();
         let id = (active.election, active.number);
         let Some((mailing, version)) = queue::find(store.as_ref(), id.0, id.1).await? else {
-            return Ok(Worked::Not); // it is about to be made
+            return Ok(Worked::Not); // the index entry is written before the mailing
         };
         if mailing.state != MailingState::Going {
             return active.forget(store.as_ref()).await.map(|()| Worked::Not);
@@ -229,7 +229,7 @@ impl Sender {
         while !*stop.borrow() && Instant::now() < end && !self.is_closed() {
             let wait = self.pace.wait();
             if !wait.is_zero() {
-                // What is not noted might be sent again, so nothing is left to wait.
+                // Store the outcome before sleeping, or a crash would resend the mail.
                 if round.outcome.is_some() && !self.settle(&mut round).await? {
                     return Ok(Worked::Lost);
                 }
@@ -251,7 +251,7 @@ impl Sender {
         Ok(worked)
     }
 
-    /// Whether it is this sender's turn.
+    /// Whether this sender may claim the mailing.
     fn may_take(&mut self, id: (ElectionId, u32), mailing: &Mailing, version: u64) -> bool {
         let is_others = mailing.turn.as_ref().is_some_and(|turn| turn.sender != self.name);
         if !is_others || self.is_new {
@@ -265,7 +265,7 @@ impl Sender {
         since.elapsed() > SILENCE
     }
 
-    /// Whether the hour of a mailing has come.
+    /// Whether a mailing's start time has come.
     fn is_due(&self, election: ElectionId, mailing: &Mailing) -> bool {
         let state = self.state.backend.replica.state();
         let (Some(hours), Some(election)) = (mailing.hours_before_end, state.election(election)) else { return true };
@@ -273,18 +273,18 @@ impl Sender {
         self.state.backend.clock.now() >= election.closes_at().saturating_sub(before)
     }
 
-    /// Sends one mail. Returns what became of it, if that is known.
+    /// Sends one mail. Returns its delivery record, or `None` if it must be sent again.
     async fn send(&mut self, letter: &Letter, fate: Fate, election: ElectionId, mailing: &mut Mailing) -> Option<Fate> {
         let sent = match self.deliver(letter).await {
             Err(PostError::Closed(reason)) => {
                 mailing.trouble = Some(reason);
-                return None; // it stays under way
+                return None; // it stays in flight
             }
             sent => sent,
         };
         mailing.trouble = None;
         let undeliverable = if let Err(PostError::Undeliverable(reason)) = &sent { Some(brief(reason)) } else { None };
-        // Who was out of reach is written to only if somebody wants it tried again.
+        // Only a pass that retries refused mails can find that an undeliverable address works again.
         if (undeliverable.is_some() || mailing.retries_refused)
             && let Err(problem) = self.state.note_reach(election, &fate.label, &letter.address, undeliverable.as_deref()).await
         {
@@ -308,7 +308,7 @@ impl Sender {
         Some(Fate { tries, at: now, became, ..fate })
     }
 
-    /// Hands a mail to the server; where that turns us away, it is left alone for a while.
+    /// Passes a mail to the transport, and pauses sending if the server is unavailable.
     pub(super) async fn deliver(&mut self, letter: &Letter) -> Result<(), PostError> {
         let Some(postman) = &self.state.post.postman else { return Err(PostError::Closed("there is no mail server".to_owned())) };
         self.pace.take();
@@ -330,12 +330,12 @@ impl Sender {
         sent
     }
 
-    /// How long after so many tries the next one comes: three times as long each time.
+    /// Returns the retry delay after `tries` attempts. It triples each time.
     pub(super) fn delay(&self, tries: u32) -> Duration {
         self.state.post.retry_after.saturating_mul(3u32.saturating_pow(tries.saturating_sub(1))).min(MAX_DELAY)
     }
 
-    /// Notes what became of the last mail; one that the server did not look at stays under way. Returns whether it is still this sender's turn.
+    /// Stores the last mail's outcome; a mail without one stays in flight. Returns whether this sender still has the claim.
     async fn settle(&mut self, round: &mut Round) -> Result<bool, StoreError> {
         let turn = round.mailing.turn.as_ref().filter(|_| round.outcome.is_none());
         let under_way = turn.and_then(|turn| turn.under_way.clone());
@@ -354,7 +354,7 @@ impl Sender {
             return Ok(if self.commit(round, &mut Vec::new(), None, end).await? { Next::Nobody } else { Next::Lost });
         }
         let mut left = Vec::new();
-        // What was under way when a sender ended, or the mail server turned us away, comes first.
+        // Start with a mail that was left in flight by a crash or an unavailable server.
         if let Some(UnderWay { label, tries }) = round.mailing.turn.as_ref().and_then(|turn| turn.under_way.clone())
             && round.outcome.is_none()
             && let Some(next) = self.consider(round, &election, &label, tries, &mut left).await?
@@ -369,7 +369,7 @@ impl Sender {
             if let Some(next) = self.consider(round, &election, &label, tries, &mut left).await? {
                 return Ok(next);
             }
-            // Until that is noted, the voter would come again and again.
+            // Store a skipped retry now, or the loop would pick the same voter again.
             if tries > 0 && !self.commit(round, &mut left, None, |_| {}).await? {
                 return Ok(Next::Lost);
             }
@@ -391,7 +391,7 @@ impl Sender {
         Ok(Next::Nobody)
     }
 
-    /// Who comes next: those whose time has come again, then the roll.
+    /// Returns the next voter's label and number of attempts: due retries first, then the roll.
     async fn candidate(&self, round: &mut Round) -> Result<Option<(String, u32)>, StoreError> {
         let store = self.state.backend.store.as_ref();
         if round.mailing.counts.later > 0 {
@@ -402,7 +402,7 @@ impl Sender {
                 && key.path().trim_start_matches(&prefix) <= due.as_str()
             {
                 let label: String = from_json(&found.value)?;
-                // One that was just noted, or will be with the next write, is not there twice.
+                // Skip a voter whose new outcome is not stored yet.
                 let is_noted = round.outcome.as_ref().is_some_and(|fate| fate.label == label);
                 if !is_noted && let Some(fate) = queue::fate(store, round.id.0, round.id.1, &label).await? {
                     return Ok(Some((label, fate.tries)));
@@ -417,7 +417,7 @@ impl Sender {
         Ok(Some((voter.label, 0)))
     }
 
-    /// Decides about one voter: claims the mail, or notes that there is none.
+    /// Claims the mail for one voter, or skips the voter.
     async fn consider(
         &mut self,
         round: &mut Round,
@@ -490,8 +490,8 @@ impl Sender {
         Plan::Write(Box::new(Letter { reply_to: mailing.reply_to.clone(), id, ..letter }))
     }
 
-    /// The one write of each step: what became of the last mail, who was left out, and which mail is under way now. Returns whether it took
-    /// place; it does not where it is another sender's turn.
+    /// Atomically stores the last mail's outcome, the skipped voters and the next mail in flight. Returns whether this sender may
+    /// continue.
     async fn commit(
         &mut self,
         round: &mut Round,
@@ -525,7 +525,7 @@ impl Sender {
                     return Ok(is_current);
                 }
                 Err(StoreError::Conflict { .. }) => {}
-                // Whether it took place shows when the store is back: what was sent must not be forgotten.
+                // The write may have succeeded. Retry until the store responds, so that the sent mail is not forgotten.
                 Err(StoreError::Unavailable(reason)) if round.outcome.is_some() => {
                     warn!(%reason, "a mail is sent and cannot be noted yet");
                     written = Some(value);
@@ -547,7 +547,7 @@ impl Sender {
                 self.watched.insert(round.id, (found.version, Instant::now()));
                 return Ok(false);
             }
-            // Somebody has stopped it, or begun it anew: the mail that went out is noted all the same, and no other is claimed.
+            // If the mailing was stopped or restarted, still record the sent mail, but claim no other.
             if now.state != MailingState::Going || now.pass != round.mailing.pass {
                 (is_current, under_way) = (false, None);
                 (round.mailing, round.version) = (now, found.version);

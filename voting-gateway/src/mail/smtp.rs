@@ -1,9 +1,9 @@
-//! Mail by SMTP.
+//! The SMTP transport.
 //!
-//! What is sent here opens ballots and accounts, so that it goes out encrypted or not at all: only a mail server on this very machine may
-//! be spoken to in clear.
+//! These mails give access to ballots and accounts, so TLS is required unless the server is on loopback.
 //!
-//! What a server says of one recipient is told apart from what it says to us. Where it does not let us in, nobody's address is at fault.
+//! Errors about a recipient are distinguished from errors about the sender: a failed login never marks an address as
+//! undeliverable.
 
 use std::fmt::{self, Display};
 use std::io;
@@ -30,32 +30,32 @@ use super::{Letter, Post, PostError, Postman, one_line};
 
 /// How long a server may take to answer (RFC 5321, 4.5.3.2).
 const ANSWER: Duration = Duration::from_secs(5 * 60);
-/// How long it may take to let us in.
+/// Timeout for connecting and authenticating.
 const ENTRANCE: Duration = Duration::from_secs(60);
-/// How long it may take to say goodbye.
+/// Timeout for the reply to `QUIT`.
 const FAREWELL: Duration = Duration::from_secs(5);
-/// How long a connection is kept without work.
+/// An idle connection is closed after this long.
 const IDLE: Duration = Duration::from_secs(20);
 
-/// What is wrong with the settings of a mail server.
+/// An error in the SMTP settings.
 #[derive(Debug, Error)]
 #[non_exhaustive]
 pub enum SmtpSettingsError {
-    /// A server elsewhere must be spoken to in secret.
+    /// A remote server requires TLS.
     #[error("security = \"none\" is for a mail server on this machine, and `{0}` is another: choose \"starttls\" or \"tls\"")]
     InClear(String),
-    /// Not a sender.
+    /// The sender is not a valid mailbox.
     #[error("`{0}` is not a sender: write it as `Club <votes@example.org>`")]
     Sender(String),
-    /// A name without a password, or the other way round.
+    /// Only one of the user name and the password is set.
     #[error("`user` and `password_file` belong together: one of them is missing")]
     Credentials,
     /// A file cannot be read.
     #[error("{path}: {source}")]
     File {
-        /// Which one.
+        /// The file.
         path: PathBuf,
-        /// What the system says.
+        /// The I/O error.
         source: io::Error,
     },
     /// The password file holds no password.
@@ -64,22 +64,21 @@ pub enum SmtpSettingsError {
     /// No such time zone.
     #[error("`{0}` is no time zone: write it as `Europe/Vienna`")]
     TimeZone(String),
-    /// No mails are written in it.
+    /// The language is not supported.
     #[error("`{0}` is no language that mails are written in: choose `en` or `de`")]
     Language(String),
     /// TLS cannot be prepared.
     #[error("TLS cannot be used with `{server}`: {reason}")]
     Tls {
-        /// Which server.
+        /// The server's name.
         server: String,
-        /// Why.
+        /// A description of the error.
         reason: String,
     },
 }
 
 impl Post {
-    /// How people are reached by a mail server, for a gateway that they reach under an address. Checks all that can be known without the
-    /// server, and reads the files.
+    /// Creates a configuration that sends by SMTP. Validates the settings and reads their files, but does not connect.
     ///
     /// # Errors
     /// [`SmtpSettingsError`].
@@ -100,7 +99,7 @@ impl Post {
 }
 
 impl SmtpPostman {
-    /// Who carries mail to a server. Connects to nothing yet.
+    /// Creates the transport without connecting.
     ///
     /// # Errors
     /// [`SmtpSettingsError`].
@@ -158,25 +157,24 @@ fn read(path: &PathBuf) -> Result<Vec<u8>, SmtpSettingsError> {
     std::fs::read(path).map_err(|source| SmtpSettingsError::File { path: path.clone(), source })
 }
 
-/// An address as every server takes it: the letters of other alphabets in its domain are written in ASCII (RFC 5891). Those before the `@`
-/// cannot be.
+/// Parses an address and converts its domain to ASCII (RFC 5891). The local part has no such conversion.
 fn in_ascii(address: &str) -> Option<Address> {
     let (local, domain) = address.trim().rsplit_once('@')?;
     let domain = if domain.is_ascii() { domain.to_owned() } else { idna::domain_to_ascii(domain).ok()? };
     Address::new(local, domain).ok()
 }
 
-/// Whether an address takes a server that knows SMTPUTF8 (RFC 6531).
+/// Whether an address requires SMTPUTF8 (RFC 6531).
 fn is_wide(address: &Address) -> bool {
     !address.user().is_ascii()
 }
 
-/// Whether a name stands for this machine.
+/// Whether `server` is a loopback address or `localhost`.
 fn is_here(server: &str) -> bool {
     server == "localhost" || server.parse::<IpAddr>().is_ok_and(|address| address.is_loopback())
 }
 
-/// Carries mail to an SMTP server, one after the other on one connection, which it keeps while there is work.
+/// An SMTP transport. It sends one mail at a time and reuses its connection.
 #[derive(Clone)]
 pub struct SmtpPostman(Arc<Inner>);
 
@@ -190,7 +188,7 @@ struct Inner {
     kept: Mutex<Option<Kept>>,
 }
 
-/// A connection with nothing under way.
+/// An open connection between two mails.
 struct Kept {
     connection: AsyncSmtpConnection,
     used: Instant,
@@ -209,7 +207,7 @@ impl Postman for SmtpPostman {
         let mut kept = self.0.kept.lock().await;
         if let Some(mut known) = kept.take() {
             match deliver(&mut known.connection, &self.0.sender.email, &recipient, &message).await {
-                // Servers close what has been idle for long, and end connections after so many mails.
+                // Reconnect: servers close connections after some idle time or number of mails.
                 Err(Failed::Entrance(_)) => leave(&mut known.connection).await,
                 delivered => {
                     *kept = Some(known).filter(|known| !known.connection.has_broken());
@@ -230,7 +228,7 @@ impl Postman for SmtpPostman {
 }
 
 impl SmtpPostman {
-    /// Whether the server lets us in; nothing is sent.
+    /// Checks that connecting and authenticating succeed. Sends no mail.
     ///
     /// # Errors
     /// [`PostError::Closed`] says why not.
@@ -249,12 +247,12 @@ impl SmtpPostman {
     }
 }
 
-/// Ends a connection. The library waits without end for the answer to `QUIT`, and every other mail would wait behind it.
+/// Closes a connection. Without a timeout, the library could wait for ever for the reply to `QUIT` and block all mail.
 async fn leave(connection: &mut AsyncSmtpConnection) {
     let _ = timeout(FAREWELL, connection.abort()).await; // it counts as broken either way
 }
 
-/// Takes leave of the server once nothing has been sent for a while.
+/// Closes the connection once it has been idle for a while.
 async fn close_when_idle(postman: Arc<Inner>) {
     loop {
         sleep(IDLE).await;
@@ -281,8 +279,8 @@ impl Inner {
                 AsyncSmtpConnection::connect_tokio1(address, Some(ENTRANCE), &self.hello, self.tls.clone(), None).await
             } else {
                 let stream = TcpStream::connect(address).await.map_err(|error| closed("cannot be reached", &error))?;
-                // A mail and its end are written one after the other, and the end would wait until the rest is acknowledged.
-                let _ = stream.set_nodelay(true); // only slower without
+                // Nagle's algorithm would delay the end of a mail until the rest is acknowledged.
+                let _ = stream.set_nodelay(true); // a failure only adds latency
                 AsyncSmtpConnection::connect_with_transport(Box::new(stream), &self.hello).await
             };
             let mut connection = connected.map_err(|error| closed("cannot be reached", &error))?;
@@ -290,7 +288,7 @@ impl Inner {
                 let secured = connection.starttls(tls, &self.hello).await;
                 secured.map_err(|error| closed("offers no secure connection", &error))?;
             }
-            // What is wrong with the connection must not show in what is sent.
+            // Never send credentials or mail in clear by mistake.
             if self.security != Security::None && !connection.is_encrypted() {
                 return Err(closed("offers no secure connection", &"it is not encrypted"));
             }
@@ -312,14 +310,14 @@ impl Inner {
             .to(Mailbox::new(name, recipient.clone()))
             .subject(one_line(&letter.subject))
             .message_id(Some(format!("<{}@{}>", letter.id, self.sender.email.domain())));
-        // A mail that any server takes must not fail for where its answers go.
+        // Omit a `Reply-To` that would be the only reason to require SMTPUTF8.
         let may_be_wide = is_wide(&recipient);
         if let Some(address) = letter.reply_to.as_deref().and_then(in_ascii).filter(|address| may_be_wide || !is_wide(address)) {
             message = message.reply_to(Mailbox::new(None, address));
         }
         let body = MultiPart::alternative_plain_html(letter.text.clone(), letter.html.clone());
         let mut message = message.multipart(body).map_err(|error| PostError::Refused(unusable(&error)))?;
-        // So that nobody's holiday is answered with (RFC 3834).
+        // Suppress out-of-office replies (RFC 3834).
         let automatic = HeaderName::new_from_ascii_str("Auto-Submitted");
         message.headers_mut().insert_raw(HeaderValue::new(automatic, "auto-generated".to_owned()));
         let content = String::from_utf8(message.formatted()).map_err(|error| PostError::Refused(unusable(&error)))?;
@@ -329,13 +327,13 @@ impl Inner {
 
 /// Why a mail was not delivered.
 enum Failed {
-    /// Before the recipient was named: it is not about them.
+    /// The server rejected the session or the sender, not the recipient.
     Entrance(String),
-    /// This mail.
+    /// The server rejected this mail permanently.
     Refused(String),
-    /// The recipient's address.
+    /// The server rejected the recipient's address permanently.
     Address(String),
-    /// This recipient or mail, for now.
+    /// The server deferred the recipient or the mail.
     Later(String),
     /// The connection broke when the mail was on its way.
     Lost(String),
@@ -354,7 +352,7 @@ impl From<Failed> for PostError {
 
 type SmtpError = lettre::transport::smtp::Error;
 
-/// The server's own words, with its code.
+/// Returns the server's reply code and text.
 fn said(error: &SmtpError) -> String {
     match (error.status(), std::error::Error::source(error)) {
         (Some(code), Some(words)) => one_line(&format!("{code} {words}")),
@@ -362,17 +360,17 @@ fn said(error: &SmtpError) -> String {
     }
 }
 
-/// The server wants us to sign in or to encrypt: that is no matter of the recipient (RFC 4954, 6).
+/// Reply codes about the session, such as a demand to authenticate or encrypt (RFC 4954, 6).
 const ABOUT_US: [&str; 5] = ["530", "534", "535", "538", "421"];
 
-/// Whether a refusal says that an address takes no mail, and not that the sender, the size or the content is unwelcome (RFC 3463).
+/// Whether a rejection concerns the recipient's address, rather than the sender, size or content (RFC 3463).
 fn is_about_address(reason: &str, answers_recipient: bool) -> bool {
     let mut words = reason.split_whitespace();
     let (code, status) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());
     match status {
         // The address of the sender.
         "5.1.7" | "5.1.8" => false,
-        // Switched off; nowhere to be sent to, as some large providers say of mailboxes that do not exist.
+        // Disabled or unroutable. Some large providers use these for mailboxes that do not exist.
         "5.2.1" | "5.4.1" | "5.4.4" => answers_recipient,
         status if status.starts_with("5.1.") => true,
         status if status.starts_with("5.") && status != "5.0.0" => false,
@@ -391,13 +389,12 @@ fn judged(error: &SmtpError, answers_recipient: bool) -> Failed {
     }
 }
 
-/// A mail with its end, as one command. Written one after the other, the end would wait until the server has acknowledged the rest, which takes
-/// 40 ms.
+/// A message and its terminator as one write. A separate terminator would wait 40 ms for the server's delayed acknowledgement.
 struct Content<'a>(&'a str);
 
 impl Display for Content<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        // A line with a dot alone is the end (RFC 5321, 4.5.2).
+        // Double leading dots, because a lone dot ends the message (RFC 5321, 4.5.2).
         let first = if self.0.starts_with('.') { "." } else { "" };
         write!(f, "{first}{}\r\n.\r\n", self.0.replace("\r\n.", "\r\n.."))
     }
@@ -423,7 +420,7 @@ async fn deliver(connection: &mut AsyncSmtpConnection, sender: &Address, to: &Ad
             connection.command(Content(message)).await.map_err(|error| judged(&error, false))
         };
         let Err(failed) = sent.await else { return Ok(()) };
-        // The next mail begins anew.
+        // Reset the session for the next mail.
         let is_over = matches!(failed, Failed::Refused(_) | Failed::Address(_) | Failed::Later(_));
         if is_over && connection.command(Rset).await.is_err() {
             leave(connection).await;

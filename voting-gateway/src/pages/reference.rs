@@ -1,4 +1,4 @@
-//! The API reference as plain HTML, made from the description: no script, nothing from elsewhere.
+//! Renders the OpenAPI description as plain HTML, without scripts or external resources.
 
 use std::fmt::Write as _;
 
@@ -14,7 +14,7 @@ const SECTIONS: [(&str, &[&str]); 6] = [
     ("The network", &["network", "genesis", "audit"]),
 ];
 
-/// The whole page.
+/// Renders the whole page.
 pub(super) fn page(spec: &str) -> String {
     let spec: Value = serde_json::from_str(spec).unwrap_or_default();
     let (mut contents, mut operations, mut models) = (String::new(), String::new(), String::new());
@@ -140,17 +140,17 @@ fn type_html(schema: &Value) -> String {
     }
 }
 
-/// The members of an object; none of anything else.
+/// Iterates over an object's members. Other values have none.
 fn object(value: &Value) -> impl Iterator<Item = (&String, &Value)> {
     value.as_object().into_iter().flatten()
 }
 
-/// The type of content without its parameters.
+/// Strips the parameters from a content type.
 fn media(kind: &str) -> &str {
     kind.split(';').next().unwrap_or(kind)
 }
 
-/// Text with `code` in it, escaped.
+/// Escapes text and turns backticks into `<code>` elements.
 fn prose(text: &Value) -> String {
     let escaped = escape(text.as_str().unwrap_or_default()).replace('\n', " ");
     let mut html = String::with_capacity(escaped.len());
@@ -168,7 +168,7 @@ fn prose(text: &Value) -> String {
     html
 }
 
-/// Text as HTML shows it.
+/// Escapes text for HTML.
 fn escape(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }

@@ -1,8 +1,7 @@
-//! Who runs an election: whoever set it up, and those whom they have added. Administrators run all of them.
+//! Teams: the organiser and the helpers of each election.
 //!
-//! The store has a record for each election, written before the election is defined: what is interrupted leaves a record without an
-//! election, never an election without somebody who can see it. Live updates cannot wait for the store, and go by what this gateway has
-//! read last.
+//! A team is stored before its election is defined, so a crash can leave a team without an election, but never a draft that its
+//! organiser cannot see. Live updates cannot wait for the store, so they use a cache.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, PoisonError, RwLock};
@@ -21,27 +20,27 @@ use crate::problem::Problem;
 use crate::state::{Caller, GatewayState, is_visible, unknown_election};
 use crate::walk::Walk;
 
-/// The tag of all of them: they are few, and listed together.
+/// The store tag of all teams. They are few, and are listed together.
 pub(crate) const TAG: &str = "teams";
-/// What stands before the election in the path.
+/// The prefix of a team's path in the store.
 pub(crate) const PATHS: &str = "election:";
-/// What was read so long ago is good enough for live updates.
+/// Maximum age of the cache before a refresh reloads it.
 const FRESH: Duration = Duration::from_secs(1);
-/// Attempts to change a record that others change too.
+/// Attempts to update a team during concurrent writes.
 const ATTEMPTS: usize = 8;
 
 /// The people of one election, by the addresses of their accounts.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Team {
-    /// Who set it up, unless that was the office itself.
+    /// The election's creator, unless that was the office.
     pub(crate) organiser: Option<String>,
-    /// Who was added.
+    /// Further organisers who run it.
     #[serde(default)]
     pub(crate) helpers: BTreeSet<String>,
 }
 
 impl Team {
-    /// Another one for each content.
+    /// Returns a hash of the members, for `If-Match`.
     pub(crate) fn version(&self) -> String {
         let content = [self.organiser.as_slice(), &self.helpers.iter().cloned().collect::<Vec<_>>()].concat();
         hashed(&content.join("\n"))[..16].to_owned()
@@ -56,7 +55,7 @@ fn key_of(election: ElectionId) -> Result<StoreKey, StoreError> {
     StoreKey::new(TAG, KeyClass::Account, format!("{PATHS}{election}"))
 }
 
-/// The election that a record is of.
+/// Parses the election id in a team's path.
 pub(crate) fn parse_path(path: &str) -> Option<ElectionId> {
     path.strip_prefix(PATHS)?.parse().ok()
 }
@@ -77,21 +76,21 @@ async fn all(store: &dyn Store) -> Result<BTreeMap<ElectionId, Team>, StoreError
     Ok(teams)
 }
 
-/// All teams, as this gateway has read them last.
+/// A cache of all teams.
 #[derive(Debug, Default)]
 pub(crate) struct Teams {
     known: RwLock<Arc<BTreeMap<ElectionId, Team>>>,
-    /// When they were read. Whoever writes a team holds it too, so that nobody puts back what was there before.
+    /// The time of the last reload. Writers hold this lock too, so that a reload cannot undo a write.
     read_at: Mutex<Option<Instant>>,
 }
 
 impl Teams {
-    /// Whether an account was on the team of an election a moment ago.
+    /// Whether the cached team of an election includes `account`.
     pub(crate) fn has(&self, election: ElectionId, account: &Account) -> bool {
         account.roles.contains(&Role::Organiser) && self.known().get(&election).is_some_and(|team| team.has(&account.email))
     }
 
-    /// The elections whose team an account was on a moment ago.
+    /// Returns the elections whose cached team includes `account`.
     pub(crate) fn of(&self, account: &Account) -> BTreeSet<ElectionId> {
         let known = self.known();
         known.keys().copied().filter(|election| self.has(*election, account)).collect()
@@ -105,7 +104,7 @@ impl Teams {
         *self.known.write().unwrap_or_else(PoisonError::into_inner) = Arc::new(teams);
     }
 
-    /// Reads them again, if that was not done just now.
+    /// Reloads the cache if it is stale.
     pub(crate) async fn look(&self, store: &dyn Store) -> Result<(), StoreError> {
         let mut read_at = self.read_at.lock().await;
         if read_at.is_none_or(|at| at.elapsed() >= FRESH) {
@@ -115,7 +114,7 @@ impl Teams {
         Ok(())
     }
 
-    /// Changes the team of an election, and returns it; `None` if `change` says that it is not to be changed after all.
+    /// Updates an election's team and returns it. Returns `None` if `change` returns false.
     async fn change(
         &self,
         store: &dyn Store,
@@ -149,12 +148,12 @@ impl Teams {
 }
 
 impl GatewayState {
-    /// The people of an election.
+    /// Reads an election's team from the store.
     pub(crate) async fn team(&self, election: ElectionId) -> Result<Team, Problem> {
         Ok(find(self.backend.store.as_ref(), election).await?)
     }
 
-    /// Notes who sets up an election, before it is there.
+    /// Stores the caller as the organiser of an election that is about to be created.
     pub(crate) async fn entrust(&self, election: ElectionId, caller: &Caller) -> Result<(), Problem> {
         let organiser = Some(caller.account.email.clone()).filter(|email| !email.is_empty());
         let change = |team: &mut Team| {
@@ -165,7 +164,7 @@ impl GatewayState {
         Ok(())
     }
 
-    /// Says who helps to run an election, if its team is still the one that was looked at.
+    /// Replaces an election's helpers, if the team still has the `expected` version.
     pub(crate) async fn set_helpers(
         &self,
         election: ElectionId,
@@ -182,7 +181,7 @@ impl GatewayState {
         changed.ok_or_else(|| Problem::conflict("changed_meanwhile", detail))
     }
 
-    /// Whether somebody runs an election.
+    /// Whether the caller runs an election.
     pub(crate) async fn runs(&self, caller: &Caller, election: ElectionId) -> Result<bool, Problem> {
         if caller.is(Role::Admin) {
             return Ok(true);
@@ -190,7 +189,7 @@ impl GatewayState {
         Ok(caller.is(Role::Organiser) && self.team(election).await?.has(&caller.account.email))
     }
 
-    /// The elections that somebody runs, among all there are.
+    /// Returns the elections that the caller runs.
     pub(crate) async fn run_by(&self, caller: Option<&Caller>) -> Result<Run, Problem> {
         match caller {
             Some(caller) if caller.is(Role::Admin) => Ok(Run::All),
@@ -203,14 +202,14 @@ impl GatewayState {
         }
     }
 
-    /// An election for whoever runs it: administrators, who set it up, and who was added. To other organisers it does not exist.
+    /// Requires that the caller runs the election, and returns both. Other organisers get 404.
     pub(crate) async fn manages(&self, headers: &HeaderMap, id: &str) -> Result<(Caller, Arc<ElectionState>), Problem> {
         let caller = self.require_any(headers, &[Role::Admin, Role::Organiser]).await?;
         let election = self.election(id, true)?;
         if self.runs(&caller, election.id()).await? { Ok((caller, election)) } else { Err(unknown_election(id)) }
     }
 
-    /// An election that somebody may know of: drafts are for those who run them.
+    /// Returns an election if the caller may see it. Only those who run a draft see it.
     pub(crate) async fn election_for(&self, caller: Option<&Caller>, id: &str) -> Result<Arc<ElectionState>, Problem> {
         let election = self.election(id, true)?;
         let is_public = is_visible(&election, false);

@@ -1,32 +1,30 @@
-//! How a roll changes while others may change it too, or publish the election, at this gateway or at another.
+//! Changes a roll safely while other gateways may change it too, or publish the election.
 //!
-//! The store lists the voters, the ledger says how many there are, and no write reaches both. So the ledger decides. Whoever
-//! changes a roll or publishes an election looks at the election first, whose next act has a number, then at the roll, and then
-//! asks for an act of just that number: the ledger takes one act of each number, so that it takes this one only if nothing has
-//! come between.
+//! The store lists the voters and the ledger holds their number, but no write covers both. So the ledger orders the changes. A
+//! gateway reads the election's next act number, then reads the roll, and then submits an act with that number. The ledger
+//! accepts one act per number, so this act succeeds only if nothing came in between.
 //!
 //! ```text
-//!  change:   election ─▶ end what is pending ─▶ what differs? ─▶ pending ─▶ act "n voters, who weigh w" ─▶ write them ─▶ end
-//!  publish:  election ─▶ end what is pending ─▶ weigh them all ─▶ act "n voters, who weigh w", if the ledger says something else
+//!  change:   read election ─▶ finish pending ─▶ compare ─▶ store as pending ─▶ act "n voters, weight w" ─▶ write voters
+//!  publish:  read election ─▶ finish pending ─▶ weigh the roll ─▶ act "n voters, weight w", if the ledger differs
 //!                                                              ─▶ act "published"
 //! ```
 //!
-//! Why everybody who was added can vote:
+//! # Why every added voter can vote
 //!
-//! 1. Voters are written only after the act of their change stands on the ledger.
-//! 2. Say an election is published by act p. An act of a change with a higher number is never taken, because a gateway asks for
-//!    one only where it sees a draft, and sees the same draft that the ledger judges.
-//! 3. An act with a lower number stood on the ledger when the publisher looked at the election. Its change was pending or done by
-//!    then: pending, and the publisher wrote its voters itself before it counted; or done, and they were there.
+//! 1. Voters are written only after their change's act is on the ledger.
+//! 2. Let act p publish the election. No change with a higher number is accepted: a gateway submits one only if it sees
+//!    a draft, and the ledger judges the act against that same state.
+//! 3. A change with a lower number was on the ledger when the publisher read the election. Either it was complete, or
+//!    it was pending and the publisher wrote its voters before weighing the roll.
 //!
-//! So the publisher counts all voters that there will ever be. A gateway that dies leaves a change that is pending, with its signed
-//! act: whoever comes next asks for that act, and then knows whether to write the voters or to forget them. Nothing depends on
-//! time, nor on who holds a lock; the one below only keeps colleagues at the same gateway from overtaking each other.
+//! So the publisher sees all voters. A gateway that crashes leaves a pending change with its signed act. The next gateway submits
+//! that act, and then writes or discards the voters. Nothing depends on timing or locks; the mutex only avoids conflicts within
+//! one gateway.
 //!
-//! Once the election is published, voters who were forgotten can be added in the same way: the act says how many more there are, and why.
-//! Then nobody counts them all again, and nobody is taken off.
+//! Late voters are added in the same way after publication. Their act states how many they are, and why. It removes nobody.
 //!
-//! A change that the ledger refuses leaves nothing. If the ledger does not answer, the change stays pending as a whole.
+//! A refused change leaves no trace. If the ledger does not decide, the whole change stays pending.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -51,23 +49,23 @@ use crate::state::GatewayState;
 use crate::submit::refused;
 use crate::viable;
 
-/// What is final may be known here so much later than elsewhere.
+/// How long to wait for a final act to reach this replica.
 const AHEAD: Duration = Duration::from_secs(5);
-/// How often others may come first before one gives up.
+/// Attempts when other acts take the sequence number first.
 const TRIES: usize = 20;
 
-/// How somebody wants a roll to be.
+/// A requested change to a roll.
 pub(super) enum Wish<'a> {
-    /// With all who are on this list.
+    /// Imports a list.
     Enrol(&'a List),
-    /// With this voter as corrected.
+    /// Corrects the voter with this label.
     Correct(&'a str, &'a Correction),
-    /// Without this voter.
+    /// Removes the voter with this label.
     StrikeOut(&'a str),
-    /// With these, who were forgotten when the election was published.
+    /// Adds voters after publication.
     Extend {
         voters: &'a [Entitled],
-        /// Why, for everybody to read.
+        /// The public reason.
         reason: &'a str,
     },
 }
@@ -81,21 +79,20 @@ impl Wish<'_> {
     }
 }
 
-/// What became of an act that was asked for by its number.
+/// The outcome of an act with a fixed sequence number.
 enum Fate {
-    /// It stands on the ledger.
+    /// The act is final.
     Stands,
     /// Another act has its number.
     Overtaken,
-    /// The ledger does not want it.
+    /// The ledger refused it.
     Refused(Box<Problem>),
-    /// The authorities have not said.
+    /// The authorities have not decided in time.
     Undecided,
 }
 
 impl GatewayState {
-    /// Puts a list on the roll: all who are new, and what it says anew of the others. Where it fails nobody was added, unless the
-    /// problem says something else.
+    /// Imports a list: adds new voters and updates the others. On error nobody was added, unless the problem says otherwise.
     pub(crate) async fn enrol(&self, id: ElectionId, list: &List) -> Result<Added, Problem> {
         let progress = self.imports.begin(id, list.voters.len());
         let (difference, size) = self.revise(id, &Wish::Enrol(list), &progress).await?;
@@ -103,7 +100,7 @@ impl GatewayState {
         Ok(Added { added, corrected, already: list.voters.len() as u64 - added - corrected, total: size.voters })
     }
 
-    /// Changes a roll by way of the ledger.
+    /// Applies an edit with the protocol described above.
     pub(super) async fn revise(&self, id: ElectionId, wish: &Wish<'_>, progress: &Progress) -> Result<(Difference, Size), Problem> {
         let _one_at_a_time = self.rolls.lock().await;
         let store = self.backend.store.as_ref();
@@ -151,7 +148,7 @@ impl GatewayState {
         Err(Problem::conflict("act_sequence", "others change this election all the time; nobody was added; try again"))
     }
 
-    /// What is to be written so that the roll is as somebody wishes.
+    /// Returns the writes that an edit needs.
     async fn plan(&self, election: &ElectionState, wish: &Wish<'_>, progress: &Progress) -> Result<Difference, Problem> {
         let (store, id) = (self.backend.store.as_ref(), election.id());
         let (label, correction) = match wish {
@@ -184,7 +181,7 @@ impl GatewayState {
         Ok(Difference { changes: if is_same { Vec::new() } else { vec![change] }, ..Difference::default() })
     }
 
-    /// What a list would change.
+    /// Returns the changes that importing a list would make.
     pub(crate) async fn compared(&self, id: ElectionId, list: &List, progress: &Progress) -> Result<Difference, Problem> {
         let store = self.backend.store.as_ref();
         let known = if count(store, id).await? > 0 { Some(self.directory(id).await?) } else { None };
@@ -195,8 +192,10 @@ impl GatewayState {
         }
     }
 
-    /// Publishes the election that was `looked_at`, or has the trustees of a sealed one begin; what it has become since is
-    /// `changed`. `may` says whether the election can be held with its roll.
+    /// Publishes an election, or starts the ceremony of a sealed one.
+    ///
+    /// Fails with `changed` if the election's context is no longer `looked_at`. `may` checks that the election can be held with
+    /// its roll.
     pub(crate) async fn announce(
         &self,
         id: ElectionId,
@@ -226,7 +225,7 @@ impl GatewayState {
             let stated = election.roll();
             let is_frozen = election.frozen_roll().is_some();
             let size = match stated {
-                // Those certified are all who may vote.
+                // On a frozen roll, only the certified voters may vote.
                 Roll { voters, weight } if is_frozen => Size { voters, weight: weight.unwrap_or(voters) },
                 _ => weigh(store, id).await?,
             };
@@ -244,8 +243,7 @@ impl GatewayState {
         Err(Problem::conflict("act_sequence", "others change this election all the time; look at it again and retry"))
     }
 
-    /// Brings to an end what somebody has begun to change, at another gateway or at one that is gone. Returns the condition on
-    /// which the next change can be pending.
+    /// Completes or discards a pending change from any gateway. Returns the store condition for starting the next one.
     pub(crate) async fn end_pending(&self, id: ElectionId) -> Result<Condition, Problem> {
         let store = self.backend.store.as_ref();
         loop {
@@ -258,7 +256,8 @@ impl GatewayState {
                     }
                 }
                 Fate::Overtaken => {}
-                // Some authority may still take it. An act that changes nothing has its number, so that either stands.
+                // Another authority may still accept the act. Submit a no-op with the same number, so that one of the two
+                // becomes final.
                 Fate::Refused(_) => {
                     let election = self.look_at(id)?;
                     if let Fate::Refused(problem) = self.decide(id, &self.next_act(&election, nothing(&election))).await? {
@@ -277,7 +276,7 @@ impl GatewayState {
         found.ok_or_else(|| Problem::not_found("unknown_election", format!("there is no election {id}")))
     }
 
-    /// An act that can only follow the election as it is here.
+    /// Signs an act that is valid only as the next act of this election state.
     fn next_act(&self, election: &ElectionState, act: Act) -> Entry {
         let officer = &self.backend.officer;
         let sequence = election.acts().len() as u32 + 1;
@@ -285,11 +284,11 @@ impl GatewayState {
         Entry::act(OfficerAct { chain, election: election.id(), sequence, act, officer: officer.public() }, officer)
     }
 
-    /// Asks for an act, by its number, and says what the ledger has made of it.
+    /// Submits an act and waits for its outcome.
     async fn decide(&self, id: ElectionId, entry: &Entry) -> Result<Fate, Problem> {
         let Entry::Act(act) = entry else { return Err(Problem::internal("what is pending is no act")) };
         let (hash, sequence) = (entry.to_bytes().hash(), act.content.sequence as usize);
-        // One act with this number is on the ledger: the gateway sees it, whether or not it hears of refusals.
+        // Watch for any act with this number. The replica shows it even if the refusal never arrives.
         let mut heights = self.backend.replica.heights();
         let taken = async {
             loop {
@@ -318,7 +317,7 @@ impl GatewayState {
     }
 }
 
-/// The number of an act.
+/// Returns an act's sequence number.
 fn number(entry: &Entry) -> Option<u32> {
     if let Entry::Act(act) = entry { Some(act.content.sequence) } else { None }
 }
@@ -331,12 +330,12 @@ fn nothing(election: &ElectionState) -> Act {
     }
 }
 
-/// The act that says who may vote.
+/// Returns the act that sets the roll's size and weight.
 fn state(Roll { voters: size, weight }: Roll) -> Act {
     weight.map_or(Act::SetRoll { size }, |weight| Act::WeighRoll { size, weight })
 }
 
-/// The roll as the store has it. Where the ledger says as much of it, nobody needs to be weighed once more.
+/// Returns the size of the stored roll. Uses the ledger's weight if the numbers of voters agree, to avoid reading every voter.
 async fn size_of(store: &dyn Store, election: &ElectionState) -> Result<Size, StoreError> {
     let voters = count(store, election.id()).await?;
     match election.roll() {
@@ -345,7 +344,7 @@ async fn size_of(store: &dyn Store, election: &ElectionState) -> Result<Size, St
     }
 }
 
-/// Whether somebody who was forgotten can still be put on the roll.
+/// Checks that late voters can be added.
 pub(super) fn check_extendable(election: &ElectionState) -> Result<(), Problem> {
     match election.phase() {
         _ if election.frozen_roll().is_some() => Err(Refusal::RollFrozen.into()),
@@ -357,7 +356,7 @@ pub(super) fn check_extendable(election: &ElectionState) -> Result<(), Problem> 
     }
 }
 
-/// Whether somebody can be put on the roll.
+/// Checks that the roll is not fixed yet.
 pub(crate) fn check_changeable(election: &ElectionState) -> Result<(), Problem> {
     match election.phase() {
         _ if election.frozen_roll().is_some() => Err(Refusal::RollFrozen.into()),

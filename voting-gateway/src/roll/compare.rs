@@ -1,4 +1,4 @@
-//! What a list would change on a roll.
+//! Compares a voter list with a roll.
 
 use std::collections::{HashMap, HashSet};
 
@@ -14,34 +14,34 @@ use super::progress::Progress;
 use super::{Change, Entitled, List, Listed, READ_AT_ONCE, decimals, page, voter_key};
 use crate::accounts::from_json;
 
-/// Voters whose corrections are told one by one.
+/// Maximum number of corrections to report in detail.
 const TOLD: usize = 200;
 
-/// What a list comes to.
+/// The changes that importing a list would make.
 #[derive(Debug, Default)]
 pub(crate) struct Difference {
     pub(super) changes: Vec<Change>,
     /// Voters who are new.
     pub(crate) added: u64,
-    /// Voters of whom the list says something else than the roll.
+    /// The number of voters whose details differ.
     pub(crate) corrected: u64,
-    /// What it says of the first of them.
+    /// The details of the first corrections.
     pub(crate) corrections: Vec<Corrected>,
-    /// Why some cannot be taken.
+    /// The lines that cannot be imported.
     pub(crate) issues: Vec<Issue>,
-    /// The label of a credential that stands for another key.
+    /// A label that is on the roll with a different key.
     pub(crate) other_key: Option<String>,
-    /// Decimals of all weights from then on.
+    /// The number of decimals in all weights after the import.
     pub(crate) decimals: u8,
 }
 
-/// A voter of whom a list says something else than the roll.
+/// A voter whose details differ between the roll and the list.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Corrected {
     pub(crate) line: u64,
     pub(crate) label: String,
     pub(crate) name: String,
-    /// Each fact, as it is on the roll and on the list.
+    /// Each differing field: its name, old value and new value.
     pub(crate) facts: Vec<(&'static str, String, String)>,
 }
 
@@ -58,7 +58,7 @@ pub(crate) async fn compare(
     let mut difference = Difference { decimals: after, ..Difference::default() };
     let others = known.map(Others::of);
     for some in list.voters.chunks(READ_AT_ONCE) {
-        // Where nobody is on the roll, nobody is looked for.
+        // Skip the lookups if the roll is empty.
         let found =
             some.iter().filter(|_| known.is_some()).map(async |listed| store.get(&voter_key(election, &listed.label)?).await);
         let found = try_join_all(found).await?;
@@ -93,11 +93,11 @@ pub(crate) async fn compare(
 }
 
 impl Difference {
-    /// What the list says of a voter who is there.
+    /// Compares a listed voter with their record on the roll.
     fn compare(&mut self, listed: &Listed, there: Entitled, version: u64) {
         let before = in_parts(&there, self.decimals);
         let mut voter = before.clone();
-        // Of a credential, the weight is certified with the key.
+        // A credential cannot change: its weight is certified with its key.
         if listed.key.is_none() {
             said(&mut voter, listed);
         }
@@ -115,7 +115,7 @@ impl Difference {
     }
 }
 
-/// Has the weights of all who are not on the list counted in the parts that it needs.
+/// Rescales the weights of the voters who are not on the list to the list's number of decimals.
 async fn recount(store: &dyn Store, election: ElectionId, list: &List, difference: &mut Difference) -> Result<(), StoreError> {
     let divided = list.voters.iter().find(|voter| voter.weight.is_some_and(|weight| weight.decimals > 0));
     let (line, weight) = divided.map_or((1, Weight::whole(1)), |voter| (voter.line, voter.weight.unwrap_or(Weight::whole(1))));
@@ -146,7 +146,7 @@ async fn recount(store: &dyn Store, election: ElectionId, list: &List, differenc
     }
 }
 
-/// A voter with the weight counted in smaller parts of a vote.
+/// Returns the voter with their weight scaled to `decimals` decimals.
 fn in_parts(voter: &Entitled, decimals: u8) -> Entitled {
     let weight = Weight { units: voter.weight, decimals: voter.decimals }.in_parts(decimals);
     Entitled { weight, decimals, ..voter.clone() }
@@ -159,7 +159,7 @@ fn new(listed: &Listed, decimals: u8) -> Entitled {
     voter
 }
 
-/// Has a voter be as the list says.
+/// Copies the fields that the list provides into `voter`.
 fn said(voter: &mut Entitled, listed: &Listed) {
     let Listed { name, weight, email, language, postal, .. } = listed.clone();
     if let Some(name) = name {
@@ -169,14 +169,14 @@ fn said(voter: &mut Entitled, listed: &Listed) {
         voter.weight = weight.in_parts(voter.decimals);
     }
     if email.is_some() && email.as_deref() != voter.mail_address() {
-        // What is known of the old address does not hold for the new one.
+        // A new address clears the old one's bounce.
         (voter.email, voter.undeliverable) = (email, None);
     }
     voter.language = language.or(voter.language.take());
     voter.postal = postal.or(voter.postal.take());
 }
 
-/// The facts that differ, each as it was and as it is.
+/// Returns each differing field with its old and new value.
 pub(super) fn differences(before: &Entitled, after: &Entitled) -> Vec<(&'static str, String, String)> {
     let facts = |voter: &Entitled| {
         let text = |text: Option<&str>| text.unwrap_or_default().to_owned();
@@ -192,14 +192,14 @@ pub(super) fn differences(before: &Entitled, after: &Entitled) -> Vec<(&'static 
     both.filter(|(before, after)| before != after).map(|((fact, before), (_, after))| (fact, before, after)).collect()
 }
 
-/// Voters by what else they could be known by: the same person must not be on a roll twice.
+/// Indexes voters by their other identifiers, to keep one person from being on the roll twice.
 struct Others<'a> {
     by_address: HashMap<&'a str, &'a str>,
     by_number: HashMap<&'a str, &'a str>,
     labels: HashSet<&'a str>,
 }
 
-/// A number as spreadsheets leave it.
+/// Strips leading zeros from a numeric label, as spreadsheets do.
 fn without_zeros(label: &str) -> Option<&str> {
     label.bytes().all(|byte| byte.is_ascii_digit()).then(|| label.trim_start_matches('0'))
 }
@@ -214,7 +214,7 @@ impl<'a> Others<'a> {
         }
     }
 
-    /// Whether a voter who seems to be new is on the roll under another label.
+    /// Returns an issue if a seemingly new voter is on the roll under another label.
     fn collision(&self, listed: &Listed) -> Option<Issue> {
         let label = listed.label.as_str();
         let issue = |kind, value: &str, other: &str| Some(Issue::new(listed.line, kind, value).with(other));

@@ -1,7 +1,7 @@
-//! Corrections of single voters.
+//! Corrects and removes individual voters.
 //!
-//! As long as the roll can change, they go the way of every change, over the ledger. Afterwards, what is no matter of the ledger can
-//! still be corrected: a mail address is wrong when the mail comes back, and that is late.
+//! Until the roll is fixed, these changes go through the ledger like any other. Afterwards, fields that the ledger does not hold
+//! can still be corrected, because a wrong address often shows only when mail bounces.
 
 use voting_core::election::MAX_WEIGHT;
 use voting_core::ids::ElectionId;
@@ -18,10 +18,10 @@ use crate::accounts::from_json;
 use crate::problem::Problem;
 use crate::state::GatewayState;
 
-/// How often others may change the same voter first before one gives up.
+/// Attempts to update a voter during concurrent writes.
 const TRIES: usize = 20;
 
-/// Facts about a voter as they should be; what is none stays, what is empty is taken away.
+/// New values for a voter's fields. `None` leaves a field unchanged, and an empty string clears it.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Correction {
     pub(crate) name: Option<String>,
@@ -93,7 +93,7 @@ fn kept(text: String) -> Option<String> {
     Some(text).filter(|text| !text.is_empty())
 }
 
-/// A voter with the version of their record.
+/// Returns a voter and the version of their record.
 pub(super) async fn find_version(
     store: &dyn Store,
     election: ElectionId,
@@ -103,7 +103,7 @@ pub(super) async fn find_version(
     found.map(|found| Ok((from_json(&found.value)?, found.version))).transpose()
 }
 
-/// Writes a voter anew, unless somebody else has done so since. Returns whether it was written.
+/// Replaces a voter's record if it still has this version. Returns whether it did.
 async fn replace(
     store: &dyn Store,
     election: ElectionId,
@@ -114,7 +114,7 @@ async fn replace(
     Ok(write(store, election, &[change], None, &Progress::default()).await? > 0)
 }
 
-/// Notes why mail to an address does not arrive, or that it does, unless the roll has another one by now. Returns whether it has this one.
+/// Sets or clears the reason why `address` is undeliverable. Returns false if the voter no longer has that address.
 pub(crate) async fn note_reach(
     store: &dyn Store,
     election: ElectionId,
@@ -139,7 +139,7 @@ pub(crate) fn unknown_voter(label: &str) -> Problem {
 }
 
 impl GatewayState {
-    /// Corrects facts about a voter. What the ledger has to do with can change as long as the roll can.
+    /// Corrects a voter. The weight can change only until the roll is fixed.
     pub(crate) async fn correct_voter(&self, id: ElectionId, label: &str, correction: &Correction) -> Result<Entitled, Problem> {
         let store = self.backend.store.as_ref();
         let may_change = || check_changeable(self.election(&id.to_string(), true)?.as_ref());
@@ -160,7 +160,7 @@ impl GatewayState {
         Err(Problem::conflict("changed_meanwhile", "somebody else changes this voter at the same time; look again"))
     }
 
-    /// Strikes a voter out, as long as the roll can change.
+    /// Removes a voter before the roll is fixed. Returns the number of remaining voters.
     pub(crate) async fn strike_out(&self, id: ElectionId, label: &str) -> Result<u64, Problem> {
         let (_, size) = self.revise(id, &Wish::StrikeOut(label), &Progress::default()).await?;
         Ok(size.voters)

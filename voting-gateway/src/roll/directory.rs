@@ -1,7 +1,7 @@
-//! The voters of a roll in order of name, to be paged through and searched.
+//! A cached index of a roll, sorted by name, for paging and searching.
 //!
-//! The store has voters by the hash of their label. Whoever asks for the first page has all of them read once; what is needed to find
-//! them again is then kept for a moment. The versions of the buckets' counts tell whether anything has changed since.
+//! The store sorts voters by the hash of their label, so building the index reads them all. The versions of the buckets' totals
+//! show whether a cached index is still current.
 
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, PoisonError, Weak};
@@ -18,13 +18,13 @@ use super::{BUCKETS, Entitled, READ_AT_ONCE, count_key, find, page};
 use crate::problem::Problem;
 use crate::state::GatewayState;
 
-/// How long a directory is kept after it was made.
+/// How long a directory is cached.
 const KEPT: Duration = Duration::from_secs(60);
 
-/// What one finds a voter by.
+/// One voter in a directory.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Person {
-    /// The name, or else the label, as it is sorted.
+    /// The sort key: the folded name, or else the label.
     name: Box<str>,
     pub(super) label: Box<str>,
     /// The mail address, if it is not the label.
@@ -33,24 +33,24 @@ pub(crate) struct Person {
     pub(super) mark: Mark,
 }
 
-/// Everybody on a roll.
+/// The index of one roll.
 #[derive(Debug, Default)]
 pub(crate) struct Directory {
     stamp: Vec<Option<u64>>,
     people: Vec<Person>,
 }
 
-/// Directories that somebody has asked for lately.
+/// The cache of directories.
 #[derive(Debug, Default)]
 pub(crate) struct Directories(Mutex<HashMap<ElectionId, Weak<Directory>>>);
 
 /// A page of a roll.
 pub(crate) struct Page {
     pub(crate) total: u64,
-    /// How many the search has found.
+    /// The number of voters who match the search.
     pub(crate) found: u64,
     pub(crate) voters: Vec<Entitled>,
-    /// Where the next page begins.
+    /// The cursor of the next page.
     pub(crate) next: Option<String>,
 }
 
@@ -66,7 +66,7 @@ impl Person {
         BASE64URL_NOPAD.encode(format!("{}\n{}", self.name, self.label).as_bytes())
     }
 
-    /// Whether each word stands somewhere in name, label or address.
+    /// Whether every word occurs in the name, label or address.
     fn has(&self, words: &[String]) -> bool {
         let label = folded(&shown_address(&self.label));
         let email = self.email.as_deref().map(|email| folded(&shown_address(email))).unwrap_or_default();
@@ -98,14 +98,14 @@ impl Directory {
     }
 }
 
-/// Versions of the counts, which change with every write to a bucket.
+/// Returns the versions of the buckets' totals. Every write to a bucket changes one.
 async fn stamp(store: &dyn Store, election: ElectionId) -> Result<Vec<Option<u64>>, StoreError> {
     let version = async |bucket| Ok::<_, StoreError>(store.get(&count_key(election, bucket)?).await?.map(|found| found.version));
     try_join_all(BUCKETS.chars().map(version)).await
 }
 
 impl GatewayState {
-    /// The directory of a roll as it is now.
+    /// Returns the current directory of a roll, from the cache if possible.
     pub(crate) async fn directory(&self, election: ElectionId) -> Result<Arc<Directory>, StoreError> {
         let store = self.backend.store.as_ref();
         let stamp = stamp(store, election).await?;
@@ -127,7 +127,7 @@ impl GatewayState {
         Ok(made)
     }
 
-    /// Voters in order of name, from after a cursor on; only those whom a search finds.
+    /// Returns the voters after a cursor who match `search`, sorted by name.
     pub(crate) async fn page_of_roll(
         &self,
         election: ElectionId,

@@ -1,4 +1,4 @@
-//! What keeps a list from the roll, line by line: each says what to do.
+//! Errors in the lines of a voter list. Each message says how to fix the line.
 
 use std::fmt;
 
@@ -7,21 +7,21 @@ use voting_core::election::MAX_WEIGHT;
 use super::MAX_LABEL_BYTES;
 use crate::problem::{LineError, Problem};
 
-/// Characters of a value that are repeated.
+/// Maximum number of characters quoted from a cell.
 const SHOWN: usize = 60;
 
-/// Something wrong with a line.
+/// An error in one line.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Issue {
     pub(crate) line: u64,
     pub(crate) kind: Kind,
-    /// What stands there.
+    /// The offending value.
     pub(crate) value: String,
-    /// What it collides with: a line, a column, a voter.
+    /// The line, column or voter that it conflicts with, or a further explanation.
     pub(crate) other: String,
 }
 
-/// What is wrong.
+/// The kind of error.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Kind {
     Empty,
@@ -50,7 +50,7 @@ pub(crate) enum Kind {
 }
 
 impl Kind {
-    /// As programs know it.
+    /// Returns the stable code for programs.
     pub(crate) const fn code(self) -> &'static str {
         match self {
             Self::Empty => "empty",
@@ -156,14 +156,14 @@ impl From<&Issue> for LineError {
     }
 }
 
-/// Why a list was not taken.
+/// Returns the problem for a list with invalid lines.
 pub(crate) fn refused_list(issues: &[Issue]) -> Problem {
     let (noun, verb) = if issues.len() == 1 { ("line", "is") } else { ("lines", "are") };
     let detail = format!("{} {noun} {verb} not acceptable; nothing was added", issues.len());
     Problem::invalid_lines("invalid_voters", detail, issues.iter().map(LineError::from).collect())
 }
 
-/// Longest texts: a name or number stands on one line, a postal address on several.
+/// Checks that a name or member number is one line of acceptable length.
 pub(crate) fn check_text(text: &str) -> Result<(), String> {
     // Joiners are part of Persian and Indian names, and of emoji.
     let text = text.replace(['\u{200c}', '\u{200d}'], "");

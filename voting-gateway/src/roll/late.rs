@@ -1,7 +1,6 @@
-//! Voters who were forgotten, and come to the roll after the election was published.
+//! Adds forgotten voters after publication, with two-person approval.
 //!
-//! One person who runs the election asks, and says why; another one agrees. The ledger then tells everybody how many were added, when
-//! and for which reason. Who they are stands on the roll, and who asked and agreed in the audit log.
+//! The ledger makes their number, the time and the reason public. Only the roll names them. The audit log names the two people.
 
 use serde::{Deserialize, Serialize};
 use voting_core::entry::MAX_REASON_BYTES;
@@ -18,14 +17,14 @@ use crate::agreement::{Answered, Matter, Request};
 use crate::problem::Problem;
 use crate::state::GatewayState;
 
-/// Voters in one request: some were forgotten, not half of them. They fit one value of the store.
+/// Maximum number of voters per request, so that it fits one value in the store.
 pub(crate) const MAX_FORGOTTEN: usize = 300;
 
-/// Voters whom somebody asks to add.
+/// A proposal to add voters.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Forgotten {
     pub(crate) voters: Vec<Entitled>,
-    /// Why they were not on the roll, for everybody to read.
+    /// The public reason why they were not on the roll.
     pub(crate) reason: String,
 }
 
@@ -34,7 +33,7 @@ impl Matter for Forgotten {
 }
 
 impl GatewayState {
-    /// Asks to add voters to the roll of an election that is published.
+    /// Requests approval to add voters to a published election.
     pub(crate) async fn ask_to_add(
         &self,
         election: &ElectionState,
@@ -67,7 +66,7 @@ impl GatewayState {
         self.ask(id, account, Forgotten { voters, reason: reason.to_owned() }).await
     }
 
-    /// Answers a request. With a yes, its voters are on the roll afterwards; if something fails on the way, saying yes again goes on.
+    /// Answers a request. An approval adds the voters; if that fails, approving again resumes it.
     pub(crate) async fn answer_request(
         &self,
         id: ElectionId,

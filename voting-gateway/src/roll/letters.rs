@@ -1,7 +1,7 @@
-//! How voters come by their links, and who has had a letter: those who run the election say so, as nobody else can know.
+//! Tracks which voters have been sent a paper letter, as reported by the organisers.
 //!
-//! The store has a mark of each letter that is out: of the voter and of the link in it. Whoever gets another link, or whose mail comes
-//! back later, needs another letter; and marks of those who left the roll mean nothing.
+//! The store holds one mark per sent letter, derived from the voter and their link. So a new link or a later bounce makes a
+//! letter due. Marks of removed voters are ignored.
 
 use std::collections::BTreeSet;
 
@@ -13,29 +13,29 @@ use super::directory::Person;
 use super::{BUCKETS, Entitled, tag};
 use crate::state::GatewayState;
 
-/// How a voter comes by what they vote with.
+/// The way in which a voter receives their link or key.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Way {
-    /// Their address is known, and no mail to it has come back.
+    /// The voter has an address that has not bounced.
     Mail,
     Letter,
-    /// They have a key that was made apart from the servers.
+    /// The voter's key was generated offline.
     OwnKey,
 }
 
-/// A voter and their present link.
+/// A short hash of a voter's label and link number.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Mark([u8; MARK]);
 
-/// Bytes of a mark. Two voters of a large roll hardly ever share one; then the second letter would count as out with the first.
+/// Length of a mark. Collisions are very rare, and only make an unsent letter appear as sent.
 const MARK: usize = 8;
 
-/// The voters of an election by how they come by their links.
+/// The number of voters per contact method.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) struct Reach {
     pub(crate) by_mail: u64,
     pub(crate) by_letter: u64,
-    /// Those of them whose letter is out.
+    /// The part of `by_letter` whose letter was sent.
     pub(crate) letters_out: u64,
     pub(crate) own_key: u64,
 }
@@ -51,7 +51,7 @@ impl Way {
         }
     }
 
-    /// The same where nobody can be sent a mail.
+    /// Falls back to a letter if the gateway sends no mail.
     fn without_mail(self, sends_mail: bool) -> Self {
         if self == Self::Mail && !sends_mail { Self::Letter } else { self }
     }
@@ -65,7 +65,7 @@ impl Mark {
         Self(mark)
     }
 
-    /// Where it is kept, so that those of a large roll spread over the shards of the store.
+    /// Returns the mark's bucket, which spreads a large roll over the store's shards.
     fn bucket(self) -> usize {
         usize::from(self.0[0] >> 4)
     }
@@ -87,14 +87,14 @@ impl Reach {
     }
 }
 
-/// Where the marks of a bucket are kept.
+/// The path of a bucket's marks.
 pub(crate) const LETTERS: &str = "letters";
 
 fn key_of(election: ElectionId, bucket: char) -> Result<StoreKey, StoreError> {
     StoreKey::new(tag(election, bucket), KeyClass::Account, LETTERS)
 }
 
-/// The letters that are out.
+/// Returns the marks of all sent letters.
 async fn out(store: &dyn Store, election: ElectionId) -> Result<BTreeSet<Mark>, StoreError> {
     let kept = BUCKETS.chars().map(async |bucket| store.get(&key_of(election, bucket)?).await);
     let kept = try_join_all(kept).await?;
@@ -103,14 +103,14 @@ async fn out(store: &dyn Store, election: ElectionId) -> Result<BTreeSet<Mark>, 
 }
 
 impl GatewayState {
-    /// How the voters of an election come by their links.
+    /// Returns the number of voters per contact method.
     pub(crate) async fn reach(&self, election: ElectionId) -> Result<Reach, StoreError> {
         let directory = self.directory(election).await?;
         let out = out(self.backend.store.as_ref(), election).await?;
         Ok(Reach::new(directory.people().iter(), self.sends_mail(), &out))
     }
 
-    /// Notes that the letters of all who need one are out, or that none is.
+    /// Marks all needed letters as sent, or clears all marks.
     pub(crate) async fn note_letters(&self, election: ElectionId, are_out: bool) -> Result<Reach, StoreError> {
         let directory = self.directory(election).await?;
         let needs_one = |person: &&Person| person.way.without_mail(self.sends_mail()) == Way::Letter;
@@ -119,7 +119,7 @@ impl GatewayState {
         let store = self.backend.store.as_ref();
         let written = BUCKETS.chars().enumerate().map(async |(place, bucket)| {
             let here = marks.iter().filter(|mark| mark.bucket() == place).flat_map(|mark| mark.0);
-            // Whoever does it last has looked at the newest roll.
+            // The last writer wins, having read the newest roll.
             store.put(key_of(election, bucket)?, here.collect(), Condition::Any, None).await
         });
         try_join_all(written).await?;

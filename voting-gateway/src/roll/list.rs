@@ -1,4 +1,4 @@
-//! Lists of voters as organisations bring them: files, and what programs send.
+//! Reads voter lists from files and from JSON.
 
 use voting_core::formats::table::{Table, TableError};
 use voting_core::text::is_formula;
@@ -7,17 +7,17 @@ use super::columns::{Collector, Field, Reading, read};
 use super::{Issue, List, MAX_LABEL_BYTES};
 use crate::problem::Problem;
 
-/// What the sender says of a file.
+/// The uploader's options for parsing a file.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Wanted {
-    /// What each column means; those that are none are not read.
+    /// The field of each column. `None` skips a column.
     pub(crate) columns: Option<Vec<Option<Field>>>,
     /// The encoding of a text.
     pub(crate) encoding: Option<String>,
 }
 
 impl Wanted {
-    /// Reads what each column means, as `number,first_name,last_name,-,email`.
+    /// Parses a column list such as `number,first_name,last_name,-,email`.
     pub(crate) fn new(columns: Option<&str>, encoding: Option<String>) -> Result<Self, Problem> {
         let field = |name: &str| match name.trim() {
             "" | "-" => Ok(None),
@@ -38,7 +38,7 @@ pub(crate) fn parse(bytes: &[u8], wanted: &Wanted) -> Result<(Table, Reading), T
     Ok((table, reading))
 }
 
-/// Reads voters given by place, address, name and weight.
+/// Validates rows of line number, address, name and weight.
 pub(crate) fn check_rows(rows: impl Iterator<Item = (u64, String, Option<String>, Option<u64>)>) -> (List, Vec<Issue>) {
     let mut collector = Collector::default();
     for (line, email, name, weight) in rows {
@@ -47,7 +47,7 @@ pub(crate) fn check_rows(rows: impl Iterator<Item = (u64, String, Option<String>
     collector.done()
 }
 
-/// The label of a credential may be empty. One that a spreadsheet would run as a formula is refused: programs make them up.
+/// Checks a credential's label, which may be empty. Refuses one that a spreadsheet would run as a formula.
 pub(crate) fn check_name(name: &str) -> Result<(), String> {
     if name.is_empty() {
         return Ok(());

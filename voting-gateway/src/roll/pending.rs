@@ -1,7 +1,7 @@
-//! A change of a roll that the ledger has not decided on, as the store keeps it: what is to be written, and the signed act that
-//! has to stand on the ledger first. There is at most one for each roll.
+//! Stores a roll's pending change: the voters to write, and the signed act that must become final first.
 //!
-//! The voters come first, in parts that nobody looks at; one conditional write then makes them the change that is pending.
+//! A roll has at most one. The voters are stored first, in unreferenced parts. One conditional write then makes the change
+//! pending.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -14,9 +14,9 @@ use voting_core::seams::{Condition, KeyClass, Op, Store, StoreError, StoreKey};
 use super::Change;
 use crate::accounts::{from_json, random_bytes, to_json};
 
-/// Voters in one value: with the longest of all texts they stay below the largest that a store takes.
+/// Voters per part. Even with the longest texts, they fit the store's value limit.
 const PART: usize = 300;
-/// What stands before the name of a part.
+/// The prefix of a part's path.
 const PARTS: &str = "part:";
 
 /// A change that is pending.
@@ -24,12 +24,12 @@ const PARTS: &str = "part:";
 pub(super) struct Pending {
     /// Base64 of the canonical bytes of the act.
     act: String,
-    /// What its parts are called.
+    /// The random name in its parts' paths.
     name: String,
     parts: usize,
 }
 
-/// The place of what is pending, and the condition on which it may be written.
+/// A roll's pending change, if any, and the store condition for replacing it.
 pub(super) struct Slot {
     pub(super) pending: Option<Pending>,
     pub(super) condition: Condition,
@@ -57,7 +57,7 @@ pub(super) async fn read(store: &dyn Store, election: ElectionId) -> Result<Slot
     })
 }
 
-/// Makes a change the one that is pending; none if somebody else's has taken the place.
+/// Stores a change as pending. Returns `None` if another change took the slot first.
 pub(super) async fn begin(
     store: &dyn Store,
     election: ElectionId,
@@ -85,7 +85,7 @@ pub(super) async fn begin(
     }
 }
 
-/// The voters of a pending change; none if somebody has written them all and is about to end it.
+/// Reads a pending change's voters. Returns `None` if another gateway has written them and is cleaning up.
 pub(super) async fn changes(store: &dyn Store, election: ElectionId, pending: &Pending) -> Result<Option<Vec<Change>>, StoreError> {
     let mut changes = Vec::new();
     for key in pending.keys(election) {
@@ -95,7 +95,7 @@ pub(super) async fn changes(store: &dyn Store, election: ElectionId, pending: &P
     Ok(Some(changes))
 }
 
-/// Ends a pending change whose voters are written, or will never be. Somebody else may have done it.
+/// Removes a pending change that was applied or discarded. Idempotent.
 pub(super) async fn end(store: &dyn Store, election: ElectionId, slot: &Slot) -> Result<(), StoreError> {
     if let Some(pending) = &slot.pending {
         forget(store, election, pending).await?;
@@ -113,7 +113,7 @@ async fn forget(store: &dyn Store, election: ElectionId, pending: &Pending) -> R
     Ok(())
 }
 
-/// Removes parts that gateways left behind when they ended before their change was pending. For a roll that can change no more.
+/// Removes orphaned parts that crashed gateways left behind. Call it only once the roll is fixed.
 pub(super) async fn sweep(store: &dyn Store, election: ElectionId) -> Result<(), StoreError> {
     let tag = format!("roll:{election}");
     loop {

@@ -1,5 +1,4 @@
-//! How far the import of a list has come, for whoever waits for it: at the gateway that takes the list, and by way of the store at all
-//! others.
+//! Tracks the progress of imports, and shares it with other gateways through the store.
 
 use std::collections::HashMap;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -11,12 +10,12 @@ use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
 
 use crate::accounts::{from_json, to_json};
 
-/// How often the other gateways are told.
+/// How often to write the progress to the store.
 const TOLD_EVERY: Duration = Duration::from_millis(500);
-/// How long that counts: a gateway that dies tells nobody.
+/// Stored progress expires after this long, in case its gateway crashes.
 const GOOD_FOR: Duration = Duration::from_secs(5);
 
-/// Steps that are done: each voter is compared with the roll, and those who change are written.
+/// The progress of one import. Comparing a voter is one step, and writing one is another.
 #[derive(Debug, Default)]
 pub(crate) struct Progress {
     done: AtomicU64,
@@ -24,13 +23,13 @@ pub(crate) struct Progress {
     voters: u64,
 }
 
-/// Imports that are under way.
+/// The running imports.
 pub(crate) struct Imports {
     here: Mutex<HashMap<ElectionId, Weak<Progress>>>,
     store: Arc<dyn Store>,
 }
 
-/// Where the others look.
+/// Returns the store key of an import's progress.
 fn key_of(election: ElectionId) -> Result<StoreKey, StoreError> {
     StoreKey::new(format!("import:{election}"), KeyClass::Ephemeral, "steps")
 }
@@ -45,12 +44,12 @@ impl Progress {
         self.of.store(2 * self.voters, Ordering::Relaxed);
     }
 
-    /// So many are left to be written, once all are compared.
+    /// Sets the number of writes, once the comparison is complete.
     pub(super) fn expect(&self, writes: usize) {
         self.of.store(self.voters + writes as u64, Ordering::Relaxed);
     }
 
-    /// Steps that are done, and all of them.
+    /// Returns the completed and the total number of steps.
     fn steps(&self) -> (u64, u64) {
         let of = self.of.load(Ordering::Relaxed);
         (self.done.load(Ordering::Relaxed).min(of), of)
@@ -72,7 +71,7 @@ impl Imports {
         drop(here);
         let (store, known) = (Arc::clone(&self.store), Arc::downgrade(&progress));
         tokio::spawn(async move {
-            // A short import is over before anybody could look. Whoever misses a long one sees no bar; the import goes on.
+            // Short imports finish before the first write. A failed write only hides the progress bar.
             let mut is_told = false;
             tokio::time::sleep(TOLD_EVERY).await;
             while let Some(steps) = known.upgrade().map(|progress| progress.steps()) {
@@ -86,7 +85,7 @@ impl Imports {
         progress
     }
 
-    /// Steps that are done, and all of them; none if nothing is imported.
+    /// Returns the completed and the total number of steps, or `None` if no import is running.
     pub(crate) async fn of(&self, election: ElectionId) -> Result<Option<(u64, u64)>, StoreError> {
         let here = self.here.lock().unwrap_or_else(PoisonError::into_inner).get(&election).and_then(Weak::upgrade);
         match here {
@@ -96,7 +95,7 @@ impl Imports {
     }
 }
 
-/// Tells the other gateways how far an import is, or that it is over.
+/// Stores an import's progress, or deletes it.
 async fn tell(store: &dyn Store, election: ElectionId, steps: Option<(u64, u64)>) -> Result<(), StoreError> {
     match steps {
         Some(steps) => store.put(key_of(election)?, to_json(&steps)?, Condition::Any, Some(GOOD_FOR)).await,

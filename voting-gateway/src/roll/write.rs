@@ -1,7 +1,7 @@
-//! How voters get into the store, each bucket by itself.
+//! Writes voters to the store, one bucket at a time.
 //!
-//! Two gateways may write the same change at once, one of them long after the other: it must neither bring back who was struck out
-//! since, nor strike out who was added. So each bucket has, beside its voters, the number of the last act whose change was written there.
+//! Two gateways may write the same change, one of them much later. The late write must not undo newer changes, so each bucket
+//! stores the number of the last act written to it.
 
 use std::collections::BTreeMap;
 
@@ -14,10 +14,10 @@ use super::progress::Progress;
 use super::{Added, Change, Entitled, count, count_key, register, tag, voter_key};
 use crate::accounts::{from_json, hashed, to_json};
 
-/// Voters in one atomic write, which has the count and the number of the act besides.
+/// Voters per atomic batch, leaving room for the total and the act number.
 const WRITTEN_AT_ONCE: usize = MAX_BATCH_OPS - 2;
 
-/// Adds voters that are not there yet. For whoever is alone with the roll.
+/// Adds the voters who are missing. The caller needs exclusive access to the roll.
 pub(crate) async fn add(store: &dyn Store, election: ElectionId, voters: &[Entitled]) -> Result<Added, StoreError> {
     register(store, election).await?;
     let new = |voter: &Entitled| Change { voter: voter.clone(), replaces: None, weighed: 0, is_struck_out: false };
@@ -27,8 +27,9 @@ pub(crate) async fn add(store: &dyn Store, election: ElectionId, voters: &[Entit
     Ok(Added { added, corrected: 0, already: voters.len() as u64 - added, total })
 }
 
-/// Writes voters, with the count, in writes that are each all or nothing. What somebody else has written already, or replaced
-/// since, is left as it is, so that repeating the call completes it and does nothing more. Returns how many it wrote.
+/// Writes voters and totals in atomic batches, and returns the number of voters written.
+///
+/// It skips records that were written or replaced in the meantime, so it is idempotent.
 pub(super) async fn write(
     store: &dyn Store,
     election: ElectionId,
@@ -62,7 +63,7 @@ async fn write_some(
     changes: &[&Change],
     act: Option<u32>,
 ) -> Result<u64, StoreError> {
-    // As a rule all of them are as they were when they were compared, and to look again would take longer than to write.
+    // Write optimistically, and reread only after a conflict: the records have rarely changed since the comparison.
     let mut looks_again = false;
     loop {
         let known = store.get(&count_key(election, bucket)?).await?;
@@ -75,7 +76,7 @@ async fn write_some(
             let key = act_key(election, bucket)?;
             let last = store.get(&key).await?;
             if last.as_ref().map(|last| from_json::<u32>(&last.value)).transpose()?.is_some_and(|last| last > act) {
-                return Ok(0); // all of this was written before that one began
+                return Ok(0); // this change was complete before the later one began
             }
             let condition = last.map_or(Condition::Absent, |last| Condition::Version(last.version));
             ops.push(Op::Put { key, value: to_json(&act)?, condition, expires_in: None });

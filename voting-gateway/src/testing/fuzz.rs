@@ -1,4 +1,4 @@
-//! Whatever bytes clients send, or lie in a backup: functions that take any bytes and panic only if a rule is broken. As
+//! Fuzz targets for client input and backup files. Each takes any bytes, and panics only if an invariant fails. See also
 //! [`voting_core::testing::fuzz`].
 
 use std::collections::HashSet;
@@ -20,7 +20,7 @@ pub const TARGETS: [Target; 4] = [
     Target { name: "gateway_roll", run: roll_file, variants: 2_000 },
 ];
 
-/// A request's body: what is taken for strict JSON is JSON, and is still strict when it is written anew.
+/// Checks that strict JSON parses, and is still strict after a round trip.
 pub fn json(data: &[u8]) {
     let value = serde_json::from_slice::<Value>(data);
     match strict_json::check(data) {
@@ -28,7 +28,7 @@ pub fn json(data: &[u8]) {
             let value = value.expect("strict JSON is JSON");
             let written = serde_json::to_vec(&value).expect("a value that was read");
             assert_eq!(strict_json::check(&written), Ok(()), "{value}");
-            // No request of ours has a number with a fraction; the last digit of one need not come back.
+            // Floats may lose their last digit. No request contains one.
             assert!(has_fraction(&value) || serde_json::from_slice::<Value>(&written).is_ok_and(|again| again == value));
         }
         Err(reason) => assert!(!reason.is_empty()),
@@ -44,7 +44,7 @@ fn has_fraction(value: &Value) -> bool {
     }
 }
 
-/// A frame of a client of live updates, the channel that it names, and a position in it.
+/// Checks the parsing of WebSocket frames, channel names and cursors.
 pub fn live_frame(data: &[u8]) {
     let Ok(text) = std::str::from_utf8(data) else { return };
     live::fuzz(text);
@@ -53,7 +53,7 @@ pub fn live_frame(data: &[u8]) {
     }
 }
 
-/// A backup: what holds has the checksum of its bytes, and every bit of it is covered.
+/// Checks that the checksum of an accepted backup covers all its bytes.
 pub fn backup_file(data: &[u8]) {
     match backup::verify_bytes(data) {
         Ok(summary) => {
@@ -68,7 +68,7 @@ pub fn backup_file(data: &[u8]) {
     }
 }
 
-/// A list of voters: nobody twice, everybody with a weight, or an error for each line.
+/// Checks that a parsed voter list has distinct labels, positive weights and a message for each issue.
 pub fn roll_file(data: &[u8]) {
     let Ok((_, reading)) = roll::parse(data, &roll::Wanted::default()) else { return };
     let labels: HashSet<&str> = reading.list.voters.iter().map(|voter| voter.label.as_str()).collect();

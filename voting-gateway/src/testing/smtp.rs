@@ -17,29 +17,29 @@ use tokio_rustls::rustls::pki_types::{PrivateKeyDer, PrivatePkcs8KeyDer};
 
 use crate::mail::{Security, SmtpSettings};
 
-/// Who may send through the server.
+/// The only credentials that the server accepts.
 const USER: &str = "club";
 const PASSWORD: &str = "a password, with blanks";
 
-/// A mail that the server took.
+/// A mail that the server accepted.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Taken {
-    /// Who it is for.
+    /// The recipient.
     pub to: String,
-    /// The message as it came.
+    /// The raw message.
     pub data: String,
-    /// Number of the connection that it came by.
+    /// The index of the connection that carried it.
     pub connection: usize,
 }
 
-/// What the server does with a recipient.
+/// The server's response to a recipient.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Treatment {
-    /// Takes the mail.
+    /// Accepts the mail.
     Take,
-    /// Refuses it for good.
+    /// Rejects it permanently.
     Refuse,
-    /// Asks to come again.
+    /// Rejects it temporarily.
     Defer,
 }
 
@@ -48,16 +48,16 @@ type Rule = Box<dyn Fn(&str, usize) -> Treatment + Send + Sync>;
 struct Shared {
     taken: Mutex<Vec<Taken>>,
     news: Condvar,
-    /// How often each recipient was asked about, in the order of the first time.
+    /// The number of delivery attempts per recipient.
     asked: Mutex<std::collections::HashMap<String, usize>>,
     rule: Rule,
     security: Security,
-    /// Whether it takes addresses with letters beyond ASCII before the `@`.
+    /// Whether the server supports SMTPUTF8.
     is_wide: bool,
     tls: TlsAcceptor,
 }
 
-/// A mail server, until it is dropped.
+/// A mail server that runs until it is dropped.
 pub struct MailServer {
     address: SocketAddr,
     shared: Arc<Shared>,
@@ -72,7 +72,7 @@ impl std::fmt::Debug for MailServer {
 }
 
 impl MailServer {
-    /// A server that takes mail for everybody, after STARTTLS and with the right password.
+    /// Starts a server that requires STARTTLS and the password, and accepts every recipient.
     ///
     /// # Panics
     /// If it cannot be set up.
@@ -81,7 +81,7 @@ impl MailServer {
         Self::with(Security::Starttls, |_, _| Treatment::Take)
     }
 
-    /// A server that decides by the address, and by how often it was asked about before.
+    /// Starts a server that calls `rule` with each recipient and their number of earlier attempts.
     ///
     /// # Panics
     /// If it cannot be set up.
@@ -90,7 +90,7 @@ impl MailServer {
         Self::new(security, false, rule)
     }
 
-    /// A server that takes mail for everybody, also for addresses with letters beyond ASCII (RFC 6531).
+    /// Starts a server that supports SMTPUTF8 (RFC 6531) and accepts every recipient.
     ///
     /// # Panics
     /// If it cannot be set up.
@@ -124,7 +124,7 @@ impl MailServer {
         let address = listener.local_addr().expect("an address");
         listener.set_nonblocking(true).expect("an asynchronous socket");
         let serving = Arc::clone(&shared);
-        // With a runtime of its own, so that it goes on whatever the test does.
+        // A separate runtime keeps the server running while the test blocks.
         std::thread::spawn(move || {
             let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
             runtime.block_on(async move {
@@ -132,7 +132,7 @@ impl MailServer {
                 let serve = async {
                     for number in 0.. {
                         let Ok((stream, _)) = listener.accept().await else { return };
-                        let _ = stream.set_nodelay(true); // only slower without
+                        let _ = stream.set_nodelay(true); // a failure only adds latency
                         tokio::spawn(greet(Arc::clone(&serving), stream, number));
                     }
                 };
@@ -145,7 +145,7 @@ impl MailServer {
         Self { address, shared, folder, _stop: stop }
     }
 
-    /// How to send through it.
+    /// Returns the settings for sending through this server.
     #[must_use]
     pub fn settings(&self) -> SmtpSettings {
         let is_secure = self.shared.security != Security::None;
@@ -169,13 +169,13 @@ impl MailServer {
         self.folder.path().join(name)
     }
 
-    /// Where its files are, and others can be put.
+    /// Returns the server's temporary folder, which tests may also use.
     #[must_use]
     pub fn folder(&self) -> &Path {
         self.folder.path()
     }
 
-    /// What it took so far.
+    /// Returns the mails accepted so far.
     #[must_use]
     pub fn taken(&self) -> Vec<Taken> {
         self.lock().clone()
@@ -185,10 +185,10 @@ impl MailServer {
         self.shared.taken.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Waits until it has taken so many mails.
+    /// Waits until the server has accepted `count` mails, and returns them.
     ///
     /// # Panics
-    /// If that takes longer than anything here should.
+    /// After two minutes.
     #[must_use]
     pub fn wait_for(&self, count: usize) -> Vec<Taken> {
         let patience = Duration::from_secs(120);
@@ -211,7 +211,7 @@ async fn greet(shared: Arc<Shared>, stream: tokio::net::TcpStream, number: usize
         let stream = shared.tls.accept(stream.into_inner()).await?;
         Session { is_secure: true, ..session }.talk(BufReader::new(stream), false).await.map(drop)
     };
-    let _: io::Result<()> = ended.await; // whoever goes has gone
+    let _: io::Result<()> = ended.await; // a client may disconnect at any time
 }
 
 struct Session {
@@ -222,7 +222,7 @@ struct Session {
 }
 
 impl Session {
-    /// Talks until the client goes, or wants TLS: then the stream is given back.
+    /// Runs the SMTP dialogue. Returns the stream if the client requests STARTTLS.
     async fn talk<S: AsyncRead + AsyncWrite + Unpin>(
         mut self,
         mut stream: BufReader<S>,

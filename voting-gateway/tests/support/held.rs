@@ -1,4 +1,4 @@
-//! A gateway's way to the queue, on which it can be held up: so a test says who comes first, and nothing depends on time.
+//! A queue that can hold entries back, so that a test controls their order without depending on time.
 
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex};
@@ -12,7 +12,7 @@ use super::intercepted::{Intercepted, OnSubmit};
 
 pub(crate) type Held = Intercepted<GateBefore>;
 
-/// The gate that stands before the queue now.
+/// The current gate in front of the queue.
 pub(crate) struct GateBefore(Mutex<Arc<Gate>>);
 
 /// Lets some entries pass, and holds the next one until it is opened.
@@ -43,7 +43,7 @@ impl Held {
         Arc::new(Self { queue, by: GateBefore(Mutex::new(Gate::after(usize::MAX))) })
     }
 
-    /// Holds the entry that comes after so many.
+    /// Lets `entries` entries pass, and holds the next one.
     pub(crate) fn hold_after(&self, entries: usize) -> Arc<Gate> {
         let gate = Gate::after(entries);
         *self.by.0.lock().unwrap() = Arc::clone(&gate);

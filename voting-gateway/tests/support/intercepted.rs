@@ -1,4 +1,4 @@
-//! A queue on whose way in a test does something; all else is the queue's own.
+//! A queue wrapper that lets a test intercept submissions.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -8,7 +8,7 @@ use voting_core::block::EntryBytes;
 use voting_core::ids::EntryHash;
 use voting_core::seams::{BallotQueue, Delivery, QueueDepth, QueueError, Submitted};
 
-/// What happens to an entry that is submitted.
+/// The hook that handles a submitted entry.
 #[async_trait]
 pub(crate) trait OnSubmit: Send + Sync + 'static {
     async fn submit(&self, queue: &dyn BallotQueue, entry: EntryBytes) -> Result<Submitted, QueueError>;

@@ -1,4 +1,4 @@
-//! A gateway that learns of blocks later than others, and of refusals before them, as happens where another authority tells it.
+//! A gateway whose replica lags, and which receives refusals before the blocks that caused them.
 
 use std::sync::Arc;
 
@@ -45,7 +45,7 @@ impl Lag {
         lag
     }
 
-    /// Lets it hear of all that has happened, and of nothing more.
+    /// Brings the replica up to date, then holds further blocks back.
     pub(crate) async fn fall_behind(&self) {
         self.behind.reached(self.ahead.state().height()).await;
         self.is_behind.send_replace(true);
@@ -60,7 +60,7 @@ impl Lag {
     }
 }
 
-/// Tells the gateway behind what was refused, and only then lets it see why.
+/// Delivers a refusal to the lagging gateway, and only then releases the blocks.
 struct Telling(Arc<Lag>);
 
 #[async_trait]

@@ -13,7 +13,7 @@ use tokio_tungstenite::{WebSocketStream, client_async};
 
 use super::PATIENCE;
 
-/// What each kind of frame has: fields it must have, fields it may have.
+/// The required and the optional fields of each kind of frame.
 const FRAMES: [(&str, &[&str], &[&str]); 7] = [
     ("welcome", &["gateway", "height"], &["user", "expires_at"]),
     ("snapshot", &["ch", "pos", "data"], &[]),
@@ -24,7 +24,7 @@ const FRAMES: [(&str, &[&str], &[&str]); 7] = [
     ("pong", &[], &[]),
 ];
 
-/// The same for what events carry.
+/// The same for event payloads.
 const EVENTS: [(&str, &[&str], &[&str]); 10] = [
     ("phase", &["election_id", "position", "at", "phase"], &["title", "start_date", "end_date"]),
     ("certified", &["election_id", "position", "at", "count"], &[]),
@@ -63,7 +63,7 @@ pub(crate) fn position(text: &Value) -> (u64, u64) {
     (height.parse().unwrap(), index.parse().unwrap())
 }
 
-/// A ballot: where it stands, and which it is.
+/// A ballot's position and hash.
 pub(crate) type Seen = ((u64, u64), String);
 
 /// Takes the ballots of a board's frame that are new: frames may overlap.
@@ -94,7 +94,7 @@ impl Client {
         Self::with_header(address, origin.map(|origin| ("origin", origin))).await
     }
 
-    /// Opens a socket as a proxy does for somebody.
+    /// Opens a socket as a proxy would for `caller`.
     pub(crate) async fn for_caller(address: SocketAddr, caller: &str) -> Result<Self, Error> {
         Self::with_header(address, Some(("x-forwarded-for", caller))).await
     }
@@ -109,7 +109,7 @@ impl Client {
         Ok(Self { socket, positions: HashMap::new() })
     }
 
-    /// Opens a socket whose end here takes only a few kilobytes.
+    /// Opens a socket with a receive buffer of a few kilobytes.
     pub(crate) async fn with_small_window(address: SocketAddr) -> Self {
         let socket = TcpSocket::new_v4().unwrap();
         socket.set_recv_buffer_size(4_096).unwrap();
@@ -139,12 +139,12 @@ impl Client {
         self.socket.send(Message::text(text)).await.unwrap();
     }
 
-    /// Says that it closes, as a browser does.
+    /// Sends a close frame, as a browser does.
     pub(crate) async fn close(&mut self, code: u16) {
         self.socket.close(Some(CloseFrame { code: code.into(), reason: "".into() })).await.unwrap();
     }
 
-    /// Subscribes, and gives what comes first.
+    /// Subscribes and returns the first frame.
     pub(crate) async fn follow(&mut self, channel: &str) -> Value {
         let id: String = channel.chars().take(64).collect();
         self.say(json!({"t": "subscribe", "id": id, "ch": channel})).await;
@@ -179,7 +179,7 @@ impl Client {
         }
     }
 
-    /// The next frame, or how the connection ended: a code, or 0 for no more than an end.
+    /// Returns the next frame, or the close code. Code 0 means that no close frame arrived.
     pub(crate) async fn next_or_close(&mut self) -> Result<Value, (u16, String)> {
         loop {
             let message = tokio::time::timeout(PATIENCE, self.socket.next()).await.expect("a frame, or an end");

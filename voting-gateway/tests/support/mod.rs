@@ -1,4 +1,4 @@
-//! A gateway over a whole network in memory, reached as clients reach it: through HTTP.
+//! A gateway on an in-memory network, with an HTTP client for it.
 
 pub(crate) mod held;
 pub(crate) mod intercepted;
@@ -35,7 +35,7 @@ pub(crate) const PEOPLE: [(&str, &str, Role); 4] = [
     ("carol@example.com", "carolpass", Role::Voter),
 ];
 
-/// Far above what anything here takes: who waits this long has found a standstill.
+/// A timeout that only a standstill reaches.
 pub(crate) const PATIENCE: Duration = Duration::from_secs(60);
 
 pub(crate) struct Gateway {
@@ -46,7 +46,7 @@ pub(crate) struct Gateway {
     running: Running,
 }
 
-/// What a gateway does until it is stopped.
+/// A gateway's background tasks.
 struct Running {
     stop: watch::Sender<bool>,
     server: JoinHandle<std::io::Result<()>>,
@@ -97,12 +97,12 @@ impl Gateway {
         Self::with_post(config, Post::default(), change).await
     }
 
-    /// One that reaches people by mail.
+    /// Starts a gateway that sends mail.
     pub(crate) async fn with_post(config: Config, post: Post, change: impl FnOnce(&mut Backend)) -> Self {
         Self::with_post_on(config, change, |_| post).await
     }
 
-    /// One whose mail stands on its own store.
+    /// Starts a gateway whose mail configuration depends on its backend.
     pub(crate) async fn with_post_on(
         config: Config,
         change: impl FnOnce(&mut Backend),
@@ -143,7 +143,7 @@ impl Gateway {
         self.another_with_post(Post::default(), change).await
     }
 
-    /// One more that reaches people by mail.
+    /// Starts another gateway that sends mail.
     pub(crate) async fn another_with_post(&self, post: Post, change: impl FnOnce(&mut Backend)) -> Another {
         let mut backend = self.state.backend().clone();
         change(&mut backend);
@@ -176,12 +176,12 @@ impl Gateway {
         request.send().await.unwrap()
     }
 
-    /// Sends, and reads JSON.
+    /// Sends a request, and returns the status and the JSON body.
     pub(crate) async fn ask(&self, method: Method, path: &str, token: Option<&str>, body: Option<Value>) -> (u16, Value) {
         self.ask_at(self.address, method, path, token, body).await
     }
 
-    /// Asks one of several gateways.
+    /// Sends a request to a specific gateway.
     pub(crate) async fn ask_at(
         &self,
         at: SocketAddr,
@@ -330,7 +330,7 @@ pub(crate) fn marks(places: &[u16]) -> Vec<Selection> {
     vec![Selection::Marks(places.to_vec())]
 }
 
-/// The key that a person of the suites votes with.
+/// Returns a test voter's signing key.
 pub(crate) fn key_of(number: u64) -> SigningKey {
     key(number)
 }

@@ -1,11 +1,11 @@
-//! Filling words in, for one recipient.
+//! Fills in a template for one recipient.
 
 use std::collections::BTreeMap;
 
 use super::{Language, Words};
 use crate::mail::one_line;
 
-/// What stands for each placeholder.
+/// The value of each placeholder.
 pub(crate) type Values = BTreeMap<&'static str, String>;
 
 /// Subject and text of one mail.
@@ -16,13 +16,13 @@ pub(crate) struct Filled {
     pub(crate) html: String,
 }
 
-/// A part of words.
+/// A segment of a template.
 enum Part<'a> {
     Text(&'a str),
     Placeholder(&'a str),
 }
 
-/// Words in parts: a placeholder is a word in braces, and every other brace is a brace.
+/// Splits a template. A placeholder is a word in braces; all other braces are literal.
 fn parts(words: &str) -> impl Iterator<Item = Part<'_>> {
     let mut rest = words;
     std::iter::from_fn(move || {
@@ -51,7 +51,7 @@ pub(super) fn placeholders(words: &str) -> impl Iterator<Item = &str> {
 }
 
 impl Words {
-    /// The mail for one recipient.
+    /// Renders the subject, the text and the HTML.
     pub(crate) fn fill(&self, language: Language, values: &Values) -> Filled {
         let plain = |words: &str| filled(words, values, |_, value| value.to_owned(), str::to_owned);
         let html = filled(&self.text, values, in_html, escaped);
@@ -66,7 +66,7 @@ fn filled(words: &str, values: &Values, show: impl Fn(&str, &str) -> String, tex
             Part::Text(words) => filled.push_str(&text(words)),
             Part::Placeholder(name) => match values.get(name).map(|value| one_line(value)).filter(|value| !value.is_empty()) {
                 Some(value) => filled.push_str(&show(name, &value)),
-                // "Hello {name}," greets those whose name nobody knows as "Hello,".
+                // Without a name, "Hello {name}," becomes "Hello,".
                 None if filled.ends_with(' ') => drop(filled.pop()),
                 None => {}
             },
@@ -84,7 +84,7 @@ pub(super) fn escaped(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;").replace('\'', "&#39;")
 }
 
-/// A page that loads nothing, in letters large enough for everybody.
+/// Wraps the text in an HTML page with a large font and no external resources.
 fn page(text: &str, language: Language) -> String {
     let paragraphs = text.split("\n\n").filter(|paragraph| !paragraph.trim().is_empty());
     let body: Vec<_> =

@@ -1,4 +1,4 @@
-//! What mails say unless organisers write something else.
+//! The default mail templates.
 
 use super::{Kind, Language};
 

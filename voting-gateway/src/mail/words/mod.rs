@@ -1,11 +1,11 @@
-//! The words of mails: plain text with placeholders, from which the HTML of the same words is made.
+//! Mail templates: plain text with placeholders. The HTML version is generated from the text.
 //!
 //! ```text
-//!  words of the house (en, de) ─┐
-//!  words of the organisers ─────┴─▶ checked ─▶ filled in for one voter ─▶ subject, text, HTML
+//!  default template (en, de) ─┐
+//!  organiser's template ──────┴─▶ validate ─▶ fill in for one voter ─▶ subject, text, HTML
 //! ```
 //!
-//! Whatever is filled in stays text: it can end neither a header nor a paragraph, and means nothing in HTML.
+//! Values are escaped: they cannot end a header or a paragraph, or inject HTML.
 
 mod fill;
 mod house;
@@ -23,7 +23,7 @@ const MAX_SUBJECT_BYTES: usize = 300;
 /// Longest text in bytes.
 const MAX_TEXT_BYTES: usize = 20_000;
 
-/// What a mail is for.
+/// The purpose of a mail.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum Kind {
@@ -35,7 +35,7 @@ pub(crate) enum Kind {
     Correction,
     /// Your vote is recorded.
     Recorded,
-    /// The result is there.
+    /// The result is published.
     Result,
     /// An account has been made for you.
     AccountInvitation,
@@ -55,7 +55,7 @@ pub(crate) enum Language {
 impl Language {
     pub(crate) const ALL: [Self; 2] = [Self::En, Self::De];
 
-    /// The language of a tag such as `de-AT`, if mails are written in it.
+    /// Parses a tag such as `de-AT`. Returns `None` for an unsupported language.
     pub(crate) fn of(tag: &str) -> Option<Self> {
         let tag = tag.trim().to_ascii_lowercase();
         match tag.split(['-', '_']).next() {
@@ -80,7 +80,7 @@ pub(crate) struct Words {
     pub(crate) text: String,
 }
 
-/// Why words are not acceptable.
+/// The reason why a template is invalid.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 pub(crate) enum WordsError {
     #[error("nothing can be filled in for `{{{unknown}}}`; there are {}", listed(.known))]
@@ -100,7 +100,7 @@ fn listed(names: &[&str]) -> String {
 }
 
 impl Kind {
-    /// What can be filled in.
+    /// Returns the placeholders that this kind of mail supports.
     pub(crate) const fn placeholders(self) -> &'static [&'static str] {
         match self {
             Self::Invitation | Self::Reminder | Self::Correction => &["name", "title", "link", "opens", "closes", "organiser"],
@@ -115,7 +115,7 @@ impl Kind {
         !matches!(self, Self::Recorded | Self::Result)
     }
 
-    /// The words of the house.
+    /// Returns the default template.
     pub(crate) fn words(self, language: Language) -> Words {
         let (subject, text) = house::words(self, language);
         Words { subject: subject.to_owned(), text: text.trim().to_owned() }
@@ -123,7 +123,7 @@ impl Kind {
 }
 
 impl Words {
-    /// The words as they can be used for a kind of mail.
+    /// Normalises the template and validates it for a kind of mail.
     pub(crate) fn checked(self, kind: Kind) -> Result<Self, WordsError> {
         let subject = self.subject.trim().to_owned();
         check_line(&subject, MAX_SUBJECT_BYTES).map_err(WordsError::Subject)?;

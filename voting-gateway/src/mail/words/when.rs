@@ -1,4 +1,4 @@
-//! Dates as people read them, with their time zone.
+//! Formats dates for mails.
 
 use chrono::{Datelike as _, TimeZone as _, Timelike as _};
 use chrono_tz::Tz;
@@ -10,13 +10,13 @@ const WEEKDAYS: [&str; 7] = ["Montag", "Dienstag", "Mittwoch", "Donnerstag", "Fr
 const MONTHS: [&str; 12] =
     ["Januar", "Februar", "März", "April", "Mai", "Juni", "Juli", "August", "September", "Oktober", "November", "Dezember"];
 
-/// As `Friday, 15 January 2027, 18:00 (CET)`.
+/// Formats a time like `Friday, 15 January 2027, 18:00 (CET)`.
 pub(crate) fn when(at: Timestamp, zone: Tz, language: Language) -> String {
     let Some(at) = i64::try_from(at.as_millis()).ok().and_then(|millis| zone.timestamp_millis_opt(millis).single()) else {
         return at.to_string();
     };
     let abbreviation = at.format("%Z").to_string();
-    // Zones without a name of their own are abbreviated as their distance from UTC.
+    // A zone without an abbreviation is shown as its offset from UTC.
     let zone = if abbreviation.starts_with(['+', '-']) { format!("UTC{abbreviation}") } else { abbreviation };
     match language {
         Language::En => format!("{} ({zone})", at.format("%A, %-d %B %Y, %H:%M")),

@@ -1,19 +1,19 @@
-//! Mail addresses as they stand in lists: with names, brackets, umlauts.
+//! Parses the e-mail addresses in a list, which may include names, brackets and non-ASCII letters.
 
 use super::super::issue::Kind;
 use crate::accounts::normalize_email;
 
-/// What people write where somebody has no address.
+/// Cell values that mean "no address".
 const NONE: [&str; 9] = ["-", "--", "–", "—", "/", "n/a", "none", "keine", "k.a."];
 
-/// An address, and the name that stands with it.
+/// An address and its display name.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Mailbox {
     pub(super) address: String,
     pub(super) name: Option<String>,
 }
 
-/// Reads `ann@example.org`, `Ann Lee <ann@example.org>` or `ann@example.org (Ann Lee)`; none if the cell says that there is no address.
+/// Parses `ann@example.org`, `Ann Lee <ann@example.org>` or `ann@example.org (Ann Lee)`. Returns `None` for "no address".
 pub(super) fn parse(cell: &str) -> Result<Option<Mailbox>, Kind> {
     let cell = cell.trim().trim_end_matches([',', ';']).trim_end();
     if cell.is_empty() || NONE.contains(&cell.to_lowercase().as_str()) {
@@ -33,14 +33,14 @@ pub(super) fn parse(cell: &str) -> Result<Option<Mailbox>, Kind> {
     Ok(Some(Mailbox { address, name: Some(name.to_owned()).filter(|name| !name.is_empty()) }))
 }
 
-/// The form in which an address is kept.
+/// Returns the stored form of an address.
 pub(crate) fn normalized(address: &str) -> Option<String> {
     let has_gap = address.rsplit('@').next().is_some_and(|domain| domain.contains(".."));
-    // An easy mistake, which the rules for accounts let pass.
+    // Two dots are a common typo that `normalize_email` accepts.
     normalize_email(address).ok().filter(|_| !has_gap)
 }
 
-/// An address as people read it, with the umlauts of its domain.
+/// Returns an address for display, with its domain in Unicode.
 pub(crate) fn shown(address: &str) -> String {
     match address.rsplit_once('@') {
         Some((local, domain)) if domain.contains("xn--") => format!("{local}@{}", idna::domain_to_unicode(domain).0),

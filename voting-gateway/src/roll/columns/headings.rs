@@ -1,9 +1,9 @@
-//! What people call the columns of their lists, in English and German.
+//! Recognises column headings in English and German.
 
 use unicode_normalization::UnicodeNormalization as _;
 use unicode_normalization::char::is_combining_mark;
 
-/// What a column says of voters.
+/// The voter field that a column holds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub(crate) enum Field {
     Number,
@@ -21,7 +21,7 @@ pub(crate) enum Field {
     Country,
 }
 
-/// Each field, its name in the API, and headings that mean it, as [`plain`] has them.
+/// Each field with its name in the API and its headings, normalised by [`plain`].
 const FIELDS: [(Field, &str, &[&str]); 13] = [
     (
         Field::Number,
@@ -182,23 +182,23 @@ const FIELDS: [(Field, &str, &[&str]); 13] = [
 ];
 
 impl Field {
-    /// Its name in the API.
+    /// Returns the field's name in the API.
     pub(crate) fn name(self) -> &'static str {
         FIELDS.iter().find(|(field, ..)| *field == self).map_or("", |(_, name, _)| name)
     }
 
-    /// The field with a name of the API.
+    /// Parses a field's name in the API.
     pub(crate) fn named(name: &str) -> Option<Self> {
         FIELDS.iter().find(|(_, known, _)| *known == name).map(|(field, ..)| *field)
     }
 
-    /// What a heading means.
+    /// Returns the field that a heading names.
     pub(super) fn of_heading(heading: &str) -> Option<Self> {
         let heading = plain(heading);
         FIELDS.iter().find(|(_, _, words)| words.contains(&heading.as_str())).map(|(field, ..)| *field)
     }
 
-    /// All names, as an error lists them.
+    /// Lists all names for an error message.
     pub(crate) fn names() -> String {
         FIELDS.map(|(_, name, _)| name).join(", ")
     }
@@ -206,14 +206,14 @@ impl Field {
 
 /// Letters and digits of a heading, in lower case and without umlauts: `Mitglieds-Nr.` is `mitgliedsnr`.
 fn plain(heading: &str) -> String {
-    // What stands in brackets explains the heading, as in `Votes (1 to 3)`.
+    // Ignore a remark in brackets, as in `Votes (1 to 3)`.
     let heading = heading.split(['(', '[']).next().filter(|before| !before.trim().is_empty()).unwrap_or(heading);
     let lower = heading.nfc().collect::<String>().to_lowercase();
     let spelled = lower.replace('ä', "ae").replace('ö', "oe").replace('ü', "ue").replace('ß', "ss");
     spelled.nfkd().filter(|c| !is_combining_mark(*c) && c.is_alphanumeric()).collect()
 }
 
-/// A text to sort and to search by: `Ångström` stands with the A's, and is found as `angstrom`. Few type the joiners of a name.
+/// Folds text for sorting and searching: `Ångström` becomes `angstrom`. Also drops joiners, which few people type.
 pub(crate) fn folded(text: &str) -> String {
     let is_left_out = |c: &char| is_combining_mark(*c) || matches!(c, '\u{200C}' | '\u{200D}');
     text.nfkd().filter(|c| !is_left_out(c)).flat_map(char::to_lowercase).collect::<String>().replace('ß', "ss")

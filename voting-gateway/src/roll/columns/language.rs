@@ -1,4 +1,4 @@
-//! Languages as lists name them.
+//! Parses the language column of a list.
 
 /// Codes, and words for them in English and German.
 const KNOWN: [(&str, &[&str]); 14] = [

@@ -1,12 +1,12 @@
-//! Which column of a table says what of voters, and what each row says.
+//! Turns a table into a voter list.
 //!
 //! ```text
-//!  Table ─▶ row of headings ─▶ field of each column ─▶ rows, one by one ─▶ List, and Issues by line
-//!                                    ▲
-//!                     whoever brings the list may say otherwise
+//!  Table ─▶ heading row ─▶ field of each column ─▶ rows ─▶ List, and Issues by line
+//!                                 ▲
+//!                     the uploader can override this
 //! ```
 //!
-//! Without headings the columns are known by what stands in them. What cannot be told is asked, not guessed.
+//! Without headings, the columns are recognised by their content. An ambiguity is reported, not guessed.
 
 mod address;
 mod headings;
@@ -27,16 +27,16 @@ pub(crate) use language::parse as parse_language;
 pub(crate) use rows::{Collector, one_line};
 pub(crate) use weight::Weight;
 
-/// Rows among which the headings are looked for.
+/// The number of rows to search for headings.
 const HEADINGS_WITHIN: usize = 30;
-/// Rows that tell what a column has in it.
+/// The number of rows to inspect when recognising a column by content.
 const LOOKED_AT: usize = 200;
-/// Cells of each column that are shown.
+/// The number of sample cells per column in a preview.
 const SAMPLES: usize = 3;
-/// Characters of each.
+/// Maximum length of a sample.
 const SAMPLE_CHARS: usize = 60;
 
-/// What was read from a table.
+/// The columns, voters and issues found in a table.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Reading {
     pub(crate) columns: Vec<Column>,
@@ -46,7 +46,7 @@ pub(crate) struct Reading {
     pub(crate) issues: Vec<Issue>,
 }
 
-/// A column, and what it was taken for.
+/// A column and the field assigned to it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Column {
     pub(crate) heading: String,
@@ -54,7 +54,7 @@ pub(crate) struct Column {
     pub(crate) samples: Vec<String>,
 }
 
-/// Reads voters from a table. `said` is what each column means, from whoever brought it.
+/// Reads voters from a table. `said` overrides the detection of the columns' fields.
 pub(crate) fn read(table: &Table, said: Option<&[Option<Field>]>) -> Reading {
     let (head, first) = headings_of(table, said);
     if said.is_none()
@@ -136,7 +136,7 @@ fn headings_of<'a>(table: &'a Table, said: Option<&[Option<Field>]>) -> (Option<
     let place = if best > 0 {
         before.iter().position(|row| known(row) == best)
     } else if begins {
-        before.len().checked_sub(1) // words that nobody knows, above the first address
+        before.len().checked_sub(1) // unknown headings above the first address
     } else {
         // Nobody has an address. If the second member number has digits and the first has none, that is a heading.
         let number = said.and_then(|said| said.iter().position(|field| *field == Some(Field::Number)));
@@ -148,7 +148,7 @@ fn headings_of<'a>(table: &'a Table, said: Option<&[Option<Field>]>) -> (Option<
     (place.and_then(|at| before.get(at).copied()), place.map_or(0, |at| at + 1))
 }
 
-/// Finds out what the columns mean: by their headings, and where these do not say, by what stands below.
+/// Assigns fields to columns by heading, or else by content.
 fn assign<'a>(columns: &mut [Column], head: Option<Row<'a>>, rows: impl Iterator<Item = Row<'a>> + Clone) {
     let share = |at: usize, holds: &dyn Fn(&str) -> bool| {
         let cells = rows.clone().take(LOOKED_AT).map(|row| row.cell(at)).filter(|cell| !cell.is_empty());
@@ -158,7 +158,7 @@ fn assign<'a>(columns: &mut [Column], head: Option<Row<'a>>, rows: impl Iterator
     let has_addresses = |at: usize| share(at, &|cell| cell.contains('@'));
     for (at, column) in columns.iter_mut().enumerate() {
         column.field = head.and_then(|head| Field::of_heading(head.cell(at)));
-        // `Address` can mean either.
+        // `Address` can mean a postal or an e-mail address.
         if column.field == Some(Field::Postal) && has_addresses(at) {
             column.field = Some(Field::Email);
         }
@@ -173,7 +173,7 @@ fn assign<'a>(columns: &mut [Column], head: Option<Row<'a>>, rows: impl Iterator
     }
     let [name, first, last] = [Field::Name, Field::FirstName, Field::LastName].map(|field| find(columns, field));
     match (name, first, last) {
-        // Beside a first name, `Name` is the last one; unless it has the first one in it.
+        // Next to a first name, `Name` means the last name, unless it contains the first name.
         (Some(name), Some(first), None) => {
             let mut both = rows.clone().take(LOOKED_AT).map(|row| (row.cell(name), row.cell(first)));
             let is_whole = both.all(|(name, first)| name.contains(first));
@@ -197,7 +197,7 @@ fn assign<'a>(columns: &mut [Column], head: Option<Row<'a>>, rows: impl Iterator
     }
 }
 
-/// Whether most rows have more cells than there are headings: then a column has none, and no separator is in the way.
+/// Whether most rows have more cells than headings. That indicates a column without a heading, not a stray separator.
 fn is_regular<'a>(rows: impl Iterator<Item = Row<'a>>, named: usize) -> bool {
     let (all, longer) = rows.take(LOOKED_AT).fold((0, 0), |(all, longer), row| (all + 1, longer + usize::from(row.len() > named)));
     longer * 2 > all && all > 2

@@ -1,4 +1,4 @@
-//! What single rows say of voters, and whether they can all stand on one roll.
+//! Validates the rows of a list and detects duplicates.
 
 use std::collections::HashMap;
 
@@ -13,19 +13,19 @@ use super::{Field, language};
 use crate::roll::issue::{Issue, Kind, check_text};
 use crate::roll::{List, Listed, MAX_POSTAL_BYTES};
 
-/// What stands before the sums below a list.
+/// Labels of a totals row at the end of a list.
 const TOTALS: [&str; 7] = ["total", "totals", "sum", "grand total", "summe", "gesamt", "insgesamt"];
 
-/// Gathers voters, each once.
+/// Collects distinct voters and the issues of invalid rows.
 #[derive(Debug, Default)]
 pub(crate) struct Collector {
     list: List,
     issues: Vec<Issue>,
-    /// The line on which each label stood first.
+    /// The first line of each label.
     seen: HashMap<String, u64>,
 }
 
-/// What stands in a row, as text.
+/// A row's fields before validation.
 #[derive(Debug, Default)]
 struct Said {
     number: String,
@@ -37,12 +37,12 @@ struct Said {
 }
 
 impl Collector {
-    /// Notes a line that cannot be taken.
+    /// Records an invalid line.
     pub(super) fn refuse(&mut self, issue: Issue) {
         self.issues.push(issue);
     }
 
-    /// Takes a row of a table.
+    /// Adds a row of a table.
     pub(super) fn row(&mut self, row: Row<'_>, places: &HashMap<Field, usize>) {
         let cell = |field: Field| places.get(&field).map_or("", |at| row.cell(*at));
         let issue = |kind, field| Issue::new(row.line(), kind, cell(field));
@@ -71,7 +71,7 @@ impl Collector {
         self.take(row.line(), Said { number, email, name, weight, language: spoken, postal });
     }
 
-    /// Takes a voter who is known by their address, as programs name them.
+    /// Adds a voter who is identified by e-mail address.
     pub(crate) fn voter(&mut self, line: u64, email: String, name: Option<String>, weight: Option<u64>) {
         self.take(line, Said { email, name: name.unwrap_or_default(), weight: weight.map(Weight::whole), ..Said::default() });
     }
@@ -93,13 +93,13 @@ impl Collector {
         }
     }
 
-    /// The list, and what kept voters from it.
+    /// Returns the valid voters and the issues.
     pub(crate) fn done(self) -> (List, Vec<Issue>) {
         (self.list, self.issues)
     }
 }
 
-/// One voter, or what is wrong.
+/// Validates one row.
 fn judged(line: u64, said: Said) -> Result<Listed, Issue> {
     let issue = |kind, value: &str| Issue::new(line, kind, value);
     let mailbox = address::parse(&said.email).map_err(|kind| issue(kind, &said.email))?;
@@ -109,7 +109,7 @@ fn judged(line: u64, said: Said) -> Result<Listed, Issue> {
     if let Some(name) = &name {
         check_text(name).map_err(|reason| issue(Kind::NameText, name).with(reason))?;
     }
-    // A list may call the address a number: it is an address all the same.
+    // The number column may hold e-mail addresses.
     let (label, email) = if number.contains('@') {
         let label = address::normalized(&number).ok_or_else(|| issue(Kind::Address, &number))?;
         let email = address.filter(|address| *address != label);
@@ -143,7 +143,7 @@ fn judged(line: u64, said: Said) -> Result<Listed, Issue> {
     Ok(Listed { line, label, name, weight: said.weight, key: None, email, language: said.language, postal })
 }
 
-/// A text on one line, composed, and without characters that say nothing by themselves.
+/// Normalises text to one line in NFC, without invisible characters.
 pub(crate) fn one_line(text: &str) -> String {
     let seen: String = text.nfc().filter(|c| !matches!(c, '\u{ad}' | '\u{200b}' | '\u{2060}' | '\u{feff}')).collect();
     joined(&text_of_cell(&seen).split_whitespace().collect::<Vec<_>>(), " ")

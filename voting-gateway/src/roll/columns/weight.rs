@@ -7,7 +7,7 @@ use super::super::issue::Kind;
 /// Most decimals: a vote can be divided into tenths or hundredths.
 const MAX_DECIMALS: usize = 2;
 
-/// A weight: so many parts of a vote, each a tenth of it for one decimal.
+/// A weight as a fixed-point number: `units / 10^decimals` votes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Weight {
     pub(crate) units: u64,
@@ -58,13 +58,13 @@ impl Weight {
         Ok(Self { units, decimals: part.len() as u8 })
     }
 
-    /// The same weight in smaller parts of a vote.
+    /// Returns the units of this weight when scaled to `decimals` decimals.
     pub(crate) fn in_parts(self, decimals: u8) -> u64 {
         self.units.saturating_mul(10u64.saturating_pow(u32::from(decimals.saturating_sub(self.decimals))))
     }
 }
 
-/// A whole number as spreadsheets shorten it: `2E+00`.
+/// Parses a whole number in a spreadsheet's scientific notation, such as `2E+00`.
 pub(super) fn scientific(text: &str) -> Option<u64> {
     let (digits, exponent) = text.split_once(['e', 'E'])?;
     let is_number = !exponent.is_empty() && digits.starts_with(|c: char| c.is_ascii_digit());
