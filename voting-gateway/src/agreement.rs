@@ -9,6 +9,7 @@ use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
 use voting_core::time::Timestamp;
 
 use crate::accounts::{Account, from_json, to_json};
+use crate::codes::Code;
 use crate::problem::Problem;
 use crate::state::GatewayState;
 
@@ -104,7 +105,7 @@ impl GatewayState {
         loop {
             let number = requests::<M>(store, id).await?.last().map_or(0, |last| last.number) + 1;
             if number as usize > MAX_REQUESTS {
-                return Err(Problem::conflict("too_many_late_requests", "there are too many requests about this election"));
+                return Err(Code::TooManyLateRequests.into());
             }
             let request = Request { number, matter: matter.clone(), asked: asked.clone(), answer: None };
             match store.put(key::<M>(id, number)?, to_json(&request)?, Condition::Absent, None).await {
@@ -128,7 +129,7 @@ impl GatewayState {
     ) -> Result<Answered<M>, Problem> {
         let store = self.backend.store.as_ref();
         let key = key::<M>(id, number)?;
-        let unknown = || Problem::not_found("unknown_request", format!("there is no request {number} about this election"));
+        let unknown = || Problem::new(Code::UnknownRequest, format!("there is no request {number} about this election"));
         let found = store.get(&key).await?.ok_or_else(unknown)?;
         let mut request: Request<M> = from_json(&found.value)?;
         match &request.answer {
@@ -136,12 +137,9 @@ impl GatewayState {
             Some(answer) if answer.agrees && agrees => Ok(Answered::Agreed(request, found.version)),
             Some(answer) => {
                 let detail = format!("{} has answered this request already", answer.said.name);
-                Err(Problem::conflict("already_answered", detail))
+                Err(Problem::new(Code::AlreadyAnswered, detail))
             }
-            None if agrees && request.asked.account == account.id => {
-                let detail = "you have asked for it: somebody else who runs this election has to agree";
-                Err(Problem::forbidden("second_person_needed", detail))
-            }
+            None if agrees && request.asked.account == account.id => Err(Code::SecondPersonNeeded.into()),
             None => {
                 if agrees {
                     may(&request.matter)?;
@@ -149,7 +147,7 @@ impl GatewayState {
                 request.answer = Some(Answer { said: self.said(account), agrees, is_done: false });
                 match store.put(key, to_json(&request)?, Condition::Version(found.version), None).await {
                     Err(StoreError::Conflict { .. }) => {
-                        Err(Problem::conflict("already_answered", "somebody else has answered at the same moment; look again"))
+                        Err(Problem::new(Code::AlreadyAnswered, "somebody else has answered at the same moment; look again"))
                     }
                     Err(error) => Err(error.into()),
                     Ok(()) if agrees => Ok(Answered::Agreed(request, found.version + 1)),

@@ -15,6 +15,7 @@ use poem::web::{Data, Path};
 use poem::{Response, handler};
 use rust_embed::RustEmbed;
 
+use crate::codes::Code;
 use crate::problem::Problem;
 use asset::Asset;
 
@@ -68,7 +69,7 @@ pub(crate) fn page(index: Data<&Index>, headers: &HeaderMap) -> Response {
 pub(crate) fn file(headers: &HeaderMap, Path(path): Path<String>) -> Result<Response, Problem> {
     let path = format!("{IMMUTABLE}{path}");
     let asset = assets().get(&path);
-    let asset = asset.ok_or_else(|| Problem::not_found("no_such_route", "there is no such file; reload the page"))?;
+    let asset = asset.ok_or_else(|| Problem::new(Code::NoSuchRoute, "there is no such file; reload the page"))?;
     let mut answer = asset.answer("public, max-age=31536000, immutable", headers);
     if path.starts_with(COUNTER) {
         answer.headers_mut().insert(CONTENT_SECURITY_POLICY, HeaderValue::from_static(COUNTER_POLICY));

@@ -21,6 +21,7 @@ use voting_core::seams::{Condition, KeyClass, StoreError, StoreKey};
 use voting_core::state::{ElectionState, Position};
 
 use crate::api::named;
+use crate::codes::Code;
 use crate::live::Viewer;
 use crate::problem::Problem;
 use crate::state::GatewayState;
@@ -65,7 +66,7 @@ impl GatewayState {
             return Ok(signed.clone());
         }
         let signed = self.backend.network.checkpoint(election, PATIENCE).await.map_err(|error| match error {
-            CheckpointError::Quorum { .. } => Problem::unavailable(error.code(), error.to_string(), Duration::from_secs(1)),
+            CheckpointError::Quorum { .. } => Problem::new(Code::CheckpointQuorum, error.to_string()),
             error => Problem::internal(error),
         })?;
         *known = Some(Known { signed: signed.clone(), epoch });
@@ -82,18 +83,18 @@ impl GatewayState {
     /// Verifies a cosigned checkpoint against the local log. Returns it with only the signatures of authorities and known
     /// witnesses.
     fn cosigned(&self, election: ElectionId, text: &str) -> Result<SignedCheckpoint, Problem> {
-        let malformed = |error: CheckpointError| Problem::unprocessable("malformed_checkpoint", error.to_string());
+        let malformed = |error: CheckpointError| Problem::new(Code::MalformedCheckpoint, error.to_string());
         let offered: SignedCheckpoint = text.parse().map_err(malformed)?;
         let ours = self.backend.replica.boards().checkpoint(election, offered.checkpoint().size);
         if ours.as_ref() != Some(offered.checkpoint()) {
             let detail = format!("the log has no checkpoint like this of {} entries", offered.checkpoint().size);
-            return Err(Problem::conflict("wrong_checkpoint", detail));
+            return Err(Problem::new(Code::WrongCheckpoint, detail));
         }
         let refused = |error: CheckpointError| match error {
             CheckpointError::Witnesses { .. } => {
-                Problem::forbidden("not_a_witness", "none of the witnesses that this gateway knows has cosigned the checkpoint")
+                Problem::new(Code::NotAWitness, "none of the witnesses that this gateway knows has cosigned the checkpoint")
             }
-            error => Problem::forbidden("not_a_witness", error.to_string()),
+            error => Problem::new(Code::NotAWitness, error.to_string()),
         };
         offered.verify_witnesses(&self.config.witnesses, 1).map_err(refused)?;
         let state = self.backend.replica.state();
@@ -125,7 +126,7 @@ impl GatewayState {
                 written => return Ok(written?),
             }
         }
-        Err(Problem::conflict("changed_meanwhile", "other witnesses cosign at the same moment; try again"))
+        Err(Problem::new(Code::ChangedMeanwhile, "other witnesses cosign at the same moment; try again"))
     }
 
     /// Reads the bytes of the entries at these ledger positions.
@@ -150,8 +151,8 @@ impl GatewayState {
             if election.phase() == Phase::Cancelled {
                 return Err(Problem::cancelled(election.cancel_reason()));
             }
-            return Err(Problem::forbidden(
-                "results_hidden",
+            return Err(Problem::new(
+                Code::ResultsHidden,
                 "ballots are shown to those who have voted, and to everyone once the result is published",
             ));
         }
@@ -192,8 +193,7 @@ pub(crate) async fn checkpoint(state: Data<&GatewayState>, Path(id): Path<String
 #[handler]
 pub(crate) async fn witnessed(state: Data<&GatewayState>, Path(id): Path<String>) -> Result<Response, Problem> {
     let election = state.election(&id, false)?;
-    let none = || Problem::not_found("not_witnessed", "no witness has cosigned a checkpoint of this election");
-    let (known, _) = state.witnessed(election.id()).await?.ok_or_else(none)?;
+    let (known, _) = state.witnessed(election.id()).await?.ok_or(Code::NotWitnessed)?;
     Ok(answer(TEXT, "no-cache", known.to_string()))
 }
 
@@ -202,7 +202,7 @@ pub(crate) async fn witnessed(state: Data<&GatewayState>, Path(id): Path<String>
 pub(crate) async fn cosign(state: Data<&GatewayState>, Path(id): Path<String>, body: Vec<u8>) -> Result<Response, Problem> {
     let election = state.election(&id, false)?.id();
     let brought: Cosigned = serde_json::from_slice(&body)
-        .map_err(|error| Problem::bad_request("invalid_request", format!("send {{\"checkpoint\": TEXT}}: {error}")))?;
+        .map_err(|error| Problem::new(Code::InvalidRequest, format!("send {{\"checkpoint\": TEXT}}: {error}")))?;
     let offered = state.cosigned(election, &brought.checkpoint)?;
     state.keep_witnessed(election, &offered).await?;
     Ok(StatusCode::NO_CONTENT.into_response())
@@ -216,7 +216,7 @@ pub(crate) async fn tile(
     headers: &HeaderMap,
 ) -> Result<Response, Problem> {
     let election = state.election(&id, false)?;
-    let unknown = |detail: String| Problem::not_found("unknown_tile", detail);
+    let unknown = |detail: String| Problem::new(Code::UnknownTile, detail);
     let path = format!("tile/{path}");
     let id: TileId = path.parse().map_err(|error: voting_core::board::TileError| unknown(error.to_string()))?;
     let (bytes, cached) = match id.level() {
@@ -231,7 +231,7 @@ pub(crate) async fn tile(
 #[handler]
 pub(crate) async fn proof(state: Data<&GatewayState>, Path((id, ballot)): Path<(String, String)>) -> Result<Response, Problem> {
     let election = state.election(&id, false)?;
-    let unknown = || Problem::not_found("unknown_ballot", "no such ballot is recorded in this election");
+    let unknown = || Problem::new(Code::UnknownBallot, "no such ballot is recorded in this election");
     let place = election.ballot_position(named(&state, &ballot)?).ok_or_else(unknown)?;
     let index_of = |place| state.backend.replica.boards().get(election.id()).and_then(|board| board.index_of(place));
     let index = index_of(place).ok_or_else(unknown)?;

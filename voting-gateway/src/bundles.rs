@@ -7,6 +7,7 @@ use voting_core::bundle::{BundleWriter, WriteBundleError};
 use voting_core::ids::{ElectionId, Height};
 use voting_core::state::{LedgerState, Refusal};
 
+use crate::codes::Code;
 use crate::problem::Problem;
 use crate::state::GatewayState;
 
@@ -36,8 +37,7 @@ impl GatewayState {
                 break;
             }
         }
-        let reason = "the newest block has no certificate of its own yet; try again";
-        Err(Problem::unavailable("not_certified_yet", reason, Duration::from_secs(1)))
+        Err(Code::NotCertifiedYet.into())
     }
 
     async fn bundle_blocks(

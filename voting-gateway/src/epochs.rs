@@ -8,9 +8,10 @@ use voting_core::entry::{Entry, VerifiedEntry};
 use voting_core::epoch::change::Handover;
 use voting_core::state::LedgerState;
 
+use crate::codes::Code;
 use crate::problem::Problem;
 use crate::state::GatewayState;
-use crate::submit::{refused, undecided};
+use crate::submit::undecided;
 
 impl GatewayState {
     /// Returns the handovers from the genesis up to `state`.
@@ -20,14 +21,14 @@ impl GatewayState {
 
     /// Submits an approved change of the authorities, and waits until it is final.
     pub(crate) async fn change_authorities(&self, encoded: &str) -> Result<(), Problem> {
-        let wrong = |reason: String| Problem::bad_request("malformed_entry", format!("change: {reason}"));
+        let wrong = |reason: String| Problem::new(Code::MalformedEntry, format!("change: {reason}"));
         let bytes = STANDARD.decode(encoded).map_err(|error| wrong(format!("not base64: {error}")))?;
         let entry = Entry::from_canonical(&bytes).map_err(|error| wrong(error.to_string()))?;
         if !matches!(entry, Entry::Change(_)) {
             return Err(wrong("an entry of another kind".to_owned()));
         }
         let chain = self.backend.replica.state().chain();
-        VerifiedEntry::verify(entry.to_bytes(), chain).map_err(|error| refused(error.code(), error.to_string()))?;
+        VerifiedEntry::verify(entry.to_bytes(), chain)?;
         match self.submit(&entry, self.config.act_wait).await? {
             EntryStatus::Final(_) => Ok(()),
             status => Err(undecided(status)),

@@ -8,6 +8,7 @@ use voting_core::ids::{BallotHash, Height};
 use voting_core::state::{ElectionState, Position};
 use voting_core::time::Timestamp;
 
+use crate::codes::Code;
 use crate::problem::Problem;
 use crate::state::GatewayState;
 
@@ -87,8 +88,8 @@ pub(crate) fn show(position: Position) -> String {
 /// Parses a cursor.
 pub(crate) fn parse(text: &str) -> Result<Position, Problem> {
     let wrong = || {
-        Problem::bad_request(
-            "invalid_cursor",
+        Problem::new(
+            Code::InvalidCursor,
             format!("`{}` is not a position: write HEIGHT.INDEX", text.chars().take(40).collect::<String>()),
         )
     };

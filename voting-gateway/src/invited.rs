@@ -12,6 +12,7 @@ use voting_core::ids::{Digest, ElectionId};
 use voting_core::state::ElectionState;
 
 use crate::accounts::constant_time_eq;
+use crate::codes::Code;
 use crate::problem::Problem;
 use crate::state::GatewayState;
 
@@ -88,7 +89,7 @@ impl GatewayState {
         }
         let detail =
             format!("these trustees have not made their keys yet: {}. Send them their links, or name others", awaited.join(", "));
-        Err(Problem::conflict("trustees_awaited", detail))
+        Err(Problem::new(Code::TrusteesAwaited, detail))
     }
 
     /// Returns the trustee whose link has this code.
@@ -100,10 +101,7 @@ impl GatewayState {
             let trustee = trustees.trustees.get(invitations.place_of(trustees, code)?)?;
             Some(Asked { definition, trustees, trustee, is_awaited: invitations.is_awaited(trustee) })
         });
-        found.ok_or_else(|| {
-            let detail = "this link is no longer good: ask whoever sent it for a new one";
-            Problem::unauthorized("unknown_trustee_link", detail)
-        })
+        found.ok_or_else(|| Code::UnknownTrusteeLink.into())
     }
 
     /// Replaces a trustee's placeholder with their key. Submitting the same key again succeeds.
@@ -115,22 +113,21 @@ impl GatewayState {
                 return Ok(());
             }
             if election.phase() != Phase::Draft {
-                return Err(Problem::conflict("wrong_phase", "the election has its trustees: no further keys are taken"));
+                return Err(Problem::new(Code::WrongPhase, "the election has its trustees: no further keys are taken"));
             }
             if !is_awaited {
-                let detail = "a key was sent with this link already: if it was not you, or you have lost the file, tell whoever sent you the link";
-                return Err(Problem::conflict("trustee_key_sent", detail));
+                return Err(Code::TrusteeKeySent.into());
             }
             let with_key = |other: &Trustee| if other == trustee { Trustee { key, ..other.clone() } } else { other.clone() };
             let trustees = Trustees { trustees: trustees.trustees.iter().map(with_key).collect(), ..*trustees };
-            trustees.check().map_err(|error| Problem::unprocessable("invalid_definition", error.to_string()))?;
+            trustees.check().map_err(|error| Problem::new(Code::InvalidDefinition, error.to_string()))?;
             let complete = ElectionDefinition { secrecy: Secrecy::Sealed(trustees), ..definition.clone() };
             let is_same = |now: Option<&ElectionState>| match now {
                 Some(now) if now.phase() == Phase::Draft && now.context() == election.context() => Ok(()),
-                _ => Err(Problem::changed(election.context())),
+                _ => Err(Problem::draft_changed(election.context())),
             };
             match self.act_if(election.id(), Act::Define(complete), is_same).await {
-                Err(problem) if problem.code() == "changed_meanwhile" && attempt < TRIES => {}
+                Err(problem) if problem.is(Code::ChangedMeanwhile) && attempt < TRIES => {}
                 done => return done,
             }
         }

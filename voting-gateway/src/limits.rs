@@ -2,7 +2,7 @@
 
 use std::any::Any;
 use std::sync::{Arc, OnceLock};
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
 use bytes::Bytes;
 use data_encoding::HEXLOWER;
@@ -21,6 +21,7 @@ use voting_cluster::archive::unless_damaged;
 
 use crate::accounts::random_bytes;
 use crate::api::Api;
+use crate::codes::Code;
 use crate::config::{Config, Limits};
 use crate::meter::Meter;
 use crate::prefix::Prefix;
@@ -184,25 +185,22 @@ async fn admit(endpoint: Arc<impl Endpoint>, request: Request, limits: Limits, s
         match endpoint.call(request).await {
             Ok(response) => response.into_response(),
             Err(error) => match shapes.fault(method.as_str(), &path, &body).filter(|_| problem::is_misread(&error)) {
-                Some(fault) => Problem::bad_request("invalid_request", fault).into_response(),
+                Some(fault) => Problem::new(Code::InvalidRequest, fault).into_response(),
                 None => problem::answer(error).await,
             },
         }
     };
     match tokio::time::timeout(limits.handler_timeout + limits.body_timeout, unless_damaged(work)).await {
         Ok(Some(response)) => response,
-        Ok(None) => {
-            let reason = "the archive of a finished election is being written anew; no ballot is lost";
-            Problem::unavailable("archive_unavailable", reason, Duration::from_secs(5)).into_response()
-        }
-        Err(_) => Problem::unavailable("timeout", "this took too long and was given up", Duration::from_secs(5)).into_response(),
+        Ok(None) => Problem::from(Code::ArchiveUnavailable).into_response(),
+        Err(_) => Problem::from(Code::Timeout).into_response(),
     }
 }
 
 /// Reads the body within its limits, and validates it against its content type. Returns the request and a copy of the body.
 async fn checked(mut request: Request, limits: Limits) -> Result<(Request, Bytes), Problem> {
     if request.headers().contains_key(CONTENT_ENCODING) {
-        return Err(Problem::unsupported_media("send the body as it is: no Content-Encoding is accepted"));
+        return Err(Problem::new(Code::UnsupportedMediaType, "send the body as it is: no Content-Encoding is accepted"));
     }
     let max = max_body(request.uri().path(), limits);
     let claimed = request.headers().get(CONTENT_LENGTH).and_then(|value| value.to_str().ok()?.parse::<u64>().ok());
@@ -213,9 +211,9 @@ async fn checked(mut request: Request, limits: Limits) -> Result<(Request, Bytes
     let mut bytes = match tokio::time::timeout(limits.body_timeout, body).await {
         Ok(Ok(bytes)) => bytes,
         Ok(Err(ReadBodyError::PayloadTooLarge)) => return Err(Problem::too_large(max)),
-        Ok(Err(_)) => return Err(Problem::bad_request("incomplete_body", "the body ended before it was complete")),
+        Ok(Err(_)) => return Err(Code::IncompleteBody.into()),
         Err(_) => {
-            return Err(Problem::too_slow(format!("the body was not complete after {:?}", limits.body_timeout)));
+            return Err(Problem::new(Code::SlowBody, format!("the body was not complete after {:?}", limits.body_timeout)));
         }
     };
     let content_type = request.headers().get(CONTENT_TYPE).and_then(|value| value.to_str().ok());
@@ -228,7 +226,7 @@ async fn checked(mut request: Request, limits: Limits) -> Result<(Request, Bytes
         }
         _ if bytes.is_empty() => {}
         Some("application/json") => {
-            strict_json::check(&bytes).map_err(|detail| Problem::bad_request("invalid_json", detail))?;
+            strict_json::check(&bytes).map_err(|detail| Problem::new(Code::InvalidJson, detail))?;
         }
         Some(kind) if is_roll(request.uri().path()) && FILES.contains(&kind) => {
             // The framework needs the content type without parameters.
@@ -238,9 +236,14 @@ async fn checked(mut request: Request, limits: Limits) -> Result<(Request, Bytes
             said.and_then(|said| request.headers_mut().insert(SAID_TYPE, said));
         }
         Some("text/csv") => {
-            std::str::from_utf8(&bytes).map_err(|error| Problem::bad_request("invalid_text", format!("not UTF-8: {error}")))?;
+            std::str::from_utf8(&bytes).map_err(|error| Problem::new(Code::InvalidText, format!("not UTF-8: {error}")))?;
         }
-        _ => return Err(Problem::unsupported_media("send application/json; a list of voters may be a file, such as text/csv")),
+        _ => {
+            return Err(Problem::new(
+                Code::UnsupportedMediaType,
+                "send application/json; a list of voters may be a file, such as text/csv",
+            ));
+        }
     }
     request.set_body(Body::from(bytes.clone()));
     Ok((request, bytes))

@@ -20,6 +20,7 @@ use voting_core::ids::{CROCKFORD, Digest, ElectionId, crockford_value};
 use voting_core::seams::{Store, StoreError};
 
 use crate::accounts::{Account, hashed};
+use crate::codes::Code;
 use crate::problem::Problem;
 use crate::roll::{self, Entitled};
 use crate::sessions::REFRESH_TTL;
@@ -156,14 +157,7 @@ impl GatewayState {
                 Holder::Nobody => {}
             }
         }
-        Err(if is_replaced {
-            Problem::unauthorized(
-                "access_code_replaced",
-                "you have been sent a newer link, and this one is no longer good: use the newest",
-            )
-        } else {
-            Problem::unauthorized("unknown_access_code", "nobody has this access code here: ask whoever runs the election")
-        })
+        Err(if is_replaced { Code::AccessCodeReplaced.into() } else { Code::UnknownAccessCode.into() })
     }
 }
 

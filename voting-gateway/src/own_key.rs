@@ -5,6 +5,7 @@ use voting_core::crypto::PublicKey;
 use voting_core::entry::CertifiedVoter;
 use voting_core::ids::{ElectionId, Pseudonym};
 
+use crate::codes::Code;
 use crate::problem::Problem;
 use crate::state::GatewayState;
 use crate::submit::AHEAD;
@@ -43,14 +44,13 @@ impl GatewayState {
             let Err(problem) = asked else {
                 return Ok(OwnKey { weight: record.map_or(weight, |record| record.weight), is_new: true });
             };
-            match problem.code() {
+            match Code::parse(problem.code()) {
                 // A concurrent request came first. Wait for its block, then check again.
-                "already_certified" | "key_replaced" | "key_in_use" if attempt < ATTEMPTS => {
+                Some(Code::AlreadyCertified | Code::KeyReplaced | Code::KeyInUse) if attempt < ATTEMPTS => {
                     let _ = timeout(AHEAD, heights.changed()).await;
                 }
-                "key_stays" => {
-                    let detail = "another key of yours is certified for this election, and stays: vote from where it is kept";
-                    return Err(Problem::conflict("key_already_certified", detail));
+                Some(Code::KeyStays) => {
+                    return Err(Code::KeyAlreadyCertified.into());
                 }
                 _ => return Err(problem),
             }
@@ -62,8 +62,8 @@ impl GatewayState {
 /// Returns the problem for a key that is, or was, certified for `holder`.
 fn taken(voter: &Pseudonym, holder: &Pseudonym) -> Problem {
     if voter == holder {
-        Problem::conflict("key_replaced", "you went on on another device; to go on here, make another key")
+        Problem::new(Code::KeyReplaced, "you went on on another device; to go on here, make another key")
     } else {
-        Problem::conflict("key_in_use", "the key is certified for another voter")
+        Problem::new(Code::KeyInUse, "the key is certified for another voter")
     }
 }

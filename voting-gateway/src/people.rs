@@ -3,6 +3,7 @@
 mod teams;
 
 use crate::accounts::AccountError;
+use crate::codes::Code;
 use crate::problem::Problem;
 use crate::state::GatewayState;
 
@@ -24,7 +25,7 @@ pub(crate) fn refused(error: AccountError) -> Problem {
     match error {
         AccountError::Store(error) => error.into(),
         AccountError::Randomness(reason) => Problem::internal(reason),
-        error => Problem::unprocessable("invalid_person", error.to_string()),
+        error => Problem::new(Code::InvalidPerson, error.to_string()),
     }
 }
 

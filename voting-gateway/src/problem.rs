@@ -8,12 +8,12 @@ use poem_openapi::error::ParseRequestPayloadError;
 use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, Object};
 use voting_core::entry::EntryError;
-use voting_core::ids::Digest;
+use voting_core::ids::{Digest, ElectionId};
 use voting_core::seams::{QueueError, StoreError};
 use voting_core::state::Refusal;
 
-use crate::codes;
-use crate::submit::refused;
+use crate::audit;
+use crate::codes::Code;
 
 /// The body of an error response.
 #[derive(Debug, Clone, Object)]
@@ -101,22 +101,6 @@ pub enum Problem {
     Unavailable(Json<ProblemBody>, #[oai(header = "Retry-After")] u64),
 }
 
-fn body(status: u16, title: &str, code: &str, detail: impl Into<String>) -> ProblemBody {
-    debug_assert!(codes::is_known(code), "`{code}` is missing in codes.rs");
-    crate::audit::note_refusal(code);
-    ProblemBody {
-        kind: "about:blank".to_owned(),
-        title: title.to_owned(),
-        status,
-        code: code.to_owned(),
-        detail: detail.into(),
-        recorded_at: None,
-        ballot_hash: None,
-        errors: None,
-        request_id: REQUEST_ID.try_with(Clone::clone).ok(),
-    }
-}
-
 /// Seconds for `Retry-After`, at least 1.
 fn seconds(after: Duration) -> u64 {
     after.as_secs() + u64::from(after.subsec_nanos() > 0).max(u64::from(after.is_zero()))
@@ -145,100 +129,128 @@ macro_rules! body_of {
 }
 
 impl Problem {
-    pub(crate) fn bad_request(code: &str, detail: impl Into<String>) -> Self {
-        Self::BadRequest(Json(body(400, "The request is not understood", code, detail)))
+    /// Returns the problem for `code` with a specific explanation. For a code with a fixed text, use `code.into()`.
+    pub(crate) fn new(code: Code, detail: impl Into<String>) -> Self {
+        Self::build(code.status(), code.as_str(), detail.into()).retry_after(code.retry_after())
     }
 
-    pub(crate) fn unauthorized(code: &str, detail: impl Into<String>) -> Self {
-        Self::Unauthorized(Json(body(401, "Not signed in", code, detail)))
+    /// Like [`Self::new`], with the second status of a code that has two.
+    pub(crate) fn with_second_status(code: Code, detail: impl Into<String>) -> Self {
+        Self::build(code.second_status(), code.as_str(), detail.into())
     }
 
-    pub(crate) fn forbidden(code: &str, detail: impl Into<String>) -> Self {
-        Self::Forbidden(Json(body(403, "Not allowed", code, detail)))
+    /// Returns the problem for a refusal by the authorities, whose code arrives as text. An unknown code gives 422.
+    pub(crate) fn refused(code: &str, reason: String) -> Self {
+        let known = Code::parse(code);
+        debug_assert!(known.is_some(), "`{code}` is missing in codes.rs");
+        Self::build(known.map_or(422, Code::status), code, reason)
     }
 
-    pub(crate) fn not_found(code: &str, detail: impl Into<String>) -> Self {
-        Self::NotFound(Json(body(404, "Not found", code, detail)))
-    }
-
-    pub(crate) fn method_not_allowed() -> Self {
-        let detail = "this address does not answer this method; see /docs";
-        Self::MethodNotAllowed(Json(body(405, "Method not allowed", "method_not_allowed", detail)))
-    }
-
-    /// What is asked for went with the election.
-    pub(crate) fn cancelled(reason: Option<&str>) -> Self {
-        let reason = reason.unwrap_or_default();
-        Self::conflict("cancelled", format!("the election was cancelled, so that it has no result: {reason}"))
-    }
-
-    /// The draft that was looked at is not the one that is there.
-    pub(crate) fn changed(context: Digest) -> Self {
-        let detail = format!("somebody else has replaced this draft meanwhile; its context is now \"{context}\"");
-        Self::PreconditionFailed(Json(body(412, "Changed meanwhile", "changed_meanwhile", detail)))
-    }
-
-    pub(crate) fn too_slow(detail: impl Into<String>) -> Self {
-        Self::TooSlow(Json(body(408, "Too slow", "slow_body", detail)))
-    }
-
-    pub(crate) fn conflict(code: &str, detail: impl Into<String>) -> Self {
-        Self::Conflict(Json(body(409, "Conflicts with what is there", code, detail)))
-    }
-
-    pub(crate) fn too_large(max: usize) -> Self {
-        Self::TooLarge(Json(body(413, "Too large", "body_too_large", format!("the body may take at most {max} bytes"))))
-    }
-
-    pub(crate) fn unsupported_media(detail: impl Into<String>) -> Self {
-        Self::UnsupportedMedia(Json(body(415, "Unsupported content", "unsupported_media_type", detail)))
-    }
-
-    pub(crate) fn unprocessable(code: &str, detail: impl Into<String>) -> Self {
-        Self::Unprocessable(Json(body(422, "Not acceptable", code, detail)))
-    }
-
-    pub(crate) fn invalid_lines(code: &str, detail: impl Into<String>, errors: Vec<LineError>) -> Self {
-        Self::Unprocessable(Json(ProblemBody { errors: Some(errors), ..body(422, "Not acceptable", code, detail) }))
-    }
-
-    pub(crate) fn too_many(detail: impl Into<String>, after: Duration) -> Self {
-        Self::TooMany(Json(body(429, "Too many requests", "too_many_requests", detail)), seconds(after))
-    }
-
-    pub(crate) fn unavailable(code: &str, detail: impl Into<String>, after: Duration) -> Self {
-        Self::Unavailable(Json(body(503, "Not available now", code, detail)), seconds(after))
-    }
-
-    /// A fault of ours: the reason goes to the log, never to the caller.
+    /// Returns the problem for a fault of this server. The reason goes to the log, never to the caller.
     pub(crate) fn internal(reason: impl std::fmt::Display) -> Self {
         tracing::error!(%reason, "a request failed by a fault of this server");
-        Self::Internal(Json(body(500, "Server fault", "internal", "this server made a mistake; the ballot box is not affected")))
+        Code::Internal.into()
     }
 
-    /// Any status that a router or an extractor chose.
-    fn from_status(status: StatusCode, detail: String) -> Self {
-        match status.as_u16() {
-            400 if detail.contains("unknown field `") => Self::bad_request("unknown_field", detail),
-            400 => Self::bad_request("invalid_request", detail),
-            401 => Self::unauthorized("not_signed_in", "sign in first: POST /auth/login"),
-            403 => Self::forbidden("forbidden", detail),
-            404 => Self::not_found("no_such_route", "there is nothing at this address; see /docs"),
-            405 => Self::method_not_allowed(),
-            413 => Self::TooLarge(Json(body(413, "Too large", "body_too_large", detail))),
-            415 => Self::unsupported_media(detail),
-            422 => Self::unprocessable("invalid_request", detail),
-            _ => Self::internal(detail),
+    /// Returns the problem for a request that needs the result of a cancelled election.
+    pub(crate) fn cancelled(reason: Option<&str>) -> Self {
+        let reason = reason.unwrap_or_default();
+        Self::new(Code::Cancelled, format!("the election was cancelled, so that it has no result: {reason}"))
+    }
+
+    /// Returns the problem for a draft that was replaced after the caller read it.
+    pub(crate) fn draft_changed(context: Digest) -> Self {
+        let detail = format!("somebody else has replaced this draft meanwhile; its context is now \"{context}\"");
+        Self::with_second_status(Code::ChangedMeanwhile, detail)
+    }
+
+    /// Returns the problem for an election that is not in the replica.
+    pub(crate) fn no_election(id: ElectionId) -> Self {
+        Self::new(Code::UnknownElection, format!("there is no election {id}"))
+    }
+
+    /// Returns the problem for a body of more than `max` bytes.
+    pub(crate) fn too_large(max: usize) -> Self {
+        Self::new(Code::BodyTooLarge, format!("the body may take at most {max} bytes"))
+    }
+
+    /// Returns the problem for an exceeded rate limit.
+    pub(crate) fn too_many(detail: impl Into<String>, after: Duration) -> Self {
+        Self::new(Code::TooManyRequests, detail).retry_after(after)
+    }
+
+    /// Adds the errors in individual lines of an uploaded list.
+    pub(crate) fn with_lines(mut self, errors: Vec<LineError>) -> Self {
+        self.body_mut().errors = Some(errors);
+        self
+    }
+
+    /// Returns the stable code as text.
+    pub(crate) fn code(&self) -> &str {
+        &body_of!(self).code
+    }
+
+    /// Whether this problem has `code`.
+    pub(crate) fn is(&self, code: Code) -> bool {
+        self.code() == code.as_str()
+    }
+
+    /// Sets `Retry-After`, if the status has that header.
+    fn retry_after(mut self, after: Duration) -> Self {
+        if let Self::TooMany(_, header) | Self::Unavailable(_, header) = &mut self {
+            *header = seconds(after);
+        }
+        self
+    }
+
+    /// Selects the variant and the title for `status`, and notes the refusal for the audit log.
+    fn build(status: u16, code: &str, detail: String) -> Self {
+        audit::note_refusal(code);
+        let body = |title: &str| {
+            Json(ProblemBody {
+                kind: "about:blank".to_owned(),
+                title: title.to_owned(),
+                status,
+                code: code.to_owned(),
+                detail,
+                recorded_at: None,
+                ballot_hash: None,
+                errors: None,
+                request_id: REQUEST_ID.try_with(Clone::clone).ok(),
+            })
+        };
+        match status {
+            400 => Self::BadRequest(body("The request is not understood")),
+            401 => Self::Unauthorized(body("Not signed in")),
+            403 => Self::Forbidden(body("Not allowed")),
+            404 => Self::NotFound(body("Not found")),
+            405 => Self::MethodNotAllowed(body("Method not allowed")),
+            408 => Self::TooSlow(body("Too slow")),
+            409 => Self::Conflict(body("Conflicts with what is there")),
+            412 => Self::PreconditionFailed(body("Changed meanwhile")),
+            413 => Self::TooLarge(body("Too large")),
+            415 => Self::UnsupportedMedia(body("Unsupported content")),
+            422 => Self::Unprocessable(body("Not acceptable")),
+            429 => Self::TooMany(body("Too many requests"), 1),
+            503 => Self::Unavailable(body("Not available now"), 1),
+            _ => Self::Internal(body("Server fault")),
         }
     }
 
-    /// The stable code.
-    pub(crate) fn code(&self) -> &str {
-        &self.body().code
-    }
-
-    fn body(&self) -> &ProblemBody {
-        body_of!(self)
+    /// Returns the problem for a status that the framework's router or an extractor chose.
+    fn from_status(status: StatusCode, detail: String) -> Self {
+        match status.as_u16() {
+            400 if detail.contains("unknown field `") => Self::new(Code::UnknownField, detail),
+            400 => Self::new(Code::InvalidRequest, detail),
+            401 => Code::NotSignedIn.into(),
+            403 => Self::new(Code::Forbidden, detail),
+            404 => Code::NoSuchRoute.into(),
+            405 => Code::MethodNotAllowed.into(),
+            413 => Self::new(Code::BodyTooLarge, detail),
+            415 => Self::new(Code::UnsupportedMediaType, detail),
+            422 => Self::with_second_status(Code::InvalidRequest, detail),
+            _ => Self::internal(detail),
+        }
     }
 
     fn body_mut(&mut self) -> &mut ProblemBody {
@@ -246,10 +258,16 @@ impl Problem {
     }
 }
 
+impl From<Code> for Problem {
+    fn from(code: Code) -> Self {
+        Self::new(code, code.detail())
+    }
+}
+
 impl From<Refusal> for Problem {
     fn from(refusal: Refusal) -> Self {
         let (code, detail) = (refusal.code(), refusal.to_string());
-        let mut problem = refused(code, detail);
+        let mut problem = Self::refused(code, detail);
         if let Refusal::AlreadyVoted { ballot, at, .. } = refusal {
             let body = problem.body_mut();
             (body.recorded_at, body.ballot_hash) = (Some(at.to_string()), Some(ballot.to_string()));
@@ -260,26 +278,15 @@ impl From<Refusal> for Problem {
 
 impl From<EntryError> for Problem {
     fn from(error: EntryError) -> Self {
-        match error {
-            EntryError::Signature(_) => Self::unauthorized(error.code(), error.to_string()),
-            _ => Self::bad_request(error.code(), error.to_string()),
-        }
+        Self::refused(error.code(), error.to_string())
     }
 }
 
 impl From<QueueError> for Problem {
     fn from(error: QueueError) -> Self {
         match error {
-            QueueError::Full { retry_after, .. } => Self::unavailable(
-                "queue_full",
-                "more ballots are waiting than can be taken; send the same bytes again later",
-                retry_after,
-            ),
-            _ => Self::unavailable(
-                "queue_unavailable",
-                "the queue cannot be reached; send the same bytes again later",
-                Duration::from_secs(2),
-            ),
+            QueueError::Full { retry_after, .. } => Self::from(Code::QueueFull).retry_after(retry_after),
+            _ => Code::QueueUnavailable.into(),
         }
     }
 }
@@ -287,12 +294,8 @@ impl From<QueueError> for Problem {
 impl From<StoreError> for Problem {
     fn from(error: StoreError) -> Self {
         match error {
-            StoreError::Unavailable(_) => {
-                Self::unavailable("store_unavailable", "accounts cannot be read now; try again later", Duration::from_secs(2))
-            }
-            StoreError::Conflict { .. } => {
-                Self::conflict("changed_meanwhile", "someone else changed this at the same time; try again")
-            }
+            StoreError::Unavailable(_) => Code::StoreUnavailable.into(),
+            StoreError::Conflict { .. } => Code::ChangedMeanwhile.into(),
             other => Self::internal(other),
         }
     }
@@ -311,4 +314,26 @@ pub(crate) async fn answer(error: poem::Error) -> Response {
     let text = error.to_string();
     let detail: String = text.trim_start_matches("parse request payload error: ").chars().take(500).collect();
     Problem::from_status(error.status(), detail).into_response()
+}
+
+#[cfg(test)]
+mod tests {
+    use poem::http::header::RETRY_AFTER;
+
+    use super::*;
+    use crate::codes::CODES;
+
+    #[test]
+    fn every_code_responds_with_its_documented_status() {
+        for (name, statuses, _) in CODES {
+            let code = Code::parse(name).unwrap();
+            let problems = [Problem::from(code), Problem::with_second_status(code, "")];
+            for (problem, status) in problems.into_iter().zip(statuses.split(", ")) {
+                assert_eq!(problem.code(), *name);
+                let response = problem.into_response();
+                assert_eq!(response.status().as_str(), status, "{name}");
+                assert_eq!(response.headers().contains_key(RETRY_AFTER), matches!(status, "429" | "503"), "{name}");
+            }
+        }
+    }
 }

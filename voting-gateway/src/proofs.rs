@@ -12,6 +12,7 @@ use voting_core::crypto::{PublicKey, Signature, SigningKey};
 use voting_core::ids::{Digest, ElectionId};
 
 use crate::accounts::Account;
+use crate::codes::Code;
 use crate::problem::Problem;
 use crate::sessions::REFRESH_TTL;
 use crate::state::{Caller, GatewayState};
@@ -53,15 +54,11 @@ impl GatewayState {
     /// Authenticates a voter by key proof.
     pub(crate) fn enter_by_key(&self, proof: &KeyProof) -> Result<Caller, Problem> {
         let KeyProof { election, key, signature } = proof;
-        let unknown = || {
-            let detail = "this election knows no voter with this key: it was made for another one, or is not registered yet";
-            Problem::unauthorized("unknown_voter_key", detail)
-        };
         let known = self.election(&election.to_string(), false)?;
         // Look up the key first, so that unknown keys cost no signature verification.
-        let (pseudonym, _) = known.voter_of_key(key).ok_or_else(unknown)?;
+        let (pseudonym, _) = known.voter_of_key(key).ok_or(Code::UnknownVoterKey)?;
         if !key.verify(&content(*election, key), signature) {
-            return Err(unknown());
+            return Err(Code::UnknownVoterKey.into());
         }
         let expires_at = self.backend.clock.now().saturating_add(REFRESH_TTL);
         Ok(Caller { account: Account::of_key(*election, key, pseudonym), session: None, expires_at })

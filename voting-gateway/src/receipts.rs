@@ -11,6 +11,7 @@ use voting_core::receipt::{BlockReceipts, BuildReceiptError, ElectionProof, Rece
 use voting_core::state::Position;
 use voting_core::time::Timestamp;
 
+use crate::codes::Code;
 use crate::problem::Problem;
 use crate::state::GatewayState;
 
@@ -65,11 +66,10 @@ impl GatewayState {
             };
             if let Some(block) = last.filter(|block| block.certificate.is_some()) {
                 let proof = ElectionProof::build(&block, &state, election);
-                return proof.ok_or_else(|| Problem::not_found("unknown_election", format!("there is no election {election}")));
+                return proof.ok_or_else(|| Problem::no_election(election));
             }
             if !matches!(timeout_at(until, heights.changed()).await, Ok(Ok(()))) {
-                let reason = "the newest block has no certificate of its own yet; try again";
-                return Err(Problem::unavailable("not_certified_yet", reason, Duration::from_secs(1)));
+                return Err(Code::NotCertifiedYet.into());
             }
         }
     }

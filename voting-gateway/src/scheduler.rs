@@ -16,11 +16,11 @@ use voting_core::ids::{Digest, ElectionId};
 use voting_core::state::{ElectionState, Refusal};
 use voting_core::time::Timestamp;
 
+use crate::codes::Code;
 use crate::disclosure::Disclosure;
-use crate::mail;
 use crate::problem::Problem;
 use crate::state::GatewayState;
-use crate::viable;
+use crate::{mail, viable};
 
 /// How often to check for due steps.
 const TICK: Duration = Duration::from_millis(500);
@@ -83,8 +83,7 @@ impl GatewayState {
     /// Counts a closed election and submits the report's digest. The authorities certify it if their own count agrees.
     pub(crate) async fn state_tally(&self, id: ElectionId) -> Result<(), Problem> {
         let snapshot = self.backend.replica.state();
-        let election =
-            snapshot.election(id).ok_or_else(|| Problem::not_found("unknown_election", format!("there is no election {id}")))?;
+        let election = snapshot.election(id).ok_or_else(|| Problem::no_election(id))?;
         let seed = match (election.lot_seed(), election.closed_height()) {
             (Some(seed), _) => seed,
             // The closing block is the newest one. Otherwise its child would have set the seed.
@@ -92,7 +91,7 @@ impl GatewayState {
                 let block = self.backend.ledger.block(height).await.map_err(Problem::internal)?;
                 Digest(block.ok_or_else(|| Problem::internal("the closing block is not in the ledger"))?.block.hash().0)
             }
-            (None, None) => return Err(Problem::conflict("wrong_phase", "the election is not closed")),
+            (None, None) => return Err(Problem::new(Code::WrongPhase, "the election is not closed")),
         };
         let needed = election.definition().secrecy.trustees().map_or(0, |trustees| trustees.threshold);
         let report = election.result(seed).ok_or_else(|| {

@@ -16,6 +16,7 @@ use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
 use voting_core::time::Timestamp;
 
 use crate::accounts::{Account, AccountError, from_json, hashed, random_bytes, to_json};
+use crate::codes::Code;
 use crate::problem::Problem;
 
 /// Lifetime of an access token.
@@ -169,11 +170,10 @@ pub(crate) async fn refresh(
     grace: Duration,
     now: Timestamp,
 ) -> Result<(Holder, Tokens), Problem> {
-    let invalid = || Problem::unauthorized("invalid_refresh_token", "the session has ended; sign in again");
-    let (email, family, secret) = split_refresh(refresh).ok_or_else(invalid)?;
-    let (key, hash) = (family_key(&email, &family).map_err(|_| invalid())?, hashed(&secret));
+    let (email, family, secret) = split_refresh(refresh).ok_or(Code::InvalidRefreshToken)?;
+    let (key, hash) = (family_key(&email, &family).map_err(|_| Code::InvalidRefreshToken)?, hashed(&secret));
     for _ in 0..ATTEMPTS {
-        let found = store.get(&key).await?.ok_or_else(invalid)?;
+        let found = store.get(&key).await?.ok_or(Code::InvalidRefreshToken)?;
         let record: Family = from_json(&found.value)?;
         if !record.takes(&hash, grace, now) {
             break;
@@ -187,10 +187,7 @@ pub(crate) async fn refresh(
         }
     }
     store.delete(key, Condition::Any).await?;
-    Err(Problem::unauthorized(
-        "refresh_reused",
-        "this session was refreshed elsewhere and has been ended for safety; sign in again",
-    ))
+    Err(Code::RefreshReused.into())
 }
 
 /// Returns the session of an access token, unless it has ended.

@@ -22,6 +22,7 @@ use voting_core::time::Timestamp;
 
 use crate::accounts::{Account, Accounts, Role};
 use crate::audit::{self, Refusals, Trail};
+use crate::codes::Code;
 use crate::config::Config;
 use crate::failures::Failures;
 use crate::mail::Post;
@@ -278,8 +279,7 @@ impl GatewayState {
         let Some(value) = headers.get(AUTHORIZATION) else { return Ok(None) };
         let token = value.to_str().ok().and_then(|text| text.split_once(' '));
         let token = token.filter(|(scheme, _)| scheme.eq_ignore_ascii_case("bearer")).map(|(_, token)| token);
-        let expired = || Problem::unauthorized("session_ended", "the session has ended or the token is not valid; sign in again");
-        let caller = self.holder(token.ok_or_else(expired)?).await?.ok_or_else(expired)?;
+        let caller = self.holder(token.ok_or(Code::SessionEnded)?).await?.ok_or(Code::SessionEnded)?;
         audit::note_caller(&caller.account);
         Ok(Some(caller))
     }
@@ -309,7 +309,7 @@ impl GatewayState {
 
     /// Authenticates a request, and refuses anonymous callers.
     pub(crate) async fn signed_in(&self, headers: &HeaderMap) -> Result<Caller, Problem> {
-        self.caller(headers).await?.ok_or_else(|| Problem::unauthorized("not_signed_in", "sign in first: POST /auth/login"))
+        self.caller(headers).await?.ok_or_else(|| Code::NotSignedIn.into())
     }
 
     /// Authenticates a request, and requires `role`.
@@ -324,7 +324,7 @@ impl GatewayState {
             return Ok(caller);
         }
         let named: Vec<_> = roles.iter().map(|role| format!("`{}`", role.as_str())).collect();
-        Err(Problem::forbidden("role_required", format!("this needs the role {}", named.join(" or "))))
+        Err(Problem::new(Code::RoleRequired, format!("this needs the role {}", named.join(" or "))))
     }
 
     /// Looks up an election. [`Self::manages`] and [`Self::election_for`] also decide whether the caller may see a draft.
@@ -338,7 +338,7 @@ impl GatewayState {
 
 /// Returns the problem for an election that does not exist, or that the caller may not see.
 pub(crate) fn unknown_election(id: &str) -> Problem {
-    Problem::not_found("unknown_election", format!("there is no election `{}`", id.chars().take(64).collect::<String>()))
+    Problem::new(Code::UnknownElection, format!("there is no election `{}`", id.chars().take(64).collect::<String>()))
 }
 
 /// The turnout that the API shows.

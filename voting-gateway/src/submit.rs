@@ -3,7 +3,6 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use poem_openapi::payload::Json;
 use tokio::time::{Instant, timeout, timeout_at};
 use voting_cluster::EntryStatus;
 use voting_core::ballot::Ballot;
@@ -17,6 +16,7 @@ use voting_core::sealed::ceremony::CeremonyRefusal;
 use voting_core::seams::Submitted;
 use voting_core::state::{ElectionState, Refusal};
 
+use crate::codes::Code;
 use crate::problem::Problem;
 use crate::state::GatewayState;
 
@@ -120,11 +120,13 @@ impl GatewayState {
             match self.submit(&Entry::act(signed, officer), self.config.act_wait).await? {
                 EntryStatus::Final(_) => return Ok(()),
                 // Another gateway's act came first, and its block may still be on its way to this one.
-                EntryStatus::Refused { code, .. } if code == "act_sequence" => drop(timeout(AHEAD, heights.changed()).await),
+                EntryStatus::Refused { code, .. } if code == Code::ActSequence.as_str() => {
+                    drop(timeout(AHEAD, heights.changed()).await)
+                }
                 status => return Err(undecided(status)),
             }
         }
-        Err(Problem::conflict("act_sequence", "others act on this election at the same time; look at it again and retry"))
+        Err(Problem::new(Code::ActSequence, "others act on this election at the same time; look at it again and retry"))
     }
 
     /// Brings an election into a phase by an officer's act; see [`Self::step_to`].
@@ -151,14 +153,12 @@ impl GatewayState {
             () = &mut arrived => Ok(()),
             came = step => came,
         };
-        if let Err(Problem::Conflict(Json(body))) = &came
-            && body.code == "wrong_phase"
-        {
+        if came.as_ref().is_err_and(|problem| problem.is(Code::WrongPhase)) {
             // The refusal can arrive before the block that caused it.
             let _ = timeout(self.config.act_wait, arrived).await;
         }
         match (now(), came) {
-            (Some(Phase::Cancelled), Ok(())) => Err(Problem::conflict("wrong_phase", "the election was cancelled meanwhile")),
+            (Some(Phase::Cancelled), Ok(())) => Err(Problem::new(Code::WrongPhase, "the election was cancelled meanwhile")),
             (Some(now), Err(_)) if now >= phase && now != Phase::Cancelled => Ok(()),
             (_, came) => came,
         }
@@ -193,41 +193,7 @@ impl GatewayState {
 /// Returns the problem for an entry that did not become final.
 pub(crate) fn undecided(status: EntryStatus) -> Problem {
     match status {
-        EntryStatus::Refused { code, reason } => refused(&code, reason),
-        _ => {
-            Problem::unavailable("no_quorum", "the authorities have not decided in time; look again later", Duration::from_secs(5))
-        }
-    }
-}
-
-/// A refusal by its code: the authorities' tell no more.
-pub(crate) fn refused(code: &str, reason: String) -> Problem {
-    match code {
-        "unknown_election" => Problem::not_found(code, reason),
-        "key_not_certified" | "not_a_trustee" | "not_an_officer" | "not_the_registrar" | "not_an_authority"
-        | "too_few_approvals" => Problem::forbidden(code, reason),
-        "wrong_phase"
-        | "act_sequence"
-        | "epoch_number"
-        | "already_certified"
-        | "key_in_use"
-        | "key_replaced"
-        | "key_stays"
-        | "already_voted"
-        | "stale_sequence"
-        | "duplicate_ballot"
-        | "too_early"
-        | "close_passed"
-        | "ballot_voided"
-        | "roll_frozen"
-        | "ciphertext_seen"
-        | "ceremony_unfinished"
-        | "ceremony_phase"
-        | "ceremony_twice"
-        | "already_decrypted"
-        | "not_decrypted" => Problem::conflict(code, reason),
-        "invalid_signature" => Problem::unauthorized(code, reason),
-        "malformed_entry" | "wrong_chain" => Problem::bad_request(code, reason),
-        _ => Problem::unprocessable(code, reason),
+        EntryStatus::Refused { code, reason } => Problem::refused(&code, reason),
+        _ => Code::NoQuorum.into(),
     }
 }

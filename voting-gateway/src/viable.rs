@@ -5,6 +5,7 @@ use voting_core::sealed::MAX_TOTAL;
 use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
 
+use crate::codes::Code;
 use crate::problem::Problem;
 use crate::roll::Size;
 
@@ -12,10 +13,10 @@ use crate::roll::Size;
 pub(crate) fn check(election: &ElectionState, roll: Size, now: Timestamp) -> Result<(), Problem> {
     let definition = election.definition();
     // A draft may be older than some of the rules.
-    definition.check().map_err(|error| Problem::unprocessable("invalid_definition", error.to_string()))?;
+    definition.check().map_err(|error| Problem::new(Code::InvalidDefinition, error.to_string()))?;
     check_end(election, now)?;
     if roll.voters == 0 {
-        return Err(Problem::unprocessable("empty_roll", "nobody is on the roll: add voters, then publish the election"));
+        return Err(Problem::new(Code::EmptyRoll, "nobody is on the roll: add voters, then publish the election"));
     }
     if let Some(trustees) = definition.secrecy.trustees()
         && roll.voters < trustees.min_ballots
@@ -25,7 +26,7 @@ pub(crate) fn check(election: &ElectionState, roll: Size, now: Timestamp) -> Res
              lower `min_ballots`",
             roll.voters, trustees.min_ballots
         );
-        return Err(Problem::unprocessable("roll_below_min_ballots", detail));
+        return Err(Problem::new(Code::RollBelowMinBallots, detail));
     }
     check_weight(definition, roll)
 }
@@ -40,7 +41,7 @@ pub(crate) fn check_weight(definition: &ElectionDefinition, roll: Size) -> Resul
         "the votes of this roll weigh {weight} together, and sums of sealed ballots can be decrypted up to {most}: give the weights in \
          larger units, or set up the election with open ballots"
     );
-    Err(Problem::unprocessable("sealed_weight", detail))
+    Err(Problem::new(Code::SealedWeight, detail))
 }
 
 /// Checks that there is time left to vote.
@@ -51,7 +52,7 @@ pub(crate) fn check_end(election: &ElectionState, now: Timestamp) -> Result<(), 
              up another",
             election.closes_at()
         );
-        return Err(Problem::conflict("too_late", detail));
+        return Err(Problem::new(Code::TooLate, detail));
     }
     Ok(())
 }

@@ -12,6 +12,7 @@ use voting_core::text::check_line;
 
 use crate::accounts::Account;
 use crate::agreement::{Answered, Matter, Request};
+use crate::codes::Code;
 use crate::problem::Problem;
 use crate::state::GatewayState;
 
@@ -41,16 +42,16 @@ impl Gone {
         match election.phase() {
             Phase::Draft | Phase::Ready => {
                 let detail = "the election is not published yet: change its questions, nobody has to agree";
-                return Err(Problem::conflict("wrong_phase", detail));
+                return Err(Problem::new(Code::WrongPhase, detail));
             }
             Phase::Scheduled | Phase::Open | Phase::Closed => {}
             phase => {
                 let detail = format!("the election is {phase}: nobody can be left out of its count any more");
-                return Err(Problem::conflict("wrong_phase", detail));
+                return Err(Problem::new(Code::WrongPhase, detail));
             }
         }
         check_line(&self.reason, MAX_REASON_BYTES)
-            .map_err(|error| Problem::unprocessable("invalid_reason", format!("the reason {error}; everybody will read it")))?;
+            .map_err(|error| Problem::new(Code::InvalidReason, format!("the reason {error}; everybody will read it")))?;
         Ok(election.check_withdrawal(self.contest, self.option)?)
     }
 }

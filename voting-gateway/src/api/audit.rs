@@ -7,6 +7,7 @@ use poem_openapi::{Object, OpenApi};
 
 use crate::accounts::Role;
 use crate::audit::TrailError;
+use crate::codes::Code;
 use crate::problem::Problem;
 use crate::state::GatewayState;
 
@@ -43,7 +44,7 @@ impl AuditApi {
         let trail = self.0.backend.audit.clone();
         let read = tokio::task::spawn_blocking(move || trail.page(after, limit)).await;
         let page = read.map_err(Problem::internal)?.map_err(|error| match error {
-            TrailError::Gone { .. } => Problem::not_found("lines_gone", format!("{error}; set `audit_log` to keep all")),
+            TrailError::Gone { .. } => Problem::new(Code::LinesGone, format!("{error}; set `audit_log` to keep all")),
             error => Problem::internal(error),
         })?;
         Ok(Json(AuditPage { lines: page.lines, size: page.size, head: page.head }))

@@ -12,6 +12,7 @@ use super::models::{AccessCodeModel, Forgotten, Login, NewPassword, Refresh, Ses
 use crate::accounts::{Account, AccountError, account_id, normalize_email};
 use crate::audit;
 use crate::callers::home;
+use crate::codes::Code;
 use crate::links::{self, AccessCode};
 use crate::people::{self, PersonMail};
 use crate::problem::Problem;
@@ -63,7 +64,7 @@ impl AuthApi {
             state.buckets.login_address.note(&address);
             state.buckets.login_account.note(&account_key);
             audit::note_about(&account_id(&account_key));
-            Problem::unauthorized("invalid_credentials", "e-mail address or password is not right")
+            Problem::from(Code::InvalidCredentials)
         })?;
         audit::note_caller(&account);
         let tokens = sessions::start(store, &account, state.backend.clock.now()).await?;
@@ -88,8 +89,7 @@ impl AuthApi {
                 user: user(&account),
             }));
         }
-        let code =
-            body.code.parse::<AccessCode>().map_err(|error| Problem::unprocessable("invalid_access_code", error.to_string()))?;
+        let code = body.code.parse::<AccessCode>().map_err(|error| Problem::new(Code::InvalidAccessCode, error.to_string()))?;
         let election = body.election_id.as_deref().map(|id| self.0.election(id, false)).transpose()?;
         let entered = self.0.enter(election.map(|election| election.id()), code).await;
         if let Err(Problem::Unauthorized(_)) = &entered {
@@ -110,13 +110,12 @@ impl AuthApi {
         let (store, now) = (state.backend.store.as_ref(), state.backend.clock.now());
         let set =
             state.accounts.set_password(store, body.token.trim(), &body.password, now).await.map_err(|error| match error {
-                AccountError::Password => Problem::unprocessable("invalid_password", error.to_string()),
+                AccountError::Password => Problem::new(Code::InvalidPassword, error.to_string()),
                 error => people::refused(error),
             })?;
         let account = set.ok_or_else(|| {
             state.buckets.login_address.note(&address);
-            let detail = "this link was used, is older than a day, or was replaced by a newer one: ask for a new link";
-            Problem::unauthorized("invalid_setup_link", detail)
+            Problem::from(Code::InvalidSetupLink)
         })?;
         audit::note_caller(&account);
         sessions::end_all(store, &account.email).await?;
@@ -131,7 +130,7 @@ impl AuthApi {
     async fn forgotten(&self, remote: &RemoteAddr, body: Json<Forgotten>) -> Result<Done, Problem> {
         let state = self.0.clone();
         if !state.sends_mail() {
-            return Err(Problem::conflict("no_mail", "this service sends no mail: ask an administrator for a new link"));
+            return Err(Code::NoMail.into());
         }
         let email = normalize_email(&body.email).map_err(people::refused)?;
         let is_allowed = take_one(&state.buckets.resets_address, &address_of(remote)) && take_one(&state.buckets.resets, &email);
@@ -159,12 +158,11 @@ impl AuthApi {
         let cookie = cookies.get(&self.cookie_name()).map(|cookie| cookie.value_str().to_owned());
         let in_body = body.refresh_token.is_some();
         let token = body.0.refresh_token.or(cookie);
-        let token = token
-            .ok_or_else(|| Problem::unauthorized("no_refresh_token", "neither a cookie nor refresh_token was sent; sign in"))?;
+        let token = token.ok_or(Code::NoRefreshToken)?;
         let grace = if in_body { Duration::ZERO } else { sessions::BROWSER_GRACE };
         let (holder, tokens) = sessions::refresh(store, &token, grace, state.backend.clock.now()).await?;
         let account = state.accounts.find(store, &holder.email).await?.filter(|account| holder.is(account));
-        let gone = || Problem::unauthorized("session_ended", "the account is gone, or has another password by now");
+        let gone = || Problem::new(Code::SessionEnded, "the account is gone, or has another password by now");
         let account = account.ok_or_else(gone)?;
         Ok(Json(self.session(&account, tokens, in_body, cookies)))
     }

@@ -23,11 +23,11 @@ use super::models::{
 };
 use super::sealing::{Keys, said_secrecy, sealing_model, secrecy_word, usual_secrecy};
 use crate::accounts::{Role, random_bytes};
+use crate::codes::Code;
 use crate::disclosure::Disclosure;
 use crate::problem::Problem;
-use crate::roll;
 use crate::state::{Caller, DELETED, GatewayState, Turnout, is_visible};
-use crate::viable;
+use crate::{roll, viable};
 
 /// Addresses listed with an election; more are paged through `/elections/{id}/voters`.
 const LISTED_VOTERS: usize = 1_000;
@@ -164,9 +164,9 @@ impl ElectionsApi {
         let id = election.id();
         let expected = expected_context(if_match.0.as_deref())?;
         let changed = |now: &ElectionState| match expected {
-            Some(_) => Problem::changed(now.context()),
-            None => Problem::conflict(
-                "changed_meanwhile",
+            Some(_) => Problem::draft_changed(now.context()),
+            None => Problem::new(
+                Code::ChangedMeanwhile,
                 "somebody else has changed the election at the same moment, and it is not published: look at it, then publish it",
             ),
         };
@@ -187,7 +187,7 @@ impl ElectionsApi {
         let (_, election) = self.0.manages(headers, &id).await?;
         let is_draft = |now: Option<&ElectionState>| match now {
             Some(now) if now.was_announced() => {
-                Err(Problem::conflict("wrong_phase", "the election was published, for everybody to see: cancel it, and say why"))
+                Err(Problem::new(Code::WrongPhase, "the election was published, for everybody to see: cancel it, and say why"))
             }
             _ => Ok(()),
         };
@@ -207,7 +207,7 @@ impl ElectionsApi {
         let (caller, election) = self.0.manages(headers, &id).await?;
         let id = election.id();
         let until = body.end_date.parse::<Timestamp>();
-        let until = until.map_err(|error| Problem::unprocessable("close_not_later", format!("end_date: {error}")))?;
+        let until = until.map_err(|error| Problem::new(Code::CloseNotLater, format!("end_date: {error}")))?;
         if election.closes_at() != until {
             self.0.act(id, Act::Prolong { until }).await?;
         }
@@ -247,7 +247,7 @@ impl ElectionsApi {
             self.0.advance(id, Phase::Published).await?;
         }
         if phase() == Some(Phase::Cancelled) {
-            return Err(Problem::conflict("wrong_phase", "the election was cancelled meanwhile; it has no result"));
+            return Err(Problem::new(Code::WrongPhase, "the election was cancelled meanwhile; it has no result"));
         }
         self.show(id, Some(&caller)).await
     }
@@ -290,7 +290,7 @@ fn expected_context(if_match: Option<&str>) -> Result<Option<Digest>, Problem> {
     let Some(value) = if_match else { return Ok(None) };
     let wrong = || {
         let value: String = value.chars().take(80).collect();
-        Problem::bad_request("invalid_request", format!("If-Match: `{value}` is not one context in double quotes"))
+        Problem::new(Code::InvalidRequest, format!("If-Match: `{value}` is not one context in double quotes"))
     };
     let context = value.trim().strip_prefix('"').and_then(|rest| rest.strip_suffix('"')).ok_or_else(wrong)?;
     context.parse().map(Some).map_err(|_| wrong())
@@ -299,7 +299,7 @@ fn expected_context(if_match: Option<&str>) -> Result<Option<Digest>, Problem> {
 /// Checks that a draft still has the expected context.
 fn is_expected(expected: Option<Digest>, draft: Option<&ElectionState>) -> Result<(), Problem> {
     match (expected, draft) {
-        (Some(expected), Some(draft)) if draft.context() != expected => Err(Problem::changed(draft.context())),
+        (Some(expected), Some(draft)) if draft.context() != expected => Err(Problem::draft_changed(draft.context())),
         _ => Ok(()),
     }
 }
@@ -358,8 +358,7 @@ impl ElectionsApi {
 
     async fn show(&self, id: ElectionId, caller: Option<&Caller>) -> Result<Json<Election>, Problem> {
         let state = self.0.backend.replica.state();
-        let election =
-            state.election(id).ok_or_else(|| Problem::not_found("unknown_election", format!("there is no election {id}")))?;
+        let election = state.election(id).ok_or_else(|| Problem::no_election(id))?;
         let standing = self.standing(caller, election).await?;
         let definition = election.definition();
         let managed = match caller {
@@ -420,14 +419,14 @@ impl ElectionsApi {
 
     fn definition(&self, id: ElectionId, new: NewElection, before: Option<&ElectionState>) -> Result<ElectionDefinition, Problem> {
         let time = |field: &str, text: &str| {
-            text.parse::<Timestamp>().map_err(|error| Problem::unprocessable("invalid_definition", format!("{field}: {error}")))
+            text.parse::<Timestamp>().map_err(|error| Problem::new(Code::InvalidDefinition, format!("{field}: {error}")))
         };
         let contests = match (new.contests, new.candidates) {
             (Some(contests), None) => contests.into_iter().enumerate().map(contest).collect::<Result<_, _>>()?,
             (None, Some(candidates)) => {
                 vec![question(new.title.clone(), CountMethodId::Plurality, candidates)]
             }
-            _ => return Err(Problem::unprocessable("invalid_definition", "give either contests or candidates")),
+            _ => return Err(Problem::new(Code::InvalidDefinition, "give either contests or candidates")),
         };
         let office = self.0.config.trustees.as_ref();
         let keys = Keys::new(self.0.invitations(id), before);
@@ -447,7 +446,7 @@ impl ElectionsApi {
             created_by: self.0.config.office.clone(),
         };
         let check = |definition: &ElectionDefinition| {
-            definition.check().map_err(|error| Problem::unprocessable("invalid_definition", error.to_string()))
+            definition.check().map_err(|error| Problem::new(Code::InvalidDefinition, error.to_string()))
         };
         check(&definition)?;
         if secrecy.is_none() {
@@ -455,7 +454,7 @@ impl ElectionsApi {
             check(&definition)?;
         }
         if definition.timing == Timing::Fixed && definition.closes_at <= self.0.backend.clock.now() {
-            return Err(Problem::unprocessable("invalid_definition", format!("end_date {} has passed", definition.closes_at)));
+            return Err(Problem::new(Code::InvalidDefinition, format!("end_date {} has passed", definition.closes_at)));
         }
         Ok(definition)
     }
@@ -483,7 +482,7 @@ fn question(title: String, method: CountMethodId, names: Vec<String>) -> Contest
 }
 
 fn contest((index, new): (usize, NewContest)) -> Result<Contest, Problem> {
-    let wrong = |what: String| Problem::unprocessable("invalid_definition", format!("contests[{index}]{what}"));
+    let wrong = |what: String| Problem::new(Code::InvalidDefinition, format!("contests[{index}]{what}"));
     let names = new.options.iter().map(|option| option.name.clone()).collect();
     let usual = question(new.title, new.method.into(), names);
     let tie_order = new.tie_order.map_or(Ok(Vec::new()), |names| places(&names, &usual.options));

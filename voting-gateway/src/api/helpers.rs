@@ -9,6 +9,7 @@ use poem_openapi::payload::Json;
 
 use super::models::{Helpers, Team, TeamMember};
 use crate::accounts::{Role, normalize_email};
+use crate::codes::Code;
 use crate::people;
 use crate::problem::Problem;
 use crate::roll::columns::folded;
@@ -45,7 +46,7 @@ impl HelpersApi {
         let (_, election) = self.0.manages(headers, &id).await?;
         if body.helpers.len() > MAX_HELPERS {
             let detail = format!("at most {MAX_HELPERS} people help with an election, not {}", body.helpers.len());
-            return Err(Problem::unprocessable("too_many_helpers", detail));
+            return Err(Problem::new(Code::TooManyHelpers, detail));
         }
         let mut helpers = BTreeSet::new();
         for email in &body.helpers {
@@ -67,7 +68,7 @@ impl HelpersApi {
         account.map(|account| account.email).ok_or_else(|| {
             let email: String = email.chars().take(80).collect();
             let detail = format!("`{email}` has no account with the role `organiser`: ask an administrator for one");
-            Problem::unprocessable("not_an_organiser", detail)
+            Problem::new(Code::NotAnOrganiser, detail)
         })
     }
 

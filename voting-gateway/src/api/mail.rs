@@ -1,7 +1,5 @@
 //! Routes for mail to voters, and for a demonstration's outbox.
 
-use std::time::Duration;
-
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use futures_util::future::try_join_all;
@@ -19,6 +17,7 @@ use super::models::{
     UsualWords,
 };
 use crate::accounts::{Role, hashed, normalize_email};
+use crate::codes::Code;
 use crate::mail::queue::{self, Became, Counts, Fate, Mailing, MailingState, Reason};
 use crate::mail::words::{Kind, Language, Words};
 use crate::mail::{Letter, MailSettings, Outbox, PostError, WordsByLanguage, sample};
@@ -101,9 +100,8 @@ impl MailApi {
             trouble: None,
         };
         let created = queue::create(self.0.backend.store.as_ref(), election.id(), mailing).await?;
-        let full = || Problem::unprocessable("too_many_mailings", "this election has as many mailings as one can have");
         let voters = roll::count(self.0.backend.store.as_ref(), election.id()).await?;
-        Ok(Queued::Queued(Json(self.show(created.ok_or_else(full)?, voters))))
+        Ok(Queued::Queued(Json(self.show(created.ok_or(Code::TooManyMailings)?, voters))))
     }
 
     /// Configure an election's automatic mails
@@ -160,8 +158,7 @@ impl MailApi {
     async fn test(&self, headers: &HeaderMap, id: Path<String>, body: Json<MailDraft>) -> Result<Json<MailTested>, Problem> {
         let (caller, election) = self.0.manages(headers, &id).await?;
         self.0.check_post()?;
-        let none = || Problem::unprocessable("no_address", "you have no address to which it could be sent");
-        let to = address_of(&caller).ok_or_else(none)?;
+        let to = address_of(&caller).ok_or(Code::NoAddress)?;
         let letter = self.draft(&caller, &election, body.0).await?;
         let id = hashed(&format!("{}{to}{}", letter.text, self.0.backend.clock.now()));
         let id = format!("t.{}", id.get(..24).unwrap_or_default());
@@ -170,10 +167,10 @@ impl MailApi {
         match postman.send(&letter).await {
             Ok(()) => Ok(Json(MailTested { to })),
             Err(PostError::Refused(reason) | PostError::Undeliverable(reason)) => {
-                Err(Problem::unprocessable("mail_refused", format!("the mail server refuses it: {reason}")))
+                Err(Problem::new(Code::MailRefused, format!("the mail server refuses it: {reason}")))
             }
             Err(PostError::Later(reason) | PostError::Closed(reason)) => {
-                Err(Problem::unavailable("mail_unavailable", format!("it could not be sent: {reason}"), Duration::from_secs(30)))
+                Err(Problem::new(Code::MailUnavailable, format!("it could not be sent: {reason}")))
             }
         }
     }
@@ -194,7 +191,7 @@ impl MailApi {
     ) -> Result<Json<MailingPage>, Problem> {
         let (_, election) = self.0.manages(headers, &id).await?;
         let (id, store) = (election.id(), self.0.backend.store.as_ref());
-        let (mailing, _) = queue::find(store, id, *number).await?.ok_or_else(unknown)?;
+        let (mailing, _) = queue::find(store, id, *number).await?.ok_or(Code::UnknownMailing)?;
         let limit = limit.unwrap_or(PAGE_MAX).clamp(1, PAGE_MAX);
         let (mut voters, mut next) = (Vec::new(), after.0);
         loop {
@@ -247,7 +244,7 @@ impl MailApi {
         let (_, election) = self.0.manages(headers, &id).await?;
         self.0.check_post()?;
         let known = queue::find(self.0.backend.store.as_ref(), election.id(), *number).await?;
-        check_phase(known.ok_or_else(unknown)?.0.kind, &election)?;
+        check_phase(known.ok_or(Code::UnknownMailing)?.0.kind, &election)?;
         self.change(election.id(), *number, |mailing| {
             (mailing.state, mailing.cursor, mailing.trouble) = (MailingState::Going, None, None);
             (mailing.pass, mailing.retries_refused) = (mailing.pass + 1, body.refused);
@@ -263,7 +260,7 @@ impl MailApi {
     async fn bounce(&self, headers: &HeaderMap, body: Json<Bounce>) -> Result<Json<BounceNoted>, Problem> {
         self.0.require(headers, Role::Admin).await?;
         let message = STANDARD.decode(&body.message);
-        let message = message.map_err(|_| Problem::unprocessable("invalid_request", "`message` is not base64"))?;
+        let message = message.map_err(|_| Problem::with_second_status(Code::InvalidRequest, "`message` is not base64"))?;
         Ok(Json(BounceNoted { voters: self.0.note_bounce(&message).await? }))
     }
 
@@ -290,7 +287,7 @@ impl MailApi {
     #[oai(path = "/outbox/:mail", method = "get", operation_id = "readOutbox")]
     async fn read(&self, headers: &HeaderMap, mail: Path<String>) -> Result<Json<OutboxMail>, Problem> {
         let found = self.kept(headers).await?.find(&mail).await?;
-        let kept = found.ok_or_else(|| Problem::not_found("unknown_mail", "there is no such mail in the outbox"))?;
+        let kept = found.ok_or(Code::UnknownMail)?;
         let Letter { name, address: to, reply_to, subject, text, html, .. } = kept.letter;
         Ok(Json(OutboxMail { at: kept.at.to_string(), name, to, reply_to, subject, text, html }))
     }
@@ -299,7 +296,7 @@ impl MailApi {
 impl MailApi {
     async fn kept(&self, headers: &HeaderMap) -> Result<&Outbox, Problem> {
         self.0.require(headers, Role::Admin).await?;
-        self.0.post.outbox().ok_or_else(|| Problem::not_found("no_outbox", "this server keeps no outbox: mails go out"))
+        self.0.post.outbox().ok_or_else(|| Code::NoOutbox.into())
     }
 
     async fn change(
@@ -309,7 +306,7 @@ impl MailApi {
         change: impl Fn(&mut Mailing) + Send + Sync,
     ) -> Result<Json<MailingModel>, Problem> {
         let store = self.0.backend.store.as_ref();
-        let changed = queue::change(store, id, number, change).await?.ok_or_else(unknown)?;
+        let changed = queue::change(store, id, number, change).await?.ok_or(Code::UnknownMailing)?;
         Ok(Json(self.show(changed, roll::count(store, id).await?)))
     }
 
@@ -324,7 +321,7 @@ impl MailApi {
         let voter = match draft.voter {
             Some(label) => {
                 let found = roll::find(self.0.backend.store.as_ref(), election.id(), &label).await?;
-                found.ok_or_else(|| Problem::not_found("unknown_voter", "nobody on the roll is known by that"))?
+                found.ok_or_else(|| Problem::new(Code::UnknownVoter, "nobody on the roll is known by that"))?
             }
             None => Entitled { name: caller.account.name.clone(), ..Entitled::new(address_of(caller).unwrap_or_default()) },
         };
@@ -369,10 +366,6 @@ fn address_of(caller: &Caller) -> Option<String> {
     normalize_email(&caller.account.email).ok()
 }
 
-fn unknown() -> Problem {
-    Problem::not_found("unknown_mailing", "the election has no such mailing")
-}
-
 /// Checks that this kind of mail suits the election's phase.
 fn check_phase(kind: Kind, election: &ElectionState) -> Result<(), Problem> {
     let phase = election.phase();
@@ -380,14 +373,14 @@ fn check_phase(kind: Kind, election: &ElectionState) -> Result<(), Problem> {
         Kind::Result => (phase == Phase::Published, "once the result is published"),
         _ => (matches!(phase, Phase::Scheduled | Phase::Open), "from the election's announcement to its end"),
     };
-    if fits { Ok(()) } else { Err(Problem::conflict("wrong_phase", format!("the election is {phase}; this is sent {when}"))) }
+    if fits { Ok(()) } else { Err(Problem::new(Code::WrongPhase, format!("the election is {phase}; this is sent {when}"))) }
 }
 
 fn checked(words: Vec<MailWords>, kind: Kind) -> Result<WordsByLanguage, Problem> {
     let checked = words.into_iter().map(|MailWords { language, subject, text }| {
         let language = Language::from(language);
         let words = Words { subject, text }.checked(kind);
-        let words = words.map_err(|error| Problem::unprocessable("invalid_words", format!("{} ({})", error, language.as_str())))?;
+        let words = words.map_err(|error| Problem::new(Code::InvalidWords, format!("{} ({})", error, language.as_str())))?;
         Ok((language, words))
     });
     checked.collect()

@@ -10,12 +10,12 @@ use poem_openapi::{ApiResponse, OpenApi};
 
 use super::models::{NewPerson, Person, PersonChange, PersonPage, SetupLink};
 use crate::accounts::{Account, Dismissal, Role};
-use crate::audit;
+use crate::codes::Code;
 use crate::people::{self, PersonMail, refused};
 use crate::problem::Problem;
 use crate::roll::columns::folded;
-use crate::sessions;
 use crate::state::{Caller, GatewayState};
+use crate::{audit, sessions};
 
 /// People on one page.
 const PAGE_MAX: usize = 1_000;
@@ -85,8 +85,7 @@ impl PeopleApi {
         let name = body.name.as_deref().map_or_else(|| body.email.trim().split('@').next().unwrap_or_default(), str::trim);
         let roles = checked(&body.roles)?;
         let invited = self.0.accounts.invite(self.0.backend.store.as_ref(), &body.email, name, roles).await.map_err(refused)?;
-        let exists = || Problem::conflict("account_exists", "there is an account with this address already");
-        let account = invited.ok_or_else(exists)?;
+        let account = invited.ok_or(Code::AccountExists)?;
         audit::note_about(&account.id);
         Ok(Invited::Created(self.let_in(&caller, account, PersonMail::Invitation).await?))
     }
@@ -131,7 +130,7 @@ impl PeopleApi {
 
 impl PeopleApi {
     async fn find(&self, id: &str) -> Result<Account, Problem> {
-        self.0.accounts.with_id(self.0.backend.store.as_ref(), id).await?.ok_or_else(unknown)
+        self.0.accounts.with_id(self.0.backend.store.as_ref(), id).await?.ok_or_else(|| Code::UnknownPerson.into())
     }
 
     /// Mails a password link, or returns it to the caller.
@@ -154,24 +153,17 @@ impl PeopleApi {
 fn settled(dismissal: Dismissal) -> Result<Account, Problem> {
     match dismissal {
         Dismissal::Done(account) => Ok(*account),
-        Dismissal::Unknown => Err(unknown()),
-        Dismissal::Last => {
-            let detail = "nobody would be left who can sign in as administrator: make somebody else one first";
-            Err(Problem::conflict("last_administrator", detail))
-        }
+        Dismissal::Unknown => Err(Code::UnknownPerson.into()),
+        Dismissal::Last => Err(Code::LastAdministrator.into()),
     }
-}
-
-fn unknown() -> Problem {
-    Problem::not_found("unknown_person", "no account has this id")
 }
 
 fn checked(roles: &[Role]) -> Result<BTreeSet<Role>, Problem> {
     let roles: BTreeSet<_> = roles.iter().copied().collect();
-    if roles.is_empty() { Err(Problem::unprocessable("invalid_person", "an account has at least one role")) } else { Ok(roles) }
+    if roles.is_empty() { Err(Problem::new(Code::InvalidPerson, "an account has at least one role")) } else { Ok(roles) }
 }
 
 fn cursor(after: &str) -> Result<String, Problem> {
     let decoded = BASE64URL_NOPAD.decode(after.as_bytes()).ok().and_then(|bytes| String::from_utf8(bytes).ok());
-    decoded.ok_or_else(|| Problem::bad_request("invalid_cursor", "`after` is not a cursor of this list"))
+    decoded.ok_or_else(|| Code::InvalidCursor.into())
 }

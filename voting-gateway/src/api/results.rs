@@ -1,13 +1,14 @@
 //! Routes for results, events and bundles.
 
+use std::sync::Arc;
+use std::time::Duration;
+
 use poem::Body;
 use poem::http::HeaderMap;
 use poem_openapi::OpenApi;
 use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::{Attachment, AttachmentType, Json};
 use serde_json::Value;
-use std::sync::Arc;
-use std::time::Duration;
 use voting_core::ballot::Selection;
 use voting_core::codec::Canonical;
 use voting_core::count::{Amount, Outcome, Pairs, Round, Step, Tie, TieBreak, Verdict, share};
@@ -21,6 +22,7 @@ use super::models::{
     CandidateResult, ContestResult, ElectionResult, PairsModel, RollModel, RoundModel, TieModel, VoteRecord, WithdrawalModel,
     is_counted, word,
 };
+use crate::codes::Code;
 use crate::disclosure::Disclosure;
 use crate::events::{self, Events};
 use crate::live::Viewer;
@@ -126,16 +128,13 @@ impl ResultsApi {
         if Disclosure::of(&election).is_some() {
             let reason =
                 "this result would tell how single people voted: whoever runs the election looks at it before it is published";
-            return Err(Problem::forbidden("results_hidden", reason));
+            return Err(Problem::new(Code::ResultsHidden, reason));
         }
         if election.definition().secrecy.trustees().is_some() && !is_counted(election.phase()) {
             let reason = "ballots are sealed: nobody knows how the election stands before the trustees have decrypted the sums";
-            return Err(Problem::forbidden("results_hidden", reason));
+            return Err(Problem::new(Code::ResultsHidden, reason));
         }
-        Err(Problem::forbidden(
-            "results_hidden",
-            "results are shown to those who have voted, and to everyone once they are published",
-        ))
+        Err(Code::ResultsHidden.into())
     }
 }
 

@@ -5,6 +5,7 @@ use voting_core::election::{ElectionDefinition, Phase, Secrecy, Trustee, Trustee
 use voting_core::state::{ElectionState, SealedState};
 
 use super::models::{NewSealing, NewTrustee, SealingModel, SecrecyRule, TrusteeModel};
+use crate::codes::Code;
 use crate::invited::Invitations;
 use crate::problem::Problem;
 
@@ -34,7 +35,7 @@ pub(super) fn said_secrecy(
     office: Option<&Trustees>,
     keys: &Keys<'_>,
 ) -> Result<Option<Secrecy>, Problem> {
-    let wrong = |reason: String| Problem::unprocessable("invalid_definition", reason);
+    let wrong = |reason: String| Problem::new(Code::InvalidDefinition, reason);
     match (rule, sealing) {
         (None, None) => Ok(None),
         (Some(SecrecyRule::Open), None) => Ok(Some(Secrecy::Open)),
@@ -57,7 +58,7 @@ pub(super) fn said_secrecy(
 
 /// Returns the default secrecy, which is sealed: ballot secrecy must not depend on someone remembering to ask for it.
 pub(super) fn usual_secrecy(definition: &ElectionDefinition, office: Option<&Trustees>) -> Result<Secrecy, Problem> {
-    let unsaid = |reason: String| Problem::unprocessable("secrecy_unsaid", format!("secrecy: {reason}"));
+    let unsaid = |reason: String| Problem::new(Code::SecrecyUnsaid, format!("secrecy: {reason}"));
     if let Err(error) = definition.sealed_contests() {
         return Err(unsaid(format!("ballots are sealed unless an election says `open`. {error}")));
     }

@@ -1,25 +1,27 @@
 //! Routes for trustees, and for voters who challenge a sealed ballot. Their entries are signed, so they need no session.
 
+use std::sync::Arc;
+use std::time::Duration;
+
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use poem::http::HeaderMap;
 use poem_openapi::param::Path;
 use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
-use std::sync::Arc;
-use std::time::Duration;
 use voting_cluster::EntryStatus;
 use voting_core::block::EntryBytes;
 use voting_core::codec::Canonical;
 use voting_core::crypto::PublicKey;
-use voting_core::entry::{Act, Entry, VerifiedEntry};
+use voting_core::entry::{Act, Entry, EntryError, VerifiedEntry};
 use voting_core::state::{ElectionState, SealedState};
 
 use super::models::{CeremonyModel, EntryPlace, SignedEntry, TrusteeAnswer, TrusteeInvitation, TrusteeLink};
+use crate::codes::Code;
 use crate::invited::Asked;
 use crate::problem::Problem;
 use crate::state::{GatewayState, take_one};
-use crate::submit::{refused, undecided};
+use crate::submit::undecided;
 
 pub(crate) struct TrusteesApi(pub(super) GatewayState);
 
@@ -59,8 +61,8 @@ impl TrusteesApi {
         // End only the phase that the caller saw. The next one may wait for other trustees.
         let seen = sealed(&election)?.ceremony_phase();
         let is_there = |now: Option<&ElectionState>| match now.and_then(ElectionState::sealed).map(SealedState::ceremony_phase) {
-            Some(now) if now != seen => Err(Problem::conflict(
-                "ceremony_phase",
+            Some(now) if now != seen => Err(Problem::new(
+                Code::CeremonyPhase,
                 format!("the ceremony has gone on meanwhile, from {seen} to {now}; nobody was left out by this"),
             )),
             _ => Ok(()),
@@ -82,8 +84,10 @@ impl TrusteesApi {
     /// For invited trustees, while the election is a draft. Each link accepts one key.
     #[oai(path = "/elections/:id/trustees/key", method = "put", operation_id = "putTrusteeKey")]
     async fn key(&self, id: Path<String>, body: Json<TrusteeAnswer>) -> Result<Json<TrusteeInvitation>, Problem> {
-        let key =
-            body.key.parse::<PublicKey>().map_err(|error| Problem::unprocessable("invalid_request", format!("key: {error}")))?;
+        let key = body
+            .key
+            .parse::<PublicKey>()
+            .map_err(|error| Problem::with_second_status(Code::InvalidRequest, format!("key: {error}")))?;
         self.0.take_trustee_key(&id, &body.code, key).await?;
         self.asked(&id, &body.code)
     }
@@ -121,12 +125,12 @@ impl TrusteesApi {
 
     /// Verifies a signed entry of the expected kind, submits it, and waits until it is final.
     async fn record(&self, id: &str, entry: &str, what: &str, is_kind: fn(&Entry) -> bool) -> Result<Recorded, Problem> {
-        let malformed = |reason: String| Problem::bad_request("malformed_entry", format!("entry: {reason}"));
+        let malformed = |reason: String| Problem::new(Code::MalformedEntry, format!("entry: {reason}"));
         let bytes = STANDARD.decode(entry).map_err(|error| malformed(format!("not base64: {error}")))?;
         let chain = self.0.backend.replica.state().chain();
-        let verified = VerifiedEntry::verify(EntryBytes::new(bytes), chain).map_err(|error| match error.code() {
-            "malformed_entry" => malformed(error.to_string()),
-            code => refused(code, error.to_string()),
+        let verified = VerifiedEntry::verify(EntryBytes::new(bytes), chain).map_err(|error| match error {
+            EntryError::Decode(_) => malformed(error.to_string()),
+            error => error.into(),
         })?;
         let entry = verified.entry();
         let election = self.0.election(id, true)?;
@@ -134,7 +138,7 @@ impl TrusteesApi {
             return Err(malformed(format!("this is no {what}")));
         }
         if entry.election() != Some(election.id()) {
-            return Err(Problem::unprocessable("wrong_election", format!("the {what} is for another election")));
+            return Err(Problem::new(Code::WrongElection, format!("the {what} is for another election")));
         }
         if let Entry::Challenge(signed) = entry
             && !take_one(&self.0.buckets.ballots, &signed.content.ballot.voter)
@@ -157,5 +161,5 @@ fn sealed(election: &Arc<ElectionState>) -> Result<&SealedState, Problem> {
         None => "this election's ballots are open; it has no trustees",
         Some(_) => "the ceremony begins when the election is published for the first time",
     };
-    election.sealed().ok_or_else(|| Problem::conflict("wrong_phase", reason))
+    election.sealed().ok_or_else(|| Problem::new(Code::WrongPhase, reason))
 }

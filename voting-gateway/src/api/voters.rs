@@ -15,6 +15,7 @@ use voting_core::state::ElectionState;
 use super::models::{
     CertifiedKey, CredentialsAdded, FrozenRoll, NewCredentials, NewKey, NewVoters, VoterItem, VoterPage, VotersAdded,
 };
+use crate::codes::Code;
 use crate::limits::SAID_TYPE;
 use crate::problem::{LineError, Problem};
 use crate::roll::columns::{Reading, Weight, shown_address};
@@ -130,10 +131,7 @@ impl VotersApi {
         for voter in &voters {
             let pseudonym = roll::pseudonym(&self.0.backend.pseudonym_secret, election.id(), &voter.label);
             if voter.key.and_then(|key| election.voter_of_key(&key)).is_some_and(|(holder, _)| holder != pseudonym) {
-                return Err(Problem::conflict(
-                    "key_in_use",
-                    format!("the key of `{}` is certified for another voter", voter.label),
-                ));
+                return Err(Problem::new(Code::KeyInUse, format!("the key of `{}` is certified for another voter", voter.label)));
             }
         }
         let list = List { voters, decimals: 0 };
@@ -152,7 +150,7 @@ impl VotersApi {
         let id = before.id();
         match self.0.act(id, Act::FreezeRoll).await {
             // A concurrent request froze it.
-            Err(problem) if problem.code() == "roll_frozen" && before.frozen_roll().is_none() => {}
+            Err(problem) if problem.is(Code::RollFrozen) && before.frozen_roll().is_none() => {}
             frozen => frozen?,
         }
         let election = self.0.election(&id.to_string(), true)?;
@@ -169,9 +167,8 @@ impl VotersApi {
         let caller = self.0.signed_in(headers).await?;
         let election = self.0.election(&id, false)?;
         let key = parse_key(&body.key)?;
-        let not_on_roll = || Problem::forbidden("not_on_roll", "you are not on the roll of this election");
-        let label = caller.account.label_in(election.id()).ok_or_else(not_on_roll)?;
-        let entitled = roll::find(self.0.backend.store.as_ref(), election.id(), label).await?.ok_or_else(not_on_roll)?;
+        let label = caller.account.label_in(election.id()).ok_or(Code::NotOnRoll)?;
+        let entitled = roll::find(self.0.backend.store.as_ref(), election.id(), label).await?.ok_or(Code::NotOnRoll)?;
         let pseudonym = roll::pseudonym(&self.0.backend.pseudonym_secret, election.id(), label);
         let certified = self.0.certify_own(election.id(), pseudonym, key, entitled.weight).await?;
         let answer = Json(CertifiedKey { pseudonym: pseudonym.to_string(), key: key.to_string(), weight: certified.weight });
@@ -198,9 +195,9 @@ impl VotersApi {
                 missing.push(CertifiedVoter { pseudonym, key, weight });
             }
         }
-        self.0.certify(id, &missing).await.map_err(|problem| match problem.code() {
-            "roll_frozen" => Problem::conflict(
-                "roll_frozen",
+        self.0.certify(id, &missing).await.map_err(|problem| match Code::parse(problem.code()) {
+            Some(Code::RollFrozen) => Problem::new(
+                Code::RollFrozen,
                 "the roll was frozen meanwhile: these credentials stand on the list, and none of those that are new can vote",
             ),
             _ => problem,
@@ -233,13 +230,13 @@ pub(super) async fn read_list(body: VoterList, headers: &HeaderMap, columns: Opt
     let read = tokio::task::spawn_blocking(move || roll::parse(&bytes, &wanted)).await;
     read.map_err(Problem::internal)?.map_err(|error| match error {
         TableError::NotText | TableError::Encoding { .. } | TableError::UnknownEncoding(_) => {
-            Problem::bad_request("invalid_text", error.to_string())
+            Problem::new(Code::InvalidText, error.to_string())
         }
         TableError::OpenQuote { line } => {
             let error = LineError { line, message: error.to_string() };
-            Problem::invalid_lines("invalid_voters", not_acceptable(1, "line", "lines"), vec![error])
+            Problem::new(Code::InvalidVoters, not_acceptable(1, "line", "lines")).with_lines(vec![error])
         }
-        error => Problem::unprocessable("unreadable_file", error.to_string()),
+        error => Problem::new(Code::UnreadableFile, error.to_string()),
     })
 }
 
@@ -268,16 +265,16 @@ fn not_acceptable(errors: usize, one: &str, many: &str) -> String {
 
 fn parse_key(text: &str) -> Result<PublicKey, Problem> {
     let key: PublicKey =
-        text.parse().map_err(|error: voting_core::ids::ParseIdError| Problem::unprocessable("invalid_key", error.to_string()))?;
-    key.check().map_err(|error| Problem::unprocessable("invalid_key", error.to_string()))?;
+        text.parse().map_err(|error: voting_core::ids::ParseIdError| Problem::new(Code::InvalidKey, error.to_string()))?;
+    key.check().map_err(|error| Problem::new(Code::InvalidKey, error.to_string()))?;
     Ok(key)
 }
 
 fn check_credentials(list: NewCredentials) -> Result<Vec<Listed>, Problem> {
     let given = list.credentials.len();
     if given == 0 || given > MAX_CERTIFIED_PER_ENTRY {
-        return Err(Problem::unprocessable(
-            "too_many_credentials",
+        return Err(Problem::new(
+            Code::TooManyCredentials,
             format!("give between 1 and {MAX_CERTIFIED_PER_ENTRY} credentials, not {given}"),
         ));
     }
@@ -311,5 +308,5 @@ fn check_credentials(list: NewCredentials) -> Result<Vec<Listed>, Problem> {
     if errors.is_empty() {
         return Ok(voters);
     }
-    Err(Problem::invalid_lines("invalid_credential_list", not_acceptable(errors.len(), "credential", "credentials"), errors))
+    Err(Problem::new(Code::InvalidCredentialList, not_acceptable(errors.len(), "credential", "credentials")).with_lines(errors))
 }

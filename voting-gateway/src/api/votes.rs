@@ -17,9 +17,9 @@ use voting_core::ids::{BallotCode, BallotHash};
 use voting_core::state::{ElectionState, Position, Refusal};
 
 use super::models::{BallotStatus, CastBallot, PendingBallot, ReceiptModel};
+use crate::codes::Code;
 use crate::problem::Problem;
 use crate::state::{GatewayState, take_one};
-use crate::submit::refused;
 
 pub(crate) struct VotesApi(pub(super) GatewayState);
 
@@ -47,12 +47,12 @@ impl VotesApi {
     async fn cast(&self, election_id: Path<String>, body: Json<CastBallot>) -> Result<Cast, Problem> {
         let bytes = STANDARD
             .decode(&body.ballot)
-            .map_err(|error| Problem::bad_request("malformed_ballot", format!("ballot: not base64: {error}")))?;
+            .map_err(|error| Problem::new(Code::MalformedBallot, format!("ballot: not base64: {error}")))?;
         let signed = SignedBallot::from_canonical(&bytes)
-            .map_err(|error| Problem::bad_request("malformed_ballot", format!("ballot: {error}")))?;
+            .map_err(|error| Problem::new(Code::MalformedBallot, format!("ballot: {error}")))?;
         let election = self.0.election(&election_id, false)?;
         if signed.ballot.election != election.id() {
-            return Err(Problem::unprocessable("wrong_election", format!("the ballot is for election {}", signed.ballot.election)));
+            return Err(Problem::new(Code::WrongElection, format!("the ballot is for election {}", signed.ballot.election)));
         }
         if let Some(readable) = &body.selections {
             check_readable(readable, &signed.ballot.selections)?;
@@ -68,7 +68,7 @@ impl VotesApi {
         // Verify inline: it takes about 40 µs, and a thread handoff would add half of that.
         if !signed.verify() {
             let reason = "the signature is not the one of the key that the ballot names";
-            return Err(Problem::unauthorized("invalid_signature", reason));
+            return Err(Problem::new(Code::InvalidSignature, reason));
         }
         // The proofs take milliseconds to verify. Check them after the signature, so that only the voter can cause that work.
         let signed = if election.sealed().is_some() { check_seal(election, signed).await? } else { signed };
@@ -125,7 +125,7 @@ impl VotesApi {
     async fn receipt(&self, hash: Path<String>) -> Result<Json<ReceiptModel>, Problem> {
         let hash = named(&self.0, &hash)?;
         let found = self.0.backend.replica.find_ballot(hash);
-        let (_, position) = found.ok_or_else(|| Problem::not_found("unknown_ballot", format!("no ballot {hash} is recorded")))?;
+        let (_, position) = found.ok_or_else(|| Problem::new(Code::UnknownBallot, format!("no ballot {hash} is recorded")))?;
         self.receipt_of(hash, position).await
     }
 }
@@ -152,7 +152,7 @@ impl VotesApi {
         {
             return refusal.into();
         }
-        refused(code, reason)
+        Problem::refused(code, reason)
     }
 }
 
@@ -166,25 +166,22 @@ async fn check_seal(election: Arc<ElectionState>, signed: SignedBallot) -> Resul
 pub(crate) fn named(state: &GatewayState, text: &str) -> Result<BallotHash, Problem> {
     if text.len() == 2 * BallotHash::LEN {
         let parsed = text.parse();
-        return parsed
-            .map_err(|error: voting_core::ids::ParseIdError| Problem::bad_request("invalid_ballot_hash", error.to_string()));
+        return parsed.map_err(|error: voting_core::ids::ParseIdError| Problem::new(Code::InvalidBallotHash, error.to_string()));
     }
     let code: BallotCode = text.parse().map_err(|error| {
-        Problem::bad_request("invalid_ballot_hash", format!("neither 64 hexadecimal digits nor a ballot code: {error}"))
+        Problem::new(Code::InvalidBallotHash, format!("neither 64 hexadecimal digits nor a ballot code: {error}"))
     })?;
     let found = state.backend.replica.find_code(code);
-    let (_, hash, _) = found.ok_or_else(|| Problem::not_found("unknown_ballot", format!("no ballot {code} is recorded")))?;
+    let (_, hash, _) = found.ok_or_else(|| Problem::new(Code::UnknownBallot, format!("no ballot {code} is recorded")))?;
     Ok(hash)
 }
 
 /// Checks that the readable selections match the signed ones, so that nobody sees one choice and signs another.
 fn check_readable(readable: &[Value], signed: &[Selection]) -> Result<(), Problem> {
     let said: Result<Vec<Selection>, _> = readable.iter().map(|value| serde_json::from_value(value.clone())).collect();
-    let said = said.map_err(|_| {
-        Problem::unprocessable("invalid_selections", "selections: write one per contest, \"blank\" or {\"marks\": [0]}")
-    })?;
+    let said = said.map_err(|_| Problem::from(Code::InvalidSelections))?;
     if said == signed {
         return Ok(());
     }
-    Err(Problem::unprocessable("selections_differ", "selections say something other than the signed ballot"))
+    Err(Code::SelectionsDiffer.into())
 }

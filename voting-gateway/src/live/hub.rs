@@ -22,6 +22,7 @@ use super::news::{self, NOWHERE};
 use super::topic::Topic;
 use super::viewer::Viewer;
 use crate::accounts::Account;
+use crate::codes::Code;
 use crate::events::{self, BallotEvent};
 use crate::network;
 use crate::state::{Turnout, is_visible};
@@ -239,8 +240,7 @@ impl Hub {
                         return Err(LiveError::new("cancelled", "the election was cancelled; it has no result"));
                     }
                     Aspect::Results => {
-                        let detail = "results are shown to those who have voted, and to everyone once they are published";
-                        return Err(LiveError::for_now("results_hidden", detail));
+                        return Err(LiveError::for_now("results_hidden", Code::ResultsHidden.detail()));
                     }
                     Aspect::Board => serde_json::json!({"total": Turnout::of(election).ballots}),
                 }

@@ -12,9 +12,9 @@ use poem_openapi::types::ToJSON as _;
 use tokio::sync::{mpsc, watch};
 use tokio::time::{MissedTickBehavior, interval};
 
-use super::connection;
 use super::hub::{COMMANDS, Command, Hub};
-use super::progress;
+use super::{connection, progress};
+use crate::codes::Code;
 use crate::config::Config;
 use crate::places::Places;
 use crate::problem::Problem;
@@ -84,7 +84,7 @@ async fn tell_of_network(state: WeakState, hub: mpsc::WeakSender<Command>, mut w
 pub(crate) async fn upgrade(state: Data<&GatewayState>, request: &Request, remote: &RemoteAddr) -> Result<Response, Problem> {
     check_origin(request, &state.config)?;
     let Ok(socket) = WebSocket::from_request(request, &mut RequestBody::default()).await else {
-        let problem = Problem::bad_request("not_a_websocket", "this address speaks WebSocket only; see docs/websocket.md");
+        let problem = Problem::from(Code::NotAWebsocket);
         // Name the supported version (RFC 6455, section 4.2.2).
         return Ok(problem.with_header(SEC_WEBSOCKET_VERSION, "13").into_response());
     };
@@ -111,5 +111,5 @@ fn check_origin(request: &Request, config: &Config) -> Result<(), Problem> {
     if own || config.allowed_origins.iter().any(|allowed| allowed == origin) {
         return Ok(());
     }
-    Err(Problem::forbidden("origin_not_allowed", "pages of this origin may not open live connections here"))
+    Err(Code::OriginNotAllowed.into())
 }

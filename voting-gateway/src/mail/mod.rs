@@ -28,6 +28,7 @@ use serde::{Deserialize, Serialize};
 use thiserror::Error;
 use voting_core::seams::{Clock, Store};
 
+use crate::codes::Code;
 use crate::problem::Problem;
 use crate::state::GatewayState;
 use words::Language;
@@ -182,7 +183,7 @@ impl GatewayState {
         if self.sends_mail() {
             return Ok(());
         }
-        Err(Problem::conflict("no_mail_server", "this server sends no mail: whoever runs it names a mail server in its settings"))
+        Err(Code::NoMailServer.into())
     }
 }
 

@@ -16,6 +16,7 @@ use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
 use voting_core::state::ElectionState;
 
 use crate::accounts::{Account, Role, from_json, hashed, to_json};
+use crate::codes::Code;
 use crate::problem::Problem;
 use crate::state::{Caller, GatewayState, is_visible, unknown_election};
 use crate::walk::Walk;
@@ -178,7 +179,7 @@ impl GatewayState {
         };
         let changed = self.teams.change(self.backend.store.as_ref(), election, change).await?;
         let detail = "somebody else has changed meanwhile who helps: look at it, then say it again";
-        changed.ok_or_else(|| Problem::conflict("changed_meanwhile", detail))
+        changed.ok_or_else(|| Problem::new(Code::ChangedMeanwhile, detail))
     }
 
     /// Whether the caller runs an election.

@@ -44,9 +44,9 @@ use super::issue::refused_list;
 use super::progress::Progress;
 use super::write::write;
 use super::{Added, Change, Difference, Entitled, List, Size, compare, count, find, pending, pseudonym, register, weigh};
+use crate::codes::Code;
 use crate::problem::Problem;
 use crate::state::GatewayState;
-use crate::submit::refused;
 use crate::viable;
 
 /// How long to wait for a final act to reach this replica.
@@ -145,7 +145,7 @@ impl GatewayState {
                 }
             }
         }
-        Err(Problem::conflict("act_sequence", "others change this election all the time; nobody was added; try again"))
+        Err(Problem::new(Code::ActSequence, "others change this election all the time; nobody was added; try again"))
     }
 
     /// Returns the writes that an edit needs.
@@ -174,7 +174,7 @@ impl GatewayState {
         let is_certified = there.key.is_some() || election.voter(&pseudonym(&self.backend.pseudonym_secret, id, label)).is_some();
         if is_certified && (is_struck_out || voter.weight != there.weight) {
             let detail = format!("the key of `{label}` is certified with their weight: neither can be taken back");
-            return Err(Problem::conflict("already_certified", detail));
+            return Err(Problem::new(Code::AlreadyCertified, detail));
         }
         let is_same = voter == there && !is_struck_out;
         let change = Change { weighed: there.weight, voter, replaces: Some(version), is_struck_out };
@@ -234,13 +234,13 @@ impl GatewayState {
             match self.decide(id, &self.next_act(&election, act)).await? {
                 Fate::Stands | Fate::Overtaken => {}
                 Fate::Refused(problem) => return Err(*problem),
-                Fate::Undecided => return Err(undecided()),
+                Fate::Undecided => return Err(Code::NoQuorum.into()),
             }
             if self.look_at(id)?.phase() == Phase::Scheduled {
                 pending::sweep(store, id).await?;
             }
         }
-        Err(Problem::conflict("act_sequence", "others change this election all the time; look at it again and retry"))
+        Err(Problem::new(Code::ActSequence, "others change this election all the time; look at it again and retry"))
     }
 
     /// Completes or discards a pending change from any gateway. Returns the store condition for starting the next one.
@@ -265,7 +265,7 @@ impl GatewayState {
                     }
                     continue;
                 }
-                Fate::Undecided => return Err(undecided()),
+                Fate::Undecided => return Err(Code::NoQuorum.into()),
             }
             pending::end(store, id, &slot).await?;
         }
@@ -273,7 +273,7 @@ impl GatewayState {
 
     fn look_at(&self, id: ElectionId) -> Result<Arc<ElectionState>, Problem> {
         let found = self.backend.replica.state().election(id).cloned();
-        found.ok_or_else(|| Problem::not_found("unknown_election", format!("there is no election {id}")))
+        found.ok_or_else(|| Problem::no_election(id))
     }
 
     /// Signs an act that is valid only as the next act of this election state.
@@ -310,7 +310,9 @@ impl GatewayState {
             asked = self.submit(entry, wait) => asked?,
         };
         match asked {
-            EntryStatus::Refused { code, reason } if code != "act_sequence" => Ok(Fate::Refused(Box::new(refused(&code, reason)))),
+            EntryStatus::Refused { code, reason } if code != Code::ActSequence.as_str() => {
+                Ok(Fate::Refused(Box::new(Problem::refused(&code, reason))))
+            }
             // This gateway is about to see the act that came first, or has just missed its own.
             _ => Ok(timeout(AHEAD, taken).await.map_or(Ok(Fate::Undecided), |stands| stands.map(fate))?),
         }
@@ -350,9 +352,9 @@ pub(super) fn check_extendable(election: &ElectionState) -> Result<(), Problem> 
         _ if election.frozen_roll().is_some() => Err(Refusal::RollFrozen.into()),
         Phase::Scheduled | Phase::Open => Ok(()),
         Phase::Draft | Phase::Ready => {
-            Err(Problem::conflict("wrong_phase", "the election is not published yet: add voters to its roll, nobody has to agree"))
+            Err(Problem::new(Code::WrongPhase, "the election is not published yet: add voters to its roll, nobody has to agree"))
         }
-        phase => Err(Problem::conflict("wrong_phase", format!("the election is {phase}: nobody can be added any more"))),
+        phase => Err(Problem::new(Code::WrongPhase, format!("the election is {phase}: nobody can be added any more"))),
     }
 }
 
@@ -361,26 +363,22 @@ pub(crate) fn check_changeable(election: &ElectionState) -> Result<(), Problem> 
     match election.phase() {
         _ if election.frozen_roll().is_some() => Err(Refusal::RollFrozen.into()),
         Phase::Draft | Phase::Ready => Ok(()),
-        phase => Err(Problem::conflict("wrong_phase", format!("the election is {phase}; its roll is fixed, and nobody was added"))),
+        phase => Err(Problem::new(Code::WrongPhase, format!("the election is {phase}; its roll is fixed, and nobody was added"))),
     }
 }
 
 fn label_in_use(label: &str) -> Problem {
-    Problem::conflict("label_in_use", format!("the label `{label}` stands for another key"))
-}
-
-fn undecided() -> Problem {
-    Problem::unavailable("no_quorum", "the authorities have not decided in time; look again later", Duration::from_secs(5))
+    Problem::new(Code::LabelInUse, format!("the label `{label}` stands for another key"))
 }
 
 fn undecided_list() -> Problem {
     let detail = "the authorities have not decided in time whether this list is on the roll: all of it will be, or nothing; send the \
                   same list again later";
-    Problem::unavailable("no_quorum", detail, Duration::from_secs(5))
+    Problem::new(Code::NoQuorum, detail)
 }
 
 fn listed_later() -> Problem {
     let detail =
         "the ledger has taken this list, and the store cannot be reached to show its voters; send the same list again later";
-    Problem::unavailable("store_unavailable", detail, Duration::from_secs(2))
+    Problem::new(Code::StoreUnavailable, detail)
 }

@@ -15,6 +15,7 @@ use super::progress::Progress;
 use super::write::write;
 use super::{Change, Entitled, MAX_POSTAL_BYTES, find, voter_key};
 use crate::accounts::from_json;
+use crate::codes::Code;
 use crate::problem::Problem;
 use crate::state::GatewayState;
 
@@ -37,7 +38,7 @@ pub(crate) struct Correction {
 
 impl Correction {
     pub(super) fn applied(&self, there: &Entitled) -> Result<Entitled, Problem> {
-        let wrong = |what: &str, reason: String| Problem::unprocessable("invalid_voter", format!("the {what} {reason}"));
+        let wrong = |what: &str, reason: String| Problem::new(Code::InvalidVoter, format!("the {what} {reason}"));
         let mut voter = there.clone();
         if let Some(name) = &self.name {
             voter.name = one_line(name);
@@ -48,7 +49,7 @@ impl Correction {
         if let Some(weight) = self.weight {
             if !(1..=MAX_WEIGHT).contains(&weight) {
                 let detail = format!("the weight is {weight}; it must be between 1 and {MAX_WEIGHT}");
-                return Err(Problem::unprocessable("invalid_weight", detail));
+                return Err(Problem::new(Code::InvalidWeight, detail));
             }
             voter.weight = weight;
         }
@@ -135,7 +136,7 @@ pub(crate) async fn note_reach(
 }
 
 pub(crate) fn unknown_voter(label: &str) -> Problem {
-    Problem::not_found("unknown_voter", format!("`{}` is not on the roll", label.chars().take(80).collect::<String>()))
+    Problem::new(Code::UnknownVoter, format!("`{}` is not on the roll", label.chars().take(80).collect::<String>()))
 }
 
 impl GatewayState {
@@ -157,7 +158,7 @@ impl GatewayState {
                 return Ok(voter);
             }
         }
-        Err(Problem::conflict("changed_meanwhile", "somebody else changes this voter at the same time; look again"))
+        Err(Problem::new(Code::ChangedMeanwhile, "somebody else changes this voter at the same time; look again"))
     }
 
     /// Removes a voter before the roll is fixed. Returns the number of remaining voters.

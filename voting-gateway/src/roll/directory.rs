@@ -15,6 +15,7 @@ use voting_core::seams::{Store, StoreError};
 use super::columns::{folded, shown_address};
 use super::letters::{Mark, Way};
 use super::{BUCKETS, Entitled, READ_AT_ONCE, count_key, find, page};
+use crate::codes::Code;
 use crate::problem::Problem;
 use crate::state::GatewayState;
 
@@ -142,8 +143,7 @@ impl GatewayState {
             Some(after) => {
                 let cursor = BASE64URL_NOPAD.decode(after.as_bytes()).ok().and_then(|bytes| String::from_utf8(bytes).ok());
                 let cursor = cursor.as_deref().and_then(|cursor| cursor.split_once('\n'));
-                let cursor =
-                    cursor.ok_or_else(|| Problem::bad_request("invalid_cursor", "`after` is not a cursor of this list"))?;
+                let cursor = cursor.ok_or(Code::InvalidCursor)?;
                 directory.people.partition_point(|person| (&*person.name, &*person.label) <= cursor)
             }
         };

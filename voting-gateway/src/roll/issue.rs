@@ -5,6 +5,7 @@ use std::fmt;
 use voting_core::election::MAX_WEIGHT;
 
 use super::MAX_LABEL_BYTES;
+use crate::codes::Code;
 use crate::problem::{LineError, Problem};
 
 /// Maximum number of characters quoted from a cell.
@@ -160,7 +161,7 @@ impl From<&Issue> for LineError {
 pub(crate) fn refused_list(issues: &[Issue]) -> Problem {
     let (noun, verb) = if issues.len() == 1 { ("line", "is") } else { ("lines", "are") };
     let detail = format!("{} {noun} {verb} not acceptable; nothing was added", issues.len());
-    Problem::invalid_lines("invalid_voters", detail, issues.iter().map(LineError::from).collect())
+    Problem::new(Code::InvalidVoters, detail).with_lines(issues.iter().map(LineError::from).collect())
 }
 
 /// Checks that a name or member number is one line of acceptable length.

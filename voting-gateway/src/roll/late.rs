@@ -14,6 +14,7 @@ use super::progress::Progress;
 use super::{Entitled, List};
 use crate::accounts::Account;
 use crate::agreement::{Answered, Matter, Request};
+use crate::codes::Code;
 use crate::problem::Problem;
 use crate::state::GatewayState;
 
@@ -44,7 +45,7 @@ impl GatewayState {
         let (id, reason) = (election.id(), reason.trim());
         check_extendable(election)?;
         check_line(reason, MAX_REASON_BYTES)
-            .map_err(|error| Problem::unprocessable("invalid_reason", format!("the reason {error}; everybody will read it")))?;
+            .map_err(|error| Problem::new(Code::InvalidReason, format!("the reason {error}; everybody will read it")))?;
         let difference = self.compared(id, list, &Progress::default()).await?;
         if !difference.issues.is_empty() {
             return Err(refused_list(&difference.issues));
@@ -52,7 +53,7 @@ impl GatewayState {
         let is_finer = difference.changes.iter().any(|change| change.replaces.is_some() && change.weighed != change.voter.weight);
         let voters: Vec<_> =
             difference.changes.into_iter().filter(|change| change.replaces.is_none()).map(|change| change.voter).collect();
-        let refused = |detail: String| Err(Problem::unprocessable("invalid_voters", detail));
+        let refused = |detail: String| Err(Problem::new(Code::InvalidVoters, detail));
         match voters.len() {
             _ if is_finer => {
                 return refused(

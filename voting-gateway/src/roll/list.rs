@@ -5,6 +5,7 @@ use voting_core::text::is_formula;
 
 use super::columns::{Collector, Field, Reading, read};
 use super::{Issue, List, MAX_LABEL_BYTES};
+use crate::codes::Code;
 use crate::problem::Problem;
 
 /// The uploader's options for parsing a file.
@@ -23,7 +24,7 @@ impl Wanted {
             "" | "-" => Ok(None),
             name => Field::named(name).map(Some).ok_or_else(|| {
                 let name: String = name.chars().take(40).collect();
-                Problem::bad_request("invalid_request", format!("`{name}` is no column; there are {}, and `-`", Field::names()))
+                Problem::new(Code::InvalidRequest, format!("`{name}` is no column; there are {}, and `-`", Field::names()))
             }),
         };
         let columns = columns.map(|columns| columns.split(',').map(field).collect::<Result<_, _>>()).transpose()?;
