@@ -1,4 +1,4 @@
-//! A voter's ballot: choices bound to one election, one key and one sequence number, and signed.
+//! A voter's ballot: signed selections, bound to one election, one key and one sequence number.
 
 use borsh::{BorshDeserialize, BorshSerialize};
 use serde::{Deserialize, Serialize};
@@ -14,24 +14,24 @@ use crate::sealed::SealedSelection;
 /// Largest signed ballot in canonical bytes: 50 contests with some 600 marks each.
 pub const MAX_BALLOT_BYTES: usize = 60 * 1024;
 
-/// What a voter says in one contest.
+/// A voter's choice in one contest.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, PartialOrd, Ord, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Selection {
-    /// Nothing, on purpose.
+    /// Deliberately left blank.
     Blank,
-    /// Options marked, by place, strictly ascending, at least one.
+    /// Indices of the marked options, strictly ascending, at least one.
     Marks(Vec<u16>),
     /// Options and their scores, options strictly ascending; options left out have the score 0.
     Scores(Vec<(u16, u16)>),
     /// Options ranked, at least one.
     Ranking(Ranking),
-    /// What nobody can read, in a sealed election.
+    /// An encrypted selection, in a sealed election.
     Sealed(SealedSelection),
 }
 
 impl Selection {
-    /// Whether a contest accepts this selection.
+    /// Checks that `contest` accepts this selection.
     ///
     /// # Errors
     /// [`SelectionError`] naming the rule broken.
@@ -70,7 +70,7 @@ impl Selection {
     }
 }
 
-/// The options of a ranking, ascending, if its form is one that the contest takes.
+/// Checks a ranking's form against the contest, and returns its options in ascending order.
 fn ranked(ranking: &Ranking, contest: &Contest) -> Result<Vec<u16>, SelectionError> {
     if !ranking.is_well_formed() {
         return Err(SelectionError::Order);
@@ -96,10 +96,10 @@ pub enum SelectionError {
     /// Blank where that is not allowed.
     #[error("this contest may not be left blank")]
     Blank,
-    /// Marks, where scores or a ranking are asked for, or the other way round.
+    /// The selection has the wrong form, such as marks in a ranked contest.
     #[error("this contest asks for {expected}")]
     Form {
-        /// What a voter does here.
+        /// The form that the contest requires.
         expected: BallotForm,
     },
     /// Sealed, where ballots are open.
@@ -114,10 +114,10 @@ pub enum SelectionError {
         /// The option.
         option: u16,
     },
-    /// A rank that nobody is given.
+    /// A rank is skipped.
     #[error("a rank is skipped")]
     SkippedRank,
-    /// Two options at one rank where each needs its own.
+    /// Two options share a rank, and the method does not allow it.
     #[error("two options share a rank; this contest needs one option at each")]
     EqualRanks,
     /// A score above the highest.
@@ -139,9 +139,9 @@ pub enum SelectionError {
     /// No such option.
     #[error("option {option} does not exist: the contest has {options} options, counted from 0")]
     UnknownOption {
-        /// The place marked.
+        /// The index on the ballot.
         option: u16,
-        /// Options there are.
+        /// Number of options.
         options: usize,
     },
     /// Too many marks.
@@ -162,12 +162,12 @@ pub enum SelectionError {
     },
 }
 
-/// The content of a ballot: what is signed.
+/// The content of a ballot, which the voter signs.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 pub struct Ballot {
     /// The election.
     pub election: ElectionId,
-    /// [`ElectionDefinition::context`]: this ballot means nothing under another definition or chain.
+    /// [`ElectionDefinition::context`]: makes the ballot invalid under any other definition or chain.
     pub context: Digest,
     /// The key certified for this voter in this election.
     pub voter: PublicKey,
@@ -216,7 +216,7 @@ impl Ballot {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum BallotError {
-    /// A selection missing or too many.
+    /// The number of selections differs from the number of contests.
     #[error("the ballot answers {actual} contests, the election has {expected}")]
     Contests {
         /// Selections on the ballot.
@@ -234,7 +234,7 @@ pub enum BallotError {
     },
 }
 
-/// A ballot as it travels: content and signature.
+/// A ballot with the voter's signature.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 pub struct SignedBallot {
     /// The content.
@@ -255,7 +255,7 @@ impl SignedBallot {
         self.ballot.hash()
     }
 
-    /// Whether the voter's key made this signature, under the strict rule.
+    /// Whether the signature is valid for the voter's key, under strict verification.
     #[must_use]
     pub fn verify(&self) -> bool {
         self.ballot.voter.verify(&self.ballot.to_tagged(), &self.signature)

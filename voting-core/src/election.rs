@@ -1,4 +1,4 @@
-//! What an election is: its contests, its rules and its life cycle.
+//! An election's definition, contests and life cycle.
 
 mod settings;
 
@@ -24,15 +24,15 @@ use crate::time::Timestamp;
 pub const MAX_TITLE_BYTES: usize = 300;
 /// Longest description, in bytes of UTF-8.
 pub const MAX_DESCRIPTION_BYTES: usize = 4_000;
-/// Contests on one ballot.
+/// Most contests on one ballot.
 pub const MAX_CONTESTS: usize = 50;
-/// Options in one contest.
+/// Most options in one contest.
 pub const MAX_OPTIONS: usize = 1_000;
-/// Options in a contest where they are ranked: pairwise comparisons and rounds grow with the square.
+/// Most options in a ranked contest: pairwise comparisons and rounds grow quadratically.
 pub const MAX_RANKED_OPTIONS: usize = 200;
 /// Highest score an option can be given: with it, 10^8 voters of [`MAX_WEIGHT`] still fit a `u64` tally.
 pub const MAX_SCORE: u16 = 100;
-/// Highest score unless a contest says otherwise.
+/// The highest score of a new contest.
 const USUAL_SCORE: u16 = 5;
 /// Largest weight of one voter: 10^8 voters of this weight still fit a `u64` tally.
 pub const MAX_WEIGHT: u64 = 1_000_000_000;
@@ -40,9 +40,9 @@ pub const MAX_WEIGHT: u64 = 1_000_000_000;
 /// One option of a contest: a candidate or an answer.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 pub struct ContestOption {
-    /// Name as it stands on the ballot.
+    /// The name on the ballot.
     pub name: String,
-    /// Party, explanation, or nothing.
+    /// A party or an explanation; may be empty.
     pub description: String,
 }
 
@@ -52,9 +52,9 @@ pub struct ContestOption {
 pub struct Contest {
     /// The question.
     pub title: String,
-    /// How it is counted.
+    /// The count method.
     pub method: CountMethodId,
-    /// Options to win, at least 1.
+    /// Number of seats to fill, at least 1.
     pub seats: u16,
     /// Fewest options that a ballot which is not blank marks.
     pub min: u16,
@@ -64,15 +64,15 @@ pub struct Contest {
     pub allow_blank: bool,
     /// Highest score, where options are scored; 0 everywhere else.
     pub max_score: u16,
-    /// What winners need beyond the most votes.
+    /// The required majority and turnout quorum.
     pub thresholds: Thresholds,
-    /// Options that can no longer be elected and are struck out of every ballot, by place, ascending.
+    /// Indices of the withdrawn options, ascending. They cannot be elected and are removed from every ballot.
     pub withdrawn: Vec<u16>,
-    /// The options; ballots refer to them by place, from 0. Voters see them in the order that [`Contest::order`] says.
+    /// The options. Ballots refer to them by index; [`Contest::order`] sets the order in which voters see them.
     pub options: Vec<ContestOption>,
 }
 
-/// A contest as JSON has it: the order of its options is a field of its own there.
+/// The JSON form of [`Contest`], in which the display order and the settings are separate fields.
 #[derive(Serialize, Deserialize)]
 #[serde(rename = "Contest")]
 struct WrittenContest {
@@ -143,7 +143,7 @@ pub enum RevoteRule {
     LastCounts,
 }
 
-/// Who decides when the election opens and closes.
+/// Whether the schedule or an officer opens and closes the election.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Timing {
@@ -153,11 +153,11 @@ pub enum Timing {
     Officer,
 }
 
-/// How ballots are kept from prying eyes.
+/// Whether ballots are encrypted.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Secrecy {
-    /// Choices stand in the ledger in clear, under a pseudonym.
+    /// The ledger holds selections unencrypted, under a pseudonym.
     Open,
     /// Choices are encrypted; trustees decrypt the sums after the close, and nothing else.
     Sealed(Trustees),
@@ -174,13 +174,13 @@ impl Secrecy {
     }
 }
 
-/// Who decrypts the sums of a sealed election.
+/// The trustees of a sealed election, and the conditions for decrypting its sums.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Trustees {
-    /// t: how many of them it takes to decrypt. Fewer learn nothing; the others may be missing.
+    /// The number t of trustees needed to decrypt. Fewer learn nothing; the others may be absent.
     pub threshold: u16,
-    /// Fewest ballots whose sums are decrypted, from 1: a sum of a few says too much of each.
+    /// Fewest ballots whose sums may be decrypted, at least 1. A sum of few ballots reveals too much about each.
     pub min_ballots: u64,
     /// The trustees; in the ceremony and in decryptions they are numbered from 1 in this order.
     pub trustees: Vec<Trustee>,
@@ -190,18 +190,18 @@ pub struct Trustees {
 #[derive(Debug, Clone, PartialEq, Eq, Hash, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Trustee {
-    /// Who it is, as shown to voters.
+    /// The name shown to voters.
     pub name: String,
-    /// The key it signs with.
+    /// The key that verifies the trustee's signatures.
     pub key: PublicKey,
 }
 
 impl Trustees {
-    /// Fewest ballots whose sums are decrypted, unless an election says otherwise: of two, each voter learns the other's.
+    /// The default of `min_ballots`. With two ballots, each voter would learn the other's.
     pub const USUAL_MIN_BALLOTS: u64 = 3;
 
-    /// These trustees with numbers of theirs: more than half decrypt, at least [`Trustees::USUAL_MIN_BALLOTS`] ballots, unless
-    /// said otherwise.
+    /// Creates a set of trustees. `threshold` defaults to more than half of them, `min_ballots` to
+    /// [`Trustees::USUAL_MIN_BALLOTS`].
     #[must_use]
     pub fn of(trustees: Vec<Trustee>, threshold: Option<u16>, min_ballots: Option<u64>) -> Self {
         let usual = u16::try_from(trustees.len() / 2 + 1).unwrap_or(u16::MAX);
@@ -209,13 +209,13 @@ impl Trustees {
         Self { threshold: threshold.unwrap_or(usual), min_ballots, trustees }
     }
 
-    /// n and t.
+    /// Returns the number of trustees and the threshold.
     #[must_use]
     pub fn parameters(&self) -> Parameters {
         Parameters { trustees: u16::try_from(self.trustees.len()).unwrap_or(u16::MAX), threshold: self.threshold }
     }
 
-    /// The ceremony by which they make the election's key.
+    /// Returns the setup of their key ceremony.
     #[must_use]
     pub fn ceremony(&self, context: Digest, attempt: u32) -> CeremonySetup {
         let trustees = self.trustees.iter().map(|trustee| trustee.key).collect();
@@ -228,7 +228,7 @@ impl Trustees {
         (1..).zip(&self.trustees).find_map(|(number, trustee)| (trustee.key == *key).then_some(number))
     }
 
-    /// Whether an election can have them.
+    /// Checks that the trustees can hold a ceremony, have distinct names, and that `min_ballots` is positive.
     ///
     /// # Errors
     /// [`DefinitionError`] naming what is wrong.
@@ -246,26 +246,29 @@ impl Trustees {
     }
 }
 
-/// Who may see results before and after the close.
+/// The audience of an election's results, before and after the close.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ResultVisibility {
-    /// Those who voted, while it runs and after; everyone once it is published.
+    /// People who have voted, at any time; everyone after publication.
     Voters,
     /// Everyone, at any time.
     Public,
-    /// Nobody before they are published, but those who run the election once they are counted.
+    /// Organisers after the count; everyone after publication.
     AfterClose,
 }
 
 /// Everything about an election that voters rely on. Fixed when it is scheduled.
+///
+/// Ledgers store its canonical bytes and ballots are bound to their digest, so the encoding of an existing definition must never
+/// change.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 pub struct ElectionDefinition {
-    /// Random identity.
+    /// A random identifier.
     pub id: ElectionId,
     /// Title.
     pub title: String,
-    /// What it is about; may be empty.
+    /// Description; may be empty.
     pub description: String,
     /// The questions.
     pub contests: Vec<Contest>,
@@ -273,17 +276,17 @@ pub struct ElectionDefinition {
     pub opens_at: Timestamp,
     /// When voting closes.
     pub closes_at: Timestamp,
-    /// Whether those times bind.
+    /// Whether those times are binding.
     pub timing: Timing,
     /// Which of a voter's ballots counts.
     pub revote: RevoteRule,
-    /// How ballots are kept.
+    /// Whether ballots are encrypted.
     pub secrecy: Secrecy,
-    /// Who may see results.
+    /// The audience of the results.
     pub results: ResultVisibility,
     /// Key that certifies voters' keys for this election.
     pub registrar: PublicKey,
-    /// Who set it up, as shown to voters; never an e-mail address.
+    /// The organiser's name as shown to voters; never an e-mail address.
     pub created_by: String,
 }
 
@@ -299,13 +302,13 @@ impl ElectionDefinition {
         Digest::of_parts("voting/election-context/v1", &[&chain.0, &self.digest().0])
     }
 
-    /// What an option is called, by the places of its contest and its own, from 0.
+    /// Returns an option's name by the indices of the contest and the option.
     #[must_use]
     pub fn option_name(&self, contest: u16, option: u16) -> Option<&str> {
         Some(self.contests.get(usize::from(contest))?.options.get(usize::from(option))?.name.as_str())
     }
 
-    /// Checks a new definition: a ledger accepts it, and what it demands of winners can be reached.
+    /// Checks a new definition: a ledger must accept it, and its majorities must be reachable.
     ///
     /// # Errors
     /// [`DefinitionError`] naming the first thing wrong.
@@ -314,7 +317,8 @@ impl ElectionDefinition {
         (0..).zip(&self.contests).try_for_each(|(index, contest)| contest.check_reachable(index))
     }
 
-    /// Checks that a ledger accepts it. Elections that stand on ledgers have passed this, and not always [`ElectionDefinition::check`].
+    /// Checks that a ledger accepts the definition. Every election in a ledger passes this check, but not necessarily
+    /// [`ElectionDefinition::check`].
     ///
     /// # Errors
     /// [`DefinitionError`] naming the first thing wrong.
@@ -348,10 +352,10 @@ impl ElectionDefinition {
 }
 
 impl ElectionDefinition {
-    /// How the contests are sealed, whether or not this election is.
+    /// Returns the sealed form of each contest, even if this election is open.
     ///
     /// # Errors
-    /// [`DefinitionError::Unsealable`] or [`DefinitionError::SealedBallot`] if they cannot be.
+    /// [`DefinitionError::Unsealable`] or [`DefinitionError::SealedBallot`] if the contests cannot be sealed.
     pub fn sealed_contests(&self) -> Result<Vec<SealedContest>, DefinitionError> {
         let seal = |(contest, rules): (usize, &Contest)| {
             SealedContest::of(rules).map_err(|reason| DefinitionError::Unsealable { contest, method: rules.method, reason })
@@ -363,8 +367,8 @@ impl ElectionDefinition {
 }
 
 impl Contest {
-    /// A contest with the limits that are usual for its method: one mark for plurality and lists, as many options as
-    /// there are for everything else, scores up to 5; one seat, blanks allowed, nothing demanded beyond the most votes.
+    /// Creates a contest with its method's defaults: one seat, blank ballots allowed, no thresholds, scores up to 5. A ballot may
+    /// mark one option for plurality and lists, and all options otherwise.
     #[must_use]
     pub fn new(title: impl Into<String>, method: CountMethodId, options: impl IntoIterator<Item = impl Into<String>>) -> Self {
         let option = |name: String| ContestOption { name, description: String::new() };
@@ -413,7 +417,7 @@ impl Contest {
         self.check_method(index)
     }
 
-    /// What the method demands.
+    /// Checks the constraints of the count method.
     fn check_method(&self, index: usize) -> Result<(), DefinitionError> {
         use DefinitionError as E;
         let wrong = |reason| Err(E::Method { contest: index, method: self.method, reason });
@@ -458,7 +462,7 @@ impl Contest {
 }
 
 impl Contest {
-    /// Whether ballots can give as many winners as there are seats the majority demanded.
+    /// Checks that ballots have enough marks to give the required majority to a winner for every seat.
     fn check_reachable(&self, index: usize) -> Result<(), DefinitionError> {
         let unreachable =
             |reason| Err(DefinitionError::Unreachable { contest: index, majority: self.thresholds.majority(), reason });
@@ -480,14 +484,14 @@ impl Contest {
     }
 }
 
-/// What is wrong with a definition.
+/// The reason why a definition is invalid.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum DefinitionError {
     /// A text breaks a rule.
     #[error("{field} {reason}")]
     Text {
-        /// Which one.
+        /// The path of the field.
         field: String,
         /// The rule.
         reason: TextError,
@@ -523,48 +527,48 @@ pub enum DefinitionError {
         min: u16,
         /// Most marks.
         max: u16,
-        /// Options there are.
+        /// Number of options.
         options: usize,
     },
-    /// More seats than there can be, or none.
+    /// No seats, or too many.
     #[error("contests[{contest}]: seats must be between 1 and {most}, got {seats}")]
     Seats {
         /// Which contest, from 0.
         contest: usize,
         /// Seats asked for.
         seats: u16,
-        /// Options there are; for lists, the most seats of a contest.
+        /// The maximum: the number of options, or a fixed bound for lists.
         most: usize,
     },
-    /// Something that does not go with the method.
+    /// The contest violates a constraint of its method.
     #[error("contests[{contest}]: {method} {reason}")]
     Method {
         /// Which contest, from 0.
         contest: usize,
-        /// How it is counted.
+        /// The count method.
         method: CountMethodId,
-        /// What the method demands.
+        /// The constraint.
         reason: &'static str,
     },
-    /// A setting that does not go with the method.
+    /// The method does not support a setting.
     #[error("contests[{contest}]: {reason}")]
     Settings {
         /// Which contest, from 0.
         contest: usize,
-        /// What is wrong with it.
+        /// The cause.
         reason: SettingsError,
     },
-    /// A majority that nobody, or not as many as there are seats, can reach.
+    /// The required majority cannot be reached for every seat.
     #[error("contests[{contest}]: {} cannot be reached: {reason}", majority_name(*.majority))]
     Unreachable {
         /// Which contest, from 0.
         contest: usize,
-        /// The majority demanded.
+        /// The required majority.
         majority: Majority,
-        /// Why not, and what to do.
+        /// The cause and a remedy.
         reason: &'static str,
     },
-    /// Closes before it opens.
+    /// The election does not open before it closes.
     #[error("the election must open before it closes: opens_at is {opens_at}, closes_at is {closes_at}")]
     Times {
         /// Opening.
@@ -581,7 +585,7 @@ pub enum DefinitionError {
         /// The name.
         name: String,
     },
-    /// Sums of nothing are never decrypted.
+    /// `min_ballots` is 0.
     #[error("min_ballots must be at least 1")]
     MinBallots,
     /// A contest whose ballots cannot be sealed.
@@ -589,9 +593,9 @@ pub enum DefinitionError {
     Unsealable {
         /// Which contest, from 0.
         contest: usize,
-        /// How it is counted.
+        /// The count method.
         method: CountMethodId,
-        /// Why not.
+        /// The cause.
         reason: UnsealableContest,
     },
     /// Ballots that would be too large when sealed.
@@ -600,10 +604,10 @@ pub enum DefinitionError {
     /// An unusable registrar key.
     #[error("registrar: {0}")]
     Registrar(KeyError),
-    /// Too many bytes in all.
+    /// The encoded definition is too large.
     #[error("the whole definition takes {actual} bytes, at most {} are allowed", ElectionDefinition::MAX_BYTES)]
     TooLong {
-        /// Canonical bytes.
+        /// Its length in canonical bytes.
         actual: usize,
     },
 }
@@ -617,7 +621,7 @@ const fn majority_name(majority: Majority) -> &'static str {
     }
 }
 
-/// Where an election stands.
+/// A stage in an election's life cycle.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Phase {
@@ -627,7 +631,7 @@ pub enum Phase {
     Ready,
     /// Announced: the definition is fixed.
     Scheduled,
-    /// Ballots count.
+    /// Voters can cast ballots.
     Open,
     /// No more ballots; not yet counted.
     Closed,
@@ -660,7 +664,7 @@ impl Phase {
         matches!(self, Self::Draft | Self::Ready | Self::Scheduled | Self::Open | Self::Closed)
     }
 
-    /// Whether the election has ended for good: the ledger takes no more entries of it.
+    /// Whether the phase is terminal: the ledger accepts no more entries for the election.
     #[must_use]
     pub const fn is_finished(self) -> bool {
         matches!(self, Self::Published | Self::Cancelled)

@@ -1,25 +1,25 @@
-//! In which order ballot papers show the options of a contest.
+//! The order in which voters see a contest's options.
 //!
-//! Whoever stands first gets votes for that. Where the order is drawn, it is another one for each voter, and every order is as likely as
-//! any other. Ballots and results name options by their place in the definition all the same: only what a voter sees changes.
+//! The first position on a ballot attracts votes. A drawn order is uniformly random for each voter. It affects only the display:
+//! ballots and results refer to options by their index in the definition.
 
 use serde::{Deserialize, Serialize};
 
 use crate::count::Lot;
 use crate::election::Contest;
 
-/// In which order voters see the options of a contest.
+/// The order in which voters see a contest's options.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Order {
-    /// All see them as the definition lists them.
+    /// Every voter sees the order of the definition.
     #[default]
     Listed,
     /// Each voter sees them in an order drawn for that voter.
     Drawn,
 }
 
-/// How options begin that stand for nobody, in lower case. They are looked for where they were put, mostly last.
+/// Lower-case prefixes of options that mean "nobody". They keep their position, usually last, where voters expect them.
 const NOBODY: [&str; 12] = [
     "none of ",
     "neither of ",
@@ -36,20 +36,20 @@ const NOBODY: [&str; 12] = [
 ];
 
 impl Contest {
-    /// In which order voters see the options.
+    /// Returns the order in which voters see the options.
     #[must_use]
     pub const fn order(&self) -> Order {
         self.thresholds.order()
     }
 
-    /// The same contest with its options shown in another order.
+    /// Sets the order in which voters see the options.
     #[must_use]
     pub fn with_order(self, order: Order) -> Self {
         Self { thresholds: self.thresholds.with_order(order), ..self }
     }
 
-    /// The places of the options in the order in which one voter sees them, if it is drawn by a lot of that voter's. Withdrawn options, and
-    /// those like *None of these*, stay where they are.
+    /// Returns the indices of the options in the order that the voter with this `lot` sees. Withdrawn options and those like
+    /// *None of these* keep their positions.
     #[must_use]
     pub fn shown_by(&self, lot: Lot) -> Vec<u16> {
         let mut shown: Vec<u16> = (0..).zip(&self.options).map(|(place, _)| place).collect();

@@ -1,14 +1,14 @@
-//! A voter's preferences, in the form that is signed, grouped and counted.
+//! A voter's preferences, in the compact form that is signed, grouped and counted.
 //!
-//! One number per preference, so that a million rankings fit memory: the option's place, with the highest bit set
-//! where it is ranked equal to the one before. A rank left out is a number of its own.
+//! Each preference is one `u16`, so that a million rankings fit in memory: the option's index, with the highest bit set if it
+//! ranks equal to the previous one. A reserved value marks a skipped rank.
 //!
 //! ```text
 //!  2, then 0 and 1 equal, a rank skipped, then 4   →   2   0   0x8001   0x7fff   4
 //! ```
 //!
-//! Paper ballots have two things more: a rank given to several, of whom the file does not say who they are, and a rank given to somebody who has
-//! one already. No ballot in a ledger has them.
+//! Two more values occur on paper ballots and never in a ledger: an overvote between unknown options, and a rank given to an
+//! option that is already ranked.
 
 use std::borrow::Borrow;
 
@@ -19,11 +19,11 @@ use crate::election::MAX_OPTIONS;
 
 /// Set where an option is ranked equal to the one before it.
 pub(crate) const EQUAL: u16 = 0x8000;
-/// A rank that nobody is given.
+/// A skipped rank.
 const SKIPPED: u16 = 0x7fff;
-/// A rank that several are given, nobody knows who.
+/// A rank given to several unknown options.
 const OVERVOTED: u16 = 0x7ffe;
-/// A rank for somebody who was given one before.
+/// A rank given to an option that is already ranked.
 const REPEATED: u16 = 0x7ffd;
 
 const _: () = assert!(MAX_OPTIONS < REPEATED as usize);
@@ -32,24 +32,24 @@ const _: () = assert!(MAX_OPTIONS < REPEATED as usize);
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash, PartialOrd, Ord, BorshSerialize, BorshDeserialize)]
 pub struct Ranking(Box<[u16]>);
 
-/// The options that share one rank, ascending; none if the rank was skipped, or if it names nobody who is known and new.
+/// The options that share one rank, ascending. Empty for a skipped, overvoted or repeated rank.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Tier<'a>(&'a [u16]);
 
 impl<'a> Tier<'a> {
-    /// The options, by place.
+    /// Returns the indices of the options.
     pub fn options(self) -> impl ExactSizeIterator<Item = u16> + Clone + use<'a> {
         let entries = if matches!(self.0, [REPEATED..=SKIPPED]) { &[] } else { self.0 };
         entries.iter().map(|entry| entry & !EQUAL)
     }
 
-    /// Whether nobody is given this rank.
+    /// Whether the voter skipped this rank.
     #[must_use]
     pub fn is_skipped(self) -> bool {
         self.0 == [SKIPPED]
     }
 
-    /// Whether several are given this rank and the file does not say who they are.
+    /// Whether this rank was given to several unknown options.
     #[must_use]
     pub fn is_overvoted(self) -> bool {
         self.0 == [OVERVOTED]
@@ -70,7 +70,7 @@ pub(crate) fn mark_equal(tier: &mut [u16]) {
     tier.iter_mut().skip(1).for_each(|entry| *entry |= EQUAL);
 }
 
-/// Tiers of entries that are well formed.
+/// Splits well-formed entries into tiers.
 pub(crate) fn tiers(mut entries: &[u16]) -> impl Iterator<Item = Tier<'_>> {
     std::iter::from_fn(move || {
         let (_, others) = entries.split_first()?;
@@ -82,8 +82,7 @@ pub(crate) fn tiers(mut entries: &[u16]) -> impl Iterator<Item = Tier<'_>> {
 }
 
 impl Ranking {
-    /// Preferences given tier by tier; an empty tier is a skipped rank. Skipped ranks at the end say nothing and are
-    /// left out.
+    /// Builds a ranking from tiers, best first. An empty tier is a skipped rank; trailing ones are dropped.
     #[must_use]
     pub fn from_tiers<T: IntoIterator<Item = u16>>(tiers: impl IntoIterator<Item = T>) -> Self {
         let mut written = RankingWriter::default();
@@ -93,14 +92,13 @@ impl Ranking {
         written.ranking()
     }
 
-    /// Preferences without equals or gaps.
+    /// Builds a ranking without shared or skipped ranks.
     #[must_use]
     pub fn strict(options: impl IntoIterator<Item = u16>) -> Self {
         Self(options.into_iter().collect())
     }
 
-    /// The same with every option at another place: `places` has the new one of each, and none for those that are left out. What stands
-    /// behind them moves up.
+    /// Maps each option to its new index in `places`. Options mapped to `None` are removed, and later preferences move up.
     #[must_use]
     pub fn renumbered(&self, places: &[Option<u16>]) -> Self {
         let mut written = RankingWriter::default();
@@ -145,8 +143,8 @@ impl Ranking {
         self.0.contains(&SKIPPED)
     }
 
-    /// Whether this is the one form of its preferences: bytes from outside may be anything. Options may still repeat or
-    /// not exist.
+    /// Whether the entries are in canonical form, which decoding does not guarantee. Does not check for repeated or unknown
+    /// options.
     #[must_use]
     pub fn is_well_formed(&self) -> bool {
         let anew = Self::from_tiers(self.tiers().map(Tier::options));
@@ -155,19 +153,19 @@ impl Ranking {
     }
 }
 
-/// As its entries, so that a map of rankings can be asked without making one.
+/// Lets a map of rankings be queried without allocating a key.
 impl Borrow<[u16]> for Ranking {
     fn borrow(&self) -> &[u16] {
         &self.0
     }
 }
 
-/// A ranking while it is written rank by rank; one after the other can be written without new memory.
+/// Builds rankings rank by rank, reusing its buffer.
 #[derive(Debug, Clone, Default)]
 pub struct RankingWriter(Vec<u16>);
 
 impl RankingWriter {
-    /// The next rank goes to these; if there are none, it is skipped.
+    /// Appends a rank with these options, or a skipped rank if there are none.
     pub fn rank(&mut self, options: impl IntoIterator<Item = u16>) {
         let start = self.0.len();
         self.0.extend(options);
@@ -180,35 +178,35 @@ impl RankingWriter {
         }
     }
 
-    /// The next rank goes to this one alone.
+    /// Appends a rank with one option.
     #[inline]
     pub(crate) fn next(&mut self, option: u16) {
         self.0.push(option);
     }
 
-    /// The next rank goes to several, nobody knows to whom.
+    /// Appends a rank given to several unknown options.
     pub fn overvote(&mut self) {
         self.0.push(OVERVOTED);
     }
 
-    /// The next rank goes to somebody who was given one before: it says nothing, but it is not skipped.
+    /// Appends a rank given to an option that is already ranked. It adds no preference, but is not a skipped rank.
     pub fn repeat(&mut self) {
         self.0.push(REPEATED);
     }
 
-    /// Begins anew.
+    /// Starts a new ranking.
     pub fn clear(&mut self) {
         self.0.clear();
     }
 
-    /// The entries of [`RankingWriter::ranking`], to look it up with.
+    /// Returns the entries of [`RankingWriter::ranking`], for use as a lookup key.
     #[must_use]
     pub fn entries(&self) -> &[u16] {
         let end = self.0.iter().rposition(|entry| !matches!(*entry, SKIPPED | REPEATED)).map_or(0, |last| last + 1);
         &self.0[..end]
     }
 
-    /// What was written. Skipped and repeated ranks at the end say nothing and are left out.
+    /// Returns the ranking, without trailing skipped or repeated ranks.
     #[must_use]
     pub fn ranking(&self) -> Ranking {
         Ranking(self.entries().into())

@@ -1,4 +1,4 @@
-//! Exact numbers of votes: whole units of a decimal fraction that the rule fixes.
+//! Exact numbers of votes, as fixed-point decimals. The count method chooses the precision.
 
 use std::fmt;
 use std::str::FromStr;
@@ -7,10 +7,10 @@ use borsh::{BorshDeserialize, BorshSerialize};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use thiserror::Error;
 
-/// A number of votes, points or seats: `units / 10^decimals`, never rounded but by a rule that says how.
+/// A number of votes, points or seats: `units / 10^decimals`. Only an explicit rule of a method rounds it.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, BorshSerialize, BorshDeserialize)]
 pub struct Amount {
-    /// In units of the last decimal.
+    /// The value in units of the last decimal place.
     pub units: u128,
     /// Digits after the point.
     pub decimals: u8,
@@ -23,7 +23,7 @@ impl Amount {
         Self { units: number as u128, decimals: 0 }
     }
 
-    /// So many units of the last decimal.
+    /// Returns `units / 10^decimals`.
     #[must_use]
     pub const fn new(units: u128, decimals: u8) -> Self {
         Self { units, decimals }
@@ -39,7 +39,7 @@ impl fmt::Display for Amount {
     }
 }
 
-/// As a string of decimals: a JSON number would be read as a floating point number by some.
+/// Serializes as a decimal string, because some parsers read JSON numbers as floating point.
 impl Serialize for Amount {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.collect_str(self)
@@ -53,7 +53,7 @@ impl<'de> Deserialize<'de> for Amount {
     }
 }
 
-/// A text that is no amount.
+/// The text is not a valid [`Amount`].
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[error("`{0}` is not a number of votes: write digits, a point and more digits, or digits alone")]
 pub struct ParseAmountError(String);
@@ -61,7 +61,7 @@ pub struct ParseAmountError(String);
 impl FromStr for Amount {
     type Err = ParseAmountError;
 
-    /// As many decimals as are written.
+    /// Keeps the number of decimals that the text has.
     fn from_str(text: &str) -> Result<Self, Self::Err> {
         let (whole, part) = text.split_once('.').map_or((text, None), |(whole, part)| (whole, Some(part)));
         let digits = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());

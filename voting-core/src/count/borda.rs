@@ -1,13 +1,12 @@
 //! Borda count: points by rank.
 //!
-//! Of n options that stand, the first on a ballot gets n − 1 points, the next n − 2, and so on. Options that share ranks
-//! share their points equally, and so do all that the ballot does not rank, so that every ballot gives as many points
-//! in all. Half points are counted exactly.
+//! With n standing options, a ballot's first preference gets n − 1 points, the next n − 2, and so on. Options that share a rank
+//! share their points equally, and so do the unranked ones, so every ballot gives the same total. Half points are exact.
 
 use super::ties::{Draw, Highest, highest};
 use super::{Amount, Equals, Gaps, Lot, Outcome, Profile, RankedMethod, Settings};
 
-/// Most points win.
+/// The Borda count: the most points win.
 #[derive(Debug, Clone, Copy)]
 pub struct Borda;
 
@@ -27,7 +26,7 @@ impl RankedMethod for Borda {
             let mut unranked = profile.standing.clone();
             let mut above = 0;
             let mut give = |options: &[u16], above: usize| {
-                // The average of n−1−above, … down to as many as there are options, in halves.
+                // The average of the points of the shared ranks, which start at n − 1 − above, in half points.
                 let points = 2 * (standing - above) - 1 - options.len();
                 for option in options {
                     halves[usize::from(*option)] += points as u128 * u128::from(weight);

@@ -1,9 +1,9 @@
 //! Single transferable vote with the weighted inclusive Gregory method: the Scottish rules, and the reference rule of the
 //! Proportional Representation Foundation.
 //!
-//! Every ballot of a candidate with a surplus goes on, at a value reduced in proportion: surplus × value ÷ votes, cut off after
-//! the rule's decimals. Surpluses go first, the largest of them; then the last candidate is excluded, whose ballots go on
-//! at the value they have. Ties are decided by the latest earlier round in which those tied differed, then by lot, unless settings say otherwise.
+//! All ballots of a candidate with a surplus are transferred at a reduced value: surplus × value ÷ votes, truncated to the rule's
+//! decimals. The largest surplus goes first. When none is left, the last candidate is excluded, and those ballots are transferred
+//! at their current value. By default, the latest earlier round in which tied options differed breaks a tie, and then the lot.
 
 use super::piles::Piles;
 use super::ties::{Draw, Wanted, break_tie};
@@ -56,11 +56,11 @@ struct Count<'a> {
     draw: Draw<'a>,
     decimals: u8,
     quota: u128,
-    /// Votes lost by cutting off.
+    /// Votes lost by truncation.
     lost: u128,
     elected: Vec<u16>,
     excluded: Vec<u16>,
-    /// Elected options whose surplus is still to go on.
+    /// Elected options whose surplus is not yet transferred.
     pending: Vec<u16>,
     rounds: Vec<Round>,
     ties: Vec<Tie>,
@@ -98,7 +98,8 @@ impl<'a> Count<'a> {
         self.piles.outcome(self.elected, &self.excluded, self.rounds, self.ties, self.decimals)
     }
 
-    /// Notes how things stand, and elects whoever has reached the quota; and whoever is left, if they are no more than there are seats.
+    /// Records a round and elects the options that have reached the quota. Elects all continuing options if there are enough
+    /// seats for them.
     fn record(&mut self, step: Step) {
         let amount = |units| Amount::new(units, self.decimals);
         self.rounds.push(Round {
@@ -138,14 +139,14 @@ impl<'a> Count<'a> {
         }
     }
 
-    /// The option with the most votes.
+    /// Returns the option with the most votes, breaking a tie if needed.
     fn most(&mut self, options: &[u16], purpose: TiePurpose) -> Option<u16> {
         let most = options.iter().map(|option| self.piles.votes(*option)).max();
         let tied: Vec<u16> = options.iter().copied().filter(|option| Some(self.piles.votes(*option)) == most).collect();
         break_tie(&tied, Wanted::Highest, purpose, &self.rounds, self.draw, &mut self.ties)
     }
 
-    /// Whose surplus goes on next: the largest.
+    /// Takes the option with the largest pending surplus.
     fn next_surplus(&mut self) -> Option<u16> {
         let pending = self.pending.clone();
         let next = self.most(&pending, TiePurpose::Surplus)?;
@@ -155,7 +156,7 @@ impl<'a> Count<'a> {
 
     fn transfer(&mut self, option: u16) {
         let votes = self.piles.votes(option);
-        let surplus = votes - self.quota; // only who has one is pending
+        let surplus = votes - self.quota; // only options with a surplus are pending
         let one = 10u128.pow(u32::from(self.decimals));
         let mut passed = 0;
         for parcel in self.piles.take(option) {

@@ -9,11 +9,11 @@ use std::cmp::Ordering;
 use super::ties::Draw;
 use super::{Amount, Lot, Outcome, Round, Settings, Step, SumMethod, Sums, Tie, TiePurpose};
 
-/// Divisors 1, 2, 3, …
+/// D'Hondt's method: divisors 1, 2, 3, …
 #[derive(Debug, Clone, Copy)]
 pub struct DHondt;
 
-/// Divisors 1, 3, 5, …
+/// Sainte-Laguë's method: divisors 1, 3, 5, …
 #[derive(Debug, Clone, Copy)]
 pub struct SainteLague;
 
@@ -67,7 +67,7 @@ fn allocate(sums: &Sums, seats: u16, draw: Draw<'_>, divisor: impl Fn(u16) -> u6
     }
     let mut others: Vec<u16> = sums.standing.iter().copied().filter(|option| !elected.contains(option)).collect();
     others.sort_by_key(|option| std::cmp::Reverse(votes(*option)));
-    elected.sort_by_key(|option| std::cmp::Reverse(won[usize::from(*option)])); // stable: first come first
+    elected.sort_by_key(|option| std::cmp::Reverse(won[usize::from(*option)])); // stable: keeps the order of election
     elected.extend(others);
     let totals = sums.options.iter().map(|votes| Amount::whole(*votes)).collect();
     Outcome { totals, order: elected, seats: won, rounds, ties, ..Outcome::default() }

@@ -1,10 +1,10 @@
-//! Instant runoff: the last is excluded, one at a time, until somebody has more than half of the votes that still count.
+//! Instant runoff: excludes the last option, one at a time, until one has more than half of the continuing votes.
 
 use super::piles::Piles;
 use super::ties::{Draw, Wanted, break_tie};
 use super::{Amount, Equals, Gaps, Lot, Outcome, Profile, RankedMethod, Round, Settings, Step, TiePurpose};
 
-/// A majority of the votes that still count.
+/// Instant runoff: a majority of the continuing votes wins.
 #[derive(Debug, Clone, Copy)]
 pub struct InstantRunoff;
 
@@ -17,7 +17,7 @@ impl RankedMethod for InstantRunoff {
         Gaps::Close
     }
 
-    /// With several seats, those who are left when as many remain are elected too; contests have one.
+    /// With several seats, excludes options until that many remain and elects them. A valid contest has one seat.
     fn count_with(&self, settings: &Settings, profile: &Profile, seats: u16, lot: Lot) -> Outcome {
         let draw = Draw::new(settings, lot);
         let mut piles = Piles::new(profile, 1);

@@ -1,4 +1,4 @@
-//! Whether winners reach what a contest demands beyond the most votes: a majority, and a quorum of the roll.
+//! Applies a contest's thresholds to an outcome: the required majority, the turnout quorum and the rule for ties.
 
 use std::cmp::Reverse;
 
@@ -7,39 +7,39 @@ use serde::{Deserialize, Serialize};
 
 use super::{Majority, Outcome, Pairs, QuorumOf, Sums, Thresholds, Tie, TieBreak, TiePurpose, Ties};
 
-/// Whether those with the most votes reached what is demanded.
+/// The figures against which a contest's thresholds were checked.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 pub struct Verdict {
-    /// Fewest votes with which an option reaches the majority; `None` if none can, because an absolute majority is asked of
-    /// a roll whose weight is not known.
+    /// The fewest votes that reach the majority. `None` if an absolute majority is required and the roll's weight is unknown, so
+    /// that no option can reach it.
     pub needed: Option<u128>,
-    /// Fewest ballots with which the quorum is reached, or the least weight of them where it is a quorum of the weight.
+    /// The turnout quorum: a number of ballots, or a weight for [`QuorumOf::Weight`].
     pub quorum: u64,
-    /// What is compared with the quorum: ballots cast, blank ones included, or their weight.
+    /// The turnout, in the same unit as `quorum`. Includes blank ballots.
     pub ballots: u64,
 }
 
 impl Verdict {
-    /// Whether enough of the roll has voted.
+    /// Whether the turnout reaches the quorum.
     #[must_use]
     pub const fn is_quorate(&self) -> bool {
         self.ballots >= self.quorum
     }
 }
 
-/// Who may vote.
+/// The size of an election's roll.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub struct Roll {
-    /// Number of voters entitled.
+    /// Number of eligible voters.
     pub voters: u64,
-    /// What the votes of all of them weigh together, if that is known.
+    /// Their total weight, if known.
     pub weight: Option<u64>,
 }
 
-/// How many took part in a contest.
+/// The turnout of a contest.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Participation {
-    /// Voters entitled.
+    /// Number of eligible voters.
     pub roll: u64,
     /// Ballots cast, blank ones included.
     pub ballots: u64,
@@ -48,8 +48,8 @@ pub struct Participation {
 }
 
 impl Participation {
-    /// What the whole roll weighs. A roll of which only the number is known weighs as much as it has voters, unless a ballot shows that
-    /// weights differ: then nobody can tell.
+    /// Returns the roll's total weight. If none is stated, assumes a weight of 1 per voter, unless the ballots show that weights
+    /// differ: then it is unknown.
     const fn roll_weight(self, stated: Option<u64>) -> Option<u64> {
         match stated {
             None if self.weight == self.ballots => Some(self.roll),
@@ -59,14 +59,12 @@ impl Participation {
 }
 
 impl Thresholds {
-    /// Takes the seats of those who fall short; `None` if nothing is demanded. Of the roll only the number of voters is known:
-    /// [`Thresholds::judge`] goes by its weight as well.
+    /// Like [`Thresholds::judge`], for a roll whose total weight is unknown.
     pub fn apply(self, outcome: &mut Outcome, sums: &Sums, took_part: Participation, highest_score: u16) -> Option<Verdict> {
         self.judge(outcome, sums, took_part, None, highest_score)
     }
 
-    /// Takes the seats of those who fall short, where the votes of the whole roll weigh `roll_weight` together; `None` if nothing is
-    /// demanded.
+    /// Removes the seats of options that miss the thresholds. Returns `None` if the contest has no thresholds.
     pub fn judge(
         self,
         outcome: &mut Outcome,
@@ -98,8 +96,10 @@ impl Thresholds {
         Some(verdict)
     }
 
-    /// The votes that are 100 percent where this is demanded, `attainable` being the most that an option can have: what the whole roll can
-    /// give where an absolute majority is asked for, otherwise what is attainable. `None` if nobody can tell.
+    /// Returns the number of votes that is 100 percent.
+    ///
+    /// For an absolute majority, this is the most that the whole roll can give, or `None` if its weight is unknown. Otherwise it
+    /// is `attainable`: see [`Sums::attainable`].
     #[must_use]
     pub fn share_of(
         self,
@@ -118,8 +118,8 @@ impl Thresholds {
 }
 
 impl Ties {
-    /// Ends a count where a lot would have to decide, if ties fail: who is elected whatever is drawn keeps the seat, and nobody else
-    /// has one. The order and the totals are then those without a lot, too.
+    /// With [`Ties::Fail`], cuts the outcome off at the first tie that a lot decided. Only options that win under every lot keep
+    /// their seats. The order and the totals no longer depend on the lot either.
     pub fn settle(self, outcome: &mut Outcome) {
         let decides = |tie: &Tie| tie.by == TieBreak::Lot && tie.purpose != TiePurpose::Order;
         let Some(first) = outcome.ties.iter().position(decides).filter(|_| self == Self::Fail) else { return };
@@ -145,11 +145,11 @@ impl Ties {
     }
 }
 
-/// Those whose seat no lot could take, in the order of their election.
+/// Returns the options whose seats do not depend on the lot, in order of election.
 fn elected_before(outcome: &Outcome, tie: &Tie) -> Vec<u16> {
     let elected = outcome.elected();
     if let Some(Pairs { preferences, .. }) = &outcome.pairs {
-        // Whoever beats all who come behind comes first, in whichever order equal victories are taken.
+        // An option that beats all later ones comes first, however equal victories are ordered.
         let prefer = |a: u16, b: u16| preferences.get(usize::from(a) * outcome.seats.len() + usize::from(b));
         let behind = |option: u16| outcome.order.iter().copied().skip_while(move |other| *other != option).skip(1);
         return elected.take_while(|option| behind(*option).all(|other| prefer(*option, other) > prefer(other, *option))).collect();

@@ -1,4 +1,4 @@
-//! Single transferable vote by Meek's method, as the reference rule of the Proportional Representation Foundation has it.
+//! Single transferable vote by Meek's method, following the reference rule of the Proportional Representation Foundation.
 //!
 //! Every elected candidate keeps a share of each vote that reaches them, and passes the rest on at once; the shares are
 //! adjusted until nobody has a surplus. Nine decimals; shares of votes are rounded up, so that no vote is given twice.
@@ -9,7 +9,7 @@ use super::{Amount, Equals, Gaps, Lot, Outcome, Profile, RankedMethod, Round, Se
 /// One vote, or a whole share.
 const ONE: u128 = 1_000_000_000;
 const DECIMALS: u8 = 9;
-/// Shares are adjusted until less than this is above the quota: 0.000001 votes.
+/// Iteration stops when the total surplus is below this: 0.000001 votes.
 const OMEGA: u128 = 1_000;
 
 /// Meek's method.
@@ -106,7 +106,7 @@ impl<'a> Count<'a> {
         self.outcome()
     }
 
-    /// Distributes votes and adjusts shares until somebody is elected or nobody has a surplus worth passing on.
+    /// Distributes votes and adjusts shares until an option is elected or the surplus has converged.
     fn iterate(&mut self, flows: &Flows, hopeful: &[u16]) -> Iterated {
         let mut before = None;
         loop {
@@ -133,8 +133,8 @@ impl<'a> Count<'a> {
         }
     }
 
-    /// Elects those who have the quota, the most votes first; equal ones as they were drawn. There are never more
-    /// than seats, because the quota is more than one vote in seats + 1.
+    /// Elects these options, most votes first and ties in the order of the draw. No more options than seats can reach the quota,
+    /// because it exceeds votes ÷ (seats + 1).
     fn elect(&mut self, reached: Vec<u16>) -> Vec<u16> {
         let mut newly = self.draw.order(reached);
         newly.sort_by_key(|option| std::cmp::Reverse(self.votes[usize::from(*option)]));
@@ -155,7 +155,7 @@ impl<'a> Count<'a> {
         newly
     }
 
-    /// Defeats the last. Whoever is ahead of them by no more than the surplus that was not passed on is tied with them.
+    /// Defeats the last option. Options that lead it by no more than the untransferred surplus are tied with it.
     fn defeat_last(&mut self, hopeful: &[u16], surplus: u128) -> Vec<u16> {
         let votes = |option: &u16| self.votes[usize::from(*option)];
         let Some(least) = hopeful.iter().map(votes).min() else { return Vec::new() };
@@ -171,7 +171,7 @@ impl<'a> Count<'a> {
         vec![out]
     }
 
-    /// All seats are filled, or as many are left as there are seats: then they are elected in the stage in which the last was excluded.
+    /// Gives any open seats to the remaining hopefuls. After an exclusion, they are elected in the same round.
     fn finish(&mut self, step: Step, hopeful: Vec<u16>) {
         let open = self.seats.saturating_sub(self.elected.len());
         if open == 0 || hopeful.is_empty() {
@@ -213,27 +213,27 @@ impl<'a> Count<'a> {
 
 enum Iterated {
     Elected(Vec<u16>),
-    /// Nobody is elected; so much is above the quota in all.
+    /// Nobody was elected. Holds the remaining total surplus.
     Settled(u128),
 }
 
-/// Ballots by the way their votes take: the elected options they pass, in order, and the hopeful one they reach. There are few such ways,
-/// so that adjusting shares does not look at every ballot again.
+/// Ballots grouped into a prefix tree by the elected options that they pass before they reach a hopeful one. The tree is small,
+/// so an iteration need not visit every ballot.
 struct Flows {
     ways: Vec<Way>,
 }
 
 struct Way {
-    /// The way without its last elected option; the first way has none.
+    /// Index of the parent node; unused in the root.
     before: usize,
     option: u16,
-    /// Weight of all ballots that come here.
+    /// Weight of the ballots that pass through this node.
     weight: u64,
-    /// Of those, the weight that ends here.
+    /// Weight of the ballots that are exhausted here.
     ends: u64,
-    /// Per hopeful option reached from here, the weight.
+    /// Per hopeful option, the weight of the ballots that reach it from here.
     reaches: Vec<u64>,
-    /// Per elected option, the way on; 0 for none.
+    /// Per elected option, the index of the child node; 0 for none.
     onward: Vec<usize>,
 }
 
@@ -279,11 +279,11 @@ impl Flows {
         Self { ways }
     }
 
-    /// Votes per option, and those that reach nobody.
+    /// Computes the votes per option and the exhausted votes.
     fn distribute(&self, keep: &[u128], votes: &mut [u128], exhausted: &mut u128) {
         votes.fill(0);
         *exhausted = 0;
-        // What is left of one vote at each way; a way stands behind the one before it.
+        // The part of one vote that remains after each node. Parents come before their children.
         let mut left = vec![ONE; self.ways.len()];
         for (at, way) in self.ways.iter().enumerate() {
             if at > 0 {

@@ -1,4 +1,4 @@
-//! Count methods: pure functions from what was cast to an [`Outcome`], a file each. No floating point anywhere.
+//! Count methods: pure functions from ballots to an [`Outcome`], without floating point.
 //!
 //! ```text
 //!  rankings ──Profile (gaps, equals, withdrawn)──▶ RankedMethod ──▶ Outcome (rounds, ties, seats)
@@ -53,23 +53,23 @@ pub use thresholds::{Majority, QuorumOf, RulesBeside, Thresholds, Ties};
 
 use crate::ids::Digest;
 
-/// Draws lots that anyone can redo: the lowest SHA-256 of seed, contest and option comes first.
+/// A lot that anyone can reproduce: the lowest SHA-256 of seed, contest and option comes first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Lot {
-    /// Fixed only after the last ballot: the hash of the block that closed the election.
+    /// The hash of the block that closed the election, so it is unknown until the last ballot.
     pub seed: Digest,
-    /// Place of the contest, from 0.
+    /// Index of the contest.
     pub contest: u16,
 }
 
 impl Lot {
-    /// Rank of an option in the lot; lower wins: it is elected rather, and excluded later.
+    /// Returns an option's rank in the lot. A lower rank is elected first and excluded last.
     #[must_use]
     pub fn rank(&self, option: u16) -> Digest {
         Digest::of_parts("voting/lot/v1", &[&self.seed.0, &self.contest.to_le_bytes(), &option.to_le_bytes()])
     }
 
-    /// The options in the order of the lot, the winner first.
+    /// Sorts options by the lot, the winner first.
     #[must_use]
     pub fn order(&self, options: impl IntoIterator<Item = u16>) -> Vec<u16> {
         let mut order: Vec<u16> = options.into_iter().collect();
@@ -78,48 +78,54 @@ impl Lot {
     }
 }
 
-/// A way of counting rankings.
+/// A count method for rankings.
+///
+/// Implement [`count`](Self::count) or [`count_with`](Self::count_with): the default of each calls the other.
 pub trait RankedMethod: Sync {
-    /// What it makes of options that share a rank.
+    /// How the method treats options that share a rank.
     fn equals(&self) -> Equals;
 
-    /// What it makes of skipped ranks.
+    /// How the method treats skipped ranks.
     fn gaps(&self) -> Gaps;
 
-    /// Counts. `profile` was read with [`RankedMethod::equals`] and [`RankedMethod::gaps`]; `seats` is at least 1. With no more
-    /// options standing than seats, all that the rule lets through are elected.
+    /// Counts with default settings.
+    ///
+    /// `profile` must be built with [`RankedMethod::equals`] and [`RankedMethod::gaps`], and `seats` is at least 1. If no more
+    /// options stand than there are seats, all that the rule allows are elected.
     fn count(&self, profile: &Profile, seats: u16, lot: Lot) -> Outcome {
         self.count_with(&Settings::default(), profile, seats, lot)
     }
 
-    /// Counts by settings that [`Settings::check`] lets through, and that `profile` was read with: see [`Profile::read`]. A method that has only
-    /// [`RankedMethod::count`] knows none.
+    /// Counts with `settings`, which must pass [`Settings::check`] and be those given to [`Profile::read`]. The default
+    /// implementation ignores them.
     fn count_with(&self, _settings: &Settings, profile: &Profile, seats: u16, lot: Lot) -> Outcome {
         self.count(profile, seats, lot)
     }
 }
 
-/// A way of counting sums: votes, approvals or scores per option.
+/// A count method for sums: votes, approvals or scores per option.
+///
+/// Implement [`count`](Self::count) or [`count_with`](Self::count_with): the default of each calls the other.
 pub trait SumMethod: Sync {
-    /// Counts; `seats` is at least 1.
+    /// Counts with default settings. `seats` is at least 1.
     fn count(&self, sums: &Sums, seats: u16, lot: Lot) -> Outcome {
         self.count_with(&Settings::default(), sums, seats, lot)
     }
 
-    /// Counts by settings that [`Settings::check`] lets through. A method that has only [`SumMethod::count`] knows none.
+    /// Counts with `settings`, which must pass [`Settings::check`]. The default implementation ignores them.
     fn count_with(&self, _settings: &Settings, sums: &Sums, seats: u16, lot: Lot) -> Outcome {
         self.count(sums, seats, lot)
     }
 }
 
-/// What ballots that mark or score options add up to.
+/// The totals of ballots that mark or score options.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Sums {
     /// Per option: weight of the ballots that mark it, or sum of the weighted scores.
     pub options: Vec<u64>,
     /// Options that can be elected, ascending: all but the withdrawn.
     pub standing: Vec<u16>,
-    /// Most that an option can have: weight of the ballots that are neither blank nor overvotes, times the highest
-    /// score where there are scores.
+    /// The highest sum possible: the weight of the ballots that are neither blank nor overvotes, times the highest score if
+    /// options are scored.
     pub attainable: u128,
 }

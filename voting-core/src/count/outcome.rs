@@ -1,22 +1,22 @@
-//! What a count leads to, round by round, in a form that a returning officer can sign and anyone can check.
+//! The outcome of a count, round by round, in a form that anyone can check.
 
 use borsh::{BorshDeserialize, BorshSerialize};
 use serde::{Deserialize, Serialize};
 
 use super::Amount;
 
-/// Result of counting one contest. Options are named by place.
+/// The outcome of counting one contest. It refers to options by index.
 #[derive(Debug, Clone, Default, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 pub struct Outcome {
-    /// Per option, what the method decides by: votes, points, or the votes held at the end.
+    /// Per option, the deciding figure: votes, points, or the votes held at the end.
     pub totals: Vec<Amount>,
     /// All options but the withdrawn, best first: those elected in the order of their election, then the others.
     pub order: Vec<u16>,
     /// Per option, seats won.
     pub seats: Vec<u16>,
-    /// The count step by step, where it has steps.
+    /// The rounds; empty if the method has none.
     pub rounds: Vec<Round>,
-    /// How the options fare against each other in pairs, where the method compares them so.
+    /// The pairwise comparisons, if the method makes them.
     pub pairs: Option<Pairs>,
     /// Every tie, in the order in which it was decided.
     pub ties: Vec<Tie>,
@@ -29,105 +29,105 @@ impl Outcome {
     }
 }
 
-/// One step of a count, and how things stand after it.
+/// One step of a count, and the state after it.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 pub struct Round {
-    /// What was done.
+    /// The action taken.
     pub step: Step,
     /// Per option, votes held after the step.
     pub votes: Vec<Amount>,
-    /// Votes of ballots that name nobody any more, in all.
+    /// Total votes of the ballots that have no continuing preference.
     pub exhausted: Amount,
-    /// Votes lost by the rule's rounding, in all.
+    /// Total votes lost by rounding.
     pub lost: Amount,
     /// Votes needed to be elected, if the method has a quota.
     pub quota: Option<Amount>,
-    /// Per option, the share of each vote that it keeps; empty but for Meek's method.
+    /// Per option, the share of each vote that it keeps; empty except for Meek's method.
     pub keep: Vec<Amount>,
     /// Options elected after this step, in this order.
     pub elected: Vec<u16>,
 }
 
-/// What is done in a round.
+/// The action taken in a round.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case", tag = "kind")]
 pub enum Step {
     /// Every ballot goes to its first preference.
     First,
-    /// What an elected option has above the quota goes on.
+    /// An elected option's votes above the quota are transferred.
     Surplus {
-        /// From whom.
+        /// The elected option.
         option: u16,
-        /// What each vote goes on with: a value per ballot, or a share of the value it came with, as the rule says.
+        /// The transfer value: per ballot, or as a share of the ballot's previous value, depending on the rule.
         value: Amount,
     },
-    /// Options are excluded, and their votes go on.
+    /// Options are excluded, and their votes are transferred.
     Exclude {
-        /// Who.
+        /// The excluded options.
         options: Vec<u16>,
     },
     /// The shares that elected options keep were adjusted until nobody has a surplus.
     Adjust,
-    /// Seats that are left go to whom is left.
+    /// The remaining options get the remaining seats.
     Fill,
     /// One seat of a proportional allocation.
     Seat {
-        /// To whom.
+        /// The list that gets the seat.
         option: u16,
-        /// Votes that the quotient divides.
+        /// The list's votes.
         votes: u64,
-        /// What they are divided by.
+        /// The divisor of its average.
         divisor: u64,
     },
 }
 
-/// Options with the same figure, and how one was picked.
+/// A tie between options, and how it was broken.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 pub struct Tie {
-    /// Round in which it came up, from 0; 0 where the count has none.
+    /// Index of the round in which it occurred; 0 if the count has no rounds.
     pub round: u32,
-    /// What one was picked for.
+    /// The decision that depended on it.
     pub purpose: TiePurpose,
-    /// Those tied, ascending.
+    /// The tied options, ascending.
     pub options: Vec<u16>,
-    /// Those picked, in order.
+    /// The options picked, in order.
     pub picked: Vec<u16>,
-    /// What decided.
+    /// The rule that broke it.
     pub by: TieBreak,
 }
 
-/// What a tie is about.
+/// The decision that depends on a tie.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum TiePurpose {
-    /// Who is elected, or which of two victories is locked in first.
+    /// Which option is elected, or which victory is locked in first.
     Election,
-    /// Who is excluded.
+    /// Which option is excluded.
     Exclusion,
-    /// Whose surplus goes on first.
+    /// Which surplus is transferred first.
     Surplus,
-    /// Which order is shown; nobody wins or loses a seat by it.
+    /// Only the order of the result; no seat depends on it.
     Order,
 }
 
-/// What decided a tie.
+/// The rule that broke a tie.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case", tag = "kind", content = "round")]
 pub enum TieBreak {
-    /// The latest earlier round, from 0, in which they differed.
+    /// The latest earlier round in which the options differed, by index.
     EarlierRound(u32),
     /// The lot.
     Lot,
-    /// Nothing: a tie fails here, and nobody is picked.
+    /// The tie was not broken: ties fail in this contest, so no option is picked.
     Fails,
     /// An order drawn before the count.
     Order,
 }
 
-/// Comparisons of options in pairs. `a` against `b` stands at `a · n + b`.
+/// Pairwise comparisons of n options. The cell for `a` against `b` has the index `a · n + b`.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 pub struct Pairs {
-    /// Weight of the ballots that prefer one to the other.
+    /// Weight of the ballots that prefer `a` to `b`.
     pub preferences: Vec<u64>,
     /// Schulze: strength of the strongest path; empty for other methods.
     pub paths: Vec<u64>,

@@ -1,17 +1,17 @@
-//! Options compared in pairs, and orders made of victories.
+//! The preference matrix and the final ordering that Condorcet methods share.
 
 use super::ties::Draw;
 use super::{Outcome, Profile, Tie, TiePurpose, Unranked};
 use crate::ranking::{EQUAL, tiers};
 
-/// How many prefer one option to another: `a` to `b` at `a · n + b`.
+/// The weight of the ballots that prefer option `a` to option `b`, at index `a · n + b`.
 pub(super) struct Matrix {
     pub(super) size: usize,
     pub(super) cells: Vec<u64>,
 }
 
 impl Matrix {
-    /// Every ballot prefers what it ranks to what it ranks lower, and to what it does not rank unless that means no opinion.
+    /// A ballot prefers each ranked option to lower ones, and to unranked ones except with [`Unranked::NoOpinion`].
     pub(super) fn of(profile: &Profile, unranked: Option<Unranked>) -> Self {
         let size = usize::from(profile.options);
         let mut cells = vec![0u64; size * size];
@@ -40,15 +40,15 @@ impl Matrix {
     }
 }
 
-/// An order of all options in which each stands above those it beats, and who is elected. `beats` is transitive. Those who do not beat
-/// each other and are beaten by the same are ordered as they were drawn.
+/// Orders the options so that each comes before those that it beats, and elects the first `seats`. `beats` must be transitive.
+/// The draw orders the options of one level.
 pub(super) fn order(profile: &Profile, seats: u16, draw: Draw<'_>, beats: impl Fn(u16, u16) -> bool) -> Outcome {
     let mut left = profile.standing.clone();
     let (mut order, mut ties) = (Vec::new(), Vec::new());
     while !left.is_empty() {
         let level: Vec<u16> = left.iter().copied().filter(|option| !left.iter().any(|other| beats(*other, *option))).collect();
         if level.is_empty() {
-            break; // no relation that is transitive and beats nobody by themselves comes here
+            break; // unreachable for a transitive, irreflexive relation
         }
         left.retain(|option| !level.contains(option));
         let picked = draw.order(level.iter().copied());

@@ -1,31 +1,31 @@
-//! Ballots in piles, one per option: what single transferable vote and instant runoff move about.
+//! One pile of ballots per option, for the transfers of single transferable vote and instant runoff.
 
 use super::{Amount, Outcome, Profile, Round, Tie};
 
-/// Ballots that say the same, lying on one pile with one value each.
+/// Identical ballots on one pile, all with the same value.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Parcel {
-    /// Which ranking of the profile.
+    /// Index of the ranking in the profile.
     ranking: usize,
-    /// Its preference that it lies at.
+    /// Index of the current preference in that ranking.
     at: u16,
     /// Value of each ballot, in units.
     pub(super) value: u64,
 }
 
-/// The count at a moment.
+/// The current distribution of the ballots.
 pub(super) struct Piles<'a> {
     profile: &'a Profile,
     piles: Vec<Vec<Parcel>>,
     votes: Vec<u128>,
     /// Options that can still receive votes.
     continues: Vec<bool>,
-    /// Votes of ballots that name nobody any more.
+    /// Votes of the ballots that have no continuing preference.
     pub(super) exhausted: u128,
 }
 
 impl<'a> Piles<'a> {
-    /// Every ballot at its first preference, with the value of one vote.
+    /// Puts every ballot on the pile of its first preference. `one` is the value of one vote, in units.
     pub(super) fn new(profile: &'a Profile, one: u64) -> Self {
         let options = usize::from(profile.options);
         let mut continues = vec![false; options];
@@ -44,7 +44,7 @@ impl<'a> Piles<'a> {
         self.profile.standing.iter().copied().filter(|option| self.continues[usize::from(*option)]).collect()
     }
 
-    /// An option receives no more votes.
+    /// Stops an option from receiving votes.
     pub(super) fn stop(&mut self, option: u16) {
         self.continues[usize::from(option)] = false;
     }
@@ -67,8 +67,7 @@ impl<'a> Piles<'a> {
         std::mem::take(&mut self.piles[usize::from(option)])
     }
 
-    /// Lays ballots on the pile of their next preference that continues, each with a new value. What they are worth there, or as
-    /// exhausted.
+    /// Transfers a parcel at a new value to its next continuing preference, or exhausts it. Returns its total new value.
     pub(super) fn pass_on(&mut self, parcel: Parcel, value: u64) -> u128 {
         self.lay(Parcel { at: parcel.at + 1, value, ..parcel })
     }
@@ -81,7 +80,7 @@ impl<'a> Piles<'a> {
         match next {
             None => self.exhausted += worth,
             Some((at, option)) => {
-                // A worthless ballot would only be carried about.
+                // A parcel without value cannot affect later rounds.
                 if parcel.value > 0 {
                     self.piles[usize::from(*option)].push(Parcel { at: at as u16, ..parcel });
                 }
@@ -91,7 +90,7 @@ impl<'a> Piles<'a> {
         worth
     }
 
-    /// What the count led to: the elected, those left by their votes, and the excluded, the last one first.
+    /// Builds the outcome. Its order is: the elected, the continuing options by votes, then the excluded in reverse.
     pub(super) fn outcome(self, elected: Vec<u16>, excluded: &[u16], rounds: Vec<Round>, ties: Vec<Tie>, decimals: u8) -> Outcome {
         let mut seats = vec![0; self.votes.len()];
         for option in &elected {

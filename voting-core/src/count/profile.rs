@@ -1,57 +1,56 @@
-//! Rankings ready to be counted: what each rule makes of gaps, equals and withdrawn candidates, done once.
+//! Rankings prepared for a count: the rules for skipped ranks, shared ranks and withdrawn options are applied once, here.
 
 use std::collections::HashMap;
 
 use super::{Overvote, RankedMethod, Settings, SkippedRanks, Unranked};
 use crate::ranking::{Ranking, Tier};
 
-/// What a method makes of options that share a rank.
+/// How a method treats options that share a rank.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Equals {
     /// They are equal: the voter prefers neither.
     Keep,
-    /// It is not clear who is meant: the ballot counts up to there and is exhausted from there on. With nothing before,
-    /// it is an overvote and counts for nobody.
+    /// The ballot is exhausted at the shared rank. Without an earlier preference it is an overvote and counts for nobody.
     End,
 }
 
-/// What a method makes of a rank that nobody is given.
+/// How a method treats a skipped rank.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Gaps {
-    /// Preferences move up.
+    /// Later preferences move up.
     Close,
-    /// The ballot counts up to there and is exhausted from there on; with nothing before, it is blank.
+    /// The ballot is exhausted at the skipped rank. Without an earlier preference it is blank.
     End,
 }
 
-/// Rankings of one contest as its method reads them, each with the weight of all ballots that say the same.
+/// The distinct rankings of one contest as its method interprets them, each with its total weight.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Profile {
-    /// Options there are, withdrawn ones included.
+    /// Number of options, including withdrawn ones.
     pub options: u16,
     /// Options that can be elected, ascending: all but the withdrawn.
     pub standing: Vec<u16>,
-    /// The rankings, one after the other.
+    /// The entries of all rankings, concatenated.
     entries: Vec<u16>,
     /// Where each ranking ends, and its weight.
     ends: Vec<(usize, u64)>,
     /// Weight of all rankings.
     pub weight: u64,
-    /// Weight of those that name nobody who can be elected.
+    /// Weight of the rankings that name no standing option.
     pub blank: u64,
-    /// Weight of those that count for nobody because a rank is shared where the method takes no equals.
+    /// Weight of the rankings that count for nobody because of a shared rank.
     pub overvotes: u64,
 }
 
-/// How ballots are read.
+/// The rules for interpreting a ranking.
 #[derive(Debug, Clone, Copy)]
 struct Reading {
     equals: Equals,
-    /// Where a method takes no equals.
+    /// Applies with [`Equals::End`].
     overvote: Overvote,
     /// Most ranks skipped in a row.
     skipped_ranks: SkippedRanks,
-    /// Whether a ballot says nothing of those whom it does not rank.
+    /// Whether an unranked option means "no opinion".
     has_no_opinions: bool,
 }
 
@@ -76,8 +75,10 @@ impl Reading {
 }
 
 impl Profile {
-    /// Reads rankings as a method does. Withdrawn options are struck out first, and what is behind them moves up; a rank
-    /// that becomes empty thereby was not skipped. `None` if the weights exceed 2^64 − 1.
+    /// Builds a profile. Returns `None` if the weights exceed 2^64 − 1.
+    ///
+    /// Withdrawn options are removed first, and later preferences move up. A rank that becomes empty this way is not a skipped
+    /// rank.
     pub fn new<'a>(
         options: u16,
         withdrawn: &[u16],
@@ -88,7 +89,7 @@ impl Profile {
         Self::read_by(Reading::new(equals, gaps), options, withdrawn, rankings)
     }
 
-    /// The same by settings, and as the method has it where they say nothing.
+    /// Like [`Profile::new`], with the rules of `method` as modified by `settings`.
     pub fn read<'a>(
         settings: &Settings,
         method: &dyn RankedMethod,
@@ -152,7 +153,7 @@ impl Profile {
         self.weight - self.blank - self.overvotes
     }
 
-    /// A ranking and its weight. Where the method takes no equals, the entries are the options in order.
+    /// Returns a ranking and its weight. With [`Equals::End`], the entries are plain option indices, best first.
     #[must_use]
     pub fn get(&self, at: usize) -> (&[u16], u64) {
         let start = at.checked_sub(1).map_or(0, |before| self.ends[before].0);
@@ -171,7 +172,7 @@ impl Profile {
     }
 }
 
-/// What a method reads in a ranking; whether it is an overvote.
+/// Writes the preferences that count into `read`. Returns whether the ballot is an overvote.
 fn read_as(ranking: &Ranking, stands: &[bool], reading: Reading, read: &mut Vec<u16>) -> bool {
     read.clear();
     let (mut skipped, mut has_overvote) = (0u16, false);
@@ -198,7 +199,7 @@ fn read_as(ranking: &Ranking, stands: &[bool], reading: Reading, read: &mut Vec<
             }
         }
         if tier.is_overvoted() {
-            // Who is meant is not known, so nobody left is preferred to another.
+            // The marked options are unknown, so all remaining options rank equal.
             if !reading.has_no_opinions {
                 let named: Vec<u16> = read.iter().map(|entry| entry & !crate::ranking::EQUAL).collect();
                 let left = (0u16..).zip(stands).filter(|(option, stands)| **stands && !named.contains(option));
@@ -253,7 +254,7 @@ mod tests {
         assert_eq!((read.blank, read.overvotes), (12, 2));
     }
 
-    /// Ranks as they stand on paper: options, `-` for a skipped rank, `!` for an overvote, `=` for one of whom a rank was given before.
+    /// Parses paper ranks: letters are options, `-` is a skipped rank, `!` an overvote, `=` a repeated option.
     fn paper(ranks: &str) -> Ranking {
         let mut written = crate::ranking::RankingWriter::default();
         for rank in ranks.split(' ') {
@@ -267,7 +268,7 @@ mod tests {
         written.ranking()
     }
 
-    /// What is read, or whether it is blank or an overvote.
+    /// Returns the preferences that count, or `blank` or `overvote`.
     fn by(settings: Settings, method: &dyn RankedMethod, ranks: &str) -> String {
         let read = Profile::read(&settings, method, 6, &[5], [(&paper(ranks), 1)]).unwrap();
         let shown = |(entries, _): (&[u16], u64)| entries.iter().map(|entry| char::from(b'a' + (entry & 0xff) as u8)).collect();

@@ -1,6 +1,6 @@
-//! Tells questions from elections of people by what the options are called.
+//! Distinguishes motions from elections of people by the names of the options.
 
-/// Answers as ballots have them, in lower case: English, German, French, Spanish, Italian, Welsh.
+/// Common answers on ballots, in lower case: English, German, French, Spanish, Italian, Welsh.
 const ANSWERS: [&[&str]; 6] = [
     &[
         "yes",
@@ -41,8 +41,8 @@ const ANSWERS: [&[&str]; 6] = [
     &["ie", "na", "nage", "ydw", "nac ydw", "o blaid", "yn erbyn", "cytuno", "anghytuno", "ymatal"],
 ];
 
-/// Whether all options are answers to a question, such as *Yes*, *Against* or *Enthaltung*, whatever their case. Then a tie should fail:
-/// [`Ties::Fail`](super::Ties::Fail). Without any option it is none.
+/// Whether there are options and all are answers, such as *Yes*, *Against* or *Enthaltung*, ignoring case. Such a contest should
+/// use [`Ties::Fail`](super::Ties::Fail).
 pub fn asks_a_question(names: impl IntoIterator<Item = impl AsRef<str>>) -> bool {
     let is_answer = |name: &str| {
         let name = name.trim().trim_end_matches(['.', '!']).replace('’', "'").to_lowercase();

@@ -1,8 +1,7 @@
-//! Ranked pairs: pairwise victories are locked in from the strongest to the weakest, leaving out each that would close a
-//! circle with those before it.
+//! Ranked pairs: locks in pairwise victories from the strongest to the weakest, skipping each that would close a cycle.
 //!
-//! A victory is stronger if more prefer the winner; of equal ones the one with fewer who prefer the loser; of those the
-//! one whose winner stands higher in the lot, and then the one whose loser stands lower.
+//! Victories are sorted by more votes for the winner, then fewer votes for the loser, then a winner earlier in the lot, then a
+//! loser later in the lot.
 
 use std::cmp::Reverse;
 
@@ -10,7 +9,7 @@ use super::pairwise::{Matrix, order};
 use super::ties::Draw;
 use super::{Amount, Equals, Gaps, Lot, Outcome, Pairs, Profile, RankedMethod, Settings, Tie, TiePurpose};
 
-/// Victories locked in, strongest first.
+/// Tideman's ranked pairs.
 #[derive(Debug, Clone, Copy)]
 pub struct RankedPairs;
 
@@ -41,7 +40,7 @@ impl RankedMethod for RankedPairs {
         let mut victories = victories(profile, &matrix);
         victories.sort_by_key(|v| (Reverse(v.won), v.lost, place[usize::from(v.winner)], Reverse(place[usize::from(v.loser)])));
 
-        // What stands above what, by what is locked in so far.
+        // The transitive closure of the victories locked in so far.
         let mut above = vec![false; matrix.size * matrix.size];
         let (mut locked, mut ties) = (Vec::new(), Vec::new());
         for equal in victories.chunk_by(|a, b| (a.won, a.lost) == (b.won, b.lost)) {
@@ -52,7 +51,7 @@ impl RankedMethod for RankedPairs {
                     locked.push((victory.winner, victory.loser));
                 }
             }
-            // Had the lot ordered them otherwise, another may have been left out.
+            // Another lot might have skipped another victory.
             if equal.len() > 1 && locked.len() - before < equal.len() {
                 let mut options: Vec<u16> = equal.iter().flat_map(|victory| [victory.winner, victory.loser]).collect();
                 options.sort_unstable();
@@ -84,7 +83,7 @@ fn victories(profile: &Profile, matrix: &Matrix) -> Vec<Victory> {
     victories
 }
 
-/// Everything at or above the winner now stands above everything at or below the loser.
+/// Places every option at or above the winner above every option at or below the loser.
 fn lock(above: &mut [bool], standing: &[u16], size: usize, victory: Victory) {
     let (winner, loser) = (usize::from(victory.winner), usize::from(victory.loser));
     if above[winner * size + loser] {

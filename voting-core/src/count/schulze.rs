@@ -5,7 +5,7 @@ use super::pairwise::{Matrix, order};
 use super::ties::Draw;
 use super::{Amount, Equals, Gaps, Lot, Outcome, Pairs, Profile, RankedMethod, Settings};
 
-/// Strongest paths.
+/// Schulze's method: the strongest paths decide.
 #[derive(Debug, Clone, Copy)]
 pub struct Schulze;
 

@@ -1,10 +1,9 @@
 //! Shares in percent, rounded the same way wherever people see them.
 
-/// What part of `base` some votes are, in percent with one decimal, half rounded up: `share(2, 3)` is `66.7`. Of nothing
-/// it is `0.0`.
+/// Formats `votes / base` in percent with one decimal, rounding half up: `share(2, 3)` is `66.7`. A base of 0 gives `0.0`.
 #[must_use]
 pub fn share(votes: u128, base: u128) -> String {
-    // Votes are sums of u64 times scores, so that a thousandfold fits.
+    // Votes are a u64 times a score at most, so the product fits.
     let tenths = if base == 0 { 0 } else { votes.saturating_mul(2_000).saturating_add(base) / base.saturating_mul(2) };
     format!("{}.{}", tenths / 10, tenths % 10)
 }

@@ -1,31 +1,30 @@
-//! Statutes by name, each with the method that carries it out and what it sets differently.
+//! Presets for election statutes: a count method and its settings, by name.
 //!
-//! A statute stands here only if the method gives its results: who is elected, by the votes that it counts. docs/counting.md has the same table,
-//! and what else each statute says.
+//! A statute is listed only if the method reproduces its winners and votes. docs/counting.md has the same table.
 
 use super::{EarlierStages, Overvote, Settings, SkippedRanks};
 use crate::election::CountMethodId;
 
-/// The rules of a place, as its law has them.
+/// The counting rules of a jurisdiction.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Statute {
-    /// Its name on command lines.
+    /// The name on the command line.
     pub name: &'static str,
-    /// Whose elections it governs.
+    /// The elections that it governs.
     pub elections: &'static str,
-    /// Where it stands.
+    /// The legal citation.
     pub source: &'static str,
-    /// The method that carries it out.
+    /// The method that implements it.
     pub method: CountMethodId,
-    /// What it makes of a rank given to several.
+    /// Its rule for a rank given to several candidates.
     pub overvote: Overvote,
     /// How many ranks in a row may be skipped.
     pub skipped_ranks: SkippedRanks,
-    /// What it makes of earlier stages in a tie.
+    /// Whether earlier stages break ties.
     pub earlier_stages: EarlierStages,
 }
 
-/// All that are known, by name.
+/// All known statutes, sorted by name.
 pub const STATUTES: [Statute; 6] = [
     instant_runoff("alaska", "Alaska, general elections", "AS 15.15.350", Overvote::Exhaust, SkippedRanks::AtMost(1)),
     instant_runoff("maine", "Maine, state and federal offices", "21-A M.R.S. §723-A", Overvote::Exhaust, SkippedRanks::AtMost(1)),
@@ -55,7 +54,7 @@ pub const STATUTES: [Statute; 6] = [
     },
 ];
 
-/// By instant runoff, where ties are decided by lot alone.
+/// A statute that uses instant runoff and breaks ties by lot alone.
 const fn instant_runoff(
     name: &'static str,
     elections: &'static str,
@@ -68,14 +67,14 @@ const fn instant_runoff(
 }
 
 impl Statute {
-    /// The statute of a name.
+    /// Looks up a statute by name.
     #[must_use]
     pub fn named(name: &str) -> Option<&'static Self> {
         const ALL: &[Statute] = &STATUTES;
         ALL.iter().find(|statute| statute.name == name)
     }
 
-    /// What it sets.
+    /// Returns the settings that the statute prescribes.
     #[must_use]
     pub fn settings(&self) -> Settings {
         Settings {

@@ -1,13 +1,20 @@
-//! What a contest demands of winners beyond the most votes, and the two bytes that say so.
+//! The majority and turnout quorum that a contest requires, and their encoding in two bytes.
 //!
-//! ```text
-//!  first byte:  majority 0–3 │ 04: ballots have no opinion of whom they do not rank │ 08: earlier stages decide no tie │ 10: a tie fails
-//!               │ 20: the quorum is of the weight │ 40: options are shown in an order drawn │ 80: the order of the list decides ties
-//!  second byte: quorum in percent
-//! ```
+//! The second byte is the quorum in percent. The first holds the majority and six flags:
 //!
-//! The order in which options are shown, and the settings of the method, are no demands on winners: they stand here because a definition has
-//! no room elsewhere, and [`Contest`](crate::election::Contest) has functions for them.
+//! | bits | meaning |
+//! |---|---|
+//! | `03` | the majority |
+//! | `04` | unranked options mean "no opinion" |
+//! | `08` | earlier stages break no ties |
+//! | `10` | a tie fails |
+//! | `20` | the quorum is a share of the weight |
+//! | `40` | each voter sees the options in a drawn order |
+//! | `80` | the listed order breaks ties |
+//!
+//! The display order and the method's settings are not thresholds. They are stored here because the canonical bytes of a
+//! definition have no other room; [`Contest`](crate::election::Contest) has their accessors. Every bit of the first byte is
+//! taken.
 
 use std::io::{Read, Write};
 
@@ -31,69 +38,69 @@ pub(crate) const TIES_AS_LISTED: u8 = 0x80;
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(into = "PlainMajority", from = "PlainMajority")]
 pub enum Majority {
-    /// None.
+    /// No majority: the most votes win.
     #[default]
     MostVotes,
-    /// More than half of what is attainable: blanks and overvotes do not count.
+    /// More than half of the attainable votes, which exclude blanks and overvotes.
     Simple,
-    /// At least two thirds of it.
+    /// At least two thirds of the attainable votes.
     TwoThirds,
-    /// More than half of the roll, voted or not.
+    /// More than half of the roll, including those who did not vote.
     Absolute,
-    /// One of the others, and rules beside it. [`Thresholds`] has functions that read and write them.
+    /// One of the other variants, combined with flags. Use the accessors of [`Thresholds`] to read and set them.
     With(RulesBeside),
 }
 
-/// A majority together with a rule for ties, for the quorum or for the order of options that is not the usual one.
+/// A majority packed together with non-default flags for ties, the quorum, settings or the display order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct RulesBeside(u8);
 
-/// What a tie between options leads to that would all be elected, had there been seats enough.
+/// The consequence of a tie for a seat.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Ties {
-    /// A lot decides: right for people and lists.
+    /// A lot decides. Suits people and lists.
     #[default]
     Lot,
-    /// None of those tied is elected: right for answers to a question, since a tied motion fails.
+    /// No tied option is elected. Suits motions, since a tied motion fails.
     Fail,
 }
 
-/// What a quorum is a part of.
+/// The base of a turnout quorum.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum QuorumOf {
-    /// The number of voters entitled.
+    /// The number of eligible voters.
     #[default]
     Voters,
-    /// What their votes weigh together.
+    /// Their total weight.
     Weight,
 }
 
-/// What winners need beyond the most votes.
+/// The requirements for winning, beyond having the most votes.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(into = "WrittenThresholds", from = "WrittenThresholds")]
 pub struct Thresholds {
-    /// A majority, maybe with rules beside it: [`Thresholds::majority`] is the majority alone.
+    /// The majority, possibly with flags. [`Thresholds::majority`] returns it without them.
     pub majority: Majority,
     /// Percentage of the roll that must have cast a ballot, blank or not; at most 100.
     pub quorum_percent: u8,
 }
 
 impl Thresholds {
-    /// The majority alone: never [`Majority::With`].
+    /// Returns the majority without flags: never [`Majority::With`].
     #[must_use]
     pub const fn majority(self) -> Majority {
         self.majority.plain()
     }
 
-    /// What a tie leads to.
+    /// Returns the rule for ties.
     #[must_use]
     pub const fn ties(self) -> Ties {
         if self.says(TIE_FAILS) { Ties::Fail } else { Ties::Lot }
     }
 
-    /// What the quorum is a part of.
+    /// Returns the base of the quorum.
     #[must_use]
     pub const fn quorum_of(self) -> QuorumOf {
         if self.says(QUORUM_OF_WEIGHT) { QuorumOf::Weight } else { QuorumOf::Voters }
@@ -103,18 +110,18 @@ impl Thresholds {
         if self.says(ORDER_DRAWN) { Order::Drawn } else { Order::Listed }
     }
 
-    /// Whether a rule beside the majority holds.
+    /// Whether a flag is set.
     pub(crate) const fn says(self, rule: u8) -> bool {
         self.majority.byte() & rule != 0
     }
 
-    /// The same with another rule for ties.
+    /// Sets the rule for ties.
     #[must_use]
     pub const fn with_ties(self, ties: Ties) -> Self {
         self.with(TIE_FAILS, matches!(ties, Ties::Fail))
     }
 
-    /// The same with a quorum of something else.
+    /// Sets the base of the quorum.
     #[must_use]
     pub const fn with_quorum_of(self, of: QuorumOf) -> Self {
         self.with(QUORUM_OF_WEIGHT, matches!(of, QuorumOf::Weight))
@@ -124,19 +131,19 @@ impl Thresholds {
         self.with(ORDER_DRAWN, matches!(order, Order::Drawn))
     }
 
-    /// Whether more is demanded than the most votes. A rule for ties demands nothing.
+    /// Whether a majority or a quorum is required.
     #[must_use]
     pub const fn demands(self) -> bool {
         self.quorum_percent > 0 || !matches!(self.majority(), Majority::MostVotes)
     }
 
-    /// Whether only who knows what the whole roll weighs can say if they are reached.
+    /// Whether checking the quorum needs the roll's total weight.
     #[must_use]
     pub const fn needs_roll_weight(self) -> bool {
         self.quorum_percent > 0 && matches!(self.quorum_of(), QuorumOf::Weight)
     }
 
-    /// The same with a rule beside the majority, or without it.
+    /// Sets or clears a flag.
     pub(crate) const fn with(self, rule: u8, holds: bool) -> Self {
         let others = self.majority.byte() & !rule;
         let byte = if holds { others | rule } else { others };
@@ -146,7 +153,7 @@ impl Thresholds {
 }
 
 impl Majority {
-    /// The majority without the rules beside it: never [`Majority::With`].
+    /// Returns the majority without flags: never [`Majority::With`].
     #[must_use]
     pub const fn plain(self) -> Self {
         match self.byte() & RULE {
@@ -182,7 +189,7 @@ impl BorshDeserialize for Majority {
     }
 }
 
-/// A majority as JSON has it; the rules beside it have fields of their own.
+/// The JSON form of [`Majority`]. Flags are separate fields.
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case", rename = "Majority")]
 enum PlainMajority {
@@ -214,7 +221,7 @@ impl From<PlainMajority> for Majority {
     }
 }
 
-/// Thresholds as JSON has them: what is usual need not be said. The order of the options is a field of the contest there.
+/// The JSON form of [`Thresholds`], which omits defaults. The display order is a field of the contest.
 #[derive(Serialize, Deserialize)]
 #[serde(rename = "Thresholds")]
 struct WrittenThresholds {

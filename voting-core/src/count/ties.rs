@@ -1,17 +1,17 @@
-//! Ties between options in a count by rounds, and between sums.
+//! Tie-breaking for counts by rounds and for counts of sums.
 
 use std::cmp::Reverse;
 
 use super::{EarlierStages, Lot, Round, Settings, Tie, TieBreak, TiePurpose};
 
-/// Which end of the field is wanted.
+/// Whether a tie is for the highest or the lowest position.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Wanted {
     Highest,
     Lowest,
 }
 
-/// What decides where votes do not: an order drawn before the count if there is one, and otherwise the lot.
+/// The tie-break of last resort: an order drawn before the count if there is one, otherwise the lot.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Draw<'a> {
     lot: Lot,
@@ -20,18 +20,18 @@ pub(super) struct Draw<'a> {
 }
 
 impl<'a> Draw<'a> {
-    /// As settings have it. If they do not say what earlier stages decide, a lot comes after them, and an order in their place.
+    /// By default, earlier stages come before a lot, and are ignored if there is a tie order.
     pub(super) fn new(settings: &'a Settings, lot: Lot) -> Self {
         let usual = if settings.tie_order.is_empty() { EarlierStages::Decide } else { EarlierStages::Ignore };
         Self { lot, order: &settings.tie_order, earlier: settings.earlier_stages.unwrap_or(usual) }
     }
 
-    /// The same for a rule by which earlier stages come first, whatever is drawn when.
+    /// Like [`Draw::new`], but by default earlier stages also come before a tie order.
     pub(super) fn after_earlier_stages(settings: &'a Settings, lot: Lot) -> Self {
         Self { earlier: settings.earlier_stages.unwrap_or(EarlierStages::Decide), ..Self::new(settings, lot) }
     }
 
-    /// The options, those first that are taken first. Whoever is missing in the order comes behind it, by lot.
+    /// Sorts options by the tie order. Options that it omits follow in the order of the lot.
     pub(super) fn order(&self, options: impl IntoIterator<Item = u16>) -> Vec<u16> {
         let mut drawn = self.lot.order(options);
         if !self.order.is_empty() {
@@ -40,20 +40,21 @@ impl<'a> Draw<'a> {
         drawn
     }
 
-    /// The one taken of those tied. The winner of a lot is elected rather, and excluded later; whoever is first in an order is taken for either.
+    /// Picks one tied option. The winner of a lot is elected first and excluded last. The first in a tie order is picked for
+    /// election and for exclusion alike.
     pub(super) fn pick(&self, options: &[u16], wanted: Wanted) -> Option<u16> {
         let drawn = self.order(options.iter().copied());
         if wanted == Wanted::Highest || !self.order.is_empty() { drawn.first().copied() } else { drawn.last().copied() }
     }
 
-    /// What decides by it.
+    /// Returns the rule to record for a tie that this draw breaks.
     pub(super) const fn by(&self) -> TieBreak {
         if self.order.is_empty() { TieBreak::Lot } else { TieBreak::Order }
     }
 }
 
-/// Picks one of several options with the same votes now: by the latest earlier round in which they differed, if such rounds count, and
-/// among those whom no round separates by what was drawn. `rounds` ends with the present one.
+/// Picks one of several options with equal votes and records the tie. The latest earlier round in which they differed decides, if
+/// the settings allow it; then the draw. `rounds` ends with the current round.
 pub(super) fn break_tie(
     options: &[u16],
     wanted: Wanted,
@@ -89,16 +90,16 @@ pub(super) fn break_tie(
     Some(picked)
 }
 
-/// Who wins by the highest sums.
+/// The winners by highest sums.
 pub(super) struct Highest {
-    /// Winners first, then the others, each by sum; the tied at the last seat as they were drawn.
+    /// All standing options by sum, winners first. The draw orders those tied for the last seat.
     pub(super) order: Vec<u16>,
     /// Per option, 1 for a winner.
     pub(super) seats: Vec<u16>,
     pub(super) ties: Vec<Tie>,
 }
 
-/// The options with the highest sums, none without any. A tie at the last seat is decided by what was drawn.
+/// Elects the options with the highest non-zero sums. The draw breaks a tie for the last seat.
 pub(super) fn highest(sums: &[u128], standing: &[u16], seats: u16, draw: Draw<'_>) -> Highest {
     let sum = |option: u16| sums.get(usize::from(option)).copied().unwrap_or(0);
     let mut order = standing.to_vec();

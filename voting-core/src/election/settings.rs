@@ -1,12 +1,13 @@
-//! What the method of a contest does otherwise than usual. Ballots cast here have no marks that only paper has, so settings for those have no
-//! place in a definition.
+//! Stores a contest's count settings in the flags of its thresholds.
+//!
+//! Settings for paper ballots (overvotes, skipped ranks) are not stored: the ledger refuses ballots with such marks.
 
 use super::{Contest, ContestOption};
 use crate::count::thresholds::{EARLIER_STAGES_IGNORED, NO_OPINION, TIES_AS_LISTED};
 use crate::count::{EarlierStages, Setting, Settings, SettingsError, Unranked};
 
 impl Contest {
-    /// What its method does otherwise than usual.
+    /// Returns the settings of the contest's count method.
     #[must_use]
     pub fn settings(&self) -> Settings {
         let says = |rule| self.thresholds.says(rule);
@@ -19,11 +20,11 @@ impl Contest {
         Settings { unranked: says(NO_OPINION).then_some(Unranked::NoOpinion), earlier_stages, tie_order, ..Settings::default() }
     }
 
-    /// The same contest counted by these settings. With an order for ties, its options are listed in that order, whoever is missing in it
-    /// last; [`Contest::with_order`] can still have each voter see another one.
+    /// Applies `settings`. A tie order also reorders the options, with those that it omits last; [`Contest::with_order`] can
+    /// still show each voter another order.
     ///
     /// # Errors
-    /// [`SettingsError`] if its method cannot be counted by them.
+    /// [`SettingsError`] if the method does not support the settings.
     pub fn with_settings(self, settings: &Settings) -> Result<Self, SettingsError> {
         settings.check(self.method)?;
         let Settings { overvote: _, skipped_ranks: _, unranked, earlier_stages, tie_order } = settings;
@@ -32,7 +33,7 @@ impl Contest {
         Ok(self.listed_by(tie_order).with_rules(*unranked, earlier_stages, !tie_order.is_empty()))
     }
 
-    /// The same contest with the settings that its definition has room for.
+    /// Sets the flags that store the settings.
     pub(super) fn with_rules(
         self,
         unranked: Option<Unranked>,
@@ -44,10 +45,10 @@ impl Contest {
         Self { thresholds: thresholds.with(TIES_AS_LISTED, ties_as_listed), ..self }
     }
 
-    /// The same contest with its options in another order.
+    /// Reorders the options.
     fn listed_by(self, order: &[u16]) -> Self {
         let mut options: Vec<(u16, ContestOption)> = (0..).zip(self.options).collect();
-        // The sort is stable: those who are missing stay as they are, behind the others.
+        // The sort is stable: options missing from `order` come last and keep their relative order.
         options.sort_by_key(|(place, _)| order.iter().position(|other| other == place).unwrap_or(usize::MAX));
         let is_withdrawn = |(_, (place, _)): &(u16, &(u16, ContestOption))| self.withdrawn.contains(place);
         let withdrawn = (0..).zip(&options).filter(is_withdrawn).map(|(place, _)| place).collect();

@@ -1,4 +1,4 @@
-//! Files of ballots, as others write them, and the sheet of a count, as returning officers publish it.
+//! Ballot file formats, spreadsheet tables, and the stage-by-stage sheet of a count.
 
 #[cfg(feature = "tables")]
 pub mod ballots;

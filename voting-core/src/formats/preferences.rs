@@ -1,11 +1,11 @@
-//! What a ballot says where candidates have numbers: each of them exists, and is named once.
+//! Builds rankings from candidate numbers, checking that each exists and occurs once.
 
 use super::blt::BltReason;
 use crate::ranking::RankingWriter;
 
-/// The preferences of one ballot after the other.
+/// A reusable builder for one ballot's preferences.
 pub(super) struct Preferences {
-    /// Per candidate, the last ballot that names them, by its stamp.
+    /// Per candidate, the stamp of the last ballot that named it.
     seen: Vec<u64>,
     stamp: u64,
     ranking: RankingWriter,
@@ -18,14 +18,14 @@ impl Preferences {
         Self { seen: vec![0; candidates], stamp: 0, ranking: RankingWriter::default(), tier: Vec::new() }
     }
 
-    /// A new ballot.
+    /// Starts a new ballot.
     pub(super) fn begin(&mut self) {
         self.stamp += 1;
         self.ranking.clear();
         self.tier.clear();
     }
 
-    /// The place of a candidate that this ballot has not named before.
+    /// Returns a candidate's index, after checking that it exists and is new on this ballot.
     #[inline]
     fn once(&mut self, number: u64) -> Result<u16, BltReason> {
         let candidates = self.seen.len();
@@ -37,14 +37,14 @@ impl Preferences {
         if std::mem::replace(seen, self.stamp) == self.stamp { Err(BltReason::Repeated(place + 1)) } else { Ok(place) }
     }
 
-    /// A candidate of this rank, by number from 1.
+    /// Adds a candidate to the current rank, by number from 1.
     pub(super) fn add(&mut self, number: u64) -> Result<(), BltReason> {
         let place = self.once(number)?;
         self.tier.push(place);
         Ok(())
     }
 
-    /// A rank with this candidate alone.
+    /// Appends a rank with one candidate.
     #[inline]
     pub(super) fn next(&mut self, number: u64) -> Result<(), BltReason> {
         let place = self.once(number)?;
@@ -52,20 +52,20 @@ impl Preferences {
         Ok(())
     }
 
-    /// Ends the rank, if anybody has it.
+    /// Ends the current rank, unless it is empty.
     pub(super) fn end_rank(&mut self) {
         if !self.tier.is_empty() {
             self.ranking.rank(self.tier.drain(..));
         }
     }
 
-    /// A rank that nobody is given.
+    /// Appends a skipped rank.
     pub(super) fn skip(&mut self) {
         self.end_rank();
         self.ranking.rank([]);
     }
 
-    /// All that the ballot says.
+    /// Ends the ballot and returns its ranking.
     pub(super) fn ranking(&mut self) -> &RankingWriter {
         self.end_rank();
         &self.ranking

@@ -26,14 +26,14 @@ const MAX_LINE_BYTES: usize = MAX_OPTIONS * (MAX_TITLE_BYTES + 8);
 const MAX_BALLOT_LINES: usize = 10_000_000;
 /// Most columns: every candidate, a weight and some that are not read.
 const MAX_COLUMNS: usize = MAX_OPTIONS + 20;
-/// What columns with the number of equal ballots are called, as [`plain`] has it.
+/// Headings of the column with the number of ballots, normalized by [`plain`].
 const WEIGHTS: [&str; 2] = ["weight", "count"];
-/// What columns that tell ballots apart are called, where all others name candidates.
+/// Headings of id columns.
 const IDS: [&str; 5] = ["id", "ballot", "ballotid", "voter", "voterid"];
-/// What columns of ranks are called, before the number.
+/// Headings of rank columns, without the number.
 const RANKS: [&str; 4] = ["rank", "choice", "preference", "pref"];
 
-/// Which way round the columns are.
+/// The meaning of a file's columns.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Layout {
     /// A column per rank; the cells name candidates.
@@ -45,22 +45,22 @@ pub enum Layout {
 /// A file of rankings.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RankingsCsv {
-    /// Which way round the columns are.
+    /// The meaning of the columns.
     pub layout: Layout,
     /// Names: in the order of the columns, or sorted where there is a column per rank.
     pub candidates: Vec<String>,
     /// The ballots, in the order of the lines.
     pub ballots: Vec<BltBallot>,
-    /// Columns that mean nothing here and were not read.
+    /// Headings of the ignored columns.
     pub ignored: Vec<String>,
 }
 
 /// Ballots that give the same scores.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ScoreBallot {
-    /// How many there are.
+    /// Number of ballots.
     pub count: u64,
-    /// Candidates by place, ascending, and what they are given; those left out are given nothing.
+    /// Pairs of candidate index and score, ascending. Omitted candidates get no points.
     pub scores: Box<[(u16, u16)]>,
 }
 
@@ -71,11 +71,11 @@ pub struct ScoresCsv {
     pub candidates: Vec<String>,
     /// The ballots, in the order of the lines.
     pub ballots: Vec<ScoreBallot>,
-    /// Columns that mean nothing here and were not read.
+    /// Headings of the ignored columns.
     pub ignored: Vec<String>,
 }
 
-/// What is wrong with a file, and where.
+/// An error in a CSV file, with its position.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[error("line {line}, field {field}: {reason}")]
 pub struct CsvError {
@@ -83,7 +83,7 @@ pub struct CsvError {
     pub line: u64,
     /// Field in the line, from 1.
     pub field: usize,
-    /// What is wrong.
+    /// The cause.
     pub reason: CsvReason,
 }
 
@@ -91,7 +91,7 @@ pub struct CsvError {
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum CsvReason {
-    /// Nothing in the file.
+    /// The file is empty.
     #[error("the file has no header")]
     Empty,
     /// A line is too long.
@@ -100,7 +100,7 @@ pub enum CsvReason {
     /// Not UTF-8.
     #[error("the text is not UTF-8")]
     NotUtf8,
-    /// Another number of fields than the header has.
+    /// A line and the header have different numbers of fields.
     #[error("the line has {actual} fields, but the header has {expected}")]
     Fields {
         /// Fields of the line.
@@ -143,7 +143,7 @@ pub enum CsvReason {
     /// Too many ballots in all.
     #[error("there are more ballots than can be counted")]
     TooManyBallots,
-    /// Something that the CSV reader stumbles over.
+    /// The CSV parser failed.
     #[error("the line cannot be read: {0}")]
     Unreadable(String),
 }
@@ -221,7 +221,7 @@ fn by_ranks(records: &mut Records<'_>, header: &Header) -> Result<(Vec<String>, 
     Ok((names.into_iter().map(|(name, _)| name).collect(), ballots))
 }
 
-/// What a cell says that is neither empty nor somebody known.
+/// Parses a cell that is neither empty nor a known name, registering a new candidate if needed.
 fn first_named(line: Line<'_>, field: usize, known: &mut HashMap<String, u16>) -> Result<Cell, CsvError> {
     match plain(line.cell(field)?).as_str() {
         "" | "skipped" | "undervote" => return Ok(Cell::Skipped),
@@ -234,18 +234,18 @@ fn first_named(line: Line<'_>, field: usize, known: &mut HashMap<String, u16>) -
     Ok(Cell::Names(place))
 }
 
-/// What a cell of a column of ranks says.
+/// The value of a cell in a rank column.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Cell {
-    /// This candidate, by the order in which they first occur.
+    /// A candidate, indexed by first occurrence.
     Names(u16),
-    /// Somebody who was named before.
+    /// A candidate that this ballot has already ranked.
     Repeated,
     Skipped,
     Overvote,
 }
 
-/// Preferences, with candidates at their final places.
+/// Builds a ranking with the candidates' final indices.
 fn ranking(cells: &[Cell], places: &[u16]) -> Ranking {
     let mut written = RankingWriter::default();
     for cell in cells {
@@ -285,7 +285,7 @@ fn by_candidates(records: &mut Records<'_>, header: &Header) -> Result<Vec<BltBa
     Ok(ballots)
 }
 
-/// What a cell without a rank or a score has in it.
+/// Whether a cell has no rank or score.
 fn is_nothing(cell: &str) -> bool {
     cell.is_empty() || cell == "-"
 }
@@ -312,11 +312,11 @@ fn open(bytes: &[u8]) -> Result<(Header, Records<'_>), CsvError> {
     Ok((header, records))
 }
 
-/// What stands between the fields: what the first line has most of. Some spreadsheets write semicolons or tabs.
+/// Returns the most frequent of tab, semicolon and comma in the first line.
 fn delimiter(bytes: &[u8]) -> u8 {
     let first = bytes.split(|byte| *byte == b'\n').find(|line| !line.trim_ascii().is_empty()).unwrap_or_default();
     let often = |delimiter: &u8| first.iter().filter(|byte| *byte == delimiter).count();
-    b"\t;,".iter().copied().max_by_key(often).unwrap_or(b',') // of equals the last
+    b"\t;,".iter().copied().max_by_key(often).unwrap_or(b',') // the last wins a tie
 }
 
 /// The lines after the header.
@@ -324,7 +324,7 @@ struct Records<'a> {
     file: &'a [u8],
     reader: csv::Reader<&'a [u8]>,
     record: ByteRecord,
-    /// Fields of each.
+    /// Number of fields per line.
     fields: usize,
     /// Field with the number of ballots.
     weight: Option<usize>,
@@ -348,7 +348,7 @@ impl Records<'_> {
         Line { file: self.file, record: &self.record }
     }
 
-    /// The next line, and how many ballots it stands for.
+    /// Returns the next line and its number of ballots.
     fn next(&mut self) -> Result<Option<(Line<'_>, u64)>, CsvError> {
         loop {
             if !self.advance()? {
@@ -377,12 +377,12 @@ impl Records<'_> {
     }
 }
 
-/// What the columns are.
+/// The role of each column.
 struct Header {
     layout: Layout,
     /// Columns of ranks in their order, or of candidates.
     columns: Vec<usize>,
-    /// The candidates, where the columns are called after them.
+    /// The candidates, for [`Layout::Candidates`].
     names: Vec<String>,
     weight: Option<usize>,
     ignored: Vec<String>,
@@ -445,7 +445,7 @@ fn plain(title: &str) -> String {
     title.chars().filter(|c| c.is_alphanumeric()).flat_map(char::to_lowercase).collect()
 }
 
-/// One record and where it stands.
+/// One record and the file that contains it.
 #[derive(Clone, Copy)]
 struct Line<'a> {
     file: &'a [u8],
@@ -457,7 +457,7 @@ impl<'a> Line<'a> {
         CsvError { line: self.number(), field: field + 1, reason }
     }
 
-    /// From 1. The reader's own position is that of the blank lines before.
+    /// Returns the line number, from 1. The parser's own position points at any blank lines before the record.
     fn number(self) -> u64 {
         let at = self.record.position().and_then(|position| usize::try_from(position.byte()).ok()).unwrap_or_default();
         let (before, rest) = self.file.split_at_checked(at).unwrap_or((self.file, &[]));

@@ -1,27 +1,22 @@
-//! The sheet of a count: its rounds as stages, each with what every option gained or lost and how it stands after that.
+//! The sheet of a count: each option's gains, losses and status, stage by stage.
 //!
-//! This is what returning officers publish, a column per stage. Pure functions from an [`Outcome`]; whoever shows a sheet,
-//! as text or as a page, begins here.
-//!
-//! ```text
-//!  Outcome.rounds ──stages──▶ Stage { cells: change, votes, standing } ──▶ table, page, picture
-//! ```
+//! Returning officers publish this table. Every rendering of an [`Outcome`]'s rounds starts from [`stages`].
 
 use std::fmt;
 
 use crate::count::{Amount, Outcome, Round, Step};
 
-/// What a number of votes became from one stage to the next.
+/// The change in votes between two stages.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Change {
-    /// So many more.
+    /// An increase.
     Gain(Amount),
-    /// So many fewer.
+    /// A decrease.
     Loss(Amount),
 }
 
 impl Change {
-    /// From one amount to another; `None` if nothing changed.
+    /// Returns the change from `before` to `after`; `None` if they are equal.
     #[must_use]
     pub fn between(before: Amount, after: Amount) -> Option<Self> {
         let decimals = before.decimals.max(after.decimals);
@@ -35,7 +30,7 @@ impl Change {
         }
     }
 
-    /// How much, without the sign.
+    /// Returns the absolute value.
     #[must_use]
     pub const fn amount(self) -> Amount {
         match self {
@@ -44,7 +39,7 @@ impl Change {
     }
 }
 
-/// With its sign.
+/// Formats the change with its sign.
 impl fmt::Display for Change {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -54,7 +49,7 @@ impl fmt::Display for Change {
     }
 }
 
-/// Where an option stands in a count.
+/// An option's status in a count.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum Standing {
     /// Neither elected nor excluded yet.
@@ -66,25 +61,25 @@ pub enum Standing {
     Excluded(usize),
 }
 
-/// A number of votes after a stage, and what it changed by.
+/// The votes after a stage, and their change.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Cell {
-    /// Since the stage before; `None` in the first, and where nothing changed.
+    /// The change since the previous stage; `None` in the first stage or if nothing changed.
     pub change: Option<Change>,
-    /// After the stage.
+    /// The votes after the stage.
     pub votes: Amount,
 }
 
-/// One stage.
+/// One stage of the sheet.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Stage<'a> {
     /// The round of the count.
     pub round: &'a Round,
-    /// Per option.
+    /// The votes of each option.
     pub cells: Vec<Cell>,
-    /// Per option, after the stage.
+    /// The status of each option after the stage.
     pub standing: Vec<Standing>,
-    /// Votes of ballots that name nobody any more.
+    /// Votes of the ballots that have no continuing preference.
     pub exhausted: Cell,
     /// Votes lost by rounding.
     pub lost: Cell,

@@ -1,19 +1,19 @@
-//! Figures in columns, as text.
+//! Plain-text tables.
 
 use comfy_table::{CellAlignment, LineStyle, Table, TableStyle};
 
 use crate::text::harmless;
 
-/// A line under the headings and nothing else: what people read, and `grep` too.
+/// Only a rule under the headings, so that both people and `grep` can read the table.
 const RULED: TableStyle = TableStyle::new().header_separator(LineStyle::none().fill('─').junction('─'));
 
-/// Rows under headings; all columns but the first and the last stand on the right.
+/// Formats a table with all columns right-aligned except the first and the last.
 pub(super) fn grid(headings: Vec<String>, rows: impl IntoIterator<Item = Vec<String>>) -> String {
     let last = headings.len().saturating_sub(1);
     aligned(&headings, rows, |column| (1..last).contains(&column))
 }
 
-/// Rows under headings; numbers stand on the right.
+/// Formats a table with numeric columns right-aligned.
 pub(super) fn table<const N: usize>(headings: [&str; N], rows: impl IntoIterator<Item = [String; N]>) -> String {
     let rows: Vec<Vec<String>> = rows.into_iter().map(Vec::from).collect();
     let is_number =
@@ -34,7 +34,7 @@ fn aligned(headings: &[String], rows: impl IntoIterator<Item = Vec<String>>, is_
     table.trim_fmt()
 }
 
-/// Aligned `label  value` lines.
+/// Formats aligned `label  value` lines.
 #[must_use]
 pub fn fields(rows: &[(&str, String)]) -> String {
     let width = rows.iter().map(|(label, _)| label.chars().count()).max().unwrap_or(0);

@@ -1,10 +1,10 @@
-//! The commands that count files of ballots.
+//! Builds the `voting count` command line that reproduces a count.
 
 use super::{Counted, Seed, settings};
 use crate::count::{Majority, QuorumOf, Roll, Settings, Thresholds, Ties};
 use crate::election::Contest;
 
-/// `voting count` with its options, as a shell takes them.
+/// The shell-quoted words of a command line.
 struct Command(Vec<String>);
 
 impl Command {
@@ -51,7 +51,7 @@ impl Command {
     }
 }
 
-/// Counts the file again.
+/// Returns the command that repeats this count.
 pub(super) fn again(counted: &Counted) -> String {
     let mut command = Command::of(&counted.file.name);
     for (setting, value) in &counted.said {
@@ -73,7 +73,8 @@ pub(super) fn again(counted: &Counted) -> String {
     command.finished(counted.numbers.heads.is_some())
 }
 
-/// The command that counts a file of the ballots of a contest as the contest says. Lots are drawn from the file, and not as in the election.
+/// Returns the command that counts a contest's exported ballots by the contest's rules. The file seeds its lots, so they can
+/// differ from the election's.
 #[must_use]
 pub fn command_for(file: &str, contest: &Contest, roll: Roll, is_weighted: bool) -> String {
     let mut command = Command::of(file);
@@ -82,7 +83,7 @@ pub fn command_for(file: &str, contest: &Contest, roll: Roll, is_weighted: bool)
     command.settings(&contest.settings(), |option| name(&option).unwrap_or("?"));
     command.seats(contest.seats, contest.withdrawn.iter().filter_map(name));
     let thresholds = contest.thresholds;
-    // Where everybody's vote weighs 1, a part of the weight is a part of the voters.
+    // Without weights, a quorum of the weight equals a quorum of the voters.
     let said = if is_weighted { thresholds } else { thresholds.with_quorum_of(QuorumOf::Voters) };
     command.thresholds(said, contest.method.usual_ties(contest.options.iter().map(|option| &option.name)));
     if thresholds.quorum_percent > 0 || thresholds.majority() == Majority::Absolute {
@@ -93,7 +94,7 @@ pub fn command_for(file: &str, contest: &Contest, roll: Roll, is_weighted: bool)
     command.finished(is_weighted)
 }
 
-/// A word as a shell takes it.
+/// Quotes a word for a POSIX shell, if needed.
 fn quoted(word: &str) -> String {
     let plain = |c: char| c.is_ascii_alphanumeric() || "-_./".contains(c);
     if !word.is_empty() && !word.starts_with('-') && word.chars().all(plain) {

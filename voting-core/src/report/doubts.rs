@@ -1,13 +1,13 @@
-//! Columns that may be candidates or something else: both are counted, and where others win, somebody has to say which is meant.
+//! Resolves columns that may or may not be candidates by counting both ways. If the winners differ, the user must decide.
 
 use super::{CountError, Counted, Result, Rules, Source};
 use crate::formats::ballots::{BallotFile, Note, Setting};
 
 impl Source {
-    /// The file with every doubtful candidate in it or left out for good.
+    /// Resolves the file's doubts by keeping or removing the doubtful candidates.
     ///
     /// # Errors
-    /// [`CountError`] if it makes a difference for who is elected.
+    /// [`CountError`] if the choice changes the winners.
     pub fn settled(self, rules: &Rules) -> Result<Self> {
         if self.file.doubts.is_empty() {
             return Ok(self);
@@ -20,7 +20,7 @@ impl Source {
         let names: Vec<String> =
             options.iter().filter_map(|option| with.file.candidates.get(usize::from(*option)).cloned()).collect();
         let names = names.join("`, `");
-        // Without them nobody may be left to count.
+        // Either count can fail: removing the columns may leave no candidates.
         let [one, other] = [&with, &without].map(|source| Counted::of(source.clone(), rules.clone()));
         let elected = |counted: &Counted| {
             let mut elected: Vec<String> = counted.elected().into_iter().map(str::to_owned).collect();

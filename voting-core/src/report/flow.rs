@@ -1,4 +1,4 @@
-//! The picture of a count by rounds: votes as bands that flow from stage to stage, a column per stage.
+//! An SVG diagram of vote transfers: one column per stage, with bands that flow between them.
 //!
 //! Pictures may round, so they are drawn in floating point; every figure beside them is exact.
 
@@ -11,11 +11,11 @@ use super::html::{colour, escape};
 use super::tabulate::Counted;
 use super::words;
 
-/// Options drawn each on its own; those behind them are drawn as one.
+/// Most options drawn separately. The rest are merged into one band.
 const DRAWN: usize = 24;
-/// Columns side by side: more would be too narrow on paper.
+/// Most columns in one diagram: more would be too narrow on paper.
 const COLUMNS: usize = 9;
-/// Width of the whole, and of the names at both sides.
+/// Width of the diagram, and of the labels on each side.
 const WIDTH: f64 = 1_120.0;
 const NAMES: f64 = 214.0;
 /// Room for the headings.
@@ -28,19 +28,19 @@ const LINE: f64 = 14.0;
 /// Bands thinner than this cannot be seen.
 const THINNEST: f64 = 0.12;
 
-/// One band of a column: an option, the options behind it as one, or the exhausted ballots.
+/// One band: an option, the merged remaining options, or the exhausted ballots.
 struct Node {
     name: String,
     colour: &'static str,
-    /// The option, if it is one.
+    /// The option's index, if the band is a single option.
     option: Option<usize>,
     /// Votes per stage.
     votes: Vec<f64>,
-    /// The same, as they are read.
+    /// Votes per stage, formatted for labels.
     figures: Vec<String>,
 }
 
-/// The pictures, one below the other; there are ballots, and at least two stages.
+/// Returns the diagrams in order. Requires valid ballots and at least two stages.
 pub(super) fn pictures(counted: &Counted) -> Vec<String> {
     let stages = stages(&counted.outcome);
     let nodes = nodes(counted, &stages);
@@ -84,13 +84,13 @@ fn nodes(counted: &Counted, stages: &[Stage<'_>]) -> Vec<Node> {
     nodes
 }
 
-/// Cut off after two decimals.
+/// Formats an amount, truncated to two decimals.
 fn shortened(amount: Amount) -> String {
     let beyond = amount.decimals.saturating_sub(2);
     Amount::new(amount.units / 10u128.pow(u32::from(beyond)), amount.decimals - beyond).to_string()
 }
 
-/// Some columns of the picture.
+/// One diagram, covering the stages `first..=last`.
 struct Strip<'a> {
     nodes: &'a [Node],
     stages: &'a [Stage<'a>],
@@ -155,7 +155,7 @@ impl<'a> Strip<'a> {
         svg
     }
 
-    /// What goes on from one column to the next: what stays, and then what the losers pass to the gainers, each in proportion.
+    /// Draws the bands between two columns: first the votes that stay, then the transfers, split in proportion to the gains.
     fn bands(&self, svg: &mut String, at: usize) {
         let (mut from, mut to) = (self.tops(at), self.tops(at + 1));
         let moved = |node: &Node| node.votes[at + 1] - node.votes[at];
@@ -230,7 +230,7 @@ impl<'a> Strip<'a> {
         }
     }
 
-    /// Names beside a column, none over another.
+    /// Draws the labels beside a column without overlaps.
     fn names(&self, svg: &mut String, at: usize, x: f64, class: &str) {
         let tops = self.tops(at);
         let middles = self.nodes.iter().zip(tops).filter(|(node, _)| node.votes[at] > 0.0);
@@ -255,7 +255,7 @@ impl<'a> Strip<'a> {
     }
 }
 
-/// A name that fits beside the picture.
+/// Shortens a name to fit its label.
 fn short(name: &str) -> String {
     if name.chars().count() <= 23 { name.to_owned() } else { name.chars().take(22).chain(['…']).collect() }
 }

@@ -1,4 +1,4 @@
-//! The report as a page: one file without scripts or anything from elsewhere, to read, to print and to sign.
+//! The report as a self-contained, printable HTML page without scripts.
 
 use std::fmt::Write as _;
 
@@ -10,25 +10,24 @@ use super::tabulate::Counted;
 use super::{command, words};
 use crate::text::harmless;
 
-/// Looks of the page.
 const STYLE: &str = include_str!("page.css");
-/// Nothing is loaded and nothing runs, whatever names stand in the file.
+/// The content security policy: no name in the ballot file can load or run anything.
 const POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'";
-/// Stages in one table: as many as a page takes across.
+/// Most stages in one table, to fit the width of a page.
 const STAGES_WIDE: usize = 4;
-/// Options in one table of comparisons.
+/// Most columns in one table of pairwise comparisons.
 const PAIRS_WIDE: usize = 14;
-/// Told apart by those who see few colours, too; from the eleventh on, shades of grey.
+/// Colours that colour-blind readers can distinguish. Further options are grey.
 const COLOURS: [&str; 10] =
     ["#3b6fb6", "#d9792b", "#3d9a6a", "#b8475f", "#7b5fb0", "#8a6d3b", "#c95fa8", "#2fa3b5", "#a3a02e", "#5d7f8f"];
 const GREYS: [&str; 3] = ["#76828d", "#98a2ab", "#b4bcc3"];
 
-/// The colour of the option in this place.
+/// Returns the colour of the option at this position in the result.
 pub(super) const fn colour(place: usize) -> &'static str {
     if place < COLOURS.len() { COLOURS[place] } else { GREYS[place % GREYS.len()] }
 }
 
-/// Text as it stands in HTML.
+/// Escapes text for HTML and SVG.
 pub(super) fn escape(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());
     for c in harmless(text).chars() {
@@ -69,7 +68,7 @@ pub(super) fn page(counted: &Counted) -> String {
     page
 }
 
-/// The figures that everyone looks for.
+/// Renders the key figures.
 fn figures(counted: &Counted) -> String {
     let mut figures = vec![("seats", counted.seats.to_string())];
     figures.extend(words::figures(counted.numbers));
@@ -84,7 +83,7 @@ fn standing(counted: &Counted, stages: &[Stage<'_>], option: u16) -> Option<Stan
     last.standing.get(usize::from(option)).copied()
 }
 
-/// Who is elected.
+/// Renders the list of winners.
 fn winners(counted: &Counted, stages: &[Stage<'_>]) -> String {
     let winners = counted.outcome.elected().enumerate().map(|(at, option)| {
         let place = counted.outcome.order.iter().position(|other| *other == option).unwrap_or(at);
@@ -105,7 +104,7 @@ fn winners(counted: &Counted, stages: &[Stage<'_>]) -> String {
     format!("<h2>Elected</h2>\n{body}{said}")
 }
 
-/// The options, best first, with bars.
+/// Renders the options, best first, with bars.
 fn result(counted: &Counted, stages: &[Stage<'_>]) -> String {
     let total = |option: u16| counted.outcome.totals.get(usize::from(option)).map_or(0.0, |total| float(*total));
     let first =
@@ -140,7 +139,7 @@ fn result(counted: &Counted, stages: &[Stage<'_>]) -> String {
     )
 }
 
-/// The count stage by stage: picture, words and figures.
+/// Renders the stages as a diagram, a list and tables.
 fn rounds(counted: &Counted, stages: &[Stage<'_>]) -> String {
     let mut text = String::new();
     if stages.len() > 1 && counted.numbers.valid() > 0 {
@@ -175,7 +174,7 @@ fn rounds(counted: &Counted, stages: &[Stage<'_>]) -> String {
     text
 }
 
-/// Meek: the share of each vote that the elected keep.
+/// Renders the share of each vote that the winners keep in Meek's method.
 fn kept(counted: &Counted) -> String {
     let Some(round) = counted.last_round().filter(|round| !round.keep.is_empty()) else { return String::new() };
     let shares = counted.outcome.elected().filter_map(|option| {
@@ -190,7 +189,7 @@ fn kept(counted: &Counted) -> String {
     }
 }
 
-/// Some stages of the sheet.
+/// Renders some stages as one table.
 fn sheet(counted: &Counted, stages: &[(usize, &Stage<'_>)]) -> String {
     let mut text = "<div class=\"scroll\"><table class=\"sheet\">\n<thead><tr><th>candidate</th>".to_owned();
     for (number, stage) in stages {
@@ -240,7 +239,7 @@ fn cells(text: &mut String, number: usize, cell: Cell, class: &str) {
     let _ = write!(text, "<td class=\"{class}\">{votes}</td>");
 }
 
-/// The seats of lists: where they went, and why.
+/// Renders the seats of lists, with the average that won each.
 fn seats(counted: &Counted) -> String {
     let rows: String = (1..)
         .zip(&counted.outcome.rounds)
@@ -301,7 +300,7 @@ fn hemicycle(counted: &Counted) -> String {
     )
 }
 
-/// Comparisons in pairs, warm where the one on the left loses.
+/// Renders the pairwise comparisons, with a warm colour where the row's option loses.
 fn pairs(counted: &Counted) -> String {
     let Some(pairs) = &counted.outcome.pairs else { return String::new() };
     let mut text = format!(
@@ -380,7 +379,7 @@ fn ties(counted: &Counted) -> String {
     format!("<h2>Ties</h2>\n{body}")
 }
 
-/// What it takes to get the same again, and who stands for it.
+/// Renders the instructions for repeating the count, and the lines for signatures.
 fn proof(counted: &Counted) -> String {
     let rows: String =
         words::heading(counted).iter().map(|(name, value)| format!("<dt>{name}</dt><dd>{}</dd>\n", escape(value))).collect();

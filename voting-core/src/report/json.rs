@@ -1,4 +1,4 @@
-//! The report for programs. docs/formats.md names every field; numbers of votes are strings of decimals.
+//! The report as JSON. docs/formats.md describes every field. Numbers of votes are decimal strings.
 
 use crate::count::{Amount, Outcome, QuorumOf, Ties, Verdict};
 use crate::tally::Decision;
@@ -34,7 +34,7 @@ struct Report<'a> {
     lots: Value,
     ties: Ties,
     decision: Decision,
-    /// What shares are parts of.
+    /// The number of votes that is 100 percent.
     #[serde(skip_serializing_if = "Option::is_none")]
     share_of: Option<String>,
     /// Names, in the order of election.
@@ -49,7 +49,7 @@ struct Report<'a> {
 
 #[derive(Serialize)]
 struct Ballots {
-    /// Their number, where the others are what they weigh.
+    /// Number of ballots, if they are weighted. The other fields are then weights.
     #[serde(skip_serializing_if = "Option::is_none")]
     heads: Option<String>,
     total: String,

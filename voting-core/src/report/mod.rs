@@ -1,4 +1,4 @@
-//! Files of ballots counted, and the reports of it. No server, no network, no trust.
+//! Counts ballot files offline and renders the result.
 //!
 //! ```text
 //!  file ──formats::ballots──▶ Source ──tabulate──▶ Counted ──text──▶ what a returning officer signs
@@ -31,14 +31,14 @@ pub use self::tabulate::Counted;
 use crate::Digest;
 use crate::formats::ballots::BallotFile;
 
-/// A file that can be counted.
+/// A parsed ballot file with its name and hash.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Source {
     /// Its name, without the directory.
     pub name: String,
     /// SHA-256 of its bytes, as `sha256sum` prints it.
     pub digest: Digest,
-    /// What it says.
+    /// Its parsed content.
     pub file: BallotFile,
 }
 
@@ -46,9 +46,9 @@ pub struct Source {
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[error("{what}")]
 pub struct CountError {
-    /// What is wrong.
+    /// The problem.
     pub what: String,
-    /// What to do.
+    /// The suggested remedy.
     pub next: String,
 }
 
@@ -61,27 +61,27 @@ impl CountError {
 }
 
 impl Counted {
-    /// The report as text, for terminals and paper.
+    /// Renders the report as plain text.
     #[must_use]
     pub fn text(&self) -> String {
         text::text(self)
     }
 
-    /// The report as a page: one file without scripts or anything from elsewhere.
+    /// Renders the report as a self-contained HTML page without scripts.
     #[must_use]
     pub fn page(&self) -> String {
         html::page(self)
     }
 
-    /// The report for programs; docs/formats.md names every field.
+    /// Renders the report as JSON. docs/formats.md describes every field.
     ///
     /// # Errors
-    /// [`CountError`] if a text in it cannot be written as JSON, which none is known to do.
+    /// [`CountError`] if serialization fails, which no known input causes.
     pub fn json(&self) -> Result<String> {
         json::json(self)
     }
 
-    /// The rounds in the JSON that RCTab writes, for programs that draw them.
+    /// Renders the rounds in RCTab's JSON format, for visualizers.
     ///
     /// # Errors
     /// [`CountError`] if the method has no such rounds.
@@ -89,13 +89,13 @@ impl Counted {
         rounds::rounds(self)
     }
 
-    /// Who is elected, in one line.
+    /// Returns the winners in one line.
     #[must_use]
     pub fn elected_line(&self) -> String {
         words::elected_line(self)
     }
 
-    /// The names of those who are elected, in the order of their election.
+    /// Returns the winners' names in order of election.
     #[must_use]
     pub fn elected(&self) -> Vec<&str> {
         self.outcome.elected().map(|option| self.name(option)).collect()

@@ -1,12 +1,12 @@
-//! Candidates by the names that people give on a command line.
+//! Looks up candidates by the names that a user gives.
 
 use super::{CountError, Result, Source};
 use crate::text::{distinct_part, tidied};
 
-/// Names listed where one is unknown.
+/// Most candidates listed in the error for an unknown name.
 const NAMES_SHOWN: usize = 20;
 
-/// The places of the file's withdrawn candidates and of those named.
+/// Returns the indices of the candidates that the file or `names` withdraws.
 pub(super) fn withdrawn(source: &Source, names: &[String]) -> Result<Vec<u16>> {
     let mut withdrawn = source.file.withdrawn.clone();
     for name in names {
@@ -21,7 +21,8 @@ pub(super) fn withdrawn(source: &Source, names: &[String]) -> Result<Vec<u16>> {
     Ok(withdrawn)
 }
 
-/// An order of everybody who stands. A text is a name, or several with commas between them; `of` is what has these candidates.
+/// Parses a tie order, which must name every standing candidate. Each text is a name or a comma-separated list. `of` names the
+/// file or contest in errors.
 pub(super) fn order(of: &str, candidates: &[String], texts: &[String], withdrawn: &[u16]) -> Result<Vec<u16>> {
     let (mut order, mut strange) = (Vec::new(), Vec::new());
     for text in texts {
@@ -52,7 +53,7 @@ pub(super) fn order(of: &str, candidates: &[String], texts: &[String], withdrawn
     Ok(order)
 }
 
-/// Who is called so, in whichever case.
+/// Finds a candidate by exact name, or else ignoring case.
 fn place(candidates: &[String], name: &str) -> Result<Option<u16>> {
     let alike = |name: &str| distinct_part(&tidied(name)).to_lowercase();
     let called = |is: &dyn Fn(&String) -> bool| {

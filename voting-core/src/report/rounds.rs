@@ -1,7 +1,7 @@
-//! The rounds of a count in the JSON that RCTab writes, which programs read that draw such counts.
+//! The rounds of a count in RCTab's JSON format, which visualizers read.
 //!
-//! There a round has the votes at its beginning, and what is done next: who is elected or eliminated, and where their votes go. Each of them is
-//! named once. So somebody whose surplus goes on later is elected there in the round before it does.
+//! A round in that format holds the votes at its start and the events that follow: elections, eliminations and their transfers. A
+//! candidate has at most one event, so a winner with a deferred surplus is reported as elected in the round before its transfer.
 
 use serde_json::{Map, Value, json};
 
@@ -62,7 +62,7 @@ fn is_out(stage: &Stage<'_>, option: u16) -> bool {
     matches!(stage.standing.get(usize::from(option)), Some(Standing::Excluded(_)))
 }
 
-/// What is done after a round, and where the votes go by it.
+/// Returns the events that follow a round, with their transfers.
 fn happened(counted: &Counted, stage: &Stage<'_>, later: &[Stage<'_>], told: &mut [bool]) -> Vec<Value> {
     let next = later.first();
     let step = next.map(|next| &next.round.step);
@@ -89,7 +89,7 @@ fn waits(later: &[Stage<'_>], option: u16) -> bool {
     later.iter().any(|stage| matches!(stage.round.step, Step::Surplus { option: other, .. } if other == option))
 }
 
-/// Who gains in a round, and by how much.
+/// Returns the votes that each recipient gains in a round.
 fn transfers(counted: &Counted, stage: &Stage<'_>) -> Map<String, Value> {
     let gained = |change: Option<Change>| match change {
         Some(Change::Gain(amount)) => Some(text(amount)),

@@ -1,44 +1,44 @@
-//! How a file of ballots is to be counted, as far as the file does not say it.
+//! The user's instructions for counting a ballot file.
 
 use crate::Digest;
 use crate::count::{Majority, Settings, Statute, Thresholds, Ties};
 use crate::election::CountMethodId;
 
-/// How a file is to be counted.
+/// Instructions for counting a ballot file. They override the file's own.
 #[derive(Debug, Clone)]
 pub struct Rules {
     /// The method.
     pub method: CountMethodId,
-    /// The statute that says what the settings leave open.
+    /// The statute that supplies the settings left unset.
     pub statute: Option<&'static Statute>,
-    /// What the method does otherwise than usual.
+    /// The method's settings.
     pub settings: Settings,
-    /// The order for ties by names, each in a text of its own or with commas between them; it goes before that of the settings.
+    /// The tie order by name. Each item is a name or a comma-separated list. Overrides `settings.tie_order`.
     pub tie_order: Vec<String>,
-    /// If not those of the file.
+    /// Number of seats; defaults to the file's.
     pub seats: Option<u16>,
     /// Names of candidates that withdrew, besides those of the file.
     pub withdrawn: Vec<String>,
-    /// What winners need beyond the most votes.
+    /// The required majority and turnout quorum.
     pub thresholds: Thresholds,
-    /// If not what suits the candidates.
+    /// The rule for ties; defaults to [`CountMethodId::usual_ties`].
     pub ties: Option<Ties>,
-    /// Voters entitled.
+    /// Number of eligible voters.
     pub roll: Option<u64>,
-    /// Whether a line is one ballot, and its number what that weighs.
+    /// Whether each line is one ballot and its number is a weight, not a multiplicity.
     pub is_weighted: bool,
-    /// What the votes of the whole roll weigh together.
+    /// The total weight of the roll.
     pub roll_weight: Option<u64>,
-    /// If not the highest score in the file.
+    /// The highest score allowed; defaults to the highest in the file.
     pub max_score: Option<u16>,
-    /// What lots are drawn from.
+    /// The seed of the lots.
     pub seed: Seed,
-    /// Title of the report, if not the file's own.
+    /// The report's title; defaults to the file's.
     pub title: Option<String>,
 }
 
 impl Rules {
-    /// The usual rules of a method.
+    /// Returns the default rules for a method.
     #[must_use]
     pub fn of(method: CountMethodId) -> Self {
         Self {
@@ -60,19 +60,19 @@ impl Rules {
     }
 }
 
-/// What the lots are drawn from.
+/// The source of the seed for lots.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Seed {
     /// The hash of the file.
     File,
     /// 32 bytes.
     Given(Digest),
-    /// Words, hashed.
+    /// The hash of a text.
     Words(String),
 }
 
 impl Seed {
-    /// What a person gives as a seed: 64 hexadecimal digits, or any words.
+    /// Parses 64 hexadecimal digits as bytes, and takes anything else as text.
     #[must_use]
     pub fn parse(text: &str) -> Self {
         text.to_lowercase().parse().map_or_else(|_| Self::Words(text.to_owned()), Self::Given)

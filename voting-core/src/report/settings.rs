@@ -1,4 +1,4 @@
-//! The settings that a file is counted by, from whoever says something: the command, a statute, the file; and how reports tell them.
+//! Merges the settings of a count from the user, the statute and the file, in that order of precedence.
 
 use serde_json::{Map, Value};
 
@@ -9,10 +9,10 @@ use crate::count::{EarlierStages, Lot, Overvote, Setting, Settings, SettingsErro
 use crate::election::CountMethodId;
 
 impl Rules {
-    /// What the method does otherwise than usual, as far as somebody says it: what is set goes before the statute.
+    /// Returns the explicit settings, completed by the statute's.
     ///
     /// # Errors
-    /// [`CountError`] if the method cannot be counted by it.
+    /// [`CountError`] if the method does not support them.
     pub fn settings(&self) -> Result<Settings> {
         let statute = self.statute.map(Statute::settings).unwrap_or_default();
         let settings = self.settings.clone().or(&statute);
@@ -20,17 +20,17 @@ impl Rules {
         Ok(settings)
     }
 
-    /// The order for ties, if it was given by names; `of` is what has these candidates.
+    /// Resolves the names of the tie order to indices in `candidates`. `of` names the file or contest in errors.
     ///
     /// # Errors
-    /// [`CountError`] if it does not name everybody who stands, each once.
+    /// [`CountError`] if the order does not name every standing candidate exactly once.
     pub fn named_order(&self, of: &str, candidates: &[String], withdrawn: &[u16]) -> Result<Vec<u16>> {
         order(of, candidates, &self.tie_order, withdrawn)
     }
 }
 
 impl Source {
-    /// What the file is counted by, and what its ties lead to: what somebody says goes before the statute, and that before the file.
+    /// Returns the effective settings and rule for ties. Explicit settings override the statute, which overrides the file.
     ///
     /// # Errors
     /// [`CountError`] if the rules do not fit the file.
@@ -39,7 +39,7 @@ impl Source {
     }
 }
 
-/// See [`Source::settings`]; the lot completes an order of the file that leaves somebody out.
+/// See [`Source::settings`]. The lot completes a partial tie order from the file.
 pub(super) fn settle(source: &Source, rules: &Rules, withdrawn: &[u16], lot: Lot) -> Result<(Settings, Ties)> {
     let (method, candidates) = (rules.method, &source.file.candidates);
     let mut settings = rules.settings()?;
@@ -82,7 +82,7 @@ fn ties(rules: &Rules, has_order: bool, candidates: &[String]) -> Result<Ties> {
     }
 }
 
-/// What is wrong with settings, and what else can be said.
+/// Adds a remedy to a settings error.
 fn explain(error: &SettingsError, rules: &Rules) -> CountError {
     match error {
         SettingsError::Meaningless { setting, method } => {
@@ -112,19 +112,19 @@ fn values(settings: &Settings) -> impl Iterator<Item = (Setting, String)> {
     values.into_iter().filter_map(|(setting, value)| Some((setting, value?)))
 }
 
-/// An order for ties as on a command line: in one, unless a name has a comma.
+/// Formats the tie order as one comma-separated argument, or one per name if a name contains a comma.
 fn order_words<'a>(settings: &Settings, name: impl Fn(u16) -> &'a str) -> Vec<String> {
     let names: Vec<_> = settings.tie_order.iter().map(|option| name(*option).to_owned()).collect();
     if names.len() < 2 || names.iter().any(|name| name.contains(',')) { names } else { vec![names.join(",")] }
 }
 
-/// The options of a command line that say the same again.
+/// Returns the command-line options that reproduce `settings`.
 pub(super) fn options<'a>(settings: &Settings, name: impl Fn(u16) -> &'a str) -> Vec<(&'static str, String)> {
     let order = order_words(settings, name).into_iter().map(|names| (Setting::TieOrder, names));
     values(settings).chain(order).map(|(setting, value)| (setting.name(), value)).collect()
 }
 
-/// For programs: names with underscores, and the order for ties as a list of names.
+/// Returns the settings with snake-case keys, and the tie order as a list of names.
 pub(super) fn json(counted: &Counted) -> Map<String, Value> {
     let key = |setting: Setting| setting.name().replace('-', "_");
     let mut said: Map<String, Value> =
@@ -136,7 +136,7 @@ pub(super) fn json(counted: &Counted) -> Map<String, Value> {
     said
 }
 
-/// What heads a report: the statute, and what is set.
+/// Returns the heading's rows for the statute and the settings.
 pub(super) fn heading(counted: &Counted) -> Vec<(&'static str, String)> {
     let Settings { overvote, skipped_ranks, unranked, earlier_stages, tie_order } = &counted.settings;
     let mut rows = Vec::new();

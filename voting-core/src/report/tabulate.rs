@@ -1,4 +1,4 @@
-//! Counts the ballots of a file by a method, with nothing taken from the outside but the seed for lots.
+//! Counts the ballots of a file. The outcome depends only on the file, the rules and the seed.
 
 use crate::Digest;
 use crate::count::{
@@ -16,15 +16,15 @@ use super::{CountError, Result, Rules, Seed, Source};
 use crate::formats::ballots::{Ballots, Format, Setting};
 use crate::text::count;
 
-/// What went into a count: numbers of ballots, or what they weigh if they are weighted.
+/// The ballot totals of a count: numbers of ballots, or weights if the ballots are weighted.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(super) struct Numbers {
-    /// How many ballots there are, if they are weighted.
+    /// Number of ballots, if they are weighted.
     pub(super) heads: Option<u64>,
     pub(super) ballots: u64,
-    /// Those that name nobody who can be elected.
+    /// Ballots that name no standing candidate.
     pub(super) blank: u64,
-    /// Those of which it is not clear whom they name first, or that score higher than is allowed.
+    /// Ballots with an ambiguous first preference or too high a score.
     pub(super) invalid: u64,
 }
 
@@ -34,12 +34,12 @@ impl Numbers {
     }
 }
 
-/// A count, and all that it takes to repeat it.
+/// The count of a ballot file, with everything needed to repeat it.
 #[derive(Debug)]
 pub struct Counted {
     pub(super) title: String,
     pub(super) file: File,
-    /// How the file was read, as far as somebody had to say so.
+    /// The options that the user gave for reading the file.
     pub(super) said: Vec<(Setting, String)>,
     pub(super) method: CountMethodId,
     pub(super) statute: Option<&'static Statute>,
@@ -48,15 +48,15 @@ pub struct Counted {
     pub(super) names: Vec<String>,
     pub(super) withdrawn: Vec<u16>,
     pub(super) numbers: Numbers,
-    /// Where options are scored.
+    /// Set if options are scored.
     pub(super) max_score: Option<u16>,
     pub(super) thresholds: Thresholds,
     pub(super) roll: Option<u64>,
     pub(super) roll_weight: Option<u64>,
-    /// What shares are parts of, where candidates have shares.
+    /// The number of votes that is 100 percent, if the report shows shares.
     pub(super) base: Option<u128>,
     pub(super) seed: Seed,
-    /// What the lots were drawn from in the end.
+    /// The resolved seed of the lots.
     pub(super) lots: Digest,
     pub(super) outcome: Outcome,
     pub(super) verdict: Option<Verdict>,
@@ -166,13 +166,13 @@ impl Counted {
         self.outcome.seats.get(usize::from(option)).copied().unwrap_or(0)
     }
 
-    /// What part an option has of what the rule goes by.
+    /// Returns an option's share of the votes in percent.
     pub(super) fn share(&self, option: u16) -> Option<String> {
         let votes = self.outcome.totals.get(usize::from(option)).filter(|_| !self.withdrawn.contains(&option))?;
         self.base.map(|base| share(votes.units, base))
     }
 
-    /// What came of it.
+    /// Returns whether there is a winner, or why there is none.
     pub(super) fn decision(&self) -> Decision {
         let most = match count_method(self.method) {
             Method::Ranked(_) => self.numbers.valid().into(),
@@ -181,7 +181,7 @@ impl Counted {
         Decision::of(self.outcome.elected().next().is_some(), self.verdict, most)
     }
 
-    /// Whether the rounds are those of votes that move from option to option.
+    /// Whether the rounds transfer votes between options.
     pub(super) fn has_transfers(&self) -> bool {
         !self.outcome.rounds.is_empty() && !self.method.is_of_lists()
     }
@@ -200,7 +200,7 @@ fn title(source: &Source) -> String {
     source.file.title.clone()
 }
 
-/// How many there are, if the method takes so many.
+/// Returns the number of options, after checking it against the method's limit.
 fn options(source: &Source, method: CountMethodId) -> Result<u16> {
     let (options, ranked) = (source.file.candidates.len(), matches!(count_method(method), Method::Ranked(_)));
     if ranked && options > MAX_RANKED_OPTIONS {
@@ -282,7 +282,7 @@ fn check_roll_weight(is_needed: bool, stated: Option<u64>, cast: u64) -> Result<
     }
 }
 
-/// The rankings as a rule reads them, if there are not too many.
+/// Turns an overflow of the profile into an error.
 fn fitting(read: Option<Profile>) -> Result<Profile> {
     read.ok_or_else(|| CountError::new("there are more preferences than can be counted", "count a part of the file"))
 }
@@ -291,7 +291,7 @@ const fn numbers(profile: &Profile) -> Numbers {
     Numbers { heads: None, ballots: profile.weight, blank: profile.blank, invalid: profile.overvotes }
 }
 
-/// Rankings as marks: of the first preference, or of everyone named where voters approve of several.
+/// Sums rankings as marks: the first preference, or every named option for approval.
 fn marks(method: CountMethodId, options: u16, withdrawn: &[u16], ballots: &[BltBallot]) -> Result<(Numbers, Sums)> {
     let approval = method == CountMethodId::Approval;
     let equals = if approval { Equals::Keep } else { Equals::End };
@@ -315,7 +315,7 @@ fn scores(options: u16, withdrawn: &[u16], highest: u16, ballots: &[ScoreBallot]
     let standing: Vec<u16> = (0..options).filter(|option| !withdrawn.contains(option)).collect();
     let (mut numbers, mut sums) = (Numbers::default(), vec![0u64; usize::from(options)]);
     for ScoreBallot { count, scores } in ballots {
-        numbers.ballots += count; // the reader has seen that they fit
+        numbers.ballots += count; // the reader has checked for overflow
         let mut counted = scores.iter().filter(|(option, _)| !withdrawn.contains(option)).peekable();
         if scores.iter().any(|(_, score)| *score > highest) {
             numbers.invalid += count;

@@ -1,4 +1,4 @@
-//! The report as text, for terminals and paper: columns of figures that a returning officer signs.
+//! The report as plain text, for a terminal or for a returning officer to print and sign.
 
 use crate::count::Step;
 use crate::formats::sheet::{Cell, Stage, Standing, stages};
@@ -7,9 +7,9 @@ use super::columns::{fields, grid, table};
 use super::tabulate::Counted;
 use super::{command, words};
 
-/// Stages in one table: more would be wider than a page across.
+/// Most stages in one table, to fit the width of a page.
 const STAGES_WIDE: usize = 3;
-/// Options in one table of comparisons.
+/// Most columns in one table of pairwise comparisons.
 const PAIRS_WIDE: usize = 12;
 
 pub(super) fn text(counted: &Counted) -> String {
@@ -77,7 +77,7 @@ fn result(counted: &Counted, standing: Option<&[Standing]>) -> String {
     text
 }
 
-/// What was done, stage by stage.
+/// Describes each stage in one line.
 fn steps(counted: &Counted) -> String {
     let varies = words::fixed_quota(counted).is_none();
     let mut text = String::new();
@@ -162,7 +162,7 @@ fn seats(counted: &Counted) -> String {
     table(["seat", "list", "votes", "divided by", "average"], rows)
 }
 
-/// How options fare against each other.
+/// Renders the pairwise comparisons.
 fn pairs(counted: &Counted) -> String {
     let Some(pairs) = &counted.outcome.pairs else { return String::new() };
     let mut text = matrix(counted, "Ballots that prefer the one on the left to the one above:", &pairs.preferences);

@@ -1,4 +1,4 @@
-//! What happened in a count, in words: the same on paper, on a page and on a terminal.
+//! Labels and sentences that the text and HTML reports share.
 
 use crate::count::{Amount, Majority, QuorumOf, Step, Tie, TieBreak, TiePurpose, asks_a_question};
 use crate::election::CountMethodId;
@@ -9,22 +9,22 @@ use super::tabulate::{Counted, Numbers};
 use super::{Seed, settings};
 use crate::text::count;
 
-/// What is needed to be elected is called a quota, or where one is elected a majority.
+/// Returns the name of the winning threshold: "majority" for a single-seat method, otherwise "quota".
 pub(super) const fn quota(method: CountMethodId) -> &'static str {
     if method.fills_one_seat() { "majority" } else { "quota" }
 }
 
-/// Whom voters choose from.
+/// Returns the plural noun for the options.
 pub(super) const fn options(method: CountMethodId) -> &'static str {
     if method.is_of_lists() { "lists" } else { "candidates" }
 }
 
-/// One of them.
+/// Returns the singular noun for an option.
 pub(super) const fn option(method: CountMethodId) -> &'static str {
     if method.is_of_lists() { "list" } else { "candidate" }
 }
 
-/// What heads a report.
+/// Returns the rows of a report's heading.
 pub(super) fn heading(counted: &Counted) -> Vec<(&'static str, String)> {
     let Counted { file, numbers, .. } = counted;
     let standing = counted.names.len() - counted.withdrawn.len();
@@ -61,7 +61,7 @@ pub(super) fn heading(counted: &Counted) -> Vec<(&'static str, String)> {
     rows
 }
 
-/// What went into the count. Where ballots are weighted, all but their number is what they weigh, and says so.
+/// Returns the rows of ballot totals. The labels show which totals are weights.
 pub(super) fn figures(numbers: Numbers) -> Vec<(&'static str, String)> {
     let Numbers { heads, ballots, blank, invalid } = numbers;
     let [mut rows, weights] = match heads {
@@ -75,7 +75,7 @@ pub(super) fn figures(numbers: Numbers) -> Vec<(&'static str, String)> {
     rows.into_iter().map(|(name, number)| (name, number.to_string())).collect()
 }
 
-/// How many ballots were counted, and what they weigh if they are weighted.
+/// Describes the number of ballots, and their weight if they are weighted.
 pub(super) fn cast(numbers: Numbers) -> String {
     match numbers.heads {
         None => count(numbers.ballots, "ballot", "ballots"),
@@ -83,7 +83,7 @@ pub(super) fn cast(numbers: Numbers) -> String {
     }
 }
 
-/// That nobody is elected or a motion has failed, and why, if so.
+/// Explains why nobody is elected or the motion failed. Returns `None` if there is a winner.
 pub(super) fn nobody(counted: &Counted) -> Option<String> {
     let decision = counted.decision();
     let why = match decision {
@@ -112,7 +112,7 @@ pub(super) fn names(counted: &Counted, options: &[u16]) -> String {
     options.iter().map(|option| counted.name(*option)).collect::<Vec<_>>().join(", ")
 }
 
-/// Who is elected, in one line.
+/// Returns the winners in one line.
 pub(super) fn elected_line(counted: &Counted) -> String {
     let won = |option: u16| match counted.won(option) {
         seats if counted.method.is_of_lists() => format!("{} ({})", counted.name(option), count(seats, "seat", "seats")),
@@ -122,7 +122,7 @@ pub(super) fn elected_line(counted: &Counted) -> String {
     if elected.is_empty() { "nobody is elected".to_owned() } else { format!("elected: {}", elected.join(", ")) }
 }
 
-/// What was done in a round.
+/// Describes the step of a round.
 pub(super) fn step(counted: &Counted, step: &Step) -> String {
     match step {
         Step::First => "First preferences".to_owned(),
@@ -135,7 +135,7 @@ pub(super) fn step(counted: &Counted, step: &Step) -> String {
     }
 }
 
-/// The same in one or two words, over a column.
+/// Returns a step's column heading.
 pub(super) const fn step_short(step: &Step) -> &'static str {
     match step {
         Step::First => "first preferences",
@@ -147,7 +147,7 @@ pub(super) const fn step_short(step: &Step) -> &'static str {
     }
 }
 
-/// A tie, and how it was decided.
+/// Describes a tie and how it was broken.
 pub(super) fn tie(counted: &Counted, tie: &Tie) -> String {
     let place = match (counted.has_transfers(), counted.method.is_of_lists()) {
         (true, _) => format!("Stage {}: ", tie.round + 1),
@@ -171,7 +171,7 @@ pub(super) fn tie(counted: &Counted, tie: &Tie) -> String {
     format!("{place}{tied} were tied {what}; {picked} {} picked {by}.", if tie.picked.len() == 1 { "was" } else { "were" })
 }
 
-/// What an option has in the end; nothing where it was excluded.
+/// Formats an option's final total: a dash if it was excluded, nothing if it withdrew.
 pub(super) fn decided(counted: &Counted, option: u16, standing: Option<Standing>) -> String {
     match counted.outcome.totals.get(usize::from(option)) {
         Some(total) if total.units == 0 && matches!(standing, Some(Standing::Excluded(_))) => "–".to_owned(),
@@ -180,7 +180,7 @@ pub(super) fn decided(counted: &Counted, option: u16, standing: Option<Standing>
     }
 }
 
-/// What became of an option.
+/// Returns an option's final status, such as "elected, stage 3".
 pub(super) fn fate(counted: &Counted, option: u16, standing: Option<Standing>) -> String {
     if counted.withdrawn.contains(&option) {
         return "withdrawn".to_owned();
@@ -194,7 +194,7 @@ pub(super) fn fate(counted: &Counted, option: u16, standing: Option<Standing>) -
     }
 }
 
-/// Whether what was demanded beyond the most votes was reached, a sentence each.
+/// Describes the quorum and the majority, in one sentence each.
 pub(super) fn verdict(counted: &Counted) -> Vec<String> {
     let Some(verdict) = counted.verdict else { return Vec::new() };
     let mut said = Vec::new();
@@ -225,7 +225,7 @@ pub(super) fn verdict(counted: &Counted) -> Vec<String> {
     said
 }
 
-/// What votes are divided by, to so many decimals; cut off.
+/// Formats `votes / divisor`, truncated to three decimals.
 pub(super) fn quotient(votes: u64, divisor: u64) -> String {
     let thousandths = u128::from(votes) * 1_000 / u128::from(divisor.max(1));
     Amount::new(thousandths, 3).to_string()

@@ -1,5 +1,6 @@
-//! What a sealed [`Ballot`] says in a contest, as it travels. [`seal`](super::seal) makes it, [`verify`](super::verify) judges
-//! it. Everything else of a ballot is as in an open election, but for its context, which is made of H_E.
+//! Access to the ciphertexts of a sealed [`Ballot`], and detection of reused ones.
+//!
+//! A sealed ballot differs from an open one only in its selections and in its context, which is derived from H_E.
 
 use std::collections::BTreeSet;
 
@@ -11,12 +12,12 @@ use super::refusal::BallotRefusal;
 use crate::ballot::{Ballot, Selection};
 use crate::records::{Disk, Records};
 
-/// Largest sealed ballot in canonical bytes, without the signature: an entry of a ledger holds it, also when it is opened by a
+/// Largest sealed ballot in canonical bytes, without the signature. It must fit a ledger entry even with the opening of a
 /// challenge.
 pub const MAX_SEALED_BALLOT_BYTES: usize = 54 * 1024;
 /// Bytes of a [`Branch`].
 pub(super) const BRANCH_BYTES: usize = 128;
-/// Bytes of a ballot beside its contests.
+/// Bytes of a ballot without its selections.
 pub(super) const FRAME_BYTES: usize = 16 + 32 + 32 + 4 + 4;
 
 /// An ElGamal ciphertext of m: α = rG, β = mG + rK.
@@ -59,22 +60,22 @@ pub struct RangeProof {
 pub struct SealedOption {
     /// The value, encrypted.
     pub ciphertext: Ciphertext,
-    /// That it is in the option's range.
+    /// Proof that the value is in the option's range.
     pub range: RangeProof,
 }
 
-/// What a voter says in one contest, sealed.
+/// A voter's encrypted choice in one contest.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, PartialOrd, Ord, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SealedSelection {
     /// The options in order, then blank where it is allowed.
     pub options: Vec<SealedOption>,
-    /// That the weighted sum is within the contest's limit; none where the contest has none to prove.
+    /// Proof that the weighted sum is within the contest's limit; `None` if the ranges imply it.
     pub limit: Option<RangeProof>,
 }
 
 impl SealedSelection {
-    /// Its proofs: the options', then the limit's.
+    /// Returns the options' proofs, then the limit's.
     pub(super) fn proofs(&self) -> impl Iterator<Item = &RangeProof> {
         self.options.iter().map(|option| &option.range).chain(&self.limit)
     }
@@ -93,7 +94,7 @@ pub(super) fn sealed_selections(ballot: &Ballot) -> Result<Vec<&SealedSelection>
     Ok(selections)
 }
 
-/// Every ciphertext of a ballot, contest by contest; none of what is not sealed.
+/// Returns the ciphertexts of a ballot in contest order, skipping open selections.
 pub(crate) fn ciphertexts(ballot: &Ballot) -> impl Iterator<Item = &Ciphertext> {
     let sealed = ballot.selections.iter().filter_map(|selection| match selection {
         Selection::Sealed(sealed) => Some(sealed),
@@ -102,15 +103,15 @@ pub(crate) fn ciphertexts(ballot: &Ballot) -> impl Iterator<Item = &Ciphertext> 
     sealed.flat_map(|sealed| &sealed.options).map(|option| &option.ciphertext)
 }
 
-/// Ciphertexts that were on a board before, or were opened by a challenge: none may come again, whoever sends it.
+/// The ciphertexts that are on a board or were opened by a challenge. No voter may submit one of them again.
 ///
-/// Told by α alone: two ciphertexts with the same randomness belong together, whatever their β. Of α half is kept: a board of
-/// 2⁴⁰ ciphertexts has two that agree in it with a probability below 2⁻⁴⁷. Cloning is O(1).
+/// Only α is compared: two ciphertexts with the same randomness are related, whatever their β. The set stores half of α; among
+/// 2⁴⁰ ciphertexts a collision has a probability below 2⁻⁴⁷. Cloning is O(1).
 #[derive(Debug, Clone, Default)]
 pub struct SeenCiphertexts(Records<[u8; 16], ()>);
 
 impl SeenCiphertexts {
-    /// Takes the ciphertexts of a ballot, all of them or, if one has been seen or stands twice on the ballot, none.
+    /// Inserts all ciphertexts of a ballot, or none if one was seen before or occurs twice on the ballot.
     ///
     /// # Errors
     /// The first α seen before.
@@ -128,7 +129,7 @@ impl SeenCiphertexts {
         self.0.settle(disk);
     }
 
-    /// The first α of a ballot that was seen before, or that stands on it twice.
+    /// Returns the first α of a ballot that was seen before or occurs twice on it.
     #[must_use]
     pub fn find(&self, ballot: &Ballot) -> Option<Point> {
         let mut own = BTreeSet::new();

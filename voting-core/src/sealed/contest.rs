@@ -1,4 +1,4 @@
-//! What is encrypted in a contest, and what is proved about it.
+//! The ciphertexts and proofs that a sealed contest requires.
 //!
 //! A contest of n options becomes n ciphertexts, and one more for blank where that is allowed. Option i holds m_i ∈ {0..R}
 //! (withdrawn: {0..0}); blank holds b ∈ {0, 1}. The *limit* is a proof about one weighted sum:
@@ -19,7 +19,7 @@ use super::ballot::{BRANCH_BYTES, MAX_SEALED_BALLOT_BYTES};
 use crate::ballot::{Selection, SelectionError};
 use crate::election::{BallotForm, Contest, MAX_CONTESTS, MAX_OPTIONS, MAX_SCORE};
 
-/// Values that a limit may take: bounds the work of one proof.
+/// Most values that a limit may span. Bounds the work of one proof.
 pub const MAX_LIMIT_VALUES: u32 = 1_001;
 
 /// The rules of one contest of a sealed election.
@@ -50,7 +50,7 @@ pub enum UnsealableContest {
     /// The limit spans too many values.
     #[error("the limit of a sealed contest spans {actual} values, at most {MAX_LIMIT_VALUES} can be proved")]
     LimitValues {
-        /// Values between the fewest and the most.
+        /// Number of values that it spans.
         actual: u32,
     },
     /// Its ballots would be too large.
@@ -62,16 +62,16 @@ pub enum UnsealableContest {
     /// No contests, or too many.
     #[error("a sealed ballot has 1 to {MAX_CONTESTS} contests, not {actual}")]
     Contests {
-        /// How many there are.
+        /// Number of contests.
         actual: usize,
     },
 }
 
 impl SealedContest {
-    /// A contest where options are marked: at least `min`, at most `max` of them. Plurality, approval and lists.
+    /// Creates a contest in which a ballot marks `min` to `max` options: plurality, approval and lists.
     ///
     /// # Errors
-    /// [`UnsealableContest`] when that makes no sense or takes too large a proof.
+    /// [`UnsealableContest`] if the limits are invalid or need too large a proof.
     pub fn marks(options: u16, min: u16, max: u16, allow_blank: bool) -> Result<Self, UnsealableContest> {
         let withdrawn = Vec::new();
         let (min, max, form) = (min.into(), max.into(), BallotForm::Marks);
@@ -87,10 +87,10 @@ impl SealedContest {
         Self { options, max_value: max_score, min: 0, max, allow_blank, withdrawn: Vec::new(), form }.checked()
     }
 
-    /// How a contest of a definition is sealed.
+    /// Returns the sealed form of a contest.
     ///
     /// # Errors
-    /// [`UnsealableContest`] where it cannot be.
+    /// [`UnsealableContest`] if it cannot be sealed.
     pub fn of(contest: &Contest) -> Result<Self, UnsealableContest> {
         let options = u16::try_from(contest.options.len()).map_err(|_| UnsealableContest::Bounds)?;
         let sealed = match contest.method.form() {
@@ -102,10 +102,10 @@ impl SealedContest {
         sealed.without(contest.withdrawn.clone())
     }
 
-    /// The same contest with options that can no longer be elected, by place, ascending.
+    /// Sets the withdrawn options, by ascending index.
     ///
     /// # Errors
-    /// [`UnsealableContest::Bounds`] if there are no such options.
+    /// [`UnsealableContest::Bounds`] if an index is out of range or out of order.
     pub fn without(mut self, withdrawn: Vec<u16>) -> Result<Self, UnsealableContest> {
         let ascending = withdrawn.windows(2).all(|pair| pair[0] < pair[1]);
         if !ascending || withdrawn.last().is_some_and(|last| *last >= self.options) {
@@ -129,25 +129,25 @@ impl SealedContest {
         }
     }
 
-    /// Options, blank not among them.
+    /// Number of options, excluding blank.
     #[must_use]
     pub const fn options(&self) -> u16 {
         self.options
     }
 
-    /// Ciphertexts of a ballot in this contest: one per option, then blank where it is allowed.
+    /// Number of ciphertexts on a ballot: one per option, and one for blank if that is allowed.
     #[must_use]
     pub const fn ciphertexts(&self) -> usize {
         self.options as usize + self.allow_blank as usize
     }
 
-    /// Whether the ciphertext at this place is that of blank.
+    /// Whether the ciphertext at this index is the one for blank.
     #[must_use]
     pub const fn is_blank(&self, option: usize) -> bool {
         self.allow_blank && option == self.options as usize
     }
 
-    /// Highest value of the ciphertext at this place.
+    /// Returns the highest plaintext of the ciphertext at this index.
     #[must_use]
     pub fn max_value(&self, option: usize) -> u16 {
         match option {
@@ -157,20 +157,20 @@ impl SealedContest {
         }
     }
 
-    /// What the ciphertext at this place counts for in the limit.
+    /// Returns the weight of the ciphertext at this index in the limit's sum.
     #[must_use]
     pub const fn limit_weight(&self, option: usize) -> u32 {
         if self.is_blank(option) { self.max } else { 1 }
     }
 
-    /// What the weighted sum is proved to be in; `None` where the options' ranges imply it.
+    /// Returns the range in which the weighted sum is proved to lie; `None` if the options' ranges imply it.
     #[must_use]
     pub fn limit(&self) -> Option<RangeInclusive<u32>> {
         let most = u32::from(self.options) * u32::from(self.max_value);
         (self.allow_blank || self.min > 0 || self.max < most).then_some(self.min..=self.max)
     }
 
-    /// Canonical bytes of a ballot's part for this contest.
+    /// Returns the length of a sealed selection in canonical bytes.
     pub(super) fn bytes(&self) -> usize {
         let proof = |values: u32| 4 + values as usize * BRANCH_BYTES;
         let options = (0..self.ciphertexts()).map(|option| 64 + proof(u32::from(self.max_value(option)) + 1));
@@ -218,7 +218,7 @@ impl SealedContest {
         Ok(values)
     }
 
-    /// The selection that values stand for: the other direction of sealing, for opened ballots.
+    /// The inverse of [`SealedContest::values`], for opened ballots.
     pub(super) fn selection(&self, values: &[u16]) -> Selection {
         if self.allow_blank && values.last() == Some(&1) {
             return Selection::Blank;

@@ -1,20 +1,20 @@
-//! What one ballot changes in a running tally. Constant time, but for the length of the ballot.
+//! Adds one ballot to a tally or removes it. The cost depends on the ballot, not on the number of ballots.
 
 use super::{ContestTally, TallyError};
 use crate::ballot::Selection;
 use crate::election::{BallotForm, Contest};
 
-/// What a selection contributes to.
+/// How a selection is tallied.
 enum Kind {
-    /// To nobody, on purpose.
+    /// Deliberately left blank.
     Blank,
-    /// To nobody, because it says too much.
+    /// Exceeds a limit, and counts for nobody.
     Overvote,
-    /// To options; `under` if it says less than it may.
+    /// Counts for options. `under` is set if it names fewer than it may.
     Counted { under: bool },
 }
 
-/// Sums that a selection changes, and by how much a ballot of weight 1 does.
+/// The change to a tally by a ballot of weight 1.
 struct Effect<'a> {
     kind: Kind,
     /// Per option named, ascending.

@@ -1,4 +1,4 @@
-//! What a method makes of the tally of a contest.
+//! Runs a count method on a contest's tally.
 
 use super::ContestTally;
 pub use crate::count::Method;
@@ -12,13 +12,13 @@ pub const fn count_method(id: CountMethodId) -> Method {
 }
 
 impl Method {
-    /// Counts what a contest's tally holds. Of the roll only the number of voters is known: [`Method::count_for`] goes by its weight as well.
+    /// Like [`Method::count_for`], for a roll of `roll` voters whose total weight is unknown.
     #[must_use]
     pub fn count(self, contest: &Contest, tally: &ContestTally, lot: Lot, roll: u64) -> (Outcome, Option<Verdict>) {
         self.count_for(Roll { voters: roll, weight: None }, contest, tally, lot)
     }
 
-    /// Counts what a contest's tally holds, for those who may vote.
+    /// Counts a tally, then applies the contest's rule for ties and its thresholds.
     #[must_use]
     pub fn count_for(self, roll: Roll, contest: &Contest, tally: &ContestTally, lot: Lot) -> (Outcome, Option<Verdict>) {
         let (ties, settings) = (contest.thresholds.ties(), contest.settings());
@@ -44,14 +44,14 @@ impl Method {
     }
 }
 
-/// Weight of the ballots that say nothing once the withdrawn are struck out. Only sums are known of marks and scores: they tell it where a
-/// ballot has one mark. Where it has several, those who named nobody else still count among the valid ballots.
+/// Returns the weight of the ballots that name only withdrawn options. The sums reveal it only if a ballot has one mark.
+/// Otherwise this is 0, and such ballots remain valid.
 pub(super) fn emptied(contest: &Contest, votes: impl Fn(u16) -> Option<u64>) -> u64 {
     let has_one_mark = contest.method.form() == BallotForm::Marks && contest.max == 1;
     contest.withdrawn.iter().filter(|_| has_one_mark).filter_map(|gone| votes(*gone)).sum()
 }
 
-/// What the marks or scores of a contest add up to, without those for who has withdrawn.
+/// Returns the sums of a contest's marks or scores, with 0 for withdrawn options.
 fn sums(contest: &Contest, tally: &ContestTally) -> Sums {
     let highest = if contest.max_score == 0 { 1 } else { contest.max_score };
     let mut options = tally.options.clone();

@@ -1,4 +1,4 @@
-//! The running count that consensus keeps, and the report that it certifies.
+//! The running tally of the recorded ballots, and the report that the authorities certify.
 //!
 //! A running tally is a fold over finalized ballots: constant time per ballot, reversible where a ballot may
 //! be replaced, and mergeable across partitions. The final [`ContestReport`] is a pure function of
@@ -34,7 +34,7 @@ pub enum TallyError {
     /// A sum of weights above 2^64 − 1.
     #[error("the tally would exceed 2^64 − 1")]
     Overflow,
-    /// A ballot taken back that is not in the tally.
+    /// The ballot to remove is not in the tally.
     #[error("the ballot taken back was never counted")]
     NotCounted,
     /// Tallies of different contests, or a selection that this contest cannot have accepted.
@@ -42,7 +42,7 @@ pub enum TallyError {
     Mismatch,
 }
 
-/// The running count of one contest. Sums of weights, unless said otherwise.
+/// The running tally of one contest. Fields are sums of weights unless noted.
 #[derive(Debug, Clone, Default, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
 pub struct ContestTally {
     /// Per option, in the order of the contest: ballots that mark it, the weighted scores it was given, or ballots
@@ -59,18 +59,18 @@ pub struct ContestTally {
     /// Ballots that mark more options than they may, or score higher, which then count for none. The ledger refuses
     /// such ballots; they come from files of paper ballots.
     pub overvotes: u64,
-    /// Where options are ranked: the rankings.
+    /// The rankings, in a ranked contest.
     pub rankings: Rankings,
 }
 
 impl ContestTally {
-    /// Nothing counted yet.
+    /// Creates an empty tally.
     #[must_use]
     pub fn new(contest: &Contest) -> Self {
         Self { options: vec![0; contest.options.len()], ..Self::default() }
     }
 
-    /// Adds a ballot of a weight.
+    /// Adds a ballot with its weight.
     ///
     /// # Errors
     /// [`TallyError::Overflow`], or [`TallyError::Mismatch`] if the selection has not passed [`Selection::check`]; the tally is
@@ -79,10 +79,10 @@ impl ContestTally {
         cast::add(self, contest, selection, weight)
     }
 
-    /// Takes back a ballot that was added before.
+    /// Removes a ballot that was added before.
     ///
     /// # Errors
-    /// [`TallyError::NotCounted`] or [`TallyError::Mismatch`] if it cannot have been; the tally is then unchanged.
+    /// [`TallyError::NotCounted`] or [`TallyError::Mismatch`] if the tally cannot contain it; the tally is then unchanged.
     pub fn remove(&mut self, contest: &Contest, selection: &Selection, weight: u64) -> Result<(), TallyError> {
         cast::remove(self, contest, selection, weight)
     }
@@ -111,19 +111,18 @@ impl ContestTally {
     }
 }
 
-/// The running count of a whole election: one tally per contest.
+/// The running tally of an election, contest by contest.
 #[derive(Debug, Clone, Default, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
 pub struct ElectionTally(pub Vec<ContestTally>);
 
 impl ElectionTally {
-    /// Nothing counted yet.
+    /// Creates an empty tally.
     #[must_use]
     pub fn new(definition: &ElectionDefinition) -> Self {
         Self(definition.contests.iter().map(ContestTally::new).collect())
     }
 
-    /// The sums of a sealed election in clear, as a count of open ballots would state them. How many ballots name fewer options
-    /// than they may is not known of sealed ballots, and stays 0.
+    /// Builds the tally of a sealed election from its decrypted sums. They do not reveal undervotes, which stay 0.
     #[must_use]
     pub fn decrypted(definition: &ElectionDefinition, sums: &Aggregate, decryption: &Decryption) -> Self {
         let tally = |(contest, totals): (&Contest, &Vec<u64>)| ContestTally {
@@ -144,7 +143,7 @@ impl ElectionTally {
         self.change(definition, selections, |tally, contest, selection| tally.add(contest, selection, weight))
     }
 
-    /// Takes back a ballot that was added before.
+    /// Removes a ballot that was added before.
     ///
     /// # Errors
     /// [`TallyError::NotCounted`] or [`TallyError::Mismatch`]; the tally is then unchanged.
@@ -166,20 +165,19 @@ impl ElectionTally {
         Ok(())
     }
 
-    /// The result. `seed` is the hash of the block that closed the election, `roll` the number of voters entitled. Where the ledger knows
-    /// what the roll weighs, [`ElectionTally::count_for`] gives the result.
+    /// Like [`ElectionTally::count`], but returns only the report.
     #[must_use]
     pub fn report(&self, definition: &ElectionDefinition, seed: Digest, roll: u64) -> ElectionReport {
         self.count(definition, seed, roll).0
     }
 
-    /// The result, and per contest how it comes about, round by round; see [`ElectionTally::report`].
+    /// Like [`ElectionTally::count_for`], for a roll of `roll` voters whose total weight is unknown.
     #[must_use]
     pub fn count(&self, definition: &ElectionDefinition, seed: Digest, roll: u64) -> (ElectionReport, Vec<Outcome>) {
         self.count_for(Roll { voters: roll, weight: None }, definition, seed)
     }
 
-    /// The result for those who may vote, and per contest how it comes about, round by round. `seed` is the hash of the block that closed the
+    /// Counts every contest, and returns the report and each contest's rounds. `seed` is the hash of the block that closed the
     /// election.
     #[must_use]
     pub fn count_for(&self, roll: Roll, definition: &ElectionDefinition, seed: Digest) -> (ElectionReport, Vec<Outcome>) {
@@ -206,7 +204,7 @@ impl ElectionTally {
             return Err(TallyError::Mismatch);
         }
         if let ([tally], [contest], [selection]) = (self.0.as_mut_slice(), definition.contests.as_slice(), selections) {
-            return apply(tally, contest, selection); // one contest is changed whole or not at all
+            return apply(tally, contest, selection); // a change to one contest is already atomic
         }
         let mut changed = self.0.clone();
         for ((tally, contest), selection) in changed.iter_mut().zip(&definition.contests).zip(selections) {

@@ -1,4 +1,4 @@
-//! Rankings that say the same, counted together.
+//! The distinct rankings of a tally, with their weights.
 
 use std::io;
 
@@ -9,8 +9,8 @@ use imbl::hashmap::Entry;
 use super::TallyError;
 use crate::ranking::Ranking;
 
-/// The rankings cast in a contest, each with the weight of the ballots that say it. Copies share what they have in
-/// common, so that keeping the state of a block costs nothing.
+/// The distinct rankings cast in a contest, each with its total weight. Clones share structure, so keeping one per block is
+/// cheap.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Rankings(HashMap<Ranking, u64>);
 
@@ -21,13 +21,13 @@ impl Rankings {
         self.0.len()
     }
 
-    /// Whether there is none.
+    /// Whether there are no rankings.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// Every ranking and its weight, in an order that depends on nothing but what they are.
+    /// Returns every ranking with its weight, sorted, so the order of casting has no effect.
     #[must_use]
     pub fn sorted(&self) -> Vec<(&Ranking, u64)> {
         let mut sorted: Vec<_> = self.0.iter().map(|(ranking, weight)| (ranking, *weight)).collect();
@@ -35,7 +35,7 @@ impl Rankings {
         sorted
     }
 
-    /// The caller has seen that the sum of all weights fits.
+    /// The caller has checked that the total weight fits a `u64`.
     pub(super) fn add(&mut self, ranking: &Ranking, weight: u64) {
         match self.0.entry(ranking.clone()) {
             Entry::Occupied(mut known) => *known.get_mut() += weight,
@@ -57,7 +57,7 @@ impl Rankings {
         Ok(())
     }
 
-    /// The caller has seen that the sum of all weights fits.
+    /// The caller has checked that the total weight fits a `u64`.
     pub(super) fn merge(&mut self, other: &Self) {
         for (ranking, weight) in &other.0 {
             self.add(ranking, *weight);

@@ -1,4 +1,4 @@
-//! What authorities certify and verifiers recompute.
+//! The report of an election, which authorities certify and verifiers recompute.
 
 use borsh::{BorshDeserialize, BorshSerialize};
 use serde::{Deserialize, Serialize};
@@ -10,7 +10,7 @@ use crate::count::{Amount, Outcome, Participation, Roll, TieBreak, TiePurpose, T
 use crate::election::{BallotForm, Contest, CountMethodId};
 use crate::ids::{Digest, ElectionId};
 
-/// What went into a count. Sums of weights, unless said otherwise; see [`ContestTally`].
+/// The ballot totals of a contest. Fields are sums of weights unless noted; see [`ContestTally`].
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 pub struct Counts {
     /// Number of ballots, whatever their weight.
@@ -21,9 +21,9 @@ pub struct Counts {
     pub blank: u64,
     /// Ballots, not blank, that name fewer options than they may.
     pub undervotes: u64,
-    /// Ballots that say too much and count for nobody.
+    /// Ballots that exceed a limit and count for nobody.
     pub overvotes: u64,
-    /// Distinct rankings.
+    /// Number of distinct rankings.
     pub rankings: u64,
 }
 
@@ -43,13 +43,13 @@ impl From<&ContestTally> for Counts {
 /// One option's line in a report.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 pub struct OptionResult {
-    /// Place on the ballot, from 0.
+    /// The option's index.
     pub option: u16,
     /// Name on the ballot.
     pub name: String,
-    /// What the ballots themselves say: votes, scores, or first preferences.
+    /// The figure from the tally: votes, scores, or first preferences.
     pub votes: u64,
-    /// What the method decides by: votes, points, or the votes held at the end.
+    /// The deciding figure: votes, points, or the votes held at the end.
     pub total: Amount,
     /// Seats won: 1 for a candidate elected, any number for a list.
     pub seats: u16,
@@ -63,15 +63,15 @@ impl OptionResult {
     }
 }
 
-/// What came of a contest.
+/// Whether a contest has a winner, or why it has none.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Decision {
     /// Somebody won a seat.
     Elected,
-    /// Too little of the roll has voted.
+    /// The turnout is below the quorum.
     NoQuorum,
-    /// No option has the majority demanded.
+    /// No option has the required majority.
     NoMajority,
     /// Those with the most votes are tied, and a tie fails.
     Tied,
@@ -80,8 +80,8 @@ pub enum Decision {
 }
 
 impl Decision {
-    /// The first reason for which nobody won a seat, if nobody did. `most` are the votes of the option that has the most; where options are
-    /// ranked, of all that count.
+    /// Returns [`Decision::Elected`], or the first reason why nobody won. `most` is the leading option's votes, or all valid
+    /// votes in a ranked contest.
     #[must_use]
     pub fn of(is_anybody_elected: bool, verdict: Option<Verdict>, most: u128) -> Self {
         match verdict {
@@ -94,29 +94,28 @@ impl Decision {
     }
 }
 
-/// Result of one contest. The steps that lead there are no part of it: they follow from the ballots, and
-/// [`ElectionTally::count`](super::ElectionTally::count) shows them.
+/// The report of one contest. It omits the rounds, which [`ElectionTally::count`](super::ElectionTally::count) recomputes from
+/// the ballots.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 pub struct ContestReport {
     /// Title of the contest.
     pub title: String,
-    /// How it was counted.
+    /// The count method.
     pub method: CountMethodId,
-    /// Options to win.
+    /// Number of seats to fill.
     pub seats: u16,
     /// The options, best first as the method orders them, the withdrawn last.
     pub options: Vec<OptionResult>,
-    /// What went in.
+    /// The ballot totals.
     pub counts: Counts,
-    /// Options between which a lot decided who is elected, who is excluded or whose surplus goes on first, by place, ascending;
-    /// empty if none was needed.
+    /// Indices of the options between which a lot decided an election, an exclusion or the order of surpluses, ascending.
     pub decided_by_lot: Vec<u16>,
-    /// Whether those elected reached what the contest demands beyond the most votes; `None` if it demands nothing.
+    /// The check of the thresholds; `None` if the contest has none.
     pub verdict: Option<Verdict>,
 }
 
 impl ContestReport {
-    /// What a count of a contest leads to.
+    /// Builds the report from the outcome of a count.
     #[must_use]
     pub fn of(contest: &Contest, tally: &ContestTally, outcome: &Outcome, verdict: Option<Verdict>) -> Self {
         let line = |option: u16| {
@@ -146,7 +145,7 @@ impl ContestReport {
         }
     }
 
-    /// What came of it.
+    /// Returns whether the contest has a winner, or why it has none.
     #[must_use]
     pub fn decision(&self) -> Decision {
         let most = if self.method.form() == BallotForm::Ranking {
@@ -157,9 +156,10 @@ impl ContestReport {
         Decision::of(self.options.iter().any(OptionResult::elected), self.verdict, most)
     }
 
-    /// The votes that are 100 percent, by the rule that the contest goes by: what the whole roll can give where an absolute majority is
-    /// demanded, otherwise the most that an option can have from those who voted, blank ballots left out. [`share`](crate::count::share)
-    /// makes percentages of it. `None` where options are ranked, and where nobody can tell what the roll weighs.
+    /// Returns the number of votes that is 100 percent, as the base for [`share`](crate::count::share).
+    ///
+    /// For an absolute majority, this is the most that the whole roll can give; otherwise the most that the valid ballots can
+    /// give. Returns `None` for a ranked contest, or if the roll's weight is needed and unknown.
     #[must_use]
     pub fn share_of(&self, contest: &Contest, roll: Roll) -> Option<u128> {
         if contest.method.form() == BallotForm::Ranking {
@@ -173,7 +173,7 @@ impl ContestReport {
         contest.thresholds.share_of(attainable, took_part, roll.weight, contest.max_score)
     }
 
-    /// What is known while ballots still come in: the sums, most first, and nobody elected.
+    /// Builds an interim report for an election in progress: options sorted by their sums, and nobody elected.
     #[must_use]
     pub fn running(contest: &Contest, tally: &ContestTally) -> Self {
         let mut order: Vec<u16> = (0..contest.options.len() as u16).filter(|at| !contest.withdrawn.contains(at)).collect();
@@ -182,12 +182,12 @@ impl ContestReport {
     }
 }
 
-/// Result of an election.
+/// The report of an election.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 pub struct ElectionReport {
     /// The election.
     pub election: ElectionId,
-    /// Hash of the block that closed it; draws the lots.
+    /// The hash of the block that closed the election, which seeds the lots.
     pub seed: Digest,
     /// One report per contest.
     pub contests: Vec<ContestReport>,

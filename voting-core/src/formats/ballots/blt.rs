@@ -1,4 +1,4 @@
-//! BLT, for the counting program: see [`crate::formats::blt`].
+//! Detects BLT files and adapts [`crate::formats::blt`] to [`BallotFile`].
 
 use std::io::BufRead;
 
@@ -8,13 +8,13 @@ use super::{BallotFile, BallotFileError, Ballots, Format, Note, Reading, Reason,
 use crate::election::MAX_OPTIONS;
 use crate::formats::blt::{self, BltError, BltReason, Fault};
 
-/// Whether the text begins as BLT does: with the numbers of candidates and seats, and then a ballot, or what may stand before.
+/// Whether the text starts like BLT: the numbers of candidates and seats, then a ballot, a withdrawal or an option.
 pub(super) fn is(head: &str) -> bool {
     let is_separator = |c: char| c.is_whitespace() || c == ',' || c == ';';
     let lines = head.lines().map(|line| line.split('#').next().unwrap_or_default().trim_matches(is_separator));
     let mut lines = lines.filter(|line| !line.is_empty());
     let Some(first) = lines.next() else { return false };
-    // Whoever wrote two numbers into the first line meant the other lines so, too, and learns what is wrong with them.
+    // Two numbers on the first line are enough, so that a broken BLT file gets a BLT error.
     if first.split_whitespace().map(|word| word.bytes().all(|byte| byte.is_ascii_digit())).eq([true, true]) {
         return !preflib::is(head);
     }
@@ -26,10 +26,10 @@ pub(super) fn is(head: &str) -> bool {
         return false;
     }
     let is_number = |word: &str| word.starts_with(|c: char| c.is_ascii_digit() || matches!(c, '-' | '[' | '(' | '/'));
-    // Tables of numbers have commas, too, but no 0 behind every row.
+    // A table of numbers also has commas, but its rows do not end in 0.
     let is_table =
         !first.contains(char::is_whitespace) && first.contains(is_separator) && second.rsplit(is_separator).next() != Some("0");
-    // Here a candidate's number and name follow: a file of PrefLib's.
+    // In the old PrefLib format, a candidate's number and name follow.
     let is_list = !first.contains(is_separator) && second.contains(',');
     words.next().is_none_or(is_number) && !is_table && !is_list && !preflib::is(head)
 }
@@ -61,7 +61,7 @@ pub(super) fn read(text: &mut dyn BufRead, reading: &Reading) -> Result<BallotFi
     standing(file, &reading.candidates)
 }
 
-/// The error in the words of this module.
+/// Converts a parser error.
 fn said(error: &BltError) -> BallotFileError {
     let BltError { line, column, reason } = error;
     let what = format_args!("{reason} (column {column})");
@@ -75,7 +75,7 @@ fn said(error: &BltError) -> BallotFileError {
     error.at(*line as u64)
 }
 
-/// A spreadsheet makes `"Ada" "Green List"` one text, `Ada "Green List"`. Where every name is like that, the quotes have the parties.
+/// Strips the parties if every name has one. A spreadsheet merges `"Ada" "Green List"` into `Ada "Green List"`.
 fn without_parties(names: Vec<String>) -> Vec<String> {
     let name = |name: &str| -> Option<String> {
         let (before, party) = name.strip_suffix('"')?.split_once(" \"")?;

@@ -1,4 +1,4 @@
-//! Ballots while they are read: those that say the same are counted together.
+//! Collects ballots while a file is parsed, merging identical ones.
 
 use std::hash::Hash;
 
@@ -18,14 +18,14 @@ pub(super) struct Collected {
     sum: Sum,
 }
 
-/// Ballots by what they say.
+/// Ballots with their multiplicities.
 enum Kept<T> {
-    /// In the order in which they first occur.
+    /// Identical ballots merged, in order of first occurrence.
     Together(IndexMap<T, u64>),
     OneByOne(Vec<(T, u64)>),
 }
 
-/// How many there are.
+/// The numbers of ballots and lines so far.
 #[derive(Default)]
 struct Sum {
     ballots: u64,
@@ -33,7 +33,7 @@ struct Sum {
 }
 
 impl Sum {
-    /// Adds a line that stands for so many; whether it stands for any.
+    /// Adds a line of `count` ballots. Returns whether `count` is positive.
     fn add(&mut self, count: u64) -> Result<bool, BallotFileError> {
         self.ballots = self.ballots.checked_add(count).ok_or_else(|| too_many("there are more than 2^64 − 1 ballots"))?;
         self.lines += u64::from(count > 0);
@@ -87,22 +87,21 @@ impl Collected {
         Self { kept: Kept::new(one_by_one), sum: Sum::default() }
     }
 
-    /// Adds so many ballots that say this.
+    /// Adds `count` ballots with this ranking.
     pub(super) fn add(&mut self, count: u64, ranking: &RankingWriter) -> Result<(), BallotFileError> {
         if self.sum.add(count)? { self.kept.add(count, ranking.entries(), || ranking.ranking()) } else { Ok(()) }
     }
 
-    /// Lines that stand for any ballot.
+    /// Number of lines with at least one ballot.
     pub(super) const fn lines(&self) -> u64 {
         self.sum.lines
     }
 
-    /// The ballots.
     pub(super) fn ballots(self) -> Vec<BltBallot> {
         self.kept.into_ballots(|(ranking, count)| BltBallot { count, ranking })
     }
 
-    /// The ballots, with each candidate at another place: `places` has the new one of each.
+    /// Returns the ballots with each candidate mapped to its index in `places`.
     pub(super) fn renumbered(self, places: &[u16]) -> Vec<BltBallot> {
         let places: Vec<Option<u16>> = places.iter().copied().map(Some).collect();
         self.kept.into_ballots(|(ranking, count)| BltBallot { count, ranking: ranking.renumbered(&places) })
@@ -120,17 +119,17 @@ impl Scored {
         Self { kept: Kept::new(one_by_one), sum: Sum::default() }
     }
 
-    /// Adds so many ballots that give these scores: candidates by place, ascending.
+    /// Adds `count` ballots with these scores, which are sorted by candidate index.
     pub(super) fn add(&mut self, count: u64, scores: &[(u16, u16)]) -> Result<(), BallotFileError> {
         if self.sum.add(count)? { self.kept.add(count, scores, || scores.into()) } else { Ok(()) }
     }
 
-    /// Lines that stand for any ballot.
+    /// Number of lines with at least one ballot.
     pub(super) const fn lines(&self) -> u64 {
         self.sum.lines
     }
 
-    /// The ballots, with each candidate at another place: `places` has the new one of each.
+    /// Returns the ballots with each candidate mapped to its index in `places`.
     pub(super) fn renumbered(self, places: &[u16]) -> Vec<ScoreBallot> {
         let placed = |(place, score): &(u16, u16)| (places.get(usize::from(*place)).copied().unwrap_or(*place), *score);
         self.kept.into_ballots(|(scores, count)| {
@@ -140,7 +139,6 @@ impl Scored {
         })
     }
 
-    /// The ballots.
     pub(super) fn ballots(self) -> Vec<ScoreBallot> {
         self.kept.into_ballots(|(scores, count)| ScoreBallot { count, scores })
     }

@@ -1,4 +1,4 @@
-//! What is wrong with a file of ballots, and what to do about it.
+//! Errors in ballot files, each with a suggested remedy.
 
 use std::fmt;
 
@@ -6,59 +6,59 @@ use thiserror::Error;
 
 use super::{Format, Setting};
 
-/// Why a file of ballots was not read.
+/// An error from reading a ballot file.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 pub struct BallotFileError {
-    /// What kind of fault it is.
+    /// The kind of error.
     pub reason: Reason,
-    /// What the file was taken for, if that was found out.
+    /// The detected format, if any.
     pub format: Option<Format>,
     /// Line, from 1; in a workbook the number of the row.
     pub line: Option<u64>,
-    /// What is wrong, as the end of a sentence that may begin with the line.
+    /// The problem, phrased to follow "line N: ".
     pub what: String,
-    /// What to do about it.
+    /// The suggested remedy.
     pub next: String,
-    /// What the setting can be, where a file can mean two things: the names of its columns, sheets or questions.
+    /// For an ambiguous file, the values that resolve it: names of columns, sheets or contests.
     pub choices: Vec<String>,
 }
 
-/// Kinds of faults.
+/// The kind of a [`BallotFileError`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Reason {
-    /// The file cannot be read from its disk.
+    /// An I/O error.
     Io,
-    /// It is a file of another kind, or of none that is known.
+    /// The format is unknown or holds no ballots.
     Unknown,
-    /// It breaks the rules of its format.
+    /// The file breaks the rules of its format.
     Wrong,
-    /// It can mean two things; the setting decides.
+    /// The file is ambiguous. This option resolves it.
     Ambiguous(Setting),
-    /// It is larger than anybody's ballots.
+    /// The file exceeds a size limit.
     TooLarge,
 }
 
 impl BallotFileError {
-    /// A fault of the whole file.
+    /// Creates an error about the whole file.
     #[must_use]
     pub fn new(reason: Reason, what: impl fmt::Display, next: impl fmt::Display) -> Self {
         Self { reason, format: None, line: None, what: what.to_string(), next: next.to_string(), choices: Vec::new() }
     }
 
-    /// A rule of the format that a line breaks.
+    /// Creates an error about a malformed line.
     #[must_use]
     pub fn wrong(line: u64, what: impl fmt::Display) -> Self {
         Self::new(Reason::Wrong, what, "correct the file").at(line)
     }
 
-    /// A file that can mean two things.
+    /// Creates an error about an ambiguity that `setting` resolves.
     #[must_use]
     pub fn ambiguous(setting: Setting, what: impl fmt::Display, next: impl fmt::Display) -> Self {
         Self::new(Reason::Ambiguous(setting), what, next)
     }
 
-    /// The same with what there is to choose from, unless that is known already.
+    /// Sets the choices, unless they are already set.
     #[must_use]
     pub fn among(mut self, choices: &[String]) -> Self {
         if self.choices.is_empty() {
@@ -67,13 +67,13 @@ impl BallotFileError {
         self
     }
 
-    /// The same with its line.
+    /// Sets the line.
     #[must_use]
     pub fn at(self, line: u64) -> Self {
         Self { line: Some(line), ..self }
     }
 
-    /// The same with what the file was taken for, unless that is known already.
+    /// Sets the format, unless it is already set.
     #[must_use]
     pub fn taken_for(self, format: Format) -> Self {
         Self { format: self.format.or(Some(format)), ..self }
@@ -91,7 +91,7 @@ impl fmt::Display for BallotFileError {
 
 impl From<std::io::Error> for BallotFileError {
     fn from(error: std::io::Error) -> Self {
-        // A reader of ours says what is wrong with a text by an error of this type.
+        // Our `Read` adapters wrap errors of this type in `io::Error`.
         match error.downcast::<Self>() {
             Ok(wrong) => wrong,
             Err(error) => Self::new(

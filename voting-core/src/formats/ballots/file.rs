@@ -1,4 +1,4 @@
-//! What a file of ballots says, whatever its format.
+//! The parsed content of a ballot file, independent of its format.
 
 use std::fmt;
 
@@ -8,58 +8,57 @@ use super::Setting;
 use crate::formats::blt::BltBallot;
 use crate::formats::rankings_csv::ScoreBallot;
 
-/// Ballots, and all that their file says about how they are to be counted.
+/// The ballots of a file, with its metadata for the count.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct BallotFile {
-    /// What the file was taken for.
+    /// The detected format.
     pub format: Format,
     /// Its title; empty if it has none.
     pub title: String,
-    /// Candidates to elect, if it says.
+    /// Number of seats, if the file states it.
     pub seats: Option<u16>,
-    /// Names. Ballots name candidates by their place here.
+    /// The candidates' names. Ballots refer to them by index.
     pub candidates: Vec<String>,
-    /// Candidates that have withdrawn, by place, ascending.
+    /// Indices of the withdrawn candidates, ascending.
     pub withdrawn: Vec<u16>,
-    /// The order that decides ties, if the file has one: of those tied, the first in it is taken, be it to be elected or excluded.
+    /// The file's tie order, if any. The first tied candidate in it is picked, for election and exclusion alike.
     pub tie_order: Vec<u16>,
-    /// Whether candidates without a rank are those of whom the voter has no opinion, and not the last.
+    /// Whether an unranked candidate means "no opinion" instead of "last".
     pub has_no_opinions: bool,
-    /// What the ballots say.
+    /// The ballots.
     pub ballots: Ballots,
-    /// Lines, or records, that stand for any ballot.
+    /// Number of lines or records with at least one ballot.
     pub lines: u64,
-    /// Options that may be no candidates.
+    /// Entries of `candidates` that may not be candidates.
     pub doubts: Vec<Doubt>,
     /// Whether the table was a sheet of a workbook.
     pub is_workbook: bool,
-    /// What whoever counts has to know.
+    /// Warnings for the user.
     pub notes: Vec<Note>,
-    /// What somebody had to say of the file, so that it can be read in the same way again.
+    /// The options that the user gave, which are needed to read the file the same way again.
     pub said: Vec<(Setting, String)>,
 }
 
-/// A column that may be a candidate or something else, such as the table at which people sat. If it makes a difference for who is elected, somebody
-/// has to say which.
+/// A column that may be a candidate or other data, such as a table number. The user must decide if it changes the winners.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Doubt {
-    /// Its place among the candidates.
+    /// Its index among the candidates.
     pub option: u16,
-    /// Whether it is taken for a candidate where that makes no difference.
+    /// Whether it is kept as a candidate when that does not change the winners.
     pub stands_usually: bool,
 }
 
-/// Ballots by what they say.
+/// The ballots of a file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Ballots {
-    /// They rank candidates, or mark them: a marked candidate has the first rank.
+    /// Rankings or marks. A marked candidate has the first rank.
     Rankings(Vec<BltBallot>),
-    /// They give scores.
+    /// Scores.
     Scores(Vec<ScoreBallot>),
 }
 
 impl BallotFile {
-    /// A file that says no more than this.
+    /// Creates a file without metadata.
     #[must_use]
     pub const fn new(format: Format, candidates: Vec<String>, ballots: Ballots, lines: u64) -> Self {
         Self {
@@ -79,7 +78,7 @@ impl BallotFile {
         }
     }
 
-    /// What the file was taken for, in a few words.
+    /// Describes the detected format in a few words.
     #[must_use]
     pub fn taken_for(&self) -> String {
         match self.format.describe().strip_prefix("CSV, ") {
@@ -88,7 +87,7 @@ impl BallotFile {
         }
     }
 
-    /// The same without some of its candidates: what stands behind them on a ballot moves up.
+    /// Removes these candidates. Later preferences move up.
     #[must_use]
     pub fn without(mut self, options: &[u16]) -> Self {
         let mut next = 0_u16;
@@ -119,7 +118,7 @@ impl BallotFile {
     }
 }
 
-/// Formats of files.
+/// The format of a ballot file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize)]
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
@@ -163,7 +162,7 @@ pub enum Format {
 }
 
 impl Format {
-    /// What it is, in a few words.
+    /// Describes the format in a few words.
     #[must_use]
     pub const fn describe(self) -> &'static str {
         match self {
@@ -195,7 +194,7 @@ impl fmt::Display for Format {
     }
 }
 
-/// What a reader left out, assumed or noticed: a sentence for whoever counts.
+/// A warning for the user about something that the reader skipped, assumed or noticed.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Note(pub String);
 

@@ -1,4 +1,4 @@
-//! The text of a file, piece by piece: in UTF-8, whatever the file has, with line feeds alone between lines and one behind the last.
+//! Streams a file as normalized text: UTF-8, with LF line endings and a final LF.
 
 use std::io::{self, BufRead, Read, Seek, SeekFrom};
 
@@ -7,9 +7,9 @@ use encoding_rs::{Decoder, Encoding, UTF_8};
 use super::{BallotFileError, Reason};
 use crate::formats::table::{Scan, TableError, XML, is_packed};
 
-/// How much is read at once.
+/// Size of the read buffer.
 const PIECE: usize = 64 * 1024;
-/// Longest line of formats that are read by lines.
+/// Longest line in line-based formats.
 const MAX_LINE_BYTES: usize = 1024 * 1024;
 
 /// A file that can be read several times.
@@ -17,18 +17,18 @@ pub(super) trait File: Read + Seek {}
 
 impl<T: Read + Seek> File for T {}
 
-/// A file, and how its text is written.
+/// A file with its detected encoding.
 pub(super) struct Input<'a> {
     file: &'a mut dyn File,
     encoding: &'static Encoding,
-    /// The encoding, if its letters alone explain it.
+    /// The encoding's name, if it had to be guessed.
     pub(super) assumed: Option<&'static str>,
-    /// The first bytes, as they are.
+    /// The first raw bytes.
     pub(super) begin: Vec<u8>,
 }
 
 impl<'a> Input<'a> {
-    /// Looks through a file.
+    /// Scans a file to detect its encoding.
     pub(super) fn open(file: &'a mut dyn File) -> Result<Self, BallotFileError> {
         file.seek(SeekFrom::Start(0))?;
         let (mut scan, mut begin, mut piece) = (Scan::default(), Vec::new(), vec![0; PIECE]);
@@ -50,24 +50,24 @@ impl<'a> Input<'a> {
         Ok(Self { file, encoding, assumed, begin })
     }
 
-    /// Whether it is no text, but a workbook or an archive.
+    /// Whether the file is a workbook or an archive.
     pub(super) fn is_packed(&self) -> bool {
         is_packed(&self.begin)
     }
 
-    /// The file as it is, from the beginning.
+    /// Rewinds and returns the raw file.
     pub(super) fn bytes(&mut self) -> Result<&mut dyn File, BallotFileError> {
         self.file.seek(SeekFrom::Start(0))?;
         Ok(self.file)
     }
 
-    /// The text from the beginning.
+    /// Rewinds and returns the normalized text.
     pub(super) fn text(&mut self) -> Result<Text<'_>, BallotFileError> {
         self.file.seek(SeekFrom::Start(0))?;
         Ok(Text::new(self.file, self.encoding))
     }
 
-    /// The beginning of the text: the first piece of it.
+    /// Returns the first chunk of the text.
     pub(super) fn head(&mut self) -> Result<String, BallotFileError> {
         let mut text = self.text()?;
         let piece = text.fill_buf()?;
@@ -75,16 +75,16 @@ impl<'a> Input<'a> {
     }
 }
 
-/// The encoding of a text, and its name if its letters alone explain it.
+/// Returns the encoding, and its name if it had to be guessed.
 pub(super) fn encoding(scan: Scan) -> Result<(&'static Encoding, Option<&'static str>), BallotFileError> {
     match scan.is_other_than_table() {
-        // Ballots are in XML, too.
+        // Cast vote records can be XML.
         Some(what) if what != XML => Err(not_text(TableError::OtherFile(what))),
         _ => scan.encoding(None).map_err(not_text),
     }
 }
 
-/// Why a text was refused, in the words of this module.
+/// Converts a decoding error.
 pub(super) fn not_text(error: TableError) -> BallotFileError {
     let next = "save the ballots as CSV in UTF-8, or as BLT";
     match error {
@@ -102,16 +102,16 @@ pub(super) fn not_text(error: TableError) -> BallotFileError {
     }
 }
 
-/// A text while it is read.
+/// A reader that decodes and normalizes text.
 pub(super) struct Text<'a> {
     file: &'a mut dyn Read,
-    /// For what is not UTF-8.
+    /// `None` for UTF-8.
     decoder: Option<Decoder>,
     raw: Vec<u8>,
     clean: Vec<u8>,
-    /// How much of `clean` is read.
+    /// Bytes of `clean` already consumed.
     at: usize,
-    /// The line of what comes next in the file.
+    /// The line number of the next raw byte.
     line: u64,
     state: State,
 }
@@ -119,21 +119,21 @@ pub(super) struct Text<'a> {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum State {
     Begins,
-    /// Behind any character but these.
+    /// After any character except CR.
     Within,
-    /// Behind a carriage return, which stands for a line feed; one that follows it says nothing more.
+    /// After a CR, which became an LF. An LF that follows is dropped.
     AfterReturn,
     Ended,
 }
 
 impl<'a> Text<'a> {
-    /// The text of a file that is read from its beginning.
+    /// `file` must be positioned at its start.
     pub(super) fn new(file: &'a mut dyn Read, encoding: &'static Encoding) -> Self {
         let decoder = (encoding != UTF_8).then(|| encoding.new_decoder_with_bom_removal());
         Self { file, decoder, raw: vec![0; PIECE], clean: Vec::new(), at: 0, line: 1, state: State::Begins }
     }
 
-    /// Reads pieces until there is one with anything in it.
+    /// Reads until a chunk yields text or the file ends.
     fn refill(&mut self) -> io::Result<()> {
         self.at = 0;
         self.clean.clear();
@@ -168,7 +168,7 @@ impl<'a> Text<'a> {
         Ok(())
     }
 
-    /// Line feeds alone end lines, and there is nothing that no text has.
+    /// Normalizes line endings and rejects control characters.
     fn tidy(&mut self) -> io::Result<()> {
         let is_plain = |byte: &u8| *byte >= b' ' || matches!(*byte, b'\n' | b'\t');
         if self.state != State::AfterReturn && self.clean.iter().all(is_plain) {
@@ -285,7 +285,7 @@ mod tests {
     }
 
     proptest! {
-        /// Pieces end anywhere: within a letter, and between a carriage return and its line feed.
+        /// A chunk can end inside a character, or between CR and LF.
         #[test]
         fn long_texts_are_whole(lines in proptest::collection::vec("[aë€😀]{0,9}", 1..9), times in 1..3_000_usize) {
             let said = format!("{}\n", lines.join("\n")).repeat(times);

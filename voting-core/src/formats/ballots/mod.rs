@@ -1,14 +1,12 @@
-//! Files of ballots in the formats that people have them in, told apart by what is in them and not by their names.
+//! Reads ballot files in common formats, which it detects from the content.
 //!
 //! ```text
-//!  file ──Input──▶ clean text ──▶ which format? ──▶ its reader ──Collected──▶ BallotFile ──▶ a count
-//!        (encoding,               (`is` of each)     (a module each)  (equal ballots
-//!         ends of lines)                                               counted together)
+//!  file ──▶ decode and normalize ──▶ detect the format ──▶ parse ──▶ merge identical ballots ──▶ BallotFile
 //! ```
 //!
-//! A reader takes text piece by piece and keeps distinct ballots only, so that memory grows with what voters said and not with the
-//! file. Whatever it leaves out or has to assume becomes a [`Note`]; where a file can mean two things, it is refused with the
-//! [`Setting`] that decides. docs/formats.md has the formats.
+//! Readers stream the text and store only distinct ballots, so memory does not grow with the file. They report everything that
+//! they skip or assume as a [`Note`]. An ambiguous file is refused with the [`Setting`] that resolves it. docs/formats.md
+//! describes the formats.
 
 mod blt;
 mod collected;
@@ -34,10 +32,10 @@ pub use records::{Files, read_files};
 
 use input::Input;
 
-/// A format of text: whether the beginning is of it, and its reader.
+/// A text format's detector and reader.
 type TextFormat = (fn(&str) -> bool, fn(&mut dyn BufRead, &Reading) -> Result<BallotFile, BallotFileError>);
 
-/// Formats whose ballots are written as text. No beginning is of two; what is of none is a table.
+/// The text formats. At most one detector matches a file; if none does, the file is read as a table.
 const TEXTS: [TextFormat; 4] =
     [(blt::is, blt::read), (numbered_csv::is, numbered_csv::read), (preflib::is, preflib::read), (orders::is, orders::read)];
 
@@ -81,7 +79,7 @@ fn read_as_found(input: &mut Input<'_>, reading: &Reading) -> Result<BallotFile,
     }
 }
 
-/// As editors and chats leave it. Taken for a table, its lines would be elected.
+/// Detects JSON after comments or a code fence. Read as a table, its lines would become candidates.
 fn is_json_behind_remarks(head: &str) -> bool {
     let is_remark = |line: &&str| line.is_empty() || ["//", "/*", "*", "#", "```"].iter().any(|mark| line.starts_with(mark));
     let mut signs = head.lines().map(str::trim).skip_while(is_remark).flat_map(str::chars).filter(|sign| !sign.is_whitespace());

@@ -1,4 +1,4 @@
-//! Who is meant by a name: people write one in several ways, and every way stands for the same candidate.
+//! Maps the different spellings of a name to one candidate.
 
 use std::borrow::Cow;
 use std::cmp::Reverse;
@@ -10,45 +10,45 @@ use super::{BallotFileError, Note, Reason, Setting};
 use crate::election::{MAX_OPTIONS, MAX_TITLE_BYTES};
 use crate::text::{distinct_part, text_of_cell, tidied};
 
-/// Most ways in which the names of a file are written.
+/// Most spellings stored for one file.
 const MAX_SPELLINGS: usize = 50 * MAX_OPTIONS;
-/// Names shorter than this differ by a letter on purpose: `A1` and `A2`.
+/// Shorter names that differ by one letter are assumed to be distinct: `A1` and `A2`.
 const SHORTEST_ALIKE: usize = 4;
-/// Names that are reported one by one.
+/// Most names reported individually.
 const REPORTED: usize = 10;
 
-/// The names met so far, in their order.
+/// The candidates found so far.
 pub(super) struct Names {
-    /// Whether nobody else is counted than those who were given beforehand.
+    /// Whether only the listed candidates count.
     is_fixed: bool,
-    /// How many were given beforehand. They keep their order, and others follow by name.
+    /// Number of listed candidates. They keep their order; the others follow, sorted by name.
     first: usize,
     by_spelling: HashMap<Box<str>, Spelling>,
     by_key: HashMap<String, u16>,
 }
 
-/// A way to write a name.
+/// One spelling of a name.
 struct Spelling {
-    /// Who is meant; nobody if the name is not on the list.
+    /// The candidate's index; `None` if the name is not on the list.
     place: Option<u16>,
-    /// Ballots that write it so.
+    /// Number of ballots with this spelling.
     ballots: u64,
     /// The first line with it.
     line: u64,
-    /// Whether it is a letter away from the name on the list that it counts for.
+    /// Whether it was matched to a listed name that differs by one letter.
     is_guessed: bool,
 }
 
-/// The candidates at last.
+/// The final list of candidates.
 pub(super) struct Candidates {
     pub(super) names: Vec<String>,
-    /// For every place given while reading, the one in `names`.
+    /// Maps each provisional index to its index in `names`.
     pub(super) places: Vec<u16>,
     pub(super) notes: Vec<Note>,
 }
 
 impl Names {
-    /// With the list of those who stand; if it is empty, whoever is named does.
+    /// Accepts only the `listed` candidates, or any name if the list is empty.
     pub(super) fn new(listed: &[String]) -> Result<Self, BallotFileError> {
         let mut names = Self { is_fixed: false, first: 0, by_spelling: HashMap::new(), by_key: HashMap::new() };
         for name in listed {
@@ -63,7 +63,7 @@ impl Names {
         Ok(names)
     }
 
-    /// The same; if the list is empty, those whom the file itself lists come first.
+    /// Like [`Names::new`]. If `listed` is empty, the candidates that the file declares come first.
     pub(super) fn of_file(listed: &[String], in_file: impl IntoIterator<Item = impl AsRef<str>>) -> Result<Self, BallotFileError> {
         let mut names = Self::new(listed)?;
         if !names.is_fixed {
@@ -73,7 +73,8 @@ impl Names {
         Ok(names)
     }
 
-    /// Who is meant, by the order in which they were first named; `None` if the name is not on the list. `ballots` of this line say so.
+    /// Records that `ballots` ballots use this spelling. Returns the candidate's provisional index, or `None` if the name is not
+    /// on the list.
     pub(super) fn place(&mut self, text: &str, line: u64, ballots: u64) -> Result<Option<u16>, BallotFileError> {
         if let Some(known) = self.by_spelling.get_mut(text) {
             known.ballots = known.ballots.saturating_add(ballots);
@@ -103,24 +104,24 @@ impl Names {
         Ok(place)
     }
 
-    /// Whether somebody was called so before.
+    /// Whether the name belongs to a known candidate.
     pub(super) fn knows(&self, text: &str) -> bool {
         self.by_spelling.get(text).map_or_else(|| self.by_key.contains_key(&key(&tidied(text))), |known| known.place.is_some())
     }
 
-    /// How many there are.
+    /// Number of candidates.
     pub(super) fn len(&self) -> usize {
         self.by_key.len()
     }
 
-    /// The one on the list whose name is a letter away, if there is just one.
+    /// Returns the listed candidate whose name differs by one letter, if there is exactly one.
     fn only_one_like(&self, key: &str) -> Option<u16> {
         let mut alike = self.by_key.iter().filter(|(other, _)| are_alike(key, other)).map(|(_, place)| *place);
         alike.next().filter(|_| alike.next().is_none())
     }
 
-    /// The candidates: in the order of the list, and others by name, so that nobody's place depends on the order of the ballots. Each is written
-    /// as on the list, or as most ballots have it.
+    /// Returns the listed candidates, then the others sorted by name, so that no index depends on the order of the ballots. Each
+    /// has the listed spelling, or else the most frequent one.
     pub(super) fn finish(self) -> Candidates {
         let shown = self.shown();
         let mut order: Vec<(&Shown, usize)> = shown.iter().zip(0..).collect();
@@ -136,7 +137,7 @@ impl Names {
         Candidates { names, places, notes }
     }
 
-    /// How each is written in the result, by the order in which they were first named.
+    /// Returns each candidate's display name, by provisional index.
     fn shown(&self) -> Vec<Shown> {
         let mut written = HashMap::<(u16, Cow<'_, str>), (u64, u64)>::new();
         for (text, Spelling { place, ballots, line, is_guessed }) in &self.by_spelling {
@@ -146,7 +147,7 @@ impl Names {
             }
         }
         let mut written: Vec<_> = written.into_iter().collect();
-        // What stands on the list has line 0.
+        // Listed names have line 0.
         written.sort_unstable_by(|((one, name), (times, line)), ((other, second), (again, after))| {
             (one, Reverse(*line == 0), Reverse(times), name).cmp(&(other, Reverse(*after == 0), Reverse(again), second))
         });
@@ -154,7 +155,7 @@ impl Names {
         written.into_iter().map(|((_, name), (_, line))| Shown { name: name.into_owned(), line }).collect()
     }
 
-    /// Names that are not on the list, and what became of them.
+    /// Returns notes on the names that are not on the list.
     fn not_listed(&self, listed: &[Shown]) -> Vec<Note> {
         let mut others: Vec<_> =
             self.by_spelling.iter().filter(|(_, spelling)| spelling.place.is_none() || spelling.is_guessed).collect();
@@ -171,7 +172,7 @@ impl Names {
         told.chain(more).collect()
     }
 
-    /// Names that may be one.
+    /// Returns notes on similar names that may be one candidate.
     fn alike(&self, shown: &[Shown]) -> Vec<Note> {
         let mut keys: Vec<(&String, u16)> = self.by_key.iter().map(|(key, place)| (key, *place)).collect();
         keys.sort_unstable();
@@ -190,20 +191,20 @@ impl Names {
     }
 }
 
-/// A candidate as the result has them.
+/// The spelling that the result uses for a candidate.
 struct Shown {
     name: String,
-    /// The first line that writes it so; 0 on the list.
+    /// The first line with this spelling; 0 for a listed name.
     line: u64,
 }
 
-/// What tells a name from others: neither letter case nor invisible characters do, nor full stops behind initials.
+/// Returns a name's comparison key, which ignores case, invisible characters and full stops.
 fn key(tidied: &str) -> String {
     let key: String = distinct_part(tidied).nfkc().filter(|c| *c != '.').flat_map(char::to_lowercase).collect();
     if key.trim().is_empty() { tidied.to_owned() } else { key }
 }
 
-/// Whether two keys differ by one letter: it is another one, is missing, or changed its place with the next.
+/// Whether two keys differ by one substituted, missing or transposed letter.
 fn are_alike(one: &str, other: &str) -> bool {
     if one.len().abs_diff(other.len()) > char::MAX.len_utf8() {
         return false;
@@ -264,7 +265,7 @@ mod tests {
         let notes: Vec<String> = candidates.notes.iter().map(ToString::to_string).collect();
         assert!(notes[0].contains("line 3: `Ada Larc`") && notes[0].contains("`Ada Lark`"), "{notes:?}");
         assert!(notes[1].contains("line 4: `Eve`") && notes[1].contains("(2)"), "{notes:?}");
-        // Two are as near: neither is meant for sure.
+        // Two names are equally close, so neither matches.
         assert_eq!(read(&["Jan Meier", "Jan Meyer"], &["Jan Meer"]).0, [None]);
         assert!(Names::new(&["Ada".into(), "ADA".into()]).is_err());
     }

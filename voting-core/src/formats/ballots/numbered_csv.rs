@@ -1,4 +1,4 @@
-//! Rankings by number in CSV, as the Scottish elections are collected for research and VoteKit reads them: BLT without its zeros.
+//! The CSV variant of BLT, without zeros, that VoteKit and research collections of Scottish elections use.
 //!
 //! ```text
 //!  3,2,                                 three candidates, two seats
@@ -21,7 +21,7 @@ use crate::formats::blt::clip;
 use crate::formats::preferences::Preferences;
 use crate::text::tidied;
 
-/// The fields of a line, but for empty ones at its end.
+/// Splits a line into fields, dropping empty trailing ones.
 fn fields(line: &str) -> Vec<String> {
     let delimiter = if line.contains(';') && !line.contains(',') { b';' } else { b',' };
     let mut reader = csv::ReaderBuilder::new().has_headers(false).flexible(true).delimiter(delimiter).from_reader(line.as_bytes());
@@ -44,7 +44,7 @@ fn candidate(line: &str) -> Option<usize> {
     first.strip_prefix("candidate")?.trim().parse().ok()
 }
 
-/// Whether the text begins so. No ballot has a 0, and the first name behind them is candidate 1's.
+/// Whether the text starts like this format: no ballot contains a 0, and candidate 1 follows the ballots.
 pub(super) fn is(head: &str) -> bool {
     let is_whole = head.ends_with('\n');
     let mut lines: Vec<&str> = head.lines().map(str::trim).filter(|line| !line.is_empty()).collect();

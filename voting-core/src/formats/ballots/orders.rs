@@ -1,4 +1,4 @@
-//! Rankings with signs between names, as people write them in mails, and in the two formats that have grown from it.
+//! Rankings written as `Ada > Bob`: informal text, ABIF and the Condorcet Election Format.
 //!
 //! ```text
 //!  4: Ada > Bob = Cyd           four ballots: mails, wikis
@@ -22,12 +22,12 @@ use crate::formats::blt::clip;
 use crate::ranking::RankingWriter;
 use crate::text::tidied;
 
-/// How the Condorcet Election Format says that a ballot is blank.
+/// A blank ballot in the Condorcet Election Format.
 const BLANK: &str = "/EMPTY_RANKING/";
-/// Lines that are looked at to know the format.
+/// Number of lines examined to detect the format.
 const SHOWN: usize = 100;
 
-/// Whether most lines are rankings with signs between names, or the file says so itself.
+/// Whether the text has a Condorcet parameter, or most of its lines are such rankings.
 pub(super) fn is(head: &str) -> bool {
     if preflib::is(head) {
         return false;
@@ -48,40 +48,40 @@ pub(super) fn is(head: &str) -> bool {
     ballots > 0 && ballots >= others
 }
 
-/// Whether a line is a ranking of this kind for sure.
+/// Whether a line is clearly such a ranking.
 fn is_order(line: &str) -> bool {
     let line = line.trim_start_matches(['>', ' ']);
     // `4:Ada` and `Ada * 4`; a table can begin with a time of day.
     let is_counted = count(line, false).is_some_and(|(_, order)| !order.contains(',') || order.contains('/'));
     let name = line.trim_end_matches(|c: char| c.is_ascii_digit()).trim_end();
     let is_multiplied = name.len() < line.len() && name.ends_with('*');
-    // Pages and programs have the sign as well.
+    // Markup and source code also contain `>`.
     let is_page = ["](", "->", "=>", "/>", "<", "`"].iter().any(|sign| line.contains(sign));
     !is_page && (is_counted || is_multiplied || line == BLANK || line.contains(MORE) || line.contains("||"))
 }
 
-/// The sign behind who is preferred.
+/// The signs for "is preferred to".
 const MORE: [char; 3] = ['>', '≻', '＞'];
 
-/// What the file says of itself, and what its ballots say.
+/// The metadata and ballots parsed so far.
 struct File<'a> {
     reading: &'a Reading,
     title: String,
     seats: Option<u16>,
-    /// By the Condorcet Election Format, which has no commas between equals and no numbers before names.
+    /// Whether this is the Condorcet Election Format, which has no commas between equals and no leading multiplicity.
     is_condorcet: bool,
     has_no_opinions: bool,
     has_weights: bool,
-    /// Candidates whom the file lists, in its order.
+    /// The candidates that the file declares, in its order.
     listed: Vec<String>,
-    /// Names by what stands for them on ballots.
+    /// Full names by short name.
     short: HashMap<String, String>,
-    /// Made with the first ballot, when the lists are complete.
+    /// Created at the first ballot, when the declarations are complete.
     names: Option<Names>,
     collected: Collected,
     scores: Scored,
     has_scores: bool,
-    /// The last ballot that names somebody, by place.
+    /// Per candidate, the number of the last ballot that named it. Detects duplicates.
     seen: Vec<u64>,
     ballots: u64,
     notes: Vec<Note>,
@@ -136,7 +136,7 @@ impl File<'_> {
         self.ballot(text, line)
     }
 
-    /// `#/Number of Seats: 2`.
+    /// Applies a parameter such as `#/Number of Seats: 2`.
     fn parameter(&mut self, key: &str, value: &str, line: u64) -> Result<(), BallotFileError> {
         self.is_condorcet = true;
         let is_true = !value.eq_ignore_ascii_case("false");
@@ -154,7 +154,7 @@ impl File<'_> {
         Ok(())
     }
 
-    /// `Ada:[Ada Lark]`: what stands for a candidate on ballots.
+    /// Declares a short name: `Ada:[Ada Lark]`.
     fn declare(&mut self, text: &str, line: u64) -> Result<(), BallotFileError> {
         let wrong = || BallotFileError::wrong(line, "a candidate is written as `=Ada:[Ada Lark]`");
         let (short, name) = text.split_once(':').ok_or_else(wrong)?;
@@ -174,7 +174,7 @@ impl File<'_> {
         Ok(())
     }
 
-    /// The names that count: those that somebody lists, or the file. In ABIF, ballots may name others than it has short names for.
+    /// Returns the user's candidates, or else the file's. ABIF ballots may also name undeclared ones.
     fn names(&self) -> Result<Names, BallotFileError> {
         let said = &self.reading.candidates;
         if said.is_empty() && self.is_condorcet { Names::new(&self.listed) } else { Names::of_file(said, &self.listed) }
@@ -291,7 +291,7 @@ impl File<'_> {
     }
 }
 
-/// The key in small letters, and the value, of `#/Number of Seats: 2`, if the format has such a key.
+/// Splits a known parameter such as `#/Number of Seats: 2` into its lower-case key and its value.
 fn parameter(line: &str) -> Option<(String, &str)> {
     let (key, value) = line.strip_prefix("#/")?.split_once(':')?;
     let key = key.trim().to_lowercase();
@@ -299,7 +299,7 @@ fn parameter(line: &str) -> Option<(String, &str)> {
     is_known.then_some((key, value.trim()))
 }
 
-/// The line up to a `#` that does not stand in quotes or brackets.
+/// Strips a comment: the text from a `#` outside quotes and brackets.
 fn uncommented(line: &str) -> &str {
     let mut closes = None;
     for (at, c) in line.char_indices() {
@@ -314,7 +314,7 @@ fn uncommented(line: &str) -> &str {
     line
 }
 
-/// How many ballots a line stands for, and its ranking: `4: Ada > Bob`, `4 voters: Ada > Bob`, `4 Ada > Bob`, also in a quoted mail.
+/// Splits a line into multiplicity and ranking: `4: Ada > Bob`, `4 voters: Ada > Bob` or `4 Ada > Bob`, also in a quoted mail.
 fn count(text: &str, is_condorcet: bool) -> Option<(Result<u64, BallotFileError>, &str)> {
     let text = text.trim_start_matches(['>', ' ', '•']);
     let behind = text.trim_start_matches(|c: char| c.is_ascii_digit());
@@ -343,11 +343,11 @@ struct Named<'a> {
     score: Option<u64>,
 }
 
-/// Those who share a rank.
+/// The names that share a rank.
 #[derive(Default)]
 struct Rank<'a> {
     names: Vec<Named<'a>>,
-    /// There are commas between them, so that scores, if there are any, say who is preferred.
+    /// Whether commas separate the names. Their scores, if any, then order them.
     is_by_score: bool,
 }
 
@@ -373,7 +373,7 @@ fn ranks(order: &str, is_condorcet: bool) -> Vec<Rank<'_>> {
             '"' => rest[1..].find('"').map(|at| at + 1),
             _ => None,
         };
-        // Within quotes and brackets stands a name, and behind them a score at most.
+        // Quotes and brackets enclose a name; only a score may follow.
         let quoted = closed.filter(|_| !is_condorcet).map(|at| (at, end(at + 1)));
         let quoted = quoted
             .and_then(|(at, end)| Some((&rest[1..at], score(&rest[at + 1..end]).filter(|(before, _)| before.is_empty())?.1, end)));
@@ -390,7 +390,7 @@ fn ranks(order: &str, is_condorcet: bool) -> Vec<Rank<'_>> {
     ranks
 }
 
-/// What stands before a score, and the score, of `Ada/5`.
+/// Splits `Ada/5` into name and score.
 fn score(text: &str) -> Option<(&str, Option<u64>)> {
     match text.trim().rsplit_once('/') {
         Some((name, score)) if !score.is_empty() && score.bytes().all(|byte| byte.is_ascii_digit()) => {

@@ -1,4 +1,4 @@
-//! PrefLib, the collection of preferences for research: strict orders or with ties, complete or not, and categories.
+//! The formats of the PrefLib research collection: complete or incomplete orders, with or without ties, and categories.
 //!
 //! ```text
 //!  # DATA TYPE: toi                 3
@@ -21,10 +21,10 @@ use crate::formats::blt::{clip, numbered_name};
 use crate::formats::preferences::Preferences;
 use crate::text::tidied;
 
-/// What to do about another kind of data.
+/// The remedy for an unsupported data type.
 const NEXT: &str = "take a file that ends with .soc, .soi, .toc, .toi or .cat";
 
-/// Whether the text begins as a file of PrefLib's, of either time.
+/// Whether the text starts like a current or an old PrefLib file.
 pub(super) fn is(head: &str) -> bool {
     let mut lines = head.lines().map(str::trim).filter(|line| !line.is_empty());
     let Some(first) = lines.next() else { return false };
@@ -43,7 +43,7 @@ pub(super) fn is(head: &str) -> bool {
         && lines.next().is_some_and(|line| numbers(line) == 3)
 }
 
-/// What the head says.
+/// The metadata in the header.
 #[derive(Default)]
 struct Head {
     title: String,
@@ -55,7 +55,7 @@ struct Head {
 }
 
 impl Head {
-    /// `# TITLE: Spring vote`.
+    /// Parses a header line such as `# TITLE: Spring vote`.
     fn take(&mut self, remark: &str, line: u64) -> Result<(), BallotFileError> {
         if let Some((number, name)) = numbered_name(remark) {
             self.stand(number as u64, line)?;
@@ -79,7 +79,7 @@ impl Head {
         Ok(())
     }
 
-    /// There are at least so many candidates.
+    /// Raises the number of candidates to at least `candidates`.
     fn stand(&mut self, candidates: u64, line: u64) -> Result<(), BallotFileError> {
         if candidates == 0 || candidates > MAX_OPTIONS as u64 {
             let what = format_args!("{candidates} candidates; there must be between 1 and {MAX_OPTIONS}");
@@ -111,7 +111,7 @@ pub(super) fn read(text: &mut dyn BufRead, reading: &Reading) -> Result<BallotFi
     let (mut lines, mut head) = (Lines::new(text), Head::default());
     let (mut orders, mut total) = (None, 0_u64);
     let mut collected = Collected::new(reading.one_by_one);
-    // Whether voters give a rank to several, and leave candidates out.
+    // Whether any ballot has a shared rank, and whether any omits a candidate.
     let (mut has_ties, mut has_gaps) = (false, false);
     while let Some((line, text)) = lines.next()? {
         if text.is_empty() {
@@ -131,7 +131,7 @@ pub(super) fn read(text: &mut dyn BufRead, reading: &Reading) -> Result<BallotFi
         let count = number(count, "a number of voters", line)?;
         let mut ranks = ranks(order, line)?;
         if head.format == Some(Format::PreflibCat) {
-            // The first category is the best, and whoever is in the last is as good as not named.
+            // The first category is the best. The last is equivalent to being unranked.
             if reading.method == Some(CountMethodId::Approval) {
                 ranks.truncate(1);
             } else if head.categories.is_some_and(|categories| categories > 1 && categories == ranks.len()) {
@@ -156,7 +156,7 @@ pub(super) fn read(text: &mut dyn BufRead, reading: &Reading) -> Result<BallotFi
         }
         has_gaps |= ranked < head.candidates;
         collected.add(count, orders.ranking()).map_err(|error| error.at(line))?;
-        total += count; // checked there
+        total += count; // `add` has checked for overflow
     }
     if head.candidates == 0 {
         return Err(BallotFileError::new(Reason::Wrong, "the file has no candidates", "correct the file"));
@@ -178,7 +178,7 @@ pub(super) fn read(text: &mut dyn BufRead, reading: &Reading) -> Result<BallotFi
     standing(file, &reading.candidates)
 }
 
-/// Names and sums, as they stood before 2021; the number of candidates is read.
+/// Parses the header used before 2021, starting after the number of candidates.
 fn old_head(lines: &mut Lines<'_>, head: &mut Head) -> Result<(), BallotFileError> {
     let mut expected = 1;
     while let Some((line, text)) = lines.next()? {

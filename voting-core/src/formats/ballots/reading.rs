@@ -1,33 +1,32 @@
-//! What people can say of a file that does not say it itself.
+//! The user's options for reading a ballot file.
 
 use std::fmt;
 
 use crate::election::CountMethodId;
 
-/// How a file is to be read, as far as somebody says so.
+/// Options for reading a ballot file. The reader infers those left unset.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Reading {
-    /// The method that will count it: the cells of a table can be ranks, scores or approvals.
+    /// The count method, which determines whether a table's cells are ranks, scores or approvals.
     pub method: Option<CountMethodId>,
-    /// Everybody who stands, by name. Others in the file are reported, and not counted.
+    /// The names of all candidates. Other names in the file are reported and not counted.
     pub candidates: Vec<String>,
     /// Columns with a candidate each, by heading or by number from 1.
     pub candidate_columns: Vec<String>,
     /// Columns with a rank each, the first rank first, by heading or by number from 1.
     pub rank_columns: Vec<String>,
-    /// The column that says how many ballots a line stands for, by heading or by number from 1.
+    /// The column with each line's number of ballots, by heading or by number from 1.
     pub weight_column: Option<String>,
     /// The sheet of a workbook, by name or by number from 1.
     pub sheet: Option<String>,
-    /// The question, where the file has several.
+    /// The contest, if the file has several.
     pub contest: Option<String>,
-    /// Ballots that say the same stay apart, in the order of the file.
+    /// Keeps identical ballots separate, in file order.
     pub one_by_one: bool,
 }
 
 impl Reading {
-    /// What was said besides the method, as the command line takes it: names with commas between them, or one at a time where they have
-    /// commas themselves.
+    /// Returns the options, except the method, as command-line values. Lists are comma-separated unless a name contains a comma.
     pub(super) fn said(&self) -> Vec<(Setting, String)> {
         let lists = [
             (Setting::Candidates, &self.candidates),
@@ -47,7 +46,7 @@ impl Reading {
     }
 }
 
-/// What decides where a file can mean two things.
+/// The field of [`Reading`] that resolves an ambiguity.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub enum Setting {
@@ -68,7 +67,7 @@ pub enum Setting {
 }
 
 impl Setting {
-    /// Its name on the command line, without dashes before it.
+    /// Returns its command-line name, without the leading dashes.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -83,7 +82,7 @@ impl Setting {
     }
 }
 
-/// As the option of the command line.
+/// Formats it as a command-line option.
 impl fmt::Display for Setting {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "--{}", self.name())

@@ -1,11 +1,11 @@
-//! Who stands, where a file numbers its candidates and somebody says who they are.
+//! Applies the user's list of candidates to a file that numbers its own.
 
 use super::names::Names;
 use super::{BallotFile, BallotFileError, Ballots, Note, Reason, Setting};
 use crate::election::MAX_OPTIONS;
 use crate::text::tidied;
 
-/// The file with the candidates of the list, in its order. Others of the file are behind them as if they had withdrawn.
+/// Reorders the candidates to match `listed`. The file's other candidates follow, marked as withdrawn.
 pub(super) fn standing(file: BallotFile, listed: &[String]) -> Result<BallotFile, BallotFileError> {
     if listed.is_empty() {
         return Ok(file);

@@ -1,4 +1,4 @@
-//! Ballots written as files that this and other programs read.
+//! Exports ballots as BLT or CSV.
 
 use csv::WriterBuilder;
 
@@ -11,11 +11,11 @@ use crate::ranking::RankingWriter;
 use crate::text::cell_of;
 
 impl BallotFile {
-    /// What voters chose in a contest, with the weight of each ballot. Ballots that say the same are counted together unless votes weigh differently:
-    /// then each stays apart, so that their number is known.
+    /// Builds a file from a contest's selections and their weights. Identical ballots are merged unless `is_weighted` is set:
+    /// merging would then lose their number.
     ///
     /// # Errors
-    /// [`BallotFileError`] if there are more than a file can have, or if they are sealed.
+    /// [`BallotFileError`] if there are too many ballots, or if they are sealed.
     pub fn of_contest<'a>(
         contest: &Contest,
         ballots: impl IntoIterator<Item = (&'a Selection, u64)>,
@@ -57,7 +57,7 @@ impl BallotFile {
         };
         file.title.clone_from(&contest.title);
         (file.seats, file.withdrawn) = (Some(contest.seats), contest.withdrawn.clone());
-        // The order in which people voted is nobody's business.
+        // Sorting hides the order in which people voted.
         match &mut file.ballots {
             Ballots::Rankings(ballots) => ballots.sort_unstable_by(|a, b| (b.count, &a.ranking).cmp(&(a.count, &b.ranking))),
             Ballots::Scores(ballots) => ballots.sort_unstable_by(|a, b| (b.count, &a.scores).cmp(&(a.count, &b.scores))),
@@ -65,10 +65,10 @@ impl BallotFile {
         Ok(file)
     }
 
-    /// As BLT.
+    /// Formats the ballots as BLT.
     ///
     /// # Errors
-    /// [`BallotFileError`] for scores, which BLT has no place for.
+    /// [`BallotFileError`] for scores, which BLT cannot represent.
     pub fn to_blt(&self) -> Result<String, BallotFileError> {
         let Ballots::Rankings(ballots) = &self.ballots else {
             return Err(BallotFileError::new(
@@ -87,10 +87,10 @@ impl BallotFile {
         Ok(blt.to_text())
     }
 
-    /// As CSV with a column per candidate; the last says how many ballots are alike.
+    /// Formats the ballots as CSV: one column per candidate, then the number of identical ballots.
     ///
     /// # Errors
-    /// None is known: it is written into memory.
+    /// None in practice, since it writes to memory.
     pub fn to_csv(&self) -> Result<String, BallotFileError> {
         let mut writer = WriterBuilder::new().from_writer(Vec::new());
         let wrong = |error: csv::Error| BallotFileError::new(Reason::Io, error, "report this");

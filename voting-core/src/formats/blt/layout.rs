@@ -1,15 +1,17 @@
-//! What ends a ballot. By the format it is a 0, and lines mean nothing; but many programs write and read a ballot per line, and then
-//! a 0 within it is a rank that the voter skipped, or there is none at its end. The beginning of the ballots shows which it is.
+//! Detects from the first lines how a file ends its ballots.
+//!
+//! In standard BLT, a 0 ends a ballot and line breaks mean nothing. Many programs write one ballot per line instead; they may use
+//! 0 for a skipped rank, or omit the final 0.
 
 use super::scan::{is_blank, number};
 
-/// A file in which so many lines are one ballot each, for one that is not, has a ballot per line.
+/// With this many single-ballot lines for each other line, a file has one ballot per line.
 const USUAL: usize = 10;
 
-/// What ends a ballot.
+/// The terminator of a ballot.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Layout {
-    /// A 0, wherever it stands.
+    /// Any 0.
     Free,
     /// A 0 at the end of the line. Any other is a skipped rank.
     Lines,
@@ -17,26 +19,26 @@ pub(super) enum Layout {
     Bare,
 }
 
-/// What the lines at the beginning of the ballots are.
+/// Statistics of the first ballot lines.
 #[derive(Default)]
 struct Kinds {
-    /// One ballot, and one 0 at its end.
+    /// Lines whose only 0 is at the end.
     whole: usize,
-    /// A 0 at the end and others before.
+    /// Lines with a 0 at the end and others before it.
     with_zeros: usize,
-    /// No 0 at the end.
+    /// Lines without a 0 at the end.
     open: usize,
-    /// Whether any of these has one before.
+    /// Whether such a line contains a 0.
     open_with_zeros: bool,
-    /// The first that is not whole, counted from the line with the numbers of candidates and seats.
+    /// The first irregular line, relative to the header line.
     odd: Option<usize>,
-    /// Whether lines with zeros cannot be one ballot each, or cannot be several.
+    /// Whether a line with inner zeros cannot be one ballot, or cannot be several.
     not_one: bool,
     not_several: bool,
 }
 
-/// The layout, and the line in which a ballot goes on where that is unusual. `Err` has the line that can mean two things. `piece` is the
-/// text behind the number of seats.
+/// Detects the layout from `piece`, the text after the number of seats. Also returns the line of an unexpectedly wrapped ballot.
+/// `Err` holds an ambiguous line.
 pub(super) fn layout(piece: &[u8], candidates: usize) -> Result<(Layout, Option<usize>), usize> {
     let mut lines = piece.split_inclusive(|byte| *byte == b'\n').filter(|line| line.ends_with(b"\n")).map(words);
     if lines.next().is_none_or(|rest| !rest.is_empty()) {
@@ -46,7 +48,7 @@ pub(super) fn layout(piece: &[u8], candidates: usize) -> Result<(Layout, Option<
     for (at, line) in lines.enumerate() {
         match line.as_slice() {
             [] => {}
-            // Behind the last ballot there are names.
+            // Names follow the last ballot.
             [first, ..] if ended => {
                 if number(first).is_some() && line.iter().all(|word| number(word).is_some()) {
                     return Ok((Layout::Free, None));
@@ -57,7 +59,7 @@ pub(super) fn layout(piece: &[u8], candidates: usize) -> Result<(Layout, Option<
             [first, ..] if first.starts_with(['-', '[']) && kinds.odd.is_none() && kinds.whole == 0 => {}
             [first, preferences @ ..] if number(first).is_some() => kinds.add(at + 1, preferences, candidates),
             [first, ..] if first.starts_with(['"', '\'']) => break,
-            // A ballot goes on here.
+            // This line continues a ballot.
             _ => return Ok((Layout::Free, None)),
         }
     }
@@ -88,7 +90,7 @@ impl Kinds {
             let is_one =
                 numbers.windows(2).all(|pair| pair[0] != pair[1]) && numbers.last().is_none_or(|last| *last <= candidates as u64);
             self.not_one |= !is_one;
-            // Several ballots: behind each 0 stands a number of ballots, and that is none.
+            // In a line of several ballots, a multiplicity follows each 0, and it cannot be 0.
             self.not_several |= preferences.windows(2).any(|pair| pair == ["0", "0"]);
         }
     }

@@ -44,12 +44,12 @@ const MAX_WORD_BYTES: usize = 64 * 1024;
 /// Most lines of ballots; a national election has fewer distinct ones.
 const MAX_BALLOT_LINES: usize = 10_000_000;
 
-/// Ballots that say the same.
+/// A group of identical ballots.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct BltBallot {
-    /// How many there are.
+    /// Number of ballots.
     pub count: u64,
-    /// Their preferences, candidates by place from 0.
+    /// Their preferences, by candidate index from 0.
     pub ranking: Ranking,
 }
 
@@ -62,13 +62,13 @@ pub struct Blt {
     pub candidates: Vec<String>,
     /// Candidates to elect.
     pub seats: u16,
-    /// Candidates that have withdrawn, by place from 0, ascending.
+    /// Indices of the withdrawn candidates, from 0, ascending.
     pub withdrawn: Vec<u16>,
     /// The ballots.
     pub ballots: Vec<BltBallot>,
 }
 
-/// What is wrong with a file, and where.
+/// An error in a BLT file, with its position.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[error("line {line}, column {column}: {reason}")]
 pub struct BltError {
@@ -76,7 +76,7 @@ pub struct BltError {
     pub line: usize,
     /// Column in bytes, from 1.
     pub column: usize,
-    /// What is wrong.
+    /// The cause.
     pub reason: BltReason,
 }
 
@@ -84,7 +84,7 @@ pub struct BltError {
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum BltReason {
-    /// Something is longer than any word of such a file, or all that stands behind the ballots is longer than names are.
+    /// A word, or the text after the ballots, exceeds its size limit.
     #[error("this is longer than anything in a file of ballots")]
     LineTooLong,
     /// Not UTF-8.
@@ -96,12 +96,12 @@ pub enum BltReason {
     /// Not a number.
     #[error("`{0}` is not {1}")]
     NotANumber(String, &'static str),
-    /// A candidate number outside the file's own.
+    /// A candidate number is out of range.
     #[error("there is no candidate {actual}: the file has {candidates}")]
     UnknownCandidate {
         /// The number given.
         actual: u64,
-        /// How many there are.
+        /// Number of candidates.
         candidates: usize,
     },
     /// Too many candidates, or none.
@@ -112,7 +112,7 @@ pub enum BltReason {
     Seats {
         /// Seats given.
         seats: u64,
-        /// Candidates there are.
+        /// Number of candidates.
         candidates: usize,
     },
     /// A candidate twice on one ballot.
@@ -130,7 +130,7 @@ pub enum BltReason {
     /// A ballot's id that is not closed.
     #[error("the ballot's id is not closed")]
     OpenId,
-    /// A ballot with an id that is said to occur several times, or never.
+    /// A ballot with an id has a multiplicity other than 1.
     #[error("a ballot with an id is one ballot, but its number is {0}")]
     IdOfMany(u64),
     /// A quote that is not closed.
@@ -159,12 +159,12 @@ pub enum BltReason {
     /// A remark that is not closed.
     #[error("the comment is not closed")]
     OpenComment,
-    /// The text does not come.
+    /// An I/O error.
     #[error("the file cannot be read: {0}")]
     Unreadable(String),
 }
 
-/// The beginning of a text, fit to be shown.
+/// Shortens a text for a message and replaces its control characters.
 pub(super) fn clip(text: &str) -> String {
     text.chars().take(40).map(|c| if c.is_control() { char::REPLACEMENT_CHARACTER } else { c }).collect()
 }

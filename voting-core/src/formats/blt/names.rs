@@ -1,5 +1,7 @@
-//! Who stands, by what is written behind the ballots: a name for each, and a title. Parties may stand behind the names, in the same line
-//! or in lines of their own, and sources and remarks behind the title. The number of candidates decides what is what.
+//! Parses the candidates' names and the title, which follow the ballots.
+//!
+//! A party may follow each name, on the same line or its own, and a source and remarks may follow the title. The number of
+//! candidates resolves the ambiguity.
 
 use std::collections::{HashMap, HashSet};
 
@@ -7,10 +9,10 @@ use super::{BltError, BltReason, clip};
 use crate::election::MAX_TITLE_BYTES;
 use crate::text::{is_same_name, tidied};
 
-/// Most texts behind the title that the format knows: where the ballots are from, and a remark.
+/// Most texts after the title: a source and a remark.
 const REMARKS: usize = 2;
 
-/// Who stands in what.
+/// The names and the title.
 pub(super) struct Who {
     pub(super) names: Vec<String>,
     pub(super) title: String,
@@ -41,14 +43,14 @@ impl Item {
     }
 }
 
-/// A way to read the texts: where the names are, and the title.
+/// One interpretation of the texts: the indices of the names and of the title.
 #[derive(PartialEq, Eq)]
 struct Way {
     names: Vec<usize>,
     title: usize,
 }
 
-/// Finds the names and the title in the text behind the ballots, which begins at this line and column.
+/// Parses the text after the ballots, which starts at the line and column `begin`.
 pub(super) fn who(text: &str, begin: (usize, usize), candidates: usize, listed: &[String]) -> Result<Who, BltError> {
     let (mut items, mut numbered) = items(text, begin)?;
     let is_number = |item: &&Item| item.line == begin.0 && !item.is_quoted && item.text.starts_with(|c: char| c.is_ascii_digit());
@@ -82,7 +84,7 @@ pub(super) fn who(text: &str, begin: (usize, usize), candidates: usize, listed: 
     Ok(Who { names, title, note })
 }
 
-/// Decides what is a name.
+/// Decides which texts are names.
 fn way(items: &[Item], candidates: usize, listed: &[String]) -> Result<Way, BltError> {
     let total = items.len();
     let one_after_the_other = || Way { names: (0..candidates).collect(), title: candidates };
@@ -92,7 +94,7 @@ fn way(items: &[Item], candidates: usize, listed: &[String]) -> Result<Way, BltE
     let rows = rows(items);
     let alone = |at: usize| rows.contains(&(at, 1));
     let all_alone = rows.len() == total || rows.len() == 1;
-    // What is not in quotes behind texts that are is the title, or a remark of any length.
+    // Unquoted text after quoted text is the title or a remark of any length.
     let quoted = items.iter().take_while(|item| item.is_quoted == items[0].is_quoted).count();
     let may_be_remarks = quoted <= candidates + 1 + REMARKS || !items[0].is_quoted;
     let are_pairs =
@@ -115,13 +117,13 @@ fn way(items: &[Item], candidates: usize, listed: &[String]) -> Result<Way, BltE
         ways.push(Way { names: (0..candidates).collect(), title: 2 * candidates });
     }
     if ways.is_empty() {
-        // The lines mean nothing, so the numbers alone decide.
+        // The line breaks give no hint, so the number of texts decides.
         ways.extend(may_be_remarks.then(one_after_the_other));
         ways.extend(are_pairs.then(|| in_pairs(candidates)));
     }
     let names = |way: &Way| way.names.iter().filter_map(|at| items.get(*at)).map(|item| tidied(&item.text)).collect::<Vec<_>>();
     if ways.len() > 1 {
-        // Everybody has a name, and another one than the others.
+        // Names must be non-empty and distinct.
         ways.retain(|way| {
             let names = names(way);
             let distinct: HashSet<_> = names.iter().filter(|name| !name.is_empty()).collect();
@@ -156,10 +158,10 @@ fn rows(items: &[Item]) -> Vec<(usize, usize)> {
     rows
 }
 
-/// The texts, and the names that stand in comments as PrefLib has them: `# ALTERNATIVE NAME 1: Ada`.
+/// Splits the text into items. Also returns names from PrefLib comments: `# ALTERNATIVE NAME 1: Ada`.
 fn items(text: &str, (mut line, mut column): (usize, usize)) -> Result<(Vec<Item>, HashMap<usize, String>), BltError> {
     let (mut items, mut numbered) = (Vec::new(), HashMap::new());
-    // How deep in comments it is, and where they begin.
+    // The depth of nested comments, and the start of the outermost one.
     let (mut depth, mut comment) = (0_u32, (line, column));
     for whole in text.split('\n') {
         let mut rest = whole;
@@ -222,7 +224,8 @@ impl Item {
 const DOUBLE: &[char] = &['"', '“', '”', '„', '‟', '«', '»', '＂'];
 const SINGLE: &[char] = &['\'', '‘', '’', '‚', '‛', '‹', '›', '`', '´'];
 
-/// What closes a quote that this opens; nothing if it opens none. Typographic quotes are as their language and their author have them.
+/// Returns the characters that can close the quote `first`; none if it is not a quote. Typographic quotes pair loosely, because
+/// conventions differ.
 fn closers(first: char) -> &'static [char] {
     match first {
         '"' => &['"'],
@@ -231,8 +234,8 @@ fn closers(first: char) -> &'static [char] {
     }
 }
 
-/// A text in quotes at the beginning, and what follows it. Names may have quotes in them: one closes if the line ends behind it, or another
-/// quote or a comment begins. A doubled `"` stands for one.
+/// Splits off a leading quoted text. Names may contain quotes, so a quote closes the text only before the end of the line,
+/// another quote or a comment. A doubled `"` is an escaped one.
 fn quoted(text: &str, first: char) -> Option<(String, &str)> {
     let closers = closers(first);
     let within = text.get(first.len_utf8()..).filter(|_| !closers.is_empty())?;

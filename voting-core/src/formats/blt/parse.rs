@@ -1,6 +1,6 @@
-//! Reading BLT files, ballot by ballot.
+//! The streaming BLT parser.
 //!
-//! A line of nothing but numbers takes a fast way; everything else, and so every error, takes the other one.
+//! Lines that hold only numbers take a fast path. Everything else, including every error, takes the general path.
 
 use std::collections::HashMap;
 use std::io::{BufRead, Read as _};
@@ -13,28 +13,28 @@ use crate::election::MAX_OPTIONS;
 use crate::formats::preferences::Preferences;
 use crate::ranking::RankingWriter;
 
-/// How much of the ballots shows how they are laid out.
+/// Bytes examined to detect the layout.
 const SHOWN: usize = 64 * 1024;
-/// Most that may stand behind the ballots: names and parties of [`MAX_OPTIONS`] candidates fit.
+/// Most bytes after the ballots: enough for the names and parties of [`MAX_OPTIONS`] candidates.
 const MAX_NAMES_BYTES: usize = 2 * 1024 * 1024;
 
-/// What takes the ballots: so many that say this.
+/// A callback that receives a multiplicity and a ranking.
 pub(in crate::formats) type Add<'a> = dyn FnMut(u64, &RankingWriter) -> Result<(), BltReason> + 'a;
 
-/// All that a file says besides its ballots.
+/// The content of a file other than its ballots.
 #[derive(Default)]
 pub(in crate::formats) struct Parsed {
     pub(in crate::formats) title: String,
     pub(in crate::formats) candidates: Vec<String>,
     pub(in crate::formats) seats: u16,
-    /// By place, ascending.
+    /// Indices, ascending.
     pub(in crate::formats) withdrawn: Vec<u16>,
     pub(in crate::formats) tie_order: Vec<u16>,
-    /// What was left out or assumed.
+    /// Warnings about skipped or assumed content.
     pub(in crate::formats) notes: Vec<String>,
 }
 
-/// Reads a file. `listed` are the candidates, if somebody says who they are: that can decide what is a name and what a party.
+/// Parses a file. `listed` holds the user's candidates, if any, which help to distinguish names from parties.
 pub(in crate::formats) fn parse(text: &mut dyn BufRead, listed: &[String], add: &mut Add<'_>) -> Result<Parsed, Fault> {
     let mut scanner = Scanner { text, line: 1, column: 1 };
     let mut word = Word::default();
@@ -80,10 +80,10 @@ struct Parser<'a> {
     word: Word,
     layout: Layout,
     preferences: Preferences,
-    /// What ballots may call the candidates instead of their numbers; places from 0.
+    /// Candidate indices by nickname.
     nicknames: HashMap<String, u16>,
     candidates: usize,
-    /// The line with their number.
+    /// The line with the number of candidates.
     first: usize,
     /// The first line with a 0 for a skipped rank.
     skipped: Option<usize>,
@@ -91,10 +91,10 @@ struct Parser<'a> {
 }
 
 impl Parser<'_> {
-    /// Finds out what ends a ballot.
+    /// Detects how the file ends its ballots.
     fn lay_out(&mut self) -> Result<(), Fault> {
         if self.word.line != self.first {
-            return Ok(()); // the numbers of candidates and seats stand in two lines
+            return Ok(()); // the numbers of candidates and seats are on different lines
         }
         let piece = self.scanner.text.fill_buf()?;
         match layout(piece.get(..SHOWN).unwrap_or(piece), self.candidates) {
@@ -156,8 +156,8 @@ impl Parser<'_> {
         Ok(())
     }
 
-    /// A ballot of nothing but numbers, by far the most frequent one: `5 1 3 0`. `None` says nothing but that this is another kind, or
-    /// the last, or a wrong one, or that not all of it is in this piece of the text.
+    /// The fast path for a ballot of plain numbers: `5 1 3 0`. Returns `None` without consuming input for anything else,
+    /// including a ballot that crosses the end of the buffer.
     fn plain(&mut self) -> Result<Option<u64>, Fault> {
         let is_free = self.layout == Layout::Free;
         let piece = self.scanner.text.fill_buf()?;
@@ -191,13 +191,13 @@ impl Parser<'_> {
         Ok(Some(count))
     }
 
-    /// `-2`: a candidate that has withdrawn.
+    /// Parses a withdrawal such as `-2`.
     fn withdrawn_number(&self) -> Result<u16, BltError> {
         let text = self.word.text()?;
         self.place(text.strip_prefix('-').unwrap_or(text), 1)
     }
 
-    /// The place of a candidate by number or nickname; the text begins so many bytes behind the beginning of the word.
+    /// Returns a candidate's index by number or nickname. `behind` is the position of `text` in the current word.
     fn place(&self, text: &str, behind: usize) -> Result<u16, BltError> {
         let candidates = self.candidates;
         match number(text) {
@@ -212,7 +212,7 @@ impl Parser<'_> {
         }
     }
 
-    /// `[nick a b c]` and what else the counting program droop writes in brackets.
+    /// Parses a bracketed option of the program droop, such as `[nick a b c]`.
     fn option(&mut self) -> Result<(), Fault> {
         let begin = self.word.clone();
         let mut words: Vec<Word> = Vec::new();
@@ -260,7 +260,7 @@ impl Parser<'_> {
         Ok(())
     }
 
-    /// The ballot that begins with this word, of any kind; `None` if it is the 0 behind the last.
+    /// The general path: parses the ballot that starts at the current word. Returns `None` at the 0 after the last ballot.
     fn ballot(&mut self) -> Result<Option<u64>, Fault> {
         let identified = self.word.bytes().starts_with(b"(");
         if identified {
@@ -309,7 +309,7 @@ impl Parser<'_> {
         }
     }
 
-    /// `(a7)`: reads over a ballot's id, to the number behind it.
+    /// Skips a ballot id such as `(a7)`.
     fn id(&mut self) -> Result<(), Fault> {
         match self.word.bytes().iter().position(|byte| *byte == b')') {
             Some(end) if end + 1 < self.word.bytes().len() => {
@@ -322,7 +322,7 @@ impl Parser<'_> {
         if self.scanner.read(&mut self.word, false)? { Ok(()) } else { Err(self.scanner.ends("a number of ballots").into()) }
     }
 
-    /// Everything behind the ballots.
+    /// Parses everything after the ballots.
     fn names(mut self, listed: &[String]) -> Result<Parsed, Fault> {
         let Scanner { text, line, column } = self.scanner;
         let mut rest = Vec::new();
@@ -346,7 +346,7 @@ impl Parser<'_> {
     }
 }
 
-/// A number that a blank or the end of the line follows, which is taken too. Only in a free layout does a line end within a ballot.
+/// Consumes a number and its separator. A line break inside a ballot is allowed only in the free layout.
 #[inline]
 fn digits(bytes: &mut std::slice::Iter<'_, u8>, is_free: bool) -> Option<u64> {
     let mut number = u64::from(bytes.next()?.wrapping_sub(b'0'));

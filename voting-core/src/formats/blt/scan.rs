@@ -1,4 +1,4 @@
-//! The words of a BLT file, whatever stands between them, with their places. Pieces of the text end anywhere.
+//! Splits a BLT file into words with their positions. A word may span buffer boundaries.
 
 use std::io::{self, BufRead};
 
@@ -6,9 +6,9 @@ use super::{BltError, BltReason, MAX_WORD_BYTES, clip};
 
 /// Why a file was not read.
 pub(in crate::formats) enum Fault {
-    /// It breaks a rule.
+    /// A syntax error.
     Rule(BltError),
-    /// Its text does not come.
+    /// An I/O error.
     Io(io::Error),
 }
 
@@ -41,45 +41,45 @@ impl Word {
         std::str::from_utf8(&self.bytes).map_err(|error| self.error(error.valid_up_to(), BltReason::NotUtf8))
     }
 
-    /// What is wrong with its part that begins so many bytes behind its beginning.
+    /// Creates an error `behind` bytes into the word.
     pub(super) fn error(&self, behind: usize, reason: BltReason) -> BltError {
         BltError { line: self.line, column: self.column + behind, reason }
     }
 
-    /// Leaves its first bytes out.
+    /// Removes the first `length` bytes.
     pub(super) fn cut(&mut self, length: usize) {
         self.bytes.drain(..length);
         self.column += length;
     }
 
-    /// The number that it is.
+    /// Parses the word as a number.
     pub(super) fn number(&self, what: &'static str) -> Result<u64, BltError> {
         let text = self.text()?;
         number(text).ok_or_else(|| self.error(0, BltReason::NotANumber(clip(text), what)))
     }
 }
 
-/// Digits and nothing else.
+/// Parses a text that consists only of digits.
 pub(super) fn number(text: &str) -> Option<u64> {
     let digits = !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
     if digits { text.parse().ok() } else { None }
 }
 
-/// What separates numbers. Spreadsheets write commas, and semicolons where a comma is the decimal point.
+/// Whether a byte separates numbers. Spreadsheets write commas, or semicolons in locales with a decimal comma.
 pub(super) const fn is_blank(byte: u8) -> bool {
     byte.is_ascii_whitespace() || matches!(byte, b',' | b';' | 0x0b)
 }
 
-/// A text while its words are read.
+/// A tokenizer that tracks its position.
 pub(super) struct Scanner<'a> {
     pub(super) text: &'a mut dyn BufRead,
-    /// Where the next byte stands, from 1.
+    /// The position of the next byte, from 1.
     pub(super) line: usize,
     pub(super) column: usize,
 }
 
 impl Scanner<'_> {
-    /// Reads the next word, over comments; `false` if there is none. `in_line` looks for one in this line alone.
+    /// Reads the next word, skipping comments. Returns `false` at the end of the text, or of the line if `in_line` is set.
     pub(super) fn read(&mut self, word: &mut Word, in_line: bool) -> Result<bool, Fault> {
         if !self.read_any(word, in_line)? {
             return Ok(false);
@@ -122,7 +122,7 @@ impl Scanner<'_> {
         }
     }
 
-    /// Goes to the next word; `false` if there is none.
+    /// Skips to the next word. Returns `false` if there is none.
     pub(super) fn blanks(&mut self, in_line: bool) -> io::Result<bool> {
         let mut in_comment = false;
         loop {
@@ -156,7 +156,7 @@ impl Scanner<'_> {
         }
     }
 
-    /// Goes behind the next such byte; `false` if this line has none.
+    /// Skips past the next `end` byte. Returns `false` if this line has none.
     pub(super) fn pass(&mut self, end: u8) -> Result<bool, Fault> {
         let begin = self.column;
         loop {
@@ -176,7 +176,7 @@ impl Scanner<'_> {
         }
     }
 
-    /// What is missing where the text ends.
+    /// Creates the error for a text that ends before `what`.
     pub(super) fn ends(&self, what: &'static str) -> BltError {
         self.error(BltReason::Ends(what))
     }

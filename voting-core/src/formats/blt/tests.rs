@@ -58,7 +58,7 @@ fn a_ballot_per_line_may_have_other_zeros_or_none() {
     assert!(parsed.notes[0].contains("line 3") && parsed.notes[0].contains("skipped"), "{:?}", parsed.notes);
     let (_, said) = read(&format!("3 1\n5 1 2\n1\n4 3\n{names}")).unwrap();
     assert_eq!(said, "5:[[0],[1]] 1:[] 4:[[2]]");
-    // Two ballots in a line, because one that names Ada twice is none.
+    // Two ballots on one line, because a single ballot cannot name Ada twice.
     let (_, said) = read(&format!("3 1\n5 1 0 4 1 2 0\n3 3 0\n{names}")).unwrap();
     assert_eq!(said, "5:[[0]] 4:[[0],[1]] 3:[[2]]");
     let error = read(&format!("3 1\n2 2 0\n3 1 0 2 3 0\n{names}")).err().unwrap();
@@ -96,14 +96,14 @@ fn parties_are_no_names() {
         "\"Ada Lark\" \"Bob Moor\" \"Cyd Reed\"\n\"Green\" \"Blue\" \"\"\n\"Ward\"\n",
         "\"Ada Lark\" \"Green\" \"Bob Moor\" \"Blue\" \"Cyd Reed\" \"\" \"Ward\"",
         "\"Ada Lark\" Green\n\"Bob Moor\" Blue\n\"Cyd Reed\" none\n\"Ward\"\n",
-        // Where the ballots are from, a remark, and what somebody calculated.
+        // A source, a remark and precomputed totals.
         "\"Ada Lark\"\n\"Bob Moor\"\n\"Cyd Reed\"\n\"Ward\"\n\"From the council\"\n\"Corrected\"\nAda Lark: 5\nBob Moor: 3\n",
         "# ALTERNATIVE NAME 1: Ada Lark\n# ALTERNATIVE NAME 2: Bob Moor\n# ALTERNATIVE NAME 3: Cyd Reed\nWard\n",
     ] {
         let blt = read(names, 3).unwrap_or_else(|error| panic!("{names}: {error}"));
         assert_eq!((blt.candidates.as_slice(), blt.title.as_str()), (&three.map(str::to_owned)[..], "Ward"), "{names}");
     }
-    // Two candidates, a title, where the ballots are from and a remark are as many texts as two candidates, their parties and a title.
+    // Ambiguous: two names, a title, a source and a remark, or two names with parties and a title.
     let either = "\"Ada\"\n\"Green\"\n\"Bob\"\n\"Blue\"\n\"Ward\"\n";
     assert_eq!(read(either, 2).unwrap_err().reason, BltReason::Parties);
     assert_eq!(read(&either.replace("Blue", "Green"), 2).unwrap_err().reason, BltReason::Parties);
@@ -180,14 +180,14 @@ proptest! {
         let _ = Blt::parse(format!("2 1\n1 1 0\n0\n{text}").as_bytes());
     }
 
-    /// A tab takes the other way.
+    /// A tab forces the general path.
     #[test]
     fn the_fast_way_reads_what_the_other_reads(lines in vec("[1-3]( [0-4]){0,5} 0", 1..4), is_free in any::<bool>()) {
         let text = format!("4 1{}{}\n0\na\nb\nc\nd\n", if is_free { " " } else { "\n" }, lines.join("\n"));
         prop_assert_eq!(Blt::parse(text.as_bytes()).ok(), Blt::parse(text.replace(' ', "\t").as_bytes()).ok());
     }
 
-    /// However the text comes, its pieces make no difference.
+    /// The buffer size does not affect the result.
     #[test]
     fn pieces_end_anywhere(size in 1..40_usize, is_free in any::<bool>()) {
         let text = if is_free { FILE.replace(" # a comment\r\n", " ").replace("0\n", "0 ") } else { FILE.replace("\u{feff}", "") };

@@ -6,7 +6,7 @@ use super::Blt;
 use crate::ranking::Tier;
 
 impl Blt {
-    /// The file that [`Blt::parse`] reads back, to the same value.
+    /// Formats the file so that [`Blt::parse`] returns an equal value.
     #[must_use]
     pub fn to_text(&self) -> String {
         self.to_string()

@@ -1,4 +1,4 @@
-//! Text in the encodings that spreadsheets write: UTF-8 and UTF-16 with or without a mark, and Windows-1252.
+//! Detects and decodes the encodings that spreadsheets write: UTF-8 and UTF-16 with or without a BOM, and Windows-1252.
 
 use std::borrow::Cow;
 
@@ -6,11 +6,11 @@ use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
 
 use super::TableError;
 
-/// As much of a file as tells whether it is UTF-16.
+/// Bytes examined to detect UTF-16.
 const LOOKED_AT: usize = 4_096;
-/// What a file in XML is called.
+/// The description of an XML file in errors.
 pub(in crate::formats) const XML: &str = "an XML file";
-/// How other files begin that people take for a table.
+/// Signatures of file types that people mistake for tables.
 const OTHERS: [(&[u8], &str); 6] = [
     (b"%PDF", "a PDF"),
     (b"{\\rtf", "a text document"),
@@ -20,7 +20,7 @@ const OTHERS: [(&[u8], &str); 6] = [
     (b"<?xml", XML),
 ];
 
-/// A text, and what it was taken for without saying so itself.
+/// Decoded text, with the encoding's name if it had to be guessed.
 pub(super) struct Text<'a> {
     pub(super) text: Cow<'a, str>,
     pub(super) assumed: Option<&'static str>,
@@ -46,15 +46,15 @@ pub(super) fn decode<'a>(bytes: &'a [u8], declared: Option<&str>) -> Result<Text
     checked(Text { text, assumed })
 }
 
-/// Looks through a file, piece by piece, to tell in which encoding it is.
+/// Detects a file's encoding, chunk by chunk.
 #[derive(Debug, Clone, Default)]
 pub(in crate::formats) struct Scan {
     /// The first bytes.
     begin: Vec<u8>,
     length: u64,
-    /// Bytes at the end of a piece that may be part of a letter.
+    /// An incomplete character at the end of the last chunk.
     rest: Vec<u8>,
-    /// Letters beyond ASCII that are UTF-8, and bytes that are not.
+    /// Numbers of valid non-ASCII characters and of invalid sequences, in UTF-8.
     good: usize,
     bad: usize,
     /// Line feeds and carriage returns up to the first bad byte.
@@ -63,7 +63,7 @@ pub(in crate::formats) struct Scan {
 }
 
 impl Scan {
-    /// The next piece of the file.
+    /// Scans the next chunk.
     pub(in crate::formats) fn take(&mut self, piece: &[u8]) {
         let missing = LOOKED_AT.saturating_sub(self.begin.len());
         self.begin.extend(piece.iter().take(missing));
@@ -102,13 +102,13 @@ impl Scan {
         }
     }
 
-    /// What the file is, if it is one of those that people take for a table.
+    /// Describes the file's type if it is one that people mistake for a table.
     pub(in crate::formats) fn is_other_than_table(&self) -> Option<&'static str> {
         let begin = self.begin.get(..64).unwrap_or(&self.begin).trim_ascii_start().to_ascii_lowercase();
         OTHERS.iter().find(|(mark, _)| begin.starts_with(&mark.to_ascii_lowercase())).map(|(_, what)| *what)
     }
 
-    /// The encoding of all that was seen, and its name if its letters alone explain it. `declared` is what the sender says.
+    /// Returns the encoding, and its name if it had to be guessed. `declared` is the sender's label.
     pub(in crate::formats) fn encoding(
         self,
         declared: Option<&str>,
@@ -124,11 +124,11 @@ impl Scan {
         let bad = self.bad + usize::from(!self.rest.is_empty());
         Ok(match marked.or_else(|| is_utf_16(&self.begin, self.length)) {
             Some(encoding) => (encoding, None),
-            // Encodings of several bytes look like UTF-8 by chance only where they are plain ASCII.
+            // In practice, text in another encoding is valid UTF-8 only if it is plain ASCII.
             None if bad == 0 => (UTF_8, None),
             None => match declared {
                 Some(encoding) if encoding != UTF_8 => (encoding, None),
-                // More letters beyond ASCII are UTF-8 than are not: single bytes are a mistake then, and no other encoding.
+                // Mostly valid UTF-8 means a damaged file, not another encoding.
                 _ if self.good >= bad => return Err(TableError::Encoding { line: self.feeds.max(self.returns) as u64 + 1 }),
                 _ => (WINDOWS_1252, Some(WINDOWS_1252.name())),
             },
@@ -136,7 +136,7 @@ impl Scan {
     }
 }
 
-/// UTF-16 without a mark: in text of Western languages nearly every second byte is zero.
+/// Detects UTF-16 without a BOM: in Western languages nearly every second byte is zero.
 fn is_utf_16(begin: &[u8], length: u64) -> Option<&'static Encoding> {
     let (pairs, _) = begin.as_chunks::<2>();
     let zeros = |high: fn(&[u8; 2]) -> u8| pairs.iter().filter(|pair| high(pair) == 0).count() * 4 > pairs.len() * 3;
@@ -147,7 +147,7 @@ fn is_utf_16(begin: &[u8], length: u64) -> Option<&'static Encoding> {
     }
 }
 
-/// Refuses what no text has in it. Bytes that mean nothing in the encoding assumed become control characters as well.
+/// Rejects control characters. Bytes that are undefined in the guessed encoding also decode to them.
 fn checked(text: Text<'_>) -> Result<Text<'_>, TableError> {
     let is_strange = |c: char| c.is_control() && !matches!(c, '\t' | '\n' | '\r' | '\u{b}' | '\u{c}' | '\u{85}');
     match text.text.char_indices().find(|(_, c)| is_strange(*c)) {
@@ -159,7 +159,7 @@ fn checked(text: Text<'_>) -> Result<Text<'_>, TableError> {
     }
 }
 
-/// The line that follows some text.
+/// Returns the line number at the end of `before`.
 fn line_of(before: &[u8]) -> u64 {
     let feeds = before.iter().filter(|byte| **byte == b'\n').count();
     let returns = before.iter().filter(|byte| **byte == b'\r').count();

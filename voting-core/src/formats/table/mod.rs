@@ -1,11 +1,11 @@
-//! A table from any file that people keep one in: text with separators, or a workbook of Excel or LibreOffice.
+//! Reads a table from delimited text, or from an Excel or LibreOffice workbook.
 //!
 //! ```text
-//!  bytes ─┬─ text ─────▶ decode ─▶ separators ─┐
-//!         └─ workbook ─▶ is it small enough? ──┴─▶ Table: rows with their lines, cells as people see them
+//!  bytes ─┬─ text ─────▶ decode ─▶ split ──┐
+//!         └─ workbook ─▶ check its size ───┴─▶ Table: rows with line numbers, cells as displayed
 //! ```
 //!
-//! What the cells mean is no matter of this module. Cells are trimmed; rows without any text are left out, and counted.
+//! This module does not interpret cells. It trims them and drops empty rows, keeping the original line numbers.
 
 mod decode;
 mod packed;
@@ -22,13 +22,13 @@ pub(in crate::formats) use stream::{RowError, Rows, separator, stated_separator}
 
 /// Most bytes that a workbook may unpack to: a hundred thousand rows with dozens of columns are well below.
 pub const MAX_UNPACKED_BYTES: u64 = 256 * 1024 * 1024;
-/// Most cells of a table, with the empty ones between others.
+/// Most cells in a table, including empty ones between values.
 pub const MAX_CELLS: usize = 8_000_000;
 
 /// Rows of text.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Table {
-    /// All cells, one after the other: a table of many small strings would take several times the memory.
+    /// All cells, concatenated: separate strings would take several times the memory.
     text: String,
     /// Where each cell ends in the text.
     ends: Vec<u32>,
@@ -37,50 +37,50 @@ pub struct Table {
     is_text: bool,
 }
 
-/// Where a row stands: in the file, and among the cells.
+/// A row's line number and the index of its first cell.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct Place {
     line: u32,
     first: u32,
 }
 
-/// Whether a file that begins so is no text, but a workbook or an archive.
+/// Whether these first bytes belong to a workbook or an archive.
 pub(in crate::formats) fn is_packed(begin: &[u8]) -> bool {
     workbook::kind(begin).is_some()
 }
 
-/// Why a file is no table.
+/// An error from reading a table.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum TableError {
-    /// Not a file with a table.
+    /// A known file type that is not a table.
     #[error("this is {0}, and no table: save it as a workbook (.xlsx, .ods) or as CSV")]
     OtherFile(&'static str),
-    /// Neither text nor anything known.
+    /// An unknown binary format.
     #[error("this file is neither text nor a workbook: save the table as a workbook (.xlsx, .ods) or as CSV")]
     NotText,
-    /// Text in two encodings, or in one that cannot be told.
+    /// Mixed or undetectable encodings.
     #[error("line {line} has characters in an encoding that cannot be told: save the file as CSV in UTF-8, or as a workbook")]
     Encoding {
         /// The line, from 1.
         line: u64,
     },
-    /// An encoding that nobody has heard of.
+    /// The declared encoding is unknown.
     #[error("`{0}` is no known encoding")]
     UnknownEncoding(String),
-    /// A quotation mark without a second one.
+    /// An unclosed quotation mark.
     #[error("in line {line} a quotation mark opens a cell, and none closes it")]
     OpenQuote {
         /// The line, from 1.
         line: u64,
     },
-    /// A workbook that only its owner can open.
+    /// A password-protected workbook.
     #[error("the workbook is protected by a password: save it without one")]
     Protected,
-    /// A workbook that is damaged, or of a kind that nobody reads.
+    /// A damaged or unsupported workbook.
     #[error("the workbook cannot be read ({0}): open it, and save it anew")]
     Damaged(String),
-    /// A workbook that unpacks to too much.
+    /// The workbook exceeds [`MAX_UNPACKED_BYTES`].
     #[error("the workbook unpacks to more than {} MiB, and no more is read: copy the columns that are needed into a new one", MAX_UNPACKED_BYTES >> 20)]
     Unpacked,
     /// Too many cells.
@@ -97,10 +97,10 @@ pub struct Row<'a> {
     end: usize,
 }
 
-/// The text of a file in any encoding that a table may have, with the encoding that was assumed if its letters alone explain it.
+/// Decodes a text file. Also returns the encoding's name if it had to be guessed.
 ///
 /// # Errors
-/// [`TableError`], also for a workbook, which has no text of its own.
+/// [`TableError`] if the file is not text, for example a workbook.
 pub fn text_of(bytes: &[u8]) -> Result<(Cow<'_, str>, Option<&'static str>), TableError> {
     if is_packed(bytes) {
         return Err(TableError::OtherFile("an Excel workbook, or one of LibreOffice"));
@@ -110,7 +110,7 @@ pub fn text_of(bytes: &[u8]) -> Result<(Cow<'_, str>, Option<&'static str>), Tab
 }
 
 impl Table {
-    /// Reads a file. `encoding` is what its sender says of a text, and counts unless the text itself says otherwise.
+    /// Reads a file. `encoding` is the sender's label, which applies unless the text shows another encoding.
     ///
     /// # Errors
     /// [`TableError`].
@@ -124,28 +124,28 @@ impl Table {
         Ok(table)
     }
 
-    /// Every sheet of a workbook that shows any rows, with its name.
+    /// Reads every visible, non-empty sheet of a workbook, with its name.
     ///
     /// # Errors
-    /// [`TableError`], also for a file that is no workbook.
+    /// [`TableError`], also if the file is not a workbook.
     pub fn sheets(bytes: &[u8]) -> Result<Vec<(String, Self)>, TableError> {
         let kind = workbook::kind(bytes).ok_or(TableError::OtherFile("a text"))?;
         workbook::sheets(bytes, kind, usize::MAX)
     }
 
-    /// The encoding that was assumed, if the text has letters that it alone explains.
+    /// Returns the encoding's name if it had to be guessed.
     #[must_use]
     pub const fn assumed_encoding(&self) -> Option<&'static str> {
         self.assumed
     }
 
-    /// Whether it was a text, in which a forgotten quotation mark moves all cells after it.
+    /// Whether the source was delimited text, in which a missing quotation mark shifts all later cells.
     #[must_use]
     pub const fn is_text(&self) -> bool {
         self.is_text
     }
 
-    /// The rows that have any text.
+    /// Returns the non-empty rows.
     pub fn rows(&self) -> impl ExactSizeIterator<Item = Row<'_>> + Clone {
         self.rows.iter().enumerate().map(|(at, place)| {
             let end = self.rows.get(at + 1).map_or(self.ends.len(), |next| next.first as usize);
@@ -153,7 +153,7 @@ impl Table {
         })
     }
 
-    /// Cells of the longest row.
+    /// Number of cells in the longest row.
     #[must_use]
     pub fn width(&self) -> usize {
         self.rows().map(|row| row.len()).max().unwrap_or(0)
@@ -175,7 +175,7 @@ impl Table {
         Ok(())
     }
 
-    /// Ends a row: without its last cells, as far as they are empty, and without the row itself if all are.
+    /// Ends a row, dropping empty trailing cells, and the row itself if it is empty.
     fn end(&mut self) {
         let Some(place) = self.rows.last() else { return };
         let first = place.first as usize;
@@ -201,13 +201,13 @@ impl<'a> Row<'a> {
         self.line as u64
     }
 
-    /// Cells up to the last one that is not empty.
+    /// Number of cells up to the last non-empty one.
     #[must_use]
     pub const fn len(&self) -> usize {
         self.end - self.first
     }
 
-    /// Whether there are none, which no row of a table has.
+    /// Whether the row has no cells. Never true for a row of a [`Table`].
     #[must_use]
     pub const fn is_empty(&self) -> bool {
         self.end == self.first
@@ -219,13 +219,13 @@ impl<'a> Row<'a> {
         if at < self.len() { self.table.cell(self.first + at) } else { "" }
     }
 
-    /// All of them.
+    /// Returns the cells.
     pub fn cells(self) -> impl Iterator<Item = &'a str> {
         (0..self.len()).map(move |at| self.cell(at))
     }
 }
 
-/// Without white space and marks that nobody sees at either end.
+/// Trims white space and invisible characters.
 fn trimmed(cell: &str) -> &str {
     cell.trim_matches(|c: char| c.is_whitespace() || matches!(c, '\u{200b}' | '\u{2060}' | '\u{feff}'))
 }

@@ -1,5 +1,4 @@
-//! Whether a packed workbook is as small as it looks: some unpack to a thousand times their size, or say of a cell that it is there a
-//! million times.
+//! Size checks for zipped workbooks, against zip bombs and huge repeat counts of cells.
 
 use std::io::{BufReader, Cursor, Read as _};
 
@@ -15,13 +14,13 @@ pub(super) fn damaged(error: impl std::fmt::Display) -> TableError {
     TableError::Damaged(error.to_string())
 }
 
-/// Opens a packed file that unpacks to no more than it may.
+/// Opens an archive after checking its unpacked size.
 pub(super) fn open(bytes: &[u8]) -> Result<Archive<'_>, TableError> {
     let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(damaged)?;
     if archive.decompressed_size().is_some_and(|size| size > u128::from(MAX_UNPACKED_BYTES)) {
         return Err(TableError::Unpacked);
     }
-    // What a file says of its size need not be true.
+    // The declared sizes may be false.
     let mut left = MAX_UNPACKED_BYTES;
     for at in 0..archive.len() {
         let entry = archive.by_index(at).map_err(|error| match error {
@@ -34,8 +33,8 @@ pub(super) fn open(bytes: &[u8]) -> Result<Archive<'_>, TableError> {
     Ok(archive)
 }
 
-/// Counts the cells of an OpenDocument spreadsheet, repeated ones as often as they are there. Empty ones behind the last with a value do
-/// not count: every row has thousands of them.
+/// Checks the number of cells in an OpenDocument spreadsheet, including repetitions. Ignores empty trailing cells: every row has
+/// thousands.
 pub(super) fn count_cells(archive: &mut Archive<'_>) -> Result<(), TableError> {
     let mut reader = Reader::from_reader(BufReader::new(archive.by_name("content.xml").map_err(damaged)?));
     let (mut buffer, mut row, mut empty) = (Vec::new(), Row::default(), 0_usize);
@@ -72,7 +71,7 @@ pub(super) fn count_cells(archive: &mut Archive<'_>) -> Result<(), TableError> {
     }
 }
 
-/// A row while its cells are counted.
+/// The size of the current row.
 #[derive(Default)]
 struct Row {
     times: usize,

@@ -1,4 +1,4 @@
-//! Cells with separators between them: commas, semicolons or tabs.
+//! Parses text delimited by commas, semicolons or tabs.
 
 use std::borrow::Cow;
 

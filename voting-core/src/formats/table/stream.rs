@@ -1,4 +1,4 @@
-//! Rows of a text, one at a time: a table of any length takes the memory of its longest row.
+//! Streams the rows of delimited text, holding one row in memory.
 
 use std::cell::Cell;
 use std::io::{self, Chain, Read};
@@ -8,14 +8,14 @@ use csv::{ErrorKind, StringRecord};
 use super::TableError;
 
 pub(super) const SEPARATORS: [u8; 3] = [b'\t', b';', b','];
-/// Rows that are looked at to find the separator.
+/// Number of rows examined to detect the separator.
 const LOOKED_AT: usize = 50;
-/// A row of our own behind the last one. It ends up in another cell if that has a quotation mark too few.
+/// A sentinel row appended to the text. An unclosed quote absorbs it into a cell.
 const GUARD: &str = "\u{1}";
-/// Longest row in bytes: one that names a thousand candidates in full is a third of it. A forgotten quotation mark makes rows endless.
+/// Longest row: three times one that names a thousand candidates in full. Bounds the effect of an unclosed quote.
 const MAX_ROW_BYTES: u64 = 1024 * 1024;
 
-/// The rows of a text whose lines end with line feeds alone.
+/// The rows of a text with LF line endings.
 pub(in crate::formats) struct Rows<R> {
     reader: csv::Reader<Bounded<Chain<R, &'static [u8]>>>,
     /// Lines before the text.
@@ -24,14 +24,14 @@ pub(in crate::formats) struct Rows<R> {
 }
 
 impl<R: Read> Rows<R> {
-    /// `skipped` lines stand before the text.
+    /// `skipped` is the number of lines before `text`.
     pub(in crate::formats) fn new(text: R, separator: u8, skipped: u64) -> Self {
         let text = Bounded { text: text.chain(b"\n\x01".as_slice()), passed: 0, bound: Cell::new(0) };
         let reader = csv::ReaderBuilder::new().has_headers(false).flexible(true).delimiter(separator).from_reader(text);
         Self { reader, skipped, line: skipped + 1 }
     }
 
-    /// The next row and the line on which it begins, from 1. Lines without any character are no rows.
+    /// Reads the next row and returns its first line, from 1. Skips empty lines.
     pub(in crate::formats) fn next(&mut self, row: &mut StringRecord) -> Result<Option<u64>, RowError> {
         let open = |line| RowError::Table(TableError::OpenQuote { line });
         self.reader.get_ref().bound.set(self.reader.position().byte() + MAX_ROW_BYTES);
@@ -61,13 +61,13 @@ impl<R: Read> Rows<R> {
     }
 }
 
-/// Why there is no next row.
+/// An error from reading a row.
 pub(in crate::formats) enum RowError {
     Io(io::Error),
     Table(TableError),
 }
 
-/// A text of which no more is read than the present row may have.
+/// A reader that fails when the current row exceeds its size limit.
 struct Bounded<R> {
     text: R,
     passed: u64,
@@ -85,7 +85,7 @@ impl<R: Read> Read for Bounded<R> {
     }
 }
 
-/// Excel reads, and some programs write, a first line that names the separator. The separator, and how long that line is.
+/// Parses Excel's optional first line `sep=;`. Returns the separator and the line's length.
 pub(in crate::formats) fn stated_separator(text: &str) -> Option<(u8, usize)> {
     let (first, _) = text.split_once('\n').unwrap_or((text, ""));
     let named = first.trim_matches('"').strip_prefix("sep=").map(str::as_bytes);
@@ -95,7 +95,7 @@ pub(in crate::formats) fn stated_separator(text: &str) -> Option<(u8, usize)> {
     }
 }
 
-/// What makes most of the first rows equally long; where several do, what makes them longest.
+/// Detects the separator: the one that gives the most rows of equal width, and then the widest rows.
 pub(in crate::formats) fn separator(text: &str) -> u8 {
     let widths = |separator: u8| widths_between_quotes(text, separator).unwrap_or_else(|| widths_as_read(text, separator));
     let alike = |separator: &u8| {
@@ -105,7 +105,7 @@ pub(in crate::formats) fn separator(text: &str) -> u8 {
     SEPARATORS.into_iter().rev().max_by_key(alike).unwrap_or(b',')
 }
 
-/// Cells of the first rows, with nothing separated or ended within quotation marks; none if one has no second.
+/// Returns the widths of the first rows, ignoring separators and line breaks in quotes; `None` if a quote is unclosed.
 fn widths_between_quotes(text: &str, separator: u8) -> Option<Vec<usize>> {
     let (mut widths, mut width, mut is_quoted, mut is_empty) = (Vec::new(), 1, false, true);
     for byte in text.bytes() {

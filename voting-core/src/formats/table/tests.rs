@@ -122,7 +122,7 @@ mod workbooks {
         assert!(bomb.len() < 2_000_000);
         assert_eq!(Table::read(&bomb, None), Err(TableError::Unpacked));
         let mut liar = bomb;
-        // What the directory at the end says of the sizes.
+        // The sizes declared in the central directory.
         let mark = b"PK\x01\x02";
         let places: Vec<usize> = (0..liar.len() - 4).filter(|at| liar[*at..].starts_with(mark)).collect();
         places.into_iter().for_each(|at| liar[at + 24..at + 28].fill(0));
@@ -144,7 +144,7 @@ mod workbooks {
     }
 }
 
-/// Cells that anybody may write.
+/// Arbitrary cells.
 fn cell() -> impl Strategy<Value = String> {
     prop_oneof![Just(String::new()), "[a-zäß@,;\t\" \n]{0,12}", "[ -~]{1,8}"]
 }
@@ -152,7 +152,7 @@ fn cell() -> impl Strategy<Value = String> {
 proptest! {
     #[test]
     fn what_a_csv_writer_wrote_is_read_again(cells in proptest::collection::vec(proptest::collection::vec(cell(), 3), 2..8), separator in 0usize..3) {
-        // A first row of plain words, as headings are, tells the separator.
+        // A first row of plain words, like headings, reveals the separator.
         let separator = [b',', b';', b'\t'][separator];
         let mut writer = csv::WriterBuilder::new().delimiter(separator).quote_style(csv::QuoteStyle::Always).from_writer(Vec::new());
         writer.write_record(["one", "two", "three"]).unwrap();

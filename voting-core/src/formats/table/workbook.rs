@@ -1,4 +1,4 @@
-//! Workbooks of Excel and LibreOffice: the first sheet that shows anything, each cell as people see it.
+//! Reads the sheets of Excel and LibreOffice workbooks, with cells as displayed.
 
 use std::io::Cursor;
 
@@ -7,7 +7,7 @@ use calamine::{Data, DataRef, Reader, SheetVisible, Xls, XlsOptions, Xlsb, Xlsx}
 use super::packed::{self, damaged};
 use super::{MAX_CELLS, Table, TableError};
 
-/// What a workbook is packed in.
+/// The container format of a workbook.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Kind {
     /// A zip archive: xlsx, xlsb, ods.
@@ -16,7 +16,7 @@ pub(super) enum Kind {
     Compound,
 }
 
-/// The kind, by the first bytes; none if it is no workbook.
+/// Detects the container from the first bytes; `None` if the file is not a workbook.
 pub(super) fn kind(bytes: &[u8]) -> Option<Kind> {
     match bytes {
         [b'P', b'K', 3 | 5, 4 | 6, ..] => Some(Kind::Packed),
@@ -25,12 +25,12 @@ pub(super) fn kind(bytes: &[u8]) -> Option<Kind> {
     }
 }
 
-/// The first sheet with any rows.
+/// Reads the first non-empty sheet.
 pub(super) fn read(bytes: &[u8], kind: Kind) -> Result<Table, TableError> {
     Ok(sheets(bytes, kind, 1)?.pop().map(|(_, table)| table).unwrap_or_default())
 }
 
-/// The first sheets with any rows, as many as are wanted.
+/// Reads up to `wanted` non-empty sheets.
 pub(super) fn sheets(bytes: &[u8], kind: Kind, wanted: usize) -> Result<Sheets, TableError> {
     let file = Cursor::new(bytes);
     if kind == Kind::Compound {
@@ -77,7 +77,7 @@ pub(super) fn sheets(bytes: &[u8], kind: Kind, wanted: usize) -> Result<Sheets, 
     by_ranges(&mut book, wanted)
 }
 
-/// Sheets in their order, hidden ones last; or without them, where all sheets are wanted.
+/// Returns the sheets' names, hidden ones last. Omits hidden ones if several sheets are wanted and any is visible.
 fn names<'a, B: Reader<Cursor<&'a [u8]>>>(book: &B, wanted: usize) -> Vec<String> {
     let mut sheets = book.sheets_metadata().to_vec();
     sheets.sort_by_key(|sheet| sheet.visible != SheetVisible::Visible);
@@ -117,7 +117,7 @@ where
     })
 }
 
-/// Makes a table of cells that come row by row, with gaps.
+/// Builds a table from sparse cells in row order.
 fn fill(mut next: impl FnMut() -> Result<Option<((u32, u32), String)>, TableError>) -> Result<Table, TableError> {
     let mut table = Table::default();
     let (mut row, mut column) = (None, 0);
@@ -150,7 +150,7 @@ fn shown_ref(value: &DataRef<'_>) -> String {
     }
 }
 
-/// A value as people see it: no `17.0` for 17, and a date as one.
+/// Formats a value as a spreadsheet displays it: 17 instead of `17.0`, and dates as dates.
 fn shown(value: &Data) -> String {
     match value {
         Data::Empty => String::new(),
@@ -158,7 +158,7 @@ fn shown(value: &Data) -> String {
         Data::String(text) | Data::DurationIso(text) => text.clone(),
         Data::DateTimeIso(text) => text.trim_end_matches("T00:00:00").replace('T', " "),
         Data::Bool(is_true) => is_true.to_string(),
-        // Calculated numbers have a last digit that no spreadsheet shows.
+        // Computed numbers have rounding noise that spreadsheets hide.
         Data::Float(number) => rounded(*number),
         Data::Int(number) => number.to_string(),
         Data::DateTime(moment) if moment.is_datetime() => {
@@ -166,7 +166,7 @@ fn shown(value: &Data) -> String {
             let date = format!("{year:04}-{month:02}-{day:02}");
             if (hour, minute, second) == (0, 0, 0) { date } else { format!("{date} {hour:02}:{minute:02}:{second:02}") }
         }
-        // What is left is a length of time, in days.
+        // Otherwise it is a duration in days.
         Data::DateTime(length) => {
             let seconds = (length.as_f64() * 86_400.0).round() as i64;
             format!("{}:{:02}:{:02}", seconds / 3_600, seconds / 60 % 60, seconds % 60)
@@ -174,13 +174,13 @@ fn shown(value: &Data) -> String {
     }
 }
 
-/// With the fifteen digits that spreadsheets know.
+/// Rounds to the fifteen significant digits that spreadsheets use.
 fn rounded(number: f64) -> String {
     let written = format!("{number:.14e}");
     written.parse::<f64>().unwrap_or(number).to_string()
 }
 
-/// Whether a name stands in a compound file, which has them in UTF-16.
+/// Whether a compound file contains `name`, which it stores in UTF-16.
 fn contains_wide(bytes: &[u8], name: &str) -> bool {
     let wide: Vec<u8> = name.encode_utf16().flat_map(u16::to_le_bytes).collect();
     bytes.windows(wide.len()).any(|some| some == wide)

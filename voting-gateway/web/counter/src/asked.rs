@@ -1,4 +1,4 @@
-//! What the page asks for.
+//! The JSON request that the page sends.
 
 use std::collections::BTreeMap;
 
@@ -11,7 +11,7 @@ use voting_core::report::{Rules, Seed};
 use crate::Result;
 use crate::told::Refusal;
 
-/// How a file is to be read and counted. What is left out is as usual.
+/// Options for reading and counting a file. Missing fields take their defaults.
 #[derive(Debug, Default, Deserialize)]
 #[serde(default)]
 pub(crate) struct Asked {
@@ -34,11 +34,11 @@ pub(crate) struct Asked {
     max_score: Option<u16>,
     seed: Option<String>,
     title: Option<String>,
-    /// Of `voting_core::count::Statute`, by name.
+    /// The name of a [`Statute`].
     rules: Option<String>,
-    /// Of `voting_core::count::Setting`, by name, with their values.
+    /// Values by the name of their [`Setting`].
     settings: BTreeMap<String, String>,
-    /// Names, with commas between them.
+    /// Comma-separated names.
     tie_order: Option<String>,
 }
 

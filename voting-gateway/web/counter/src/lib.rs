@@ -1,12 +1,12 @@
-//! Files of ballots counted in a browser: what `voting count` does, for people without a terminal.
+//! Counts ballot files in the browser: `voting count` compiled to WebAssembly.
 //!
 //! ```text
-//!  bytes ──Opened──read(asked)───▶ what the file says, or what somebody has to say of it
-//!                ──count(asked)──▶ the reports
+//!  bytes ──Opened──read(request)───▶ a preview, or a question for the user
+//!                ──count(request)──▶ the reports
 //! ```
 //!
-//! Questions and answers are JSON. Fields that one side does not know are left alone, and those left out have their usual values, so that
-//! either side can learn new rules first.
+//! Requests and responses are JSON. Unknown fields are ignored and missing ones take their defaults, so either side can be
+//! upgraded first.
 
 mod asked;
 mod told;
@@ -24,13 +24,13 @@ use wasm_bindgen::prelude::wasm_bindgen;
 use asked::Asked;
 use told::{Refusal, Report, Told};
 
-/// A file that somebody has opened.
+/// A ballot file that the user has opened.
 #[wasm_bindgen]
 pub struct Opened {
     name: String,
     digest: Digest,
     bytes: Vec<u8>,
-    /// What was read last: who counts has looked at it before.
+    /// Caches the last parse, because a count follows a preview with the same options.
     last: Option<(Reading, BallotFile)>,
 }
 
@@ -38,14 +38,14 @@ type Result<T, E = Refusal> = std::result::Result<T, E>;
 
 #[wasm_bindgen]
 impl Opened {
-    /// Takes a file, by its name and what is in it.
+    /// Opens a file from its name and content.
     #[wasm_bindgen(constructor)]
     #[must_use]
     pub fn new(name: String, bytes: Vec<u8>) -> Self {
         Self { name, digest: Digest(Sha256::digest(&bytes).into()), bytes, last: None }
     }
 
-    /// What the file says.
+    /// Parses the file and returns a preview.
     pub fn read(&mut self, asked: &str) -> String {
         answer(Asked::parse(asked).and_then(|asked| {
             let (method, file) = self.read_for(&asked)?;
@@ -53,7 +53,7 @@ impl Opened {
         }))
     }
 
-    /// The file counted.
+    /// Counts the file and returns the reports.
     pub fn count(&mut self, asked: &str) -> String {
         answer(Asked::parse(asked).and_then(|asked| self.counted(asked)))
     }
@@ -64,7 +64,7 @@ impl Opened {
         Ok(ballots::read(&mut Cursor::new(self.bytes.as_slice()), reading)?)
     }
 
-    /// Reads the file for the method asked for, or for one that fits it.
+    /// Parses the file for the requested method, or guesses one.
     fn read_for(&mut self, asked: &Asked) -> Result<(CountMethodId, &BallotFile)> {
         let reading = asked.reading();
         let last = self.last.take().filter(|(last, _)| *last == reading);
@@ -77,7 +77,7 @@ impl Opened {
         Ok((method, file))
     }
 
-    /// Reads the file for the method that fits it.
+    /// Guesses the method from the content, and parses the file for it.
     fn read_as_fits(&self, reading: &Reading, seats: Option<u16>) -> Result<(CountMethodId, BallotFile)> {
         let file = self.read_as(reading)?;
         let seats = seats.or(file.seats).unwrap_or(1);
@@ -86,11 +86,11 @@ impl Opened {
             BallotForm::Scores => CountMethodId::Score,
             BallotForm::Ranking => ranked(seats),
             BallotForm::Marks if !has_several(&file) => CountMethodId::Plurality,
-            // Several names in a cell are a ranking, unless they are in the order of the question everywhere.
+            // Several names in a cell are a ranking, unless all cells list them in the same order.
             BallotForm::Marks if file.format == Format::CsvAnswers && self.read_as(&by(ranked(seats))).is_ok() => ranked(seats),
             BallotForm::Marks => CountMethodId::Approval,
         };
-        // Where every cell is a name, the method makes no difference.
+        // These formats parse the same way for every method.
         let is_sure = matches!(file.format, Format::Blt | Format::CsvRanks);
         Ok((method, if is_sure { file } else { self.read_as(&by(method))? }))
     }
@@ -106,25 +106,25 @@ impl Opened {
     }
 }
 
-/// The file with nobody in it of whom it is not sure that they stand.
+/// Resolves doubtful candidates, or asks the user about them.
 fn settled(source: Source, rules: &Rules) -> Result<Source> {
     if source.file.doubts.is_empty() {
         return Ok(source);
     }
     source.clone().settled(rules).map_err(|error| {
-        // Where it can be counted with everybody, the doubt alone is in the way.
+        // If the count succeeds with all candidates, only the doubt caused the error.
         let sure = BallotFile { doubts: Vec::new(), ..source.file.clone() };
         let is_doubt = Counted::of(Source { file: sure, ..source.clone() }, rules.clone()).is_ok();
         if is_doubt { Refusal::doubt(error, &source.file) } else { error.into() }
     })
 }
 
-/// The usual way to count rankings.
+/// Returns the default method for rankings.
 const fn ranked(seats: u16) -> CountMethodId {
     if seats > 1 { CountMethodId::ScottishStv } else { CountMethodId::InstantRunoff }
 }
 
-/// What voters did.
+/// Infers the ballot form from the content.
 fn form(file: &BallotFile) -> BallotForm {
     match &file.ballots {
         Ballots::Scores(_) => BallotForm::Scores,
@@ -133,12 +133,12 @@ fn form(file: &BallotFile) -> BallotForm {
     }
 }
 
-/// Whether a ballot names more than one.
+/// Whether any ballot names more than one option.
 fn has_several(file: &BallotFile) -> bool {
     matches!(&file.ballots, Ballots::Rankings(ballots) if ballots.iter().any(|ballot| ballot.ranking.options().nth(1).is_some()))
 }
 
-/// `{"ok": …}` or `{"refused": …}`.
+/// Serializes a response: `{"ok": …}` or `{"refused": …}`.
 fn answer<T: Serialize>(result: Result<T>) -> String {
     #[derive(Serialize)]
     #[serde(rename_all = "lowercase")]
@@ -150,6 +150,6 @@ fn answer<T: Serialize>(result: Result<T>) -> String {
         Ok(told) => Answer::Ok(told),
         Err(refusal) => Answer::Refused(refusal),
     };
-    // Strings and numbers can always be written.
+    // Serializing strings and numbers cannot fail.
     serde_json::to_string(&answer).unwrap_or_default()
 }

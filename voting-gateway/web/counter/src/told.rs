@@ -1,4 +1,4 @@
-//! What the page is told.
+//! The JSON responses that the page receives.
 
 use serde::Serialize;
 use voting_core::election::CountMethodId;
@@ -6,13 +6,13 @@ use voting_core::formats::ballots::{BallotFile, BallotFileError, Ballots, Format
 use voting_core::ranking::Tier;
 use voting_core::report::CountError;
 
-/// Ballots that are shown, to see whether the file is read as it is meant.
+/// Number of ballots in a preview, with which the user checks how the file was parsed.
 const SHOWN: usize = 5;
 
-/// What a file says.
+/// A summary of a parsed file.
 #[derive(Debug, Serialize)]
 pub(crate) struct Told {
-    /// What it is counted by, unless somebody wants another.
+    /// The requested or guessed count method.
     method: CountMethodId,
     taken_for: String,
     format: Format,
@@ -20,16 +20,16 @@ pub(crate) struct Told {
     title: String,
     seats: Option<u16>,
     candidates: Vec<String>,
-    /// Names of those who have withdrawn by what the file says.
+    /// Names of the candidates that the file marks as withdrawn.
     withdrawn: Vec<String>,
-    /// Numbers are texts: they may be larger than JavaScript counts.
+    /// Numbers are strings because they can exceed JavaScript's safe integers.
     ballots: String,
     lines: String,
     first: Vec<Ballot>,
     notes: Vec<String>,
 }
 
-/// Ballots that say the same.
+/// A group of identical ballots.
 #[derive(Debug, Serialize)]
 struct Ballot {
     count: String,
@@ -39,12 +39,12 @@ struct Ballot {
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "lowercase")]
 enum Said {
-    /// Names by rank: none where it was skipped, `null` where it was given to several who are unknown.
+    /// Names by rank: empty for a skipped rank, `null` for an overvote between unknown candidates.
     Ranks(Vec<Option<Vec<String>>>),
     Scores(Vec<(String, u16)>),
 }
 
-/// What came of a count. Who is elected, and all else, is in the report for programs.
+/// The reports of a count. The page reads the winners from `json`.
 #[derive(Debug, Serialize)]
 pub(crate) struct Report {
     pub(crate) notes: Vec<String>,
@@ -57,11 +57,11 @@ pub(crate) struct Report {
 #[derive(Debug, Serialize)]
 pub(crate) struct Refusal {
     reason: &'static str,
-    /// What decides, where the file can mean two things.
+    /// The option that resolves an ambiguity.
     setting: Option<&'static str>,
-    /// What the setting can be.
+    /// Its possible values.
     choices: Vec<String>,
-    /// Those of the choices that are usual.
+    /// The values to preselect.
     usual: Vec<String>,
     format: Option<Format>,
     line: Option<u64>,
@@ -124,7 +124,7 @@ impl Refusal {
         }
     }
 
-    /// Columns that may be candidates or something else, where others would be elected.
+    /// Asks the user about doubtful columns that change the winners.
     pub(crate) fn doubt(CountError { what, next }: CountError, file: &BallotFile) -> Self {
         let is_sure = |place: usize| file.doubts.iter().all(|doubt| usize::from(doubt.option) != place);
         let sure = file.candidates.iter().enumerate().filter(|(place, _)| is_sure(*place)).map(|(_, name)| name.clone());

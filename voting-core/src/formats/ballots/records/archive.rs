@@ -1,4 +1,4 @@
-//! Zip archives with exports, as long as they unpack to what a person can have packed.
+//! Reads exports from zip archives, with limits against zip bombs.
 
 use std::io::{self, Read, Seek, SeekFrom};
 
@@ -9,16 +9,16 @@ use super::super::input::{File, Input};
 use super::super::{BallotFile, BallotFileError, Reading, Reason};
 use super::{Files, read_files};
 
-/// Cast vote records repeat themselves, and unpack to a hundred times their size; what is made to do harm, to a thousand.
+/// Cast vote records compress about a hundredfold, zip bombs about a thousandfold.
 const MOST_TIMES_ITS_SIZE: u64 = 300;
-/// What any archive may unpack to.
+/// Any archive may unpack to this size, whatever its ratio.
 const ALWAYS_FINE: u64 = 64 * 1024 * 1024;
 /// No archive may unpack to more.
 const MAX_UNPACKED_BYTES: u64 = 32 * 1024 * 1024 * 1024;
-/// How often an export is read at most: for its contests, for those that are on a ballot, for candidates, and for the ballots.
+/// Most passes over an export: for its contests, those on a ballot, the candidates and the ballots.
 const TIMES_READ: u64 = 5;
 
-/// Whether a packed file is an archive of files, and no workbook, which is packed the same way.
+/// Whether the input is a zip archive other than a workbook.
 pub(super) fn is(input: &mut Input<'_>) -> bool {
     let is_zip = input.begin.starts_with(b"PK");
     let Some(archive) = input.bytes().ok().filter(|_| is_zip).and_then(|file| ZipArchive::new(file).ok()) else { return false };
@@ -34,7 +34,7 @@ pub(super) fn read(input: &mut Input<'_>, reading: &Reading) -> Result<BallotFil
 /// The files of an archive.
 pub(super) struct Archive<R> {
     zip: ZipArchive<R>,
-    /// Bytes that may still be unpacked, whatever the archive says of its files.
+    /// The remaining budget of unpacked bytes. The declared sizes are not trusted.
     left: u64,
 }
 
@@ -83,7 +83,7 @@ impl<R: Read + Seek> Files for Archive<R> {
     }
 }
 
-/// A file of an archive while it is unpacked.
+/// A member of an archive, whose reads draw on the budget.
 struct Unpacked<'a, R> {
     file: R,
     left: &'a mut u64,
@@ -104,7 +104,7 @@ mod tests {
     use super::*;
     use crate::testing::workbooks::packed;
 
-    /// What an archive says of its files need not be true.
+    /// An archive can declare false sizes.
     #[test]
     fn no_more_is_unpacked_than_allowed() {
         let bytes = packed(&[("a.json", " ".repeat(1_000)), ("b.json", " ".repeat(10))]);

@@ -18,7 +18,7 @@ use crate::election::{BallotForm, CountMethodId};
 
 const FORMAT: Format = Format::CommonData;
 
-/// Whether a text that begins so is of this format.
+/// Whether the text starts like this format.
 pub(super) fn is(head: &str) -> bool {
     let head = head.trim_start();
     let has = |marks: &[&str]| marks.iter().all(|mark| head.contains(mark));
@@ -77,14 +77,14 @@ pub(super) fn read(texts: &mut dyn Texts, reading: &Reading) -> Result<BallotFil
     })?;
     let seats = chosen.iter().flatten().find_map(|contest| match (contest.elected, contest.kind) {
         (Some(elected), _) => Some(elected),
-        // Who ranks may have a vote per rank.
+        // In a ranked contest, `VotesAllowed` may be the number of ranks.
         (None, Kind::Marks | Kind::Unknown) if !is_ranked => contest.allowed,
         _ => None,
     });
     Ok(poll.finish(FORMAT, contests.title(&key), seats.and_then(|seats| u16::try_from(seats).ok())))
 }
 
-/// Hands over the texts of this format with their numbers.
+/// Calls `take` with each text in this format and its index.
 fn each_report(
     texts: &mut dyn Texts,
     take: &mut dyn FnMut(usize, &mut dyn std::io::BufRead) -> Result<(), BallotFileError>,
@@ -119,11 +119,11 @@ fn voted(texts: &mut dyn Texts, reports: &[Rc<Report>]) -> Result<HashSet<String
     Ok(voted)
 }
 
-/// The state of a ballot that counts.
+/// Returns the snapshot of a ballot that counts.
 fn current(record: Part<'_>, is_of_rounds: bool) -> Part<'_> {
     let with_type = |wanted: &str| record.all("CVRSnapshot").filter(|part| part.text("Type") == wanted).last();
     let id = record.text("CurrentSnapshotId");
-    // RCTab adds a state for every round of its count, in which a ballot has a vote for one candidate. What the voter said is the original.
+    // RCTab adds a snapshot with a single vote for every round of its count. Only the original has the voter's marks.
     let is_round =
         is_of_rounds || id.rsplit_once("-round-").is_some_and(|(_, round)| round.bytes().all(|byte| byte.is_ascii_digit()));
     if let Some(original) = with_type("original").filter(|_| is_round) {
@@ -142,11 +142,11 @@ fn id_of(part: Part<'_>) -> &str {
     }
 }
 
-/// What a file says of its contests.
+/// The contests that one file defines.
 #[derive(PartialEq, Eq)]
 struct Report {
     contests: Vec<Contest>,
-    /// Whether it has the rounds of a count, and not ballots alone.
+    /// Whether the file also holds the rounds of a count.
     is_of_rounds: bool,
 }
 
@@ -154,17 +154,17 @@ struct Report {
 struct Contest {
     id: String,
     name: String,
-    /// Names by the id of the selection. Write-ins have none until somebody writes one.
+    /// Names by selection id; `None` for an unnamed write-in.
     selections: HashMap<String, Option<String>>,
     /// Names in the order of the file.
     listed: Vec<String>,
     kind: Kind,
     elected: Option<u64>,
-    /// Marks that a voter has.
+    /// Most marks per voter.
     allowed: Option<u64>,
 }
 
-/// What a voter does, as far as the contest says it.
+/// The ballot form that a contest declares.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Kind {
     Unknown,
@@ -175,7 +175,7 @@ enum Kind {
     Scores,
 }
 
-/// The contests of a file as they stand there, before all names are known.
+/// Collects a file's contests until all names can be resolved.
 #[derive(Default)]
 struct Read {
     /// Names of candidates and parties by their ids.
@@ -187,7 +187,7 @@ struct Read {
 
 struct Selection {
     id: String,
-    /// Of candidates, or of parties.
+    /// Ids of candidates or parties.
     ids: Vec<String>,
     /// The answer to a question.
     answer: String,
@@ -231,7 +231,7 @@ impl Read {
                 let mut shown: Vec<(Selection, String)> = selections
                     .into_iter()
                     .map(|selection| {
-                        // In XML, several ids stand in one element.
+                        // In XML, one element holds several ids.
                         let by_id = |ids: &str| match names.get(ids) {
                             Some(name) => vec![name.as_str()],
                             None => ids.split_whitespace().filter_map(|id| names.get(id)).map(String::as_str).collect(),
@@ -292,10 +292,10 @@ fn read_contest(part: Part<'_>) -> Result<(Contest, Vec<Selection>), BallotFileE
     Ok((contest, selections.collect()))
 }
 
-/// What a voter marked in a contest.
+/// A voter's marks in one contest.
 struct Ballot<'a> {
     marks: Vec<Mark<'a>>,
-    /// Whether marks say who is preferred to whom.
+    /// Whether the marks have ranks.
     is_ranked: bool,
     line: u64,
 }
@@ -304,7 +304,7 @@ struct Mark<'a> {
     name: &'a str,
     votes: u64,
     rank: Option<u64>,
-    /// The column in which it is made.
+    /// The mark's column on the ballot paper.
     position: Option<u64>,
     is_void: bool,
 }

@@ -1,4 +1,4 @@
-//! One contest of an export: which it is, who stands in it, and what the ballots say.
+//! Selects one contest of an export and collects its candidates and ballots.
 
 use std::collections::{BTreeMap, HashSet};
 
@@ -11,24 +11,24 @@ use crate::election::{MAX_OPTIONS, MAX_SCORE};
 use crate::ranking::RankingWriter;
 use crate::text::tidied;
 
-/// Write-ins of whom only a picture is there.
+/// The name for write-ins that exist only as an image.
 pub(super) const WRITE_IN: &str = "Write-in";
-/// Contests that an error names.
+/// Most contests listed in an error.
 const NAMED: usize = 30;
 
-/// A name without what makes no difference to whoever types it: letter case and spaces.
+/// Returns a name's comparison key, which ignores case and spaces.
 pub(super) fn plain(name: &str) -> String {
     tidied(name).chars().filter(|c| !c.is_whitespace()).flat_map(char::to_lowercase).collect()
 }
 
-/// The name that is written in, if it is there as text. Some machines write `Write In(3)` instead, and have a picture.
+/// Returns a write-in's name, unless it is a placeholder for an image, such as `Write In(3)`.
 pub(super) fn written_in(text: &str) -> Option<&str> {
     let letters = text.chars().filter(|c| c.is_alphabetic()).flat_map(char::to_lowercase);
     let is_none = letters.clone().eq("writein".chars()) || letters.eq("".chars());
     (!is_none).then_some(text)
 }
 
-/// The contests that an export lists, by their plain names.
+/// The contests of an export, by comparison key.
 #[derive(Default)]
 pub(super) struct Contests(IndexMap<String, Listed>);
 
@@ -38,7 +38,7 @@ struct Listed {
 }
 
 impl Contests {
-    /// Adds a contest. Several files of an export list the same.
+    /// Adds a contest, merging duplicates from other files of the export.
     pub(super) fn add(&mut self, name: &str, id: &str) {
         let listed = || Listed { name: tidied(name).into_owned(), ids: Vec::new() };
         let ids = &mut self.0.entry(plain(name)).or_insert_with(listed).ids;
@@ -47,8 +47,8 @@ impl Contests {
         }
     }
 
-    /// The plain name of the contest that is meant. Where nobody says, it is the only one on the ballots; `voted` looks through them for
-    /// their contests.
+    /// Returns the key of the requested contest, or else of the only one on the ballots. `voted` scans the ballots for their
+    /// contests.
     pub(super) fn choose(
         &self,
         reading: &Reading,
@@ -81,7 +81,7 @@ impl Contests {
         }
     }
 
-    /// The plain names of all.
+    /// Returns the keys of all contests.
     pub(super) fn keys(&self) -> HashSet<String> {
         self.0.keys().cloned().collect()
     }
@@ -93,13 +93,13 @@ impl Contests {
         if more == 0 { shown } else { format!("{shown} and {more} more") }
     }
 
-    /// The name as the export has it.
+    /// Returns a contest's original name.
     pub(super) fn title(&self, key: &str) -> String {
         self.0.get(key).map(|listed| listed.name.clone()).unwrap_or_default()
     }
 }
 
-/// Makes names differ that are those of several people.
+/// Makes duplicate names unique by appending a number.
 pub(super) fn tell_apart<'a>(names: impl IntoIterator<Item = &'a mut String>) {
     let mut known = HashSet::new();
     for name in names {
@@ -113,30 +113,30 @@ pub(super) fn tell_apart<'a>(names: impl IntoIterator<Item = &'a mut String>) {
     }
 }
 
-/// Who is marked.
+/// The target of a mark.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Who {
-    /// The candidate at this place.
+    /// The candidate with this index.
     Candidate(u16),
-    /// Somebody who does not stand: the ballot is read as if they were not on it.
+    /// A name that is not on the list of candidates. The mark is ignored.
     Struck,
-    /// Somebody for whom the mark does not count.
+    /// The mark does not count.
     Void,
 }
 
-/// The ballots of a contest while they are read.
+/// Collects the ballots of one contest, mark by mark.
 pub(super) struct Poll {
     names: Names,
     marks: Vec<(u16, Who)>,
     written: RankingWriter,
     ballots: Collected,
     scores: Scored,
-    /// What was left out, and how often.
+    /// Reasons for skipping something, with their frequencies.
     notes: BTreeMap<&'static str, u64>,
 }
 
 impl Poll {
-    /// With the candidates that the export lists, in its order.
+    /// `listed` holds the export's candidates in its order.
     pub(super) fn new<'a>(reading: &Reading, listed: impl IntoIterator<Item = &'a str>) -> Result<Self, BallotFileError> {
         Ok(Self {
             names: Names::of_file(&reading.candidates, listed)?,
@@ -148,7 +148,7 @@ impl Poll {
         })
     }
 
-    /// A mark for somebody at a rank, from 1.
+    /// Adds a mark for a candidate at a rank, from 1.
     pub(super) fn mark(&mut self, rank: u64, name: &str, line: u64) -> Result<(), BallotFileError> {
         let rank = checked(rank, line)?;
         let who = self.names.place(name, line, 1)?.map_or(Who::Struck, Who::Candidate);
@@ -156,13 +156,13 @@ impl Poll {
         Ok(())
     }
 
-    /// A mark that does not count. Two at one rank are an overvote.
+    /// Adds a mark that does not count. Two at one rank are an overvote.
     pub(super) fn void(&mut self, rank: u64, line: u64) -> Result<(), BallotFileError> {
         self.marks.push((checked(rank, line)?, Who::Void));
         Ok(())
     }
 
-    /// Ends a ballot that ranks.
+    /// Ends a ranked ballot.
     pub(super) fn cast_ranks(&mut self) -> Result<(), BallotFileError> {
         self.written.clear();
         self.marks.sort_unstable();
@@ -177,7 +177,7 @@ impl Poll {
             here.extend(marks.iter().filter_map(|(_, who)| if let Who::Candidate(place) = who { Some(*place) } else { None }));
             let void = marks.iter().filter(|(_, who)| *who == Who::Void).count();
             let marked = here.len();
-            // Who is ranked again is not given that rank as well.
+            // A candidate keeps only their best rank.
             here.retain(|place| !named.contains(place));
             if marked > 1 && here.len() < 2 || marked == 0 && void > 1 {
                 self.written.overvote();
@@ -192,7 +192,7 @@ impl Poll {
         self.ballots.add(1, &self.written)
     }
 
-    /// Ends a ballot that has marks only, of which so many are allowed.
+    /// Ends an unranked ballot, which may have up to `allowed` marks.
     pub(super) fn cast_marks(&mut self, allowed: Option<u64>) -> Result<(), BallotFileError> {
         self.marks.iter_mut().for_each(|(rank, _)| *rank = 1);
         if allowed.is_some_and(|allowed| self.marks.len() as u64 > allowed) {
@@ -209,7 +209,7 @@ impl Poll {
         self.ballots.add(1, &self.written)
     }
 
-    /// Ends a ballot that gives everybody so many votes.
+    /// Adds a ballot with these scores.
     pub(super) fn cast_scores(&mut self, votes: &[(&str, u64)], line: u64) -> Result<(), BallotFileError> {
         let mut scores = BTreeMap::<u16, u16>::new();
         for (name, votes) in votes {
@@ -223,12 +223,12 @@ impl Poll {
         self.scores.add(1, &scores)
     }
 
-    /// Remembers that something was left out.
+    /// Records that something was skipped.
     pub(super) fn note(&mut self, what: &'static str) {
         *self.notes.entry(what).or_default() += 1;
     }
 
-    /// What the export says.
+    /// Returns the collected ballots.
     pub(super) fn finish(self, format: Format, title: String, seats: Option<u16>) -> BallotFile {
         let Candidates { names, places, notes } = self.names.finish();
         let lines = self.ballots.lines() + self.scores.lines();

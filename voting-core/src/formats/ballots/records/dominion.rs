@@ -15,15 +15,15 @@ use super::stream::records;
 use super::tree::Part;
 
 const FORMAT: Format = Format::DominionExport;
-/// What the machine says of a contest that does not count, because the voter had no right to it.
+/// The condition code for a contest in which the voter was not eligible.
 const INVALID_CONTEST: &str = "7";
 
-/// Whether a text that begins so has the ballots of an export. Their names stand in other files.
+/// Whether the text starts like the ballot file of an export.
 pub(super) fn is(head: &str) -> bool {
     head.trim_start().starts_with('{') && head.contains("\"Sessions\"") && head.contains("\"TabulatorId\"")
 }
 
-/// What to do about ballots without their names.
+/// The error for ballots without their manifests.
 fn alone() -> BallotFileError {
     let what = "the names of contests and candidates stand in ContestManifest.json and CandidateManifest.json, which are not here";
     BallotFileError::new(Reason::Wrong, what, "give the whole folder of the export, or a zip archive of it")
@@ -70,7 +70,7 @@ pub(super) fn read(texts: &mut dyn Texts, reading: &Reading) -> Result<BallotFil
     let Some(contest) = listed.iter().find(|contest| plain(&contest.name) == key) else { return Err(alone()) };
 
     let candidates = candidates(texts, contest)?;
-    // Lines for write-ins are no candidates until somebody fills one in.
+    // A write-in line becomes a candidate only when a voter uses it.
     let named = candidates.iter().filter(|candidate| !candidate.is_line).map(|candidate| candidate.name.as_str());
     let mut poll = Poll::new(reading, named)?;
     let names: HashMap<&str, &str> = candidates.iter().map(|candidate| (candidate.id.as_str(), candidate.name.as_str())).collect();
@@ -96,7 +96,7 @@ fn cast(part: Part<'_>, contest: &Contest, names: &HashMap<&str, &str>, poll: &m
             poll.note("marks that may be none, on which nobody has decided; they count for nobody");
             continue;
         }
-        // Where voters rank, older machines call only the first rank a vote.
+        // In ranked contests, older machines set `IsVote` only for the first rank.
         if !contest.is_ranked && mark.text("IsVote") == "false" {
             others += 1;
             continue;
@@ -119,7 +119,7 @@ fn cast(part: Part<'_>, contest: &Contest, names: &HashMap<&str, &str>, poll: &m
 struct Candidate {
     id: String,
     name: String,
-    /// Whether it is an empty line of the ballot.
+    /// Whether this is a write-in line.
     is_line: bool,
 }
 
@@ -145,7 +145,7 @@ fn candidates(texts: &mut dyn Texts, contest: &Contest) -> Result<Vec<Candidate>
     Ok(candidates)
 }
 
-/// Hands over the records of a list in the files of this name.
+/// Calls `take` with each record of `list` in the files with this name.
 fn each(
     texts: &mut dyn Texts,
     file: &str,
@@ -155,7 +155,7 @@ fn each(
     texts.each(&|name| last(name) == file, &mut |_, text| records(text, &[list], take))
 }
 
-/// Hands over whatever has contests on it: the cards of every ballot in the state that counts.
+/// Calls `take` with each card of each ballot's current version, or with the version itself if it has no cards.
 fn each_ballot(
     texts: &mut dyn Texts,
     take: &mut dyn FnMut(Part<'_>) -> Result<(), BallotFileError>,
@@ -163,7 +163,7 @@ fn each_ballot(
     texts.each(&has_ballots, &mut |_, text| {
         records(text, &["Sessions"], &mut |session| {
             let states = ["Modified", "Original"].into_iter().filter_map(|name| session.one(name));
-            // Without a word on it, the later one counts.
+            // Without `IsCurrent`, the modified version counts.
             let Some(state) = states.into_iter().find(|state| state.text("IsCurrent") != "false") else { return Ok(()) };
             match state.one("Cards") {
                 Some(_) => state.all("Cards").try_for_each(&mut *take),

@@ -1,4 +1,4 @@
-//! Sets of files that are one export: a folder, or an archive.
+//! Reads an export that consists of several files, in a folder or an archive.
 
 use std::cell::Cell;
 use std::io::{BufRead, Cursor, Read};
@@ -9,23 +9,23 @@ use super::archive::Archive;
 use super::{TakeText, Texts, format_of, head, read_texts};
 use crate::formats::table::Scan;
 
-/// How much of a file tells its encoding.
+/// Bytes examined to detect a file's encoding.
 const PIECE: usize = 64 * 1024;
 /// Largest archive within a folder or another archive.
 const MAX_INNER_ARCHIVE: u64 = 256 * 1024 * 1024;
 
 /// Files that belong together, such as those of a folder.
 pub trait Files {
-    /// Their names, with `/` between those of folders and files.
+    /// Returns the paths of the files, with `/` as the separator.
     ///
     /// # Errors
-    /// Whatever keeps them from being listed.
+    /// Any I/O error.
     fn names(&mut self) -> std::io::Result<Vec<String>>;
 
-    /// Opens one of them. Each is opened several times.
+    /// Opens a file. The reader opens each one several times.
     ///
     /// # Errors
-    /// Whatever keeps it from being read.
+    /// Any I/O error.
     fn open(&mut self, name: &str) -> std::io::Result<Box<dyn Read + '_>>;
 }
 
@@ -50,7 +50,7 @@ pub fn read_files(files: &mut dyn Files, reading: &Reading) -> Result<BallotFile
 /// The texts of a set of files.
 pub(super) struct Members<'a> {
     files: &'a mut dyn Files,
-    /// Those that can be texts of an export, or archives of such, sorted.
+    /// The sorted paths of the JSON, XML and zip files.
     names: Vec<String>,
 }
 
@@ -62,7 +62,7 @@ impl<'a> Members<'a> {
         Ok(Self { files, names })
     }
 
-    /// Reads those that are wanted; archives among them are opened only where these files are in none.
+    /// Reads the wanted files. Opens nested archives only at the outermost level.
     fn visit(&mut self, is_outermost: bool, is_wanted: &dyn Fn(&str) -> bool, take: TakeText<'_>) -> Result<(), BallotFileError> {
         for name in &self.names {
             let of_file = |error: BallotFileError| {
@@ -89,7 +89,7 @@ impl Texts for Members<'_> {
     }
 }
 
-/// Whether a file can be part of an export. Signatures lie beside what they sign, and some systems add hidden files.
+/// Whether a file can be part of an export. Excludes signatures and hidden files.
 fn is_member(name: &str) -> bool {
     let is_hidden = name.split('/').any(|part| part.starts_with('.') || part == "__MACOSX");
     !is_hidden && !ends_with(name, ".sig.xml") && [".json", ".xml", ".zip"].iter().any(|end| ends_with(name, end))
@@ -108,14 +108,14 @@ fn whole(file: &mut dyn Read) -> Result<Vec<u8>, BallotFileError> {
     Ok(bytes)
 }
 
-/// Reads a file that cannot be read twice at one go: its first piece tells the encoding.
+/// Decodes a file that cannot be rewound, detecting its encoding from the first chunk.
 fn read_text(
     file: &mut dyn Read,
     take: &mut dyn FnMut(&mut dyn BufRead) -> Result<(), BallotFileError>,
 ) -> Result<(), BallotFileError> {
     let mut begin = Vec::new();
     Read::take(&mut *file, PIECE as u64).read_to_end(&mut begin)?;
-    // The piece may end within a letter, which says nothing of the encoding.
+    // The chunk may end inside a character, which must not be mistaken for invalid UTF-8.
     let letters = if begin.len() < PIECE { begin.len() } else { begin.iter().rposition(|byte| *byte < 0x80).unwrap_or(0) };
     let mut scan = Scan::default();
     scan.take(begin.get(..letters).unwrap_or_default());

@@ -15,7 +15,7 @@ use super::{Texts, head};
 const FORMAT: Format = Format::HartVerity;
 const ORDINALS: [&str; 10] = ["first", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth", "ninth", "tenth"];
 
-/// Whether a text that begins so is of this format.
+/// Whether the text starts like this format.
 pub(super) fn is(head: &str) -> bool {
     let head = head.trim_start();
     head.starts_with('<')
@@ -33,7 +33,7 @@ pub(super) fn read(texts: &mut dyn Texts, reading: &Reading) -> Result<BallotFil
         }
         Ok(())
     })?;
-    // Whatever is listed is on a ballot.
+    // The contests were collected from the ballots, so all of them are in use.
     let key = contests.choose(reading, || Ok(contests.keys()))?;
 
     let mut poll = Poll::new(reading, [])?;
@@ -58,7 +58,7 @@ fn cast(ballot: Part<'_>, key: &str, poll: &mut Poll) -> Result<(), BallotFileEr
         }
         is_there = true;
         is_ranked |= by_name.is_some();
-        // A ballot that has too many marks for its ranks is judged by the ranks.
+        // Only unranked ballots use these flags; the ranks themselves show an overvote.
         is_invalid |= contest.one("Overvoted").is_some() || contest.one("InvalidVote").is_some();
         for option in contest.all("Options").flat_map(|options| options.all("Option")) {
             let written = option.one("WriteInData");
@@ -86,7 +86,7 @@ fn cast(ballot: Part<'_>, key: &str, poll: &mut Poll) -> Result<(), BallotFileEr
     }
 }
 
-/// The name of a contest without the rank in it, such as `1st choice` or `second choice (if any)`.
+/// Splits a rank such as `1st choice` or `second choice (if any)` off a contest's name.
 fn name_and_rank(name: &str) -> (String, Option<u64>) {
     let words: Vec<&str> = name.split_whitespace().collect();
     let bare = |word: &str| word.trim_matches(|c: char| !c.is_alphanumeric()).to_lowercase();

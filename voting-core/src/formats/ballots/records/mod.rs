@@ -1,14 +1,14 @@
-//! Cast vote records: what voting machines say of every ballot, in JSON and XML.
+//! Cast vote records: the per-ballot exports of voting machines, in JSON and XML.
 //!
 //! ```text
-//!  a file ───────────┐                        ┌─ the contests ─▶ which is meant? ─┐
+//!  a file ───────────┐                        ┌─ the contests ─▶ select one ──────┐
 //!  a folder ─ Files ─┴─ Texts ─ stream.rs ────┤                                   ▼
 //!  an archive ─┘        (can be read again)   └─ the ballots, record by record ─▶ Poll ─▶ BallotFile
 //!                        with the layout in cdf.rs, dominion.rs or hart.rs
 //! ```
 //!
-//! An export has all contests of an election day, and often names them behind the ballots: so it is read twice, and nothing of it is kept
-//! but the distinct ballots of one contest.
+//! An export holds all contests of an election day and often defines them after the ballots. The reader therefore makes several
+//! passes, and stores only the distinct ballots of one contest.
 
 mod archive;
 mod cdf;
@@ -35,7 +35,7 @@ pub(super) fn read(input: &mut Input<'_>, reading: &Reading) -> Result<Option<Ba
     read_texts(input, format, reading).map(Some)
 }
 
-/// The format of a text, by its name and its beginning.
+/// Detects a text's format from its file name and its start.
 fn format_of(name: &str, head: &str) -> Option<Format> {
     match () {
         () if dominion::has_ballots(name) || dominion::is(head) => Some(Format::DominionExport),
@@ -54,12 +54,12 @@ fn read_texts(texts: &mut dyn Texts, format: Format, reading: &Reading) -> Resul
     read(texts, reading).map_err(|error| error.taken_for(format))
 }
 
-/// What is done with a text, by its name.
+/// A callback that receives a file's name and text.
 type TakeText<'a> = &'a mut dyn FnMut(&str, &mut dyn BufRead) -> Result<(), BallotFileError>;
 
 /// The texts of an export, which can be read several times.
 trait Texts {
-    /// Reads those whose names are wanted, one after the other.
+    /// Calls `take` with each text whose name is wanted.
     fn each(&mut self, is_wanted: &dyn Fn(&str) -> bool, take: TakeText<'_>) -> Result<(), BallotFileError>;
 }
 
@@ -70,7 +70,7 @@ impl Texts for Input<'_> {
     }
 }
 
-/// The first piece of a text, which is still to be read.
+/// Returns the first chunk of a text without consuming it.
 fn head(text: &mut dyn BufRead) -> Result<String, BallotFileError> {
     Ok(String::from_utf8_lossy(text.fill_buf()?).into_owned())
 }

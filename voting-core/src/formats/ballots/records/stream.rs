@@ -1,4 +1,4 @@
-//! Exports as a stream of records: whatever stands directly within the outermost object or element, one after the other.
+//! Streams the records of an export: the direct children of the root object or element.
 
 use std::cell::Cell;
 use std::fmt::{self, Display};
@@ -12,15 +12,15 @@ use serde::de::{DeserializeSeed, Deserializer, IgnoredAny, MapAccess, SeqAccess,
 use super::super::{BallotFileError, Reason};
 use super::tree::{Part, Span, Tree};
 
-/// Most of a text that one record may take: pictures of ballots can be among it.
+/// Largest record. Records can embed ballot images.
 const MAX_RECORD_BYTES: usize = 32 * 1024 * 1024;
-/// How deep a record may be nested; those of the formats are not ten deep.
+/// Deepest nesting allowed. The known formats use fewer than ten levels.
 const MAX_DEPTH: usize = 64;
 
-/// What is done with a record.
+/// A callback that receives a record.
 pub(super) type Take<'a> = &'a mut dyn FnMut(Part<'_>) -> Result<(), BallotFileError>;
 
-/// Reads a text, JSON or XML, and hands over the records of these names.
+/// Parses JSON or XML and calls `take` with each record that has one of `names`.
 pub(super) fn records(text: &mut dyn BufRead, names: &[&str], take: Take<'_>) -> Result<(), BallotFileError> {
     let reached = Reached { line: Cell::new(1), left: Cell::new(MAX_RECORD_BYTES) };
     let mut source = Source { text, piece: Vec::new(), at: 0, reached: &reached };
@@ -32,14 +32,14 @@ fn cut_off(line: u64) -> BallotFileError {
     BallotFileError::new(Reason::Wrong, "the file ends in the middle", "fetch it anew: it was cut off").at(line)
 }
 
-/// How far a text was read.
+/// The reader's position and budget.
 struct Reached {
     line: Cell<u64>,
-    /// Bytes that the record may still have.
+    /// Bytes that the current record may still use.
     left: Cell<usize>,
 }
 
-/// A text that counts its lines, and ends where a record has no end.
+/// A reader that tracks line numbers and enforces the size limit of a record.
 struct Source<'a> {
     text: &'a mut dyn BufRead,
     piece: Vec<u8>,
@@ -82,7 +82,7 @@ impl BufRead for Source<'_> {
     }
 }
 
-/// JSON is read byte by byte.
+/// Has a fast path for single bytes, which is how `serde_json` reads.
 impl Read for Source<'_> {
     #[inline]
     fn read(&mut self, into: &mut [u8]) -> io::Result<usize> {
@@ -104,7 +104,7 @@ fn from_xml(source: Source<'_>, names: &[&str], take: Take<'_>) -> Result<(), Ba
     let mut reader = Reader::from_reader(source);
     reader.config_mut().expand_empty_elements = true;
     let (mut buffer, mut tree) = (Vec::new(), Tree::default());
-    // Elements that are open, and the parts that stand for them within a record.
+    // The element depth, and the open nodes of the current record.
     let (mut depth, mut open) = (0_usize, Vec::new());
     loop {
         buffer.clear();
@@ -140,7 +140,7 @@ fn from_xml(source: Source<'_>, names: &[&str], take: Take<'_>) -> Result<(), Ba
                     tree.close(at);
                 }
                 if depth == 1 && open.is_empty() {
-                    // Elements that nobody asked for leave no tree.
+                    // Skipped elements leave the tree empty.
                     if let Some(part) = tree.whole() {
                         take(part)?;
                     }
@@ -178,7 +178,7 @@ fn xml_error(error: &quick_xml::Error, line: u64) -> BallotFileError {
             Some(error) => error.clone(),
             None => io::Error::new(error.kind(), error.to_string()).into(),
         },
-        // All of these are about something that has no end.
+        // Every syntax error here is an unclosed construct.
         quick_xml::Error::Syntax(_) => cut_off(line),
         error => BallotFileError::wrong(line, format_args!("this is no XML that can be read: {error}")),
     }
@@ -201,18 +201,18 @@ fn from_json(source: Source<'_>, names: &[&str], take: Take<'_>) -> Result<(), B
     }
 }
 
-/// The outermost object.
+/// A visitor for the root object.
 struct Json<'a> {
     reached: &'a Reached,
     names: &'a [&'a str],
     take: Take<'a>,
     tree: Tree,
-    /// Why a record was refused: errors of the reader have room for a text only.
+    /// The callback's error, stored here because serde errors carry only text.
     refused: Option<BallotFileError>,
 }
 
 impl Json<'_> {
-    /// Reads a record with `read`, and hands it over.
+    /// Parses a record with `read` and passes it to the callback.
     fn record<E: serde::de::Error>(&mut self, name: &str, read: impl FnOnce(Within<'_>) -> Result<(), E>) -> Result<(), E> {
         self.reached.left.set(MAX_RECORD_BYTES);
         self.tree.begin(self.reached.line.get());
@@ -240,7 +240,7 @@ impl<'de> Visitor<'de> for &mut Json<'_> {
             if self.names.contains(&name.as_str()) {
                 map.next_value_seed(Records { json: self, name: &name })?;
             } else {
-                // Nothing of it is kept, however long it is.
+                // Skipped values use no memory, so they need no limit.
                 self.reached.left.set(usize::MAX);
                 map.next_value::<IgnoredAny>()?;
             }
@@ -303,7 +303,7 @@ impl<'de> DeserializeSeed<'de> for OneRecord<'_, '_> {
     }
 }
 
-/// Whatever stands within a record under a name.
+/// A visitor for a named value inside a record.
 struct Within<'a> {
     tree: &'a mut Tree,
     name: Span,
@@ -368,7 +368,7 @@ impl<'de> Visitor<'de> for Within<'_> {
     }
 }
 
-/// A name. What XML has as attributes, others write with an `@` in JSON.
+/// A visitor for an object key. Strips the `@` with which some exports mark XML attributes.
 struct Key<'a>(&'a mut Tree);
 
 impl<'de> DeserializeSeed<'de> for Key<'_> {

@@ -1,18 +1,18 @@
-//! A part of an export as a tree: the same for objects of JSON and elements of XML.
+//! One record as a tree, in the same form for JSON and XML.
 //!
 //! ```text
 //!  {"Mark": [{"@id": "a", "Rank": 1}, …]}   ─┬─▶   Mark ── id: a
 //!  <Mark id="a"><Rank>1</Rank></Mark> …     ─┘        └─ Rank: 1
 //! ```
 //!
-//! Lists are parts of the same name, attributes are parts like any other, and what numbers and truth values say is text. A tree is written
-//! anew for every record without new memory.
+//! List items become siblings with the same name, attributes become children, and numbers and booleans become text. The buffers
+//! are reused for every record.
 
 use std::fmt::{Display, Write as _};
 
 use super::super::BallotFileError;
 
-/// Text within a tree.
+/// A range in a tree's text buffer.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(super) struct Span {
     start: usize,
@@ -23,11 +23,11 @@ pub(super) struct Span {
 struct Node {
     name: Span,
     value: Span,
-    /// Where the next that is not within it begins.
+    /// Index of the first node after this subtree.
     behind: usize,
 }
 
-/// The part that was read last.
+/// The current record, with its nodes in pre-order.
 #[derive(Debug, Default)]
 pub(super) struct Tree {
     text: String,
@@ -36,27 +36,27 @@ pub(super) struct Tree {
 }
 
 impl Tree {
-    /// Begins anew, with a part that begins on this line.
+    /// Clears the tree for a record that starts on `line`.
     pub(super) fn begin(&mut self, line: u64) {
         self.text.clear();
         self.nodes.clear();
         self.line = line;
     }
 
-    /// Keeps a text, such as a name.
+    /// Copies a text into the buffer.
     pub(super) fn keep(&mut self, text: &str) -> Span {
         let start = self.text.len();
         self.text.push_str(text);
         Span { start, end: self.text.len() }
     }
 
-    /// Opens a part within the one that is open.
+    /// Opens a child of the current node and returns its index.
     pub(super) fn open(&mut self, name: Span) -> usize {
         self.nodes.push(Node { name, value: Span::default(), behind: 0 });
         self.nodes.len() - 1
     }
 
-    /// Adds to what a part says. XML has one text in several pieces, and blanks between elements.
+    /// Appends to a node's value. XML delivers text in pieces, and has white space between elements.
     pub(super) fn say(&mut self, at: usize, piece: &str) {
         let end = self.text.len();
         let Some(node) = self.nodes.get_mut(at) else { return };
@@ -75,14 +75,14 @@ impl Tree {
         }
     }
 
-    /// A part that says this and has no others.
+    /// Adds a leaf with a text.
     pub(super) fn leaf(&mut self, name: Span, value: &str) {
         let at = self.open(name);
         self.say(at, value);
         self.close(at);
     }
 
-    /// A part that is a number.
+    /// Adds a leaf with a number.
     pub(super) fn number(&mut self, name: Span, number: impl Display) {
         let (at, start) = (self.open(name), self.text.len());
         if write!(self.text, "{number}").is_ok()
@@ -93,13 +93,13 @@ impl Tree {
         self.close(at);
     }
 
-    /// The whole.
+    /// Returns the root, unless the tree is empty.
     pub(super) fn whole(&self) -> Option<Part<'_>> {
         (!self.nodes.is_empty()).then_some(Part { tree: self, at: 0 })
     }
 }
 
-/// A part of an export.
+/// A reference to one node of a record.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Part<'a> {
     tree: &'a Tree,
@@ -116,7 +116,7 @@ impl<'a> Part<'a> {
         self.cut(|node| node.name)
     }
 
-    /// What it says itself.
+    /// Returns the node's own text.
     pub(super) fn value(self) -> &'a str {
         self.cut(|node| node.value).trim()
     }
@@ -126,7 +126,7 @@ impl<'a> Part<'a> {
         self.tree.line
     }
 
-    /// The parts of this name directly within it.
+    /// Returns the children with this name.
     pub(super) fn all(self, name: &str) -> impl Iterator<Item = Self> {
         let end = self.tree.nodes.get(self.at).map_or(0, |node| node.behind);
         let mut at = self.at + 1;
@@ -139,22 +139,22 @@ impl<'a> Part<'a> {
         .filter(move |part| part.name() == name)
     }
 
-    /// The first part of this name.
+    /// Returns the first child with this name.
     pub(super) fn one(self, name: &str) -> Option<Self> {
         self.all(name).next()
     }
 
-    /// What the first part of this name says; empty if there is none.
+    /// Returns the text of the first child with this name, or an empty string.
     pub(super) fn text(self, name: &str) -> &'a str {
         self.one(name).map_or("", Self::value)
     }
 
-    /// Whether the part of this name says yes.
+    /// Whether the child with this name is `true`, `yes` or `1`.
     pub(super) fn says_yes(self, name: &str) -> bool {
         matches!(self.text(name), "true" | "yes" | "1")
     }
 
-    /// The whole number of this name, if there is one.
+    /// Parses the child with this name as a whole number, if it exists.
     pub(super) fn number(self, name: &str) -> Result<Option<u64>, BallotFileError> {
         match self.text(name) {
             "" => Ok(None),

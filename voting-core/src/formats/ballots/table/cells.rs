@@ -1,4 +1,4 @@
-//! What the cells of a table say: ranks, scores, numbers of ballots, and nothing.
+//! Parses cells as ranks, scores, ticks and numbers of ballots.
 
 use std::borrow::Cow;
 
@@ -6,7 +6,7 @@ use unicode_normalization::UnicodeNormalization as _;
 
 use super::words::{Answer, answer, is_invisible, rank_in_words};
 
-/// A cell in a column of a candidate.
+/// The value of a cell in a candidate's column.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Mark {
     /// A rank or a score.
@@ -30,14 +30,14 @@ pub(super) fn trimmed(cell: &str) -> &str {
     }
 }
 
-/// What tells one voter or ballot from another, whichever keyboard wrote it: `１` is `1`.
+/// Normalizes a voter or ballot id for comparison: `１` equals `1`.
 pub(super) fn identity(cell: &str) -> Cow<'_, str> {
     if cell.is_ascii() { cell.into() } else { cell.nfkc().filter(|c| !is_invisible(*c)).collect() }
 }
 
-/// A whole number, also as programs and keyboards write it: `2.0`, `2,0`, `2E+00`, `２`.
+/// Parses a whole number, including forms such as `2.0`, `2,0`, `2E+00` and `２`.
 pub(super) fn whole(cell: &str) -> Option<u64> {
-    /// Above it not every whole number has a value of its own.
+    /// 2^53: above it, `f64` cannot represent every whole number.
     const EXACT: f64 = 9_007_199_254_740_992.0;
     if !cell.is_empty() && cell.bytes().all(|byte| byte.is_ascii_digit()) {
         return cell.parse().ok();
@@ -75,7 +75,7 @@ pub(super) fn mark(cell: &str) -> Mark {
     }
 }
 
-/// How many ballots a line stands for. Thousands may be set apart; `Err` if it is not clear whether they are.
+/// Parses a number of ballots, which may have thousands separators. Returns `Err` if a separator could be a decimal point.
 pub(super) fn ballots(cell: &str) -> Result<Option<u64>, ()> {
     if !cell.is_empty() && cell.bytes().all(|byte| byte.is_ascii_digit()) {
         return Ok(cell.parse().ok());

@@ -1,4 +1,4 @@
-//! Where the headings of a table stand: below a title, in several rows, or nowhere.
+//! Finds a table's headings, which may follow a title, span several rows, or be missing.
 
 use std::collections::HashSet;
 
@@ -8,36 +8,36 @@ use super::words::{Heading, folded, in_brackets};
 use crate::formats::ballots::{BallotFileError, Setting};
 use crate::text::{text_of_cell, tidied};
 
-/// Rows among which headings are looked for.
+/// Number of rows searched for headings.
 const WITHIN: usize = 30;
 
 /// The headings of a table.
 #[derive(Debug, Clone)]
 pub(super) struct Head {
     pub(super) names: Vec<String>,
-    /// The last line that belongs to them; 0 if there are none.
+    /// The last line of the headings; 0 if there are none.
     pub(super) line: u64,
     pub(super) kind: Kind,
 }
 
-/// Programs that write more than one row of headings, or more than a name into one.
+/// The style of a table's headings.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum Kind {
     Usual,
-    /// A column per candidate and rank: what each is for.
+    /// One column per candidate and rank, with the meaning of each.
     Grid(Vec<Option<Mark>>),
     /// No headings: every cell names a candidate, the first choice on the left.
     None,
 }
 
-/// What a 1 in a column of a grid says.
+/// The meaning of a 1 in a grid column.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Mark {
     pub(super) contest: String,
     pub(super) candidate: String,
     /// From 1.
     pub(super) rank: usize,
-    /// How many are elected, if it says.
+    /// Number of seats, if the heading states it.
     pub(super) seats: Option<u16>,
 }
 
@@ -60,14 +60,14 @@ impl Head {
             return Ok(head);
         }
         let are_texts = |row: &Row| row.cells().all(|cell| whole(cell).is_none());
-        // The last row of text before the numbers begin; or the first one, if none do.
+        // Take the last row of text before the first numbers, or the first row if there are no numbers.
         let numbers = rows.iter().position(|row| !are_texts(row) && row.filled() + 1 >= widest.min(3));
         let above = numbers.map_or(rows, |first| rows.get(..first).unwrap_or_default());
         let found = match numbers {
             Some(_) => above.iter().rfind(|row| names_columns(row)),
             None => above.iter().find(|row| names_columns(row)),
         };
-        // Columns may be called 1, 2 and 3 where names stand below.
+        // Columns may be headed 1, 2, 3 if their cells hold names.
         let numbered = || {
             let is_next =
                 |(at, cell): (usize, &str)| cell.is_empty() || whole(cell) == Some(at as u64) || whole(cell) == Some(at as u64 + 1);
@@ -89,7 +89,7 @@ impl Head {
     }
 }
 
-/// Rows that say something from the first on: names with their votes, or names that stand below, too.
+/// Detects a table without headings: names with their totals, or a first row whose names recur below.
 fn without(rows: &[Row]) -> Option<Head> {
     let (first, below) = rows.split_first()?;
     let names: HashSet<&str> = rows.iter().map(|row| row.cell(0)).collect();
@@ -107,7 +107,7 @@ fn without(rows: &[Row]) -> Option<Head> {
     (named > 0 && again * 2 >= named).then_some(Head { names, line: 0, kind: Kind::None })
 }
 
-/// Dominion: the contest, the candidate with the rank in parentheses, and the names of the other columns.
+/// Detects Dominion's three rows: contests, candidates with the rank in parentheses, and the names of the other columns.
 fn dominion(rows: &[Row]) -> Option<Head> {
     let at = rows.iter().position(|row| row.cells().any(|cell| folded(cell) == "cvrnumber"))?;
     let [.., contests, candidates] = rows.get(..at)? else { return None };
@@ -159,7 +159,7 @@ fn clear_ballot(rows: &[Row]) -> Option<Head> {
     Some(Head { names, line: row.line, kind: Kind::Grid(row.cells().map(mark).collect()) })
 }
 
-/// Qualtrics: codes, questions and what its import wants. The questions have the names.
+/// Detects Qualtrics' three rows: codes, questions and import ids. The questions contain the names.
 fn qualtrics(rows: &[Row]) -> Option<Head> {
     let at = rows.iter().position(|row| row.cells().any(|cell| cell.starts_with("{\"ImportId\"")))?;
     let (codes, questions) = (rows.get(at.checked_sub(2)?)?, rows.get(at - 1)?);

@@ -1,4 +1,4 @@
-//! Tables with a line per candidate of a ballot, as databases export them.
+//! Tables with one row per ballot and candidate, as databases export them.
 
 use indexmap::IndexMap;
 
@@ -15,7 +15,7 @@ use crate::ranking::RankingWriter;
 /// Most lines of one ballot.
 const MAX_LINES: usize = 4 * MAX_OPTIONS;
 
-/// Ballots while their lines come in.
+/// The ballots completed so far.
 struct Ballots {
     ranked: Collected,
     scored: Scored,
@@ -23,13 +23,13 @@ struct Ballots {
     has_scores: bool,
 }
 
-/// Of one ballot: how many there are that say the same, and its marks.
+/// A ballot's multiplicity, and its marks as (rank or score, candidate).
 type Ballot = (u64, Vec<(u64, u16)>);
 
 impl Ballots {
     fn add(&mut self, (count, mut marks): Ballot) -> Result<(), BallotFileError> {
         if self.has_scores {
-            let mut scores: Vec<(u16, u16)> = marks.into_iter().map(|(score, place)| (place, score as u16)).collect(); // as was checked
+            let mut scores: Vec<(u16, u16)> = marks.into_iter().map(|(score, place)| (place, score as u16)).collect(); // range checked
             scores.sort_unstable();
             scores.dedup_by_key(|(place, _)| *place);
             return self.scored.add(count, &scores);
@@ -39,7 +39,7 @@ impl Ballots {
     }
 }
 
-/// The columns are those of the voter, the rank, the candidate and the score.
+/// Reads the table, given the columns of the voter, the rank, the candidate and the score.
 pub(super) fn lines(
     rows: &mut Rows<'_, '_, '_>,
     (voter, rank, candidate, score): (Option<usize>, Option<usize>, usize, Option<usize>),
@@ -48,7 +48,7 @@ pub(super) fn lines(
     let mut names = Names::new(&reading.candidates)?;
     let (ranked, scored) = (Collected::new(reading.one_by_one), Scored::new(reading.one_by_one));
     let mut ballots = Ballots { ranked, scored, ranking: RankingWriter::default(), has_scores: score.is_some() };
-    // Lines of a ballot need not stand together. Where they do, one ballot at a time is enough.
+    // A ballot's rows may be scattered. If they are adjacent, only one ballot needs to stay open.
     let is_scattered = rows.survey.is_scattered;
     let mut open: IndexMap<String, Ballot> = IndexMap::new();
     let number = rank.or(score);

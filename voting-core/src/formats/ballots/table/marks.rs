@@ -14,7 +14,7 @@ use crate::formats::blt::clip;
 use crate::ranking::RankingWriter;
 use crate::text::{is_same_name, tidied};
 
-/// The candidates that columns are for.
+/// The columns accepted as candidates.
 struct Standing {
     columns: Vec<usize>,
     names: Vec<String>,
@@ -22,7 +22,7 @@ struct Standing {
     notes: Vec<Note>,
 }
 
-/// Columns with a candidate each.
+/// Reads a table with one column per candidate.
 pub(super) fn candidates(
     rows: &mut Rows<'_, '_, '_>,
     columns: &[Column],
@@ -99,7 +99,7 @@ fn wrong(row: &Row, column: usize, what: impl std::fmt::Display) -> BallotFileEr
     BallotFileError::new(Reason::Wrong, format_args!("field {}: `{cell}` {what}", column + 1), "correct the file").at(row.line)
 }
 
-/// Candidates by rank, those with the same rank as equal.
+/// Builds a ranking from (rank, candidate) pairs.
 pub(super) fn write(ranking: &mut RankingWriter, ranks: &mut [(u64, u16)]) {
     ranking.clear();
     ranks.sort_unstable();
@@ -112,8 +112,7 @@ pub(super) fn write(ranking: &mut RankingWriter, ranks: &mut [(u64, u16)]) {
     }
 }
 
-/// Who stands: those on the list, if there is one, and otherwise all but the columns that cannot be candidates.
-/// Only of ranks can be said that a column makes them wrong.
+/// Selects the candidates: the user's list, or else every plausible column. Only ranks can show that a column does not belong.
 fn standing(rows: &Rows<'_, '_, '_>, columns: &[Column], reading: &Reading, are_ranks: bool) -> Result<Standing, BallotFileError> {
     let mut standing = Standing { columns: Vec::new(), names: Vec::new(), doubts: Vec::new(), notes: Vec::new() };
     let line = rows.plan.head_line.max(1);
@@ -184,7 +183,7 @@ fn listed_only(mut standing: Standing, columns: &[Column], listed: &[String], li
     Ok(standing)
 }
 
-/// Columns with a candidate and a rank each, and ticks in the cells.
+/// Reads a table of ticks with one column per candidate and rank.
 pub(super) fn grid(
     rows: &mut Rows<'_, '_, '_>,
     columns: &[(usize, head::Mark)],
@@ -209,7 +208,7 @@ pub(super) fn grid(
         (Collected::new(reading.one_by_one), RankingWriter::default(), Vec::new(), 0_u64);
     rows.each(&mut |row, count| {
         ranks.clear();
-        // Who may not vote on this question has nothing in its columns, not even a 0.
+        // A voter who is not eligible in this contest has empty cells instead of zeros.
         if marks.iter().all(|(column, ..)| row.cell(*column).is_empty()) {
             elsewhere += count;
             return Ok(());
@@ -221,7 +220,7 @@ pub(super) fn grid(
                 _ => return Err(wrong(row, *column, "is neither 0 nor 1")),
             }
         }
-        // Who is given two ranks has the better one.
+        // A candidate keeps only their best rank.
         ranks.sort_unstable();
         let mut seen = Vec::with_capacity(ranks.len());
         ranks.retain(|(_, place)| {

@@ -1,4 +1,4 @@
-//! Ballots in a table: CSV in any dress, and workbooks.
+//! Reads ballots from tables: CSV dialects and workbooks.
 //!
 //! ```text
 //!  rows ──head──▶ headings ──plan──▶ what each column is for ──survey──▶ names, sums, doubts ──▶ ballots
@@ -27,12 +27,12 @@ use super::input::{Input, not_text};
 use super::{BallotFile, BallotFileError, Format, Note, Reading, Reason, Setting};
 use crate::formats::table::Table;
 
-/// Rows that tell what the columns are.
+/// Number of rows examined to classify the columns.
 const LOOKED_AT: usize = 300;
-/// Voters who are there twice and are named.
+/// Most voters or lines listed in a note.
 const NAMED: usize = 5;
 
-/// Reads a text with separators.
+/// Reads delimited text.
 pub(super) fn read_text(input: &mut Input<'_>, reading: &Reading) -> Result<BallotFile, BallotFileError> {
     read(&mut Sheet::of_text(input)?, reading)
 }
@@ -130,7 +130,7 @@ fn read_by(sheet: &mut Sheet<'_, '_>, plan: &Plan, reading: &Reading) -> Result<
 }
 
 impl Plan {
-    /// What the table is called.
+    /// Returns the format to report.
     fn format(&self, reading: &Reading) -> Format {
         match self.layout {
             Layout::Ranks(_) => Format::CsvRanks,
@@ -142,7 +142,7 @@ impl Plan {
         }
     }
 
-    /// Headings of columns that say nothing about votes.
+    /// Returns the headings of the ignored columns.
     fn unread(&self) -> impl Iterator<Item = String> + '_ {
         let is_unread = |column: &usize| !self.layout.uses(*column) && self.weight != Some(*column);
         (0..self.headings.len()).filter(is_unread).filter_map(|column| {
@@ -157,12 +157,12 @@ struct Rows<'a, 's, 'f> {
     sheet: &'a mut Sheet<'s, 'f>,
     plan: &'a Plan,
     survey: &'a Survey,
-    /// Per column that tells voters apart, who is there more than once, and where.
+    /// Per id column, the lines of each duplicate voter.
     again: Vec<HashMap<String, Vec<u64>>>,
 }
 
 impl Rows<'_, '_, '_> {
-    /// Gives every row with the number of ballots that it stands for.
+    /// Calls `see` with each row and its number of ballots.
     fn each(&mut self, see: &mut dyn FnMut(&Row, u64) -> Result<(), BallotFileError>) -> Result<(), BallotFileError> {
         let Self { sheet, plan, survey, again } = self;
         let width = plan.headings.len();
@@ -189,7 +189,7 @@ impl Rows<'_, '_, '_> {
         })
     }
 
-    /// Who is there more than once. All their ballots count: whether one replaces another, nobody but the office knows.
+    /// Returns notes on duplicate voters. All their ballots count: only the organiser knows whether one replaces another.
     fn twice(&self) -> Vec<Note> {
         let mut notes = Vec::new();
         for (voters, column) in self.again.iter().zip(&self.plan.voters) {

@@ -10,30 +10,30 @@ use crate::election::{BallotForm, CountMethodId};
 use crate::formats::ballots::{BallotFile, BallotFileError, Ballots, Format, Reading, Setting};
 use crate::ranking::RankingWriter;
 
-/// What stands between several names in one cell, the surest sign first.
+/// Separators between names in one cell, the least ambiguous first.
 const BETWEEN: [char; 6] = ['\n', '|', ';', ',', '/', '&'];
 
-/// What a cell says.
+/// The meaning of a cell.
 #[derive(Debug, Clone, PartialEq, Eq)]
 enum Said {
     One(u16),
     Several(Vec<u16>),
-    /// Nobody.
+    /// No candidate.
     Skipped,
-    /// Several, and not who.
+    /// Several unknown candidates.
     Overvote,
-    /// Somebody who does not stand.
+    /// A name that is not on the list of candidates.
     Stranger,
 }
 
-/// What every cell says, and who the candidates are.
+/// The meaning of every distinct cell, and the candidates that the cells name.
 struct Known<'a> {
     cells: HashMap<&'a str, Said>,
     names: Names,
 }
 
 impl<'a> Known<'a> {
-    /// `between` is what stands between names, where a cell has several.
+    /// `between` is the separator between names, if known.
     fn of(survey: &'a Survey, reading: &Reading, between: Option<char>) -> Result<Self, BallotFileError> {
         let mut names = Names::new(&reading.candidates)?;
         let mut cells = HashMap::with_capacity(survey.texts.len());
@@ -69,7 +69,7 @@ impl<'a> Known<'a> {
     }
 }
 
-/// The names in a cell.
+/// Splits a cell into names.
 fn parts<'t>(text: &'t str, between: Option<char>, alone: &HashSet<&str>, names: &Names) -> Vec<&'t str> {
     let split = |between: char| -> Vec<&'t str> { text.split(between).map(str::trim).filter(|part| !part.is_empty()).collect() };
     if let Some(between) = between {
@@ -85,7 +85,7 @@ fn parts<'t>(text: &'t str, between: Option<char>, alone: &HashSet<&str>, names:
     vec![text]
 }
 
-/// A column per rank.
+/// Reads a table with one column per rank.
 pub(super) fn ranks(rows: &mut Rows<'_, '_, '_>, columns: &[usize], reading: &Reading) -> Result<BallotFile, BallotFileError> {
     let known = Known::of(rows.survey, reading, None)?;
     let (mut ballots, mut ranking) = (Collected::new(reading.one_by_one), RankingWriter::default());
@@ -103,7 +103,7 @@ pub(super) fn ranks(rows: &mut Rows<'_, '_, '_>, columns: &[usize], reading: &Re
                 Said::Stranger => continue,
                 Said::Skipped => {}
                 Said::One(place) if !named.contains(place) => named.push(*place),
-                // Who is named again is not given this rank as well.
+                // A candidate keeps only their best rank.
                 Said::One(_) => {
                     ranking.repeat();
                     continue;
@@ -123,11 +123,11 @@ pub(super) fn ranks(rows: &mut Rows<'_, '_, '_>, columns: &[usize], reading: &Re
     finished(Format::CsvRanks, known.names, ballots, reading)
 }
 
-/// One column: a name, the whole ranking, or all that are ticked.
+/// Reads a single column whose cells hold a name, a ranking or a list of ticked names.
 pub(super) fn one_cell(rows: &mut Rows<'_, '_, '_>, column: usize, reading: &Reading) -> Result<BallotFile, BallotFileError> {
     let between = between(rows.survey, reading)?;
     let known = Known::of(rows.survey, reading, between)?;
-    // A letter or a list of people is text, too, but nothing in it is there twice.
+    // Votes repeat. Text without repetition may be a letter or a list of people.
     let is_any_again =
         rows.survey.texts.values().any(|(rows, _)| *rows > 1) || known.cells.values().any(|said| matches!(said, Said::Several(_)));
     if !rows.plan.has_known_heading
@@ -159,7 +159,7 @@ pub(super) fn one_cell(rows: &mut Rows<'_, '_, '_>, column: usize, reading: &Rea
     finished(Format::CsvAnswers, known.names, ballots, reading)
 }
 
-/// What stands between the names of a cell, if cells have several. A comma can be part of a name, too: `Lark, Ada`.
+/// Detects the separator between names in a cell, if any. A comma can also be part of a name: `Lark, Ada`.
 fn between(survey: &Survey, reading: &Reading) -> Result<Option<char>, BallotFileError> {
     let texts = || survey.texts.keys().map(AsRef::as_ref).filter(|text: &&str| answer(text).is_none());
     for between in ['\n', '|', ';'] {
@@ -175,7 +175,7 @@ fn between(survey: &Survey, reading: &Reading) -> Result<Option<char>, BallotFil
         let has_lists = texts().any(|text| !listed(text) && text.split(',').all(|part| listed(part.trim())));
         return Ok(has_lists.then_some(','));
     }
-    // Parts of a name belong to one text, those of a list to several.
+    // Items of lists recur in different cells; parts of a name do not.
     let mut within = HashMap::<&str, u32>::new();
     for text in texts() {
         let parts: HashSet<&str> = text.split(',').map(str::trim).collect();
@@ -195,7 +195,7 @@ fn between(survey: &Survey, reading: &Reading) -> Result<Option<char>, BallotFil
     }
 }
 
-/// The line of a cell with several names, if they are in the same order everywhere and some names are missing in places.
+/// Detects checkbox answers: lists that all have the same order, some of them incomplete. Returns the line of the first.
 fn unordered(known: &Known<'_>, survey: &Survey) -> Option<u64> {
     let lists: Vec<(&Vec<u16>, u64)> = known
         .cells

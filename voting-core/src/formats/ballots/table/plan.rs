@@ -1,4 +1,4 @@
-//! What each column of a table is for, by its heading and the first rows, or because somebody says so.
+//! Classifies a table's columns from the user's options, the headings and the first rows.
 
 use indexmap::IndexSet;
 
@@ -10,12 +10,12 @@ use crate::election::{BallotForm, MAX_OPTIONS};
 use crate::formats::ballots::{BallotFileError, Reading, Reason, Setting};
 use crate::text::tidied;
 
-/// Most columns: every candidate with some ranks, and what stands beside them.
+/// Most columns: enough for a grid of every candidate with several ranks, and metadata.
 const MAX_COLUMNS: usize = 16 * MAX_OPTIONS;
-/// Names listed in a question to the user.
+/// Most names listed in a message.
 const LISTED: usize = 8;
 
-/// How a table has to be read.
+/// The role of each column of a table.
 #[derive(Debug, Clone)]
 pub(super) struct Plan {
     pub(super) headings: Vec<String>,
@@ -24,14 +24,14 @@ pub(super) struct Plan {
     pub(super) layout: Layout,
     /// The column with the number of ballots.
     pub(super) weight: Option<usize>,
-    /// Columns that tell voters or ballots apart.
+    /// Columns that identify voters or ballots.
     pub(super) voters: Vec<usize>,
     pub(super) seats: Option<u16>,
-    /// Whether any heading is one that exports of ballots have.
+    /// Whether any heading is typical of ballot exports.
     pub(super) has_known_heading: bool,
 }
 
-/// Where the votes stand.
+/// The arrangement of the votes in a table.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum Layout {
     /// A column per rank, best first: the cells name candidates.
@@ -42,25 +42,25 @@ pub(super) enum Layout {
     Grid { columns: Vec<(usize, head::Mark)>, contest: String },
     /// One column, in which a cell names one candidate or several.
     OneCell(usize),
-    /// A line per candidate of a ballot.
+    /// One row per ballot and candidate.
     Lines { voter: Option<usize>, rank: Option<usize>, candidate: usize, score: Option<usize> },
 }
 
-/// A column of a candidate.
+/// A candidate's column.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Column {
     pub(super) at: usize,
     pub(super) name: String,
-    /// Whether its heading may mean something else: where people sat, how old they are.
+    /// Whether it may be other data, such as a table number or an age.
     pub(super) is_doubtful: bool,
 }
 
-/// What the first rows have in a column.
+/// Statistics of a column's first rows.
 #[derive(Debug, Clone, Copy, Default)]
 struct Look {
     numbers: usize,
     texts: usize,
-    /// Of the texts, those that begin with a digit and have a word at most: slips of whoever wanted to write a number.
+    /// Short texts that start with a digit: probably mistyped numbers.
     slips: usize,
     /// Dashes and answers such as `No opinion`.
     answers: usize,
@@ -102,7 +102,7 @@ impl Look {
     }
 }
 
-/// A table while its columns are told apart.
+/// The evidence for classifying the columns.
 struct Table<'a> {
     head: &'a Head,
     kinds: Vec<Heading>,
@@ -141,7 +141,7 @@ pub(super) fn plan(rows: &[Row], reading: &Reading) -> Result<Plan, BallotFileEr
 }
 
 impl Layout {
-    /// Whether votes stand in a column.
+    /// Whether a column holds votes.
     pub(super) fn uses(&self, at: usize) -> bool {
         match self {
             Self::Ranks(columns) => columns.contains(&at),
@@ -153,7 +153,7 @@ impl Layout {
     }
 }
 
-/// Each text once, in the order in which they come.
+/// Removes duplicates, keeping the order.
 fn distinct<'a>(texts: impl Iterator<Item = &'a str>) -> Vec<&'a str> {
     texts.collect::<IndexSet<_>>().into_iter().collect()
 }
@@ -171,7 +171,7 @@ impl Table<'_> {
         self.looks.get(column).copied().unwrap_or_default()
     }
 
-    /// The column that somebody names by its heading or its number.
+    /// Finds a column by heading, or by number from 1.
     fn find(&self, named: &str, setting: Setting) -> Result<usize, BallotFileError> {
         let exact = self.head.names.iter().position(|name| name == tidied(named).as_ref());
         let folded_name = folded(named);
@@ -187,7 +187,7 @@ impl Table<'_> {
         })
     }
 
-    /// Columns as [`Table::find`] finds them: by their headings, and by their numbers where those are not clear.
+    /// Formats columns for [`Table::find`]: by heading, or by number if the heading is ambiguous.
     fn said(&self, columns: &[usize]) -> String {
         let said = columns.iter().map(|column| {
             let name = self.name(*column);
@@ -228,7 +228,7 @@ impl Table<'_> {
         self.answers()
     }
 
-    /// A line per rank, or per candidate, of a ballot.
+    /// Detects the layout with one row per ballot and candidate.
     fn lines(&self) -> Option<Layout> {
         let first = |kind| self.are(&kind).next();
         let (voter, rank, score) = (first(Heading::Voter), first(Heading::RankOfLine), first(Heading::ScoreOfLine));
@@ -243,7 +243,7 @@ impl Table<'_> {
         })
     }
 
-    /// Columns of ranks, the first one first; of one question, if there are several.
+    /// Detects the rank columns of the selected contest, best rank first.
     fn ranks(&self) -> Result<Option<Vec<usize>>, BallotFileError> {
         let named: Vec<(usize, usize, &str)> = self
             .kinds
@@ -278,7 +278,7 @@ impl Table<'_> {
         Err(BallotFileError::ambiguous(Setting::RankColumns, what, "name them in their order with --rank-columns"))
     }
 
-    /// `Choice 1` with numbers below it can be a choice that has ranks, or a rank that candidate 3 has.
+    /// Rejects headings like `Choice 1` above numbers, which could be ranks or candidate numbers.
     fn not_choices(&self, columns: Vec<usize>) -> Result<Vec<usize>, BallotFileError> {
         let is_choice = |column: &usize| matches!(folded(self.name(*column)).split([' ', '1']).next(), Some("choice" | "vote"));
         let is_either = columns.len() > 1 && columns.iter().all(|column| is_choice(column) && self.look(*column).has_numbers());
@@ -293,7 +293,7 @@ impl Table<'_> {
         Err(BallotFileError::ambiguous(Setting::RankColumns, what, next))
     }
 
-    /// The question that counts.
+    /// Selects the requested contest, or the only one.
     fn contest<'a>(&self, questions: &[&'a str]) -> Result<&'a str, BallotFileError> {
         if let ([only], None) = (questions, &self.reading.contest) {
             return Ok(only);
@@ -314,7 +314,7 @@ impl Table<'_> {
         })
     }
 
-    /// Names with nothing but numbers of votes beside them.
+    /// Detects a table of totals, and returns its column of names.
     fn totals(&self) -> Option<usize> {
         let has_weight =
             self.are(&Heading::Weight).chain(self.are(&Heading::Number)).chain(self.are(&Heading::Sum)).next().is_some()
@@ -334,7 +334,7 @@ impl Table<'_> {
         if has_weight && !has_marks { named.or_else(texts) } else { None }
     }
 
-    /// Columns with candidates over them.
+    /// Detects columns headed by candidates.
     fn candidates(&self) -> Result<Option<Vec<Column>>, BallotFileError> {
         let most = self.rows.len().max(1);
         let is_one = |column: usize| {
@@ -365,7 +365,7 @@ impl Table<'_> {
         Ok(Some(named.collect()))
     }
 
-    /// How long the question is that all names have before them: `Rank the candidates - Ada`.
+    /// Returns the length of a question that prefixes every heading: `Rank the candidates - Ada`.
     fn shared_beginning(&self, columns: &[usize]) -> usize {
         let Some((first, others)) = columns.split_first() else { return 0 };
         let name = self.name(*first);
@@ -393,7 +393,7 @@ impl Table<'_> {
         Ok(Layout::Grid { columns: columns.collect(), contest: contest.to_owned() })
     }
 
-    /// A question that was answered in words: with one name, or with several in one cell.
+    /// Detects a single column of answers, each with one name or several.
     fn answers(&self) -> Result<Layout, BallotFileError> {
         let is_one = |column: &usize| {
             let look = self.look(*column);
@@ -422,7 +422,7 @@ impl Table<'_> {
         }
     }
 
-    /// The column that says how many ballots a line stands for.
+    /// Finds the column with each row's number of ballots.
     fn weight(&self, layout: &Layout) -> Result<Option<usize>, BallotFileError> {
         if let Some(name) = &self.reading.weight_column {
             return self.find(name, Setting::WeightColumn).map(Some);
@@ -450,7 +450,7 @@ impl Table<'_> {
         }
     }
 
-    /// Whether a column is the sum of what stands in the others of its row.
+    /// Whether a column is the row sum of the vote columns.
     fn adds_up(&self, sum: usize, layout: &Layout) -> bool {
         self.rows.iter().all(|row| {
             let others = (0..self.kinds.len()).filter(|column| layout.uses(*column)).filter_map(|column| whole(row.cell(column)));
@@ -460,7 +460,7 @@ impl Table<'_> {
 }
 
 impl Column {
-    /// Without the beginning that all have.
+    /// Strips a prefix of `length` bytes from the name.
     fn without(mut self, length: usize) -> Self {
         if let Some(name) = self.name.get(length..).filter(|name| !name.is_empty()) {
             self.name = name.to_owned();
@@ -469,7 +469,7 @@ impl Column {
     }
 }
 
-/// Columns by rank, if these are 1, 2, 3 and so on.
+/// Sorts columns by rank. Returns `None` unless the ranks are 1, 2, 3 and so on.
 fn in_order(named: &[(usize, usize, &str)]) -> Option<Vec<usize>> {
     let mut named = named.to_vec();
     named.sort_unstable();
@@ -477,7 +477,7 @@ fn in_order(named: &[(usize, usize, &str)]) -> Option<Vec<usize>> {
     are_all.then(|| named.into_iter().map(|(_, column, _)| column).collect())
 }
 
-/// Some names, in the words of a message.
+/// Formats the first few names for a message.
 pub(super) fn listed(names: &[String]) -> String {
     let more = if names.len() > LISTED { ", …" } else { "" };
     let names: Vec<String> = names.iter().filter(|name| !name.is_empty()).take(LISTED).map(|name| format!("`{name}`")).collect();

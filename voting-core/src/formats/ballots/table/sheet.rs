@@ -1,4 +1,4 @@
-//! The rows of a table, as often as they are needed: of a text, or of a sheet of a workbook.
+//! Repeatable iteration over the rows of delimited text or of a workbook's sheet.
 
 use std::collections::HashSet;
 
@@ -16,13 +16,13 @@ pub(super) enum Sheet<'a, 'f> {
         separator: u8,
         /// Length of a first line that names the separator.
         begins: usize,
-        /// Whether each line is a name and a number with nothing but a blank or a colon between them.
+        /// Whether each line is a name and a total, separated only by a space or a colon.
         is_tally: bool,
     },
     Workbook(Table),
 }
 
-/// One row with any text in it.
+/// A non-empty row.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Row {
     /// From 1.
@@ -40,17 +40,17 @@ impl Row {
         (0..self.cells.len()).map(|at| self.cell(at))
     }
 
-    /// Cells up to the last one that is not empty.
+    /// Number of cells up to the last non-empty one.
     pub(super) fn width(&self) -> usize {
         self.cells().rposition(|cell| !cell.is_empty()).map_or(0, |last| last + 1)
     }
 
-    /// Cells that are not empty.
+    /// Number of non-empty cells.
     pub(super) fn filled(&self) -> usize {
         self.cells().filter(|cell| !cell.is_empty()).count()
     }
 
-    /// Whether it has no text, or only the fence that mails and wikis put around a table.
+    /// Whether the row is blank or a Markdown code fence.
     fn is_empty(&self) -> bool {
         let mut cells = self.cells().filter(|cell| !cell.is_empty());
         cells.next().is_none_or(|cell| cell.starts_with("```") && cells.next().is_none())
@@ -58,7 +58,7 @@ impl Row {
 }
 
 impl<'a, 'f> Sheet<'a, 'f> {
-    /// The table that a text is.
+    /// Opens delimited text, detecting its separator.
     pub(super) fn of_text(input: &'a mut Input<'f>) -> Result<Self, BallotFileError> {
         let head = input.head()?;
         let (separator, begins) = stated_separator(&head).unwrap_or_else(|| (separator(&head), 0));
@@ -68,7 +68,7 @@ impl<'a, 'f> Sheet<'a, 'f> {
         Ok(Self::Text { input, separator, begins, is_tally })
     }
 
-    /// Gives one row after the other, without those that are empty, for as long as `see` wants more.
+    /// Calls `see` with each non-empty row until it returns `false`.
     pub(super) fn rows(&mut self, see: &mut dyn FnMut(&Row) -> Result<bool, BallotFileError>) -> Result<(), BallotFileError> {
         let mut row = Row::default();
         match self {
@@ -101,7 +101,7 @@ impl<'a, 'f> Sheet<'a, 'f> {
     }
 }
 
-/// `Ada Lark: 12`
+/// Splits a line such as `Ada Lark: 12`.
 fn name_and_number(line: &str) -> Option<(&str, &str)> {
     let at = line.rfind(|c: char| !c.is_ascii_digit())?;
     let (name, number) = (line.get(..=at)?, line.get(at..)?.trim_start_matches(|c: char| !c.is_ascii_digit()));

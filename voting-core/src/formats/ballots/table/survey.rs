@@ -1,5 +1,5 @@
-//! The first reading of a table: every way in which cells name candidates, rows that are no ballots, voters who are there twice, and
-//! columns that may be no candidates.
+//! The first pass over a table. It finds the spellings of names, rows that are not ballots, duplicate voters and doubtful
+//! columns.
 
 use std::borrow::Cow;
 use std::collections::{HashMap, HashSet};
@@ -12,35 +12,35 @@ use super::words::is_of_all;
 use crate::election::{BallotForm, MAX_OPTIONS};
 use crate::formats::ballots::{BallotFileError, Reading, Reason, Setting};
 
-/// Most ways in which cells name candidates.
+/// Most distinct texts in cells that name candidates.
 const MAX_TEXTS: usize = 50 * MAX_OPTIONS;
 
-/// What has to be known of a table before its ballots can be read.
+/// The findings of the first pass.
 #[derive(Debug, Default)]
 pub(super) struct Survey {
-    /// What cells say that name candidates: how many rows, and the first line.
+    /// For each distinct cell that names candidates, its frequency and its first line.
     pub(super) texts: HashMap<Box<str>, (u64, u64)>,
-    /// Rows that are no ballots: sums, and headings that came in with other rows.
+    /// Lines that are not ballots: totals and repeated headings.
     pub(super) others: HashSet<u64>,
-    /// Per column that tells voters apart, the hashes of those who are there more than once.
+    /// Per id column, the hashes of duplicate voters.
     pub(super) again: Vec<HashSet<u64>>,
     pub(super) hashes: RandomState,
-    /// Whether lines of one ballot stand apart, where each has a candidate.
+    /// For [`Layout::Lines`], whether any ballot's rows are not adjacent.
     pub(super) is_scattered: bool,
     /// Cells with a 0 in columns of candidates, and rows with several of them.
     pub(super) zeros: u64,
     pub(super) rows_of_zeros: u64,
     /// Rows with numbers, but without a 1.
     pub(super) rows_without_first: u64,
-    /// What the columns of candidates have in them: never both in one file.
+    /// The kinds of value in the candidates' columns. A valid file does not have both.
     pub(super) has_ticks: bool,
     pub(super) has_numbers: bool,
     /// The highest number in the columns of candidates.
     pub(super) highest: u64,
-    /// Whether the ranks of all rows are 1, 2, 3 and so on once the doubtful columns are left out, and with them.
+    /// Whether every row has consecutive ranks from 1: without the doubtful columns, and with them.
     pub(super) is_whole_without: bool,
     pub(super) is_whole_with: bool,
-    /// A column without which every row has the ranks 1, 2, 3 and so on, though not all have them with it.
+    /// The only column whose removal makes the ranks of every row consecutive, if they are not already.
     pub(super) is_too_much: Option<usize>,
 }
 
@@ -49,7 +49,7 @@ impl Survey {
         let mut survey = Self { is_whole_with: true, is_whole_without: true, ..Self::default() };
         let mut voters: Vec<Vec<u64>> = vec![Vec::new(); plan.voters.len()];
         let (mut sums, mut ranks) = (Sums::new(plan), Ranks::default());
-        // Of lines with a candidate each, where another voter begins.
+        // For `Layout::Lines`, the voter's hash for each run of adjacent rows.
         let mut begins: Vec<u64> = Vec::new();
         sheet.rows(&mut |row| {
             if row.line <= plan.head_line {
@@ -83,7 +83,7 @@ impl Survey {
         Ok(survey)
     }
 
-    /// Whether a row is no ballot.
+    /// Whether a row holds totals or repeats the headings.
     fn is_other(&self, row: &Row, plan: &Plan, reading: &Reading) -> bool {
         let first = row.cells().find(|cell| !cell.is_empty()).unwrap_or_default();
         if is_of_all(first) && !reading.candidates.iter().any(|name| name == first) {
@@ -146,23 +146,23 @@ impl Survey {
     }
 }
 
-/// A voter, unless the cell says that nobody knows who.
+/// Returns the voter's id, unless the cell is empty or `anonymous`.
 pub(super) fn voter(cell: &str) -> Option<Cow<'_, str>> {
     (!cell.is_empty() && !cell.eq_ignore_ascii_case("anonymous")).then(|| identity(cell))
 }
 
-/// Those that are there more than once.
+/// Returns the hashes that occur more than once.
 fn repeated(mut hashes: Vec<u64>) -> HashSet<u64> {
     hashes.sort_unstable();
     hashes.windows(2).filter(|pair| pair[0] == pair[1]).map(|pair| pair[0]).collect()
 }
 
-/// The ranks of a row, and which columns could be left out so that all rows have 1, 2, 3 and so on.
+/// The current row's ranks, and the columns whose removal would make every row's ranks consecutive.
 #[derive(Default)]
 struct Ranks {
     /// Number, place of the column, and whether it is doubtful.
     numbers: Vec<(u64, usize, bool)>,
-    /// Columns without which every row so far is whole.
+    /// Columns without which every row so far has consecutive ranks.
     dispensable: Option<Vec<usize>>,
     is_any_broken: bool,
 }
@@ -173,13 +173,13 @@ impl Ranks {
         (1..).zip(numbers).all(|(expected, (number, ..))| expected == *number)
     }
 
-    /// Takes the numbers of a row, in their order.
+    /// Updates the state from the current row's sorted numbers.
     fn see(&mut self, columns: usize) {
         if self.dispensable.as_ref().is_some_and(Vec::is_empty) {
             return;
         }
         let numbers = &self.numbers;
-        // Without the number at one place, those before it must be 1, 2, 3 …, and those behind it go on from there.
+        // A number can be removed if those before it are 1, 2, 3 … and those after it continue the sequence.
         let before = (1..).zip(numbers).take_while(|(expected, (number, ..))| expected == number).count();
         let behind = (0..numbers.len()).rev().take_while(|at| numbers[*at].0 == *at as u64).last().unwrap_or(numbers.len());
         let can_go = |at: usize| at <= before && at + 1 >= behind;
@@ -195,7 +195,7 @@ impl Ranks {
         }
     }
 
-    /// The one column that makes rows wrong, if there is just one.
+    /// Returns the column that breaks the sequence, if there is exactly one.
     fn too_much(self) -> Option<usize> {
         match self.dispensable.as_deref() {
             Some([only]) if self.is_any_broken => Some(*only),
@@ -204,7 +204,7 @@ impl Ranks {
     }
 }
 
-/// Sums of the numbers above a row, to know a last row that has nothing but them.
+/// Running column sums, to detect an unlabelled final row of totals.
 struct Sums {
     columns: Vec<usize>,
     labels: Vec<usize>,
@@ -237,7 +237,7 @@ impl Sums {
         (self.rows, self.line) = (self.rows + 1, row.line);
     }
 
-    /// The last row, if it lacks what all others have beside their numbers, and its numbers are the sums of theirs.
+    /// Returns the last row's line if only that row lacks a label and it holds the column sums.
     fn last_is_sum(&self) -> Option<u64> {
         let are_sums = self.above.iter().zip(&self.last).all(|(sum, last)| *last == Some(*sum));
         let is_alone = !self.has_label && self.labelled + 1 == self.rows;
@@ -245,19 +245,19 @@ impl Sums {
     }
 }
 
-/// What cells of a column of candidates are, once all of them were seen.
+/// The meaning of the numbers in the candidates' columns.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Cells {
     Ranks,
-    /// Ranks, and 0 for those who have none.
+    /// Ranks, with 0 for unranked.
     RanksOrZero,
-    /// 1 for those who are marked.
+    /// 1 for a marked candidate.
     Ticks,
     Scores,
 }
 
 impl Survey {
-    /// What the numbers below candidates are for a method.
+    /// Infers the meaning of the numbers from their values and the method.
     pub(super) fn cells(&self, reading: &Reading, line: u64) -> Result<Cells, BallotFileError> {
         let form = reading.method.map(crate::election::CountMethodId::form);
         Ok(match form {

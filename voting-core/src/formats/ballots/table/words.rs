@@ -1,4 +1,4 @@
-//! Words that headings and cells have in exports of ballots, in the languages of the people who write them.
+//! The vocabulary of headings and cells in ballot exports, in several languages.
 
 /// A word of a heading, or a number in it.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -10,29 +10,29 @@ enum Token {
     Ordinal(usize),
 }
 
-/// What a heading says of its column.
+/// The role that a heading suggests for its column.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum Heading {
-    /// Cells say who has this rank, from 1. What else the heading says is the question.
+    /// The cells name the candidate at this rank, from 1. The rest of the heading is the question.
     Rank {
         rank: usize,
         question: String,
     },
-    /// Nothing but a number: a rank if the cells have names.
+    /// A bare number: a rank if the cells hold names.
     Lone(usize),
-    /// How many ballots a line stands for.
+    /// The row's number of ballots.
     Weight,
-    /// The same, unless it numbers the lines.
+    /// The number of ballots, unless it numbers the rows.
     Number,
-    /// The same, unless it is the sum of the other cells.
+    /// The number of ballots, unless it is the sum of the other cells.
     Sum,
-    /// Tells voters or ballots apart.
+    /// The id of a voter or ballot.
     Voter,
-    /// Of no matter for the count.
+    /// Data that the count ignores.
     Beside,
-    /// Of no matter for the count, unless somebody is called so.
+    /// Either metadata or a candidate's name.
     Perhaps,
-    /// Where every line has one rank of one ballot: the rank, or whom it goes to, or the score they are given.
+    /// The rank, candidate and score in a table with one row per ballot and candidate.
     RankOfLine,
     CandidateOfLine,
     ScoreOfLine,
@@ -40,7 +40,7 @@ pub(super) enum Heading {
     Other,
 }
 
-/// Words before or behind the number of a rank.
+/// Words before or after the number of a rank.
 const RANKS: &[&str] = &[
     "rank",
     "ranking",
@@ -90,7 +90,7 @@ const ORDINALS: &[&[&str]] = &[
     &["nineteenth"],
     &["twentieth"],
 ];
-/// What stands behind the digits of `1st`, `2ème`, `3º`.
+/// Ordinal suffixes, as in `1st`, `2ème`, `3º`.
 const ENDINGS: &[&str] =
     &["st", "nd", "rd", "th", "er", "re", "ere", "e", "eme", "ème", "nde", "a", "o", "ª", "º", "°", "te", "ter", "de", "ste"];
 
@@ -149,7 +149,7 @@ const SUMS: &[&str] = &[
     "sub total",
     "zwischensumme",
 ];
-/// Rows with other figures than those of a voter, besides sums.
+/// Labels of summary rows other than sums.
 const FIGURES: &[&str] = &["average", "mean", "median", "durchschnitt", "mittelwert", "moyenne", "promedio", "media"];
 const VOTERS: &[&str] = &[
     "id",
@@ -198,7 +198,7 @@ const VOTERS: &[&str] = &[
     "uid",
     "uuid",
 ];
-/// Words that occur in headings of such exports, and hardly in names.
+/// Words that mark a heading as metadata. They rarely occur in names.
 const BESIDE: &[&str] = &[
     "precinct",
     "precinctid",
@@ -275,7 +275,7 @@ const BESIDE: &[&str] = &[
     "language",
     "sprache",
 ];
-/// Headings that say the same as a whole.
+/// Headings that are metadata only if they match in full.
 const BESIDE_WHOLE: &[&str] = &[
     "start time",
     "completion time",
@@ -314,7 +314,7 @@ const BESIDE_WHOLE: &[&str] = &[
     "office",
     "contest",
 ];
-/// Headings that can be a surname, or something to choose, as well.
+/// Headings of metadata that can also be a surname or an option.
 const PERHAPS: &[&str] = &[
     "table",
     "ward",
@@ -404,14 +404,14 @@ const CANDIDATE_OF_LINE: &[&str] = &[
 ];
 const SCORE_OF_LINE: &[&str] = &["score", "points", "rating", "stars", "punkte"];
 
-/// What a cell says that is neither a name nor a number.
+/// The meaning of a cell that is neither a name nor a number.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Answer {
-    /// Nothing: this rank, or this candidate, was passed over.
+    /// The voter skipped this rank or candidate.
     Skipped,
-    /// That the voter has none to give.
+    /// The voter has no opinion.
     NoOpinion,
-    /// That several have this rank, and not who.
+    /// Several unknown candidates have this rank.
     Overvote,
 }
 
@@ -464,7 +464,7 @@ const NO_OPINION: &[&str] = &[
 ];
 const OVERVOTE: &[&str] = &["overvote", "overvoted", "over vote", "multiple marks", "multiple votes"];
 
-/// Letters and digits in lower case, a blank between words.
+/// Normalizes text to lower-case letters and digits, with one space between words.
 pub(super) fn folded(text: &str) -> String {
     let mut folded = String::with_capacity(text.len());
     for c in text.chars() {
@@ -478,7 +478,7 @@ pub(super) fn folded(text: &str) -> String {
     folded
 }
 
-/// Characters that text copied from elsewhere brings along.
+/// Whether this is an invisible character, as often found in pasted text.
 pub(super) const fn is_invisible(c: char) -> bool {
     matches!(c, '\u{200b}'..='\u{200f}' | '\u{feff}' | '\u{2060}' | '\u{ad}')
 }
@@ -523,7 +523,7 @@ fn without_remarks(heading: &str) -> String {
     heading.chars().filter(outside).collect()
 }
 
-/// `Question [part]`: what forms write over the columns of a grid.
+/// Splits `Question [part]`, the heading that online forms give to grid columns.
 pub(super) fn in_brackets(heading: &str) -> Option<(&str, &str)> {
     let (question, part) = heading.trim().strip_suffix(']')?.rsplit_once('[')?;
     Some((question.trim(), part.trim()))
@@ -587,7 +587,7 @@ fn rank_of(heading: &str) -> Option<Heading> {
     Some(Heading::Rank { rank, question: others.collect::<Vec<_>>().join(" ") })
 }
 
-/// What a cell answers, if it names nobody.
+/// Recognizes a cell that names no candidate.
 pub(super) fn answer(cell: &str) -> Option<Answer> {
     let whole = folded(cell);
     let is = |words: &[&str]| words.contains(&whole.as_str());
@@ -600,10 +600,10 @@ pub(super) fn answer(cell: &str) -> Option<Answer> {
     }
 }
 
-/// Whether a cell says that its row has figures of the whole table.
+/// Whether a cell labels a summary row, such as `Total`.
 pub(super) fn is_of_all(cell: &str) -> bool {
     if cell.starts_with(|c: char| c.is_ascii_digit()) {
-        return false; // as most rows begin, and no such word
+        return false; // fast path: most rows start with a digit, and no label does
     }
     let whole = folded(cell);
     SUMS.contains(&whole.as_str()) || FIGURES.contains(&whole.as_str())
