@@ -6,7 +6,7 @@
 
 use std::time::Instant;
 
-use voting_core::count::{Borda, InstantRunoff, Lot, MeekStv, Profile, RankedMethod, RankedPairs, Schulze, ScottishStv, WigmStv};
+use voting_core::count::{CountMethodId, Lot, Method, Profile};
 use voting_core::ids::Digest;
 use voting_core::ranking::Ranking;
 use voting_core::testing::Numbers;
@@ -20,17 +20,10 @@ fn main() {
     let seats = (candidates / 4).max(1);
     println!("{ballots} ballots, {candidates} candidates, {seats} seats (instant runoff: 1)\n");
     println!("{:<16} {:>9} {:>9}  rounds", "method", "read", "count");
-    let methods: [(&str, &dyn RankedMethod, u16); 7] = [
-        ("instant-runoff", &InstantRunoff, 1),
-        ("scottish-stv", &ScottishStv, seats),
-        ("wigm-stv", &WigmStv, seats),
-        ("meek-stv", &MeekStv, seats),
-        ("schulze", &Schulze, seats),
-        ("ranked-pairs", &RankedPairs, seats),
-        ("borda", &Borda, seats),
-    ];
     let lot = Lot { seed: Digest::ZERO, contest: 0 };
-    for (name, method, seats) in methods {
+    for id in CountMethodId::ALL {
+        let Method::Ranked(method) = id.implementation() else { continue };
+        let seats = if id.fills_one_seat() { 1 } else { seats };
         let started = Instant::now();
         let read = rankings.iter().map(|ranking| (ranking, 1));
         let profile = Profile::new(candidates, &[], method.equals(), method.gaps(), read).expect("the weights fit");
@@ -38,7 +31,7 @@ fn main() {
         let started = Instant::now();
         let outcome = method.count(&profile, seats, lot);
         let counted = started.elapsed().as_secs_f64();
-        println!("{name:<16} {read:>7.2} s {counted:>7.2} s  {}", outcome.rounds.len());
+        println!("{id:<16} {read:>7.2} s {counted:>7.2} s  {}", outcome.rounds.len());
     }
     by_stv_rs(&rankings, candidates, seats);
 }

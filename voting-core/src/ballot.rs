@@ -1,166 +1,19 @@
 //! A voter's ballot: signed selections, bound to one election, one key and one sequence number.
 
+mod selection;
+
 use borsh::{BorshDeserialize, BorshSerialize};
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
+pub use self::selection::{Selection, SelectionError};
 use crate::codec::Canonical;
 use crate::crypto::{PublicKey, Signature, SigningKey};
-use crate::election::{BallotForm, Contest, ElectionDefinition, MAX_CONTESTS};
+use crate::election::{ElectionDefinition, MAX_CONTESTS};
 use crate::ids::{BallotHash, Digest, ElectionId};
-use crate::ranking::Ranking;
-use crate::sealed::SealedSelection;
 
 /// Largest signed ballot in canonical bytes: 50 contests with some 600 marks each.
 pub const MAX_BALLOT_BYTES: usize = 60 * 1024;
-
-/// A voter's choice in one contest.
-#[derive(Debug, Clone, PartialEq, Eq, Hash, PartialOrd, Ord, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub enum Selection {
-    /// Deliberately left blank.
-    Blank,
-    /// Indices of the marked options, strictly ascending, at least one.
-    Marks(Vec<u16>),
-    /// Options and their scores, options strictly ascending; options left out have the score 0.
-    Scores(Vec<(u16, u16)>),
-    /// Options ranked, at least one.
-    Ranking(Ranking),
-    /// An encrypted selection, in a sealed election.
-    Sealed(SealedSelection),
-}
-
-impl Selection {
-    /// Checks that `contest` accepts this selection.
-    ///
-    /// # Errors
-    /// [`SelectionError`] naming the rule broken.
-    pub fn check(&self, contest: &Contest) -> Result<(), SelectionError> {
-        let form = contest.method.form();
-        let named: Vec<u16> = match (self, form) {
-            (Self::Blank, _) if contest.allow_blank => return Ok(()),
-            (Self::Blank, _) => return Err(SelectionError::Blank),
-            (Self::Marks(marks), BallotForm::Marks) => marks.clone(),
-            (Self::Scores(scores), BallotForm::Scores) => {
-                if let Some((option, score)) = scores.iter().find(|(_, score)| *score > contest.max_score) {
-                    return Err(SelectionError::Score { option: *option, score: *score, max: contest.max_score });
-                }
-                scores.iter().map(|(option, _)| *option).collect()
-            }
-            (Self::Ranking(ranking), BallotForm::Ranking) => ranked(ranking, contest)?,
-            (Self::Sealed(_), _) => return Err(SelectionError::Sealed),
-            _ => return Err(SelectionError::Form { expected: form }),
-        };
-        if named.windows(2).any(|pair| pair[0] >= pair[1]) {
-            return Err(SelectionError::Order);
-        }
-        if let Some(option) = named.iter().find(|option| usize::from(**option) >= contest.options.len()) {
-            return Err(SelectionError::UnknownOption { option: *option, options: contest.options.len() });
-        }
-        if let Some(option) = named.iter().find(|option| contest.withdrawn.contains(option)) {
-            return Err(SelectionError::Withdrawn { option: *option });
-        }
-        if named.len() > usize::from(contest.max) {
-            return Err(SelectionError::Overvote { marks: named.len(), max: contest.max });
-        }
-        if named.len() < usize::from(contest.min) {
-            return Err(SelectionError::Undervote { marks: named.len(), min: contest.min });
-        }
-        Ok(())
-    }
-}
-
-/// Checks a ranking's form against the contest, and returns its options in ascending order.
-fn ranked(ranking: &Ranking, contest: &Contest) -> Result<Vec<u16>, SelectionError> {
-    if !ranking.is_well_formed() {
-        return Err(SelectionError::Order);
-    }
-    if ranking.has_gaps() {
-        return Err(SelectionError::SkippedRank);
-    }
-    if ranking.has_equals() && !contest.method.takes_equal_ranks() {
-        return Err(SelectionError::EqualRanks);
-    }
-    let mut named: Vec<u16> = ranking.options().collect();
-    named.sort_unstable();
-    match named.windows(2).find(|pair| pair[0] == pair[1]) {
-        Some(pair) => Err(SelectionError::RankedTwice { option: pair[0] }),
-        None => Ok(named),
-    }
-}
-
-/// Why a contest does not accept a selection.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Error)]
-#[non_exhaustive]
-pub enum SelectionError {
-    /// Blank where that is not allowed.
-    #[error("this contest may not be left blank")]
-    Blank,
-    /// The selection has the wrong form, such as marks in a ranked contest.
-    #[error("this contest asks for {expected}")]
-    Form {
-        /// The form that the contest requires.
-        expected: BallotForm,
-    },
-    /// Sealed, where ballots are open.
-    #[error("this election takes open ballots, not sealed ones")]
-    Sealed,
-    /// Options repeated or out of order.
-    #[error("options must be in ascending order, each at most once; in a ranking, within each rank")]
-    Order,
-    /// An option ranked twice.
-    #[error("option {option} is ranked twice")]
-    RankedTwice {
-        /// The option.
-        option: u16,
-    },
-    /// A rank is skipped.
-    #[error("a rank is skipped")]
-    SkippedRank,
-    /// Two options share a rank, and the method does not allow it.
-    #[error("two options share a rank; this contest needs one option at each")]
-    EqualRanks,
-    /// A score above the highest.
-    #[error("option {option} is given the score {score}, the highest is {max}")]
-    Score {
-        /// The option.
-        option: u16,
-        /// Its score.
-        score: u16,
-        /// The highest score.
-        max: u16,
-    },
-    /// An option that can no longer be elected.
-    #[error("option {option} has withdrawn")]
-    Withdrawn {
-        /// The option.
-        option: u16,
-    },
-    /// No such option.
-    #[error("option {option} does not exist: the contest has {options} options, counted from 0")]
-    UnknownOption {
-        /// The index on the ballot.
-        option: u16,
-        /// Number of options.
-        options: usize,
-    },
-    /// Too many marks.
-    #[error("{marks} options are named, at most {max} may be")]
-    Overvote {
-        /// Marks made.
-        marks: usize,
-        /// Marks allowed.
-        max: u16,
-    },
-    /// Too few marks.
-    #[error("{marks} options are named, at least {min} must be")]
-    Undervote {
-        /// Marks made.
-        marks: usize,
-        /// Marks needed.
-        min: u16,
-    },
-}
 
 /// The content of a ballot, which the voter signs.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]

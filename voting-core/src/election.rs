@@ -1,17 +1,23 @@
-//! An election's definition, contests and life cycle.
+//! An election's definition and its validation.
 
-mod settings;
+mod contest;
+mod limits;
+mod phase;
 
 use std::collections::HashSet;
-use std::fmt;
 
 use borsh::{BorshDeserialize, BorshSerialize};
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
+pub use self::contest::{Contest, ContestOption};
+pub use self::limits::{
+    MAX_CONTESTS, MAX_DESCRIPTION_BYTES, MAX_OPTIONS, MAX_RANKED_OPTIONS, MAX_SCORE, MAX_TITLE_BYTES, MAX_WEIGHT,
+};
+pub use self::phase::Phase;
 use crate::codec::Canonical;
 pub use crate::count::{BallotForm, CountMethodId, Majority, Thresholds, UnknownMethod};
-use crate::count::{EarlierStages, Settings, SettingsError, Ties, Unranked, is_usual};
+use crate::count::{SettingsError, Ties};
 use crate::crypto::{KeyError, PublicKey};
 use crate::ids::{ChainId, Digest, ElectionId};
 pub use crate::order::Order;
@@ -19,119 +25,6 @@ use crate::sealed::ceremony::{CeremonySetup, SetupError};
 use crate::sealed::{Parameters, SealedContest, UnsealableContest, check_contests};
 use crate::text::{TextError, check_line, check_paragraph, distinct_part, is_same_name};
 use crate::time::Timestamp;
-
-/// Longest title of an election, contest or option, in bytes of UTF-8.
-pub const MAX_TITLE_BYTES: usize = 300;
-/// Longest description, in bytes of UTF-8.
-pub const MAX_DESCRIPTION_BYTES: usize = 4_000;
-/// Most contests on one ballot.
-pub const MAX_CONTESTS: usize = 50;
-/// Most options in one contest.
-pub const MAX_OPTIONS: usize = 1_000;
-/// Most options in a ranked contest: pairwise comparisons and rounds grow quadratically.
-pub const MAX_RANKED_OPTIONS: usize = 200;
-/// Highest score an option can be given: with it, 10^8 voters of [`MAX_WEIGHT`] still fit a `u64` tally.
-pub const MAX_SCORE: u16 = 100;
-/// The highest score of a new contest.
-const USUAL_SCORE: u16 = 5;
-/// Largest weight of one voter: 10^8 voters of this weight still fit a `u64` tally.
-pub const MAX_WEIGHT: u64 = 1_000_000_000;
-
-/// One option of a contest: a candidate or an answer.
-#[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
-pub struct ContestOption {
-    /// The name on the ballot.
-    pub name: String,
-    /// A party or an explanation; may be empty.
-    pub description: String,
-}
-
-/// One question on the ballot.
-#[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
-#[serde(into = "WrittenContest", from = "WrittenContest")]
-pub struct Contest {
-    /// The question.
-    pub title: String,
-    /// The count method.
-    pub method: CountMethodId,
-    /// Number of seats to fill, at least 1.
-    pub seats: u16,
-    /// Fewest options that a ballot which is not blank marks.
-    pub min: u16,
-    /// Most options a ballot marks.
-    pub max: u16,
-    /// Whether a ballot may leave this contest blank.
-    pub allow_blank: bool,
-    /// Highest score, where options are scored; 0 everywhere else.
-    pub max_score: u16,
-    /// The required majority and turnout quorum.
-    pub thresholds: Thresholds,
-    /// Indices of the withdrawn options, ascending. They cannot be elected and are removed from every ballot.
-    pub withdrawn: Vec<u16>,
-    /// The options. Ballots refer to them by index; [`Contest::order`] sets the order in which voters see them.
-    pub options: Vec<ContestOption>,
-}
-
-/// The JSON form of [`Contest`], in which the display order and the settings are separate fields.
-#[derive(Serialize, Deserialize)]
-#[serde(rename = "Contest")]
-struct WrittenContest {
-    title: String,
-    method: CountMethodId,
-    seats: u16,
-    min: u16,
-    max: u16,
-    allow_blank: bool,
-    #[serde(default)]
-    max_score: u16,
-    #[serde(default)]
-    thresholds: Thresholds,
-    #[serde(default, skip_serializing_if = "is_usual")]
-    order: Order,
-    #[serde(default, skip_serializing_if = "is_usual")]
-    unranked: Option<Unranked>,
-    #[serde(default, skip_serializing_if = "is_usual")]
-    earlier_stages: Option<EarlierStages>,
-    /// The names of all options, if the order in which they are listed decides ties.
-    #[serde(default, skip_serializing_if = "is_usual")]
-    tie_order: Vec<String>,
-    #[serde(default)]
-    withdrawn: Vec<u16>,
-    options: Vec<ContestOption>,
-}
-
-impl From<Contest> for WrittenContest {
-    fn from(contest: Contest) -> Self {
-        let (order, Settings { unranked, earlier_stages, tie_order, .. }) = (contest.order(), contest.settings());
-        let tie_order = tie_order.iter().zip(&contest.options).map(|(_, option)| option.name.clone()).collect();
-        let Contest { title, method, seats, min, max, allow_blank, max_score, thresholds, withdrawn, options } = contest;
-        Self {
-            title,
-            method,
-            seats,
-            min,
-            max,
-            allow_blank,
-            max_score,
-            thresholds,
-            order,
-            unranked,
-            earlier_stages,
-            tie_order,
-            withdrawn,
-            options,
-        }
-    }
-}
-
-impl From<WrittenContest> for Contest {
-    fn from(written: WrittenContest) -> Self {
-        let WrittenContest { title, method, seats, min, max, allow_blank, max_score, thresholds, withdrawn, options, .. } = written;
-        Self { title, method, seats, min, max, allow_blank, max_score, thresholds, withdrawn, options }
-            .with_order(written.order)
-            .with_rules(written.unranked, written.earlier_stages, !written.tie_order.is_empty())
-    }
-}
 
 /// Which of a voter's ballots counts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
@@ -349,9 +242,7 @@ impl ElectionDefinition {
         }
         Ok(())
     }
-}
 
-impl ElectionDefinition {
     /// Returns the sealed form of each contest, even if this election is open.
     ///
     /// # Errors
@@ -367,27 +258,6 @@ impl ElectionDefinition {
 }
 
 impl Contest {
-    /// Creates a contest with its method's defaults: one seat, blank ballots allowed, no thresholds, scores up to 5. A ballot may
-    /// mark one option for plurality and lists, and all options otherwise.
-    #[must_use]
-    pub fn new(title: impl Into<String>, method: CountMethodId, options: impl IntoIterator<Item = impl Into<String>>) -> Self {
-        let option = |name: String| ContestOption { name, description: String::new() };
-        let options: Vec<_> = options.into_iter().map(|name| option(name.into())).collect();
-        let one = method == CountMethodId::Plurality || method.is_of_lists();
-        Self {
-            title: title.into(),
-            method,
-            seats: 1,
-            min: 1,
-            max: if one { 1 } else { u16::try_from(options.len()).unwrap_or(u16::MAX) },
-            allow_blank: true,
-            max_score: if method.form() == BallotForm::Scores { USUAL_SCORE } else { 0 },
-            thresholds: Thresholds::default(),
-            withdrawn: Vec::new(),
-            options,
-        }
-    }
-
     fn check(&self, index: usize) -> Result<(), DefinitionError> {
         use DefinitionError as E;
         let text = |field: String, result: Result<(), TextError>| result.map_err(|reason| E::Text { field, reason });
@@ -459,9 +329,7 @@ impl Contest {
         }
         Ok(())
     }
-}
 
-impl Contest {
     /// Checks that ballots have enough marks to give the required majority to a winner for every seat.
     fn check_reachable(&self, index: usize) -> Result<(), DefinitionError> {
         let unreachable =
@@ -618,70 +486,5 @@ const fn majority_name(majority: Majority) -> &'static str {
         Majority::Simple => "a simple majority",
         Majority::TwoThirds => "a majority of two thirds",
         Majority::Absolute => "an absolute majority",
-    }
-}
-
-/// A stage in an election's life cycle.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub enum Phase {
-    /// Being written; may be replaced.
-    Draft,
-    /// Complete, waiting to be scheduled; may go back to draft by being replaced.
-    Ready,
-    /// Announced: the definition is fixed.
-    Scheduled,
-    /// Voters can cast ballots.
-    Open,
-    /// No more ballots; not yet counted.
-    Closed,
-    /// The authorities agree on the count.
-    Tallied,
-    /// The result is public.
-    Published,
-    /// Ended without a result, for a stated reason.
-    Cancelled,
-}
-
-impl Phase {
-    /// The phase that normally follows.
-    #[must_use]
-    pub const fn next(self) -> Option<Self> {
-        match self {
-            Self::Draft => Some(Self::Ready),
-            Self::Ready => Some(Self::Scheduled),
-            Self::Scheduled => Some(Self::Open),
-            Self::Open => Some(Self::Closed),
-            Self::Closed => Some(Self::Tallied),
-            Self::Tallied => Some(Self::Published),
-            Self::Published | Self::Cancelled => None,
-        }
-    }
-
-    /// Whether an election can be cancelled from here: any time before the count is certified.
-    #[must_use]
-    pub const fn can_cancel(self) -> bool {
-        matches!(self, Self::Draft | Self::Ready | Self::Scheduled | Self::Open | Self::Closed)
-    }
-
-    /// Whether the phase is terminal: the ledger accepts no more entries for the election.
-    #[must_use]
-    pub const fn is_finished(self) -> bool {
-        matches!(self, Self::Published | Self::Cancelled)
-    }
-}
-
-impl fmt::Display for Phase {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Self::Draft => "draft",
-            Self::Ready => "ready",
-            Self::Scheduled => "scheduled",
-            Self::Open => "open",
-            Self::Closed => "closed",
-            Self::Tallied => "tallied",
-            Self::Published => "published",
-            Self::Cancelled => "cancelled",
-        })
     }
 }

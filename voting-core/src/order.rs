@@ -6,7 +6,6 @@
 use serde::{Deserialize, Serialize};
 
 use crate::count::Lot;
-use crate::election::Contest;
 
 /// The order in which voters see a contest's options.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -35,32 +34,18 @@ const NOBODY: [&str; 12] = [
     "ich enthalte mich",
 ];
 
-impl Contest {
-    /// Returns the order in which voters see the options.
-    #[must_use]
-    pub const fn order(&self) -> Order {
-        self.thresholds.order()
-    }
-
-    /// Sets the order in which voters see the options.
-    #[must_use]
-    pub fn with_order(self, order: Order) -> Self {
-        Self { thresholds: self.thresholds.with_order(order), ..self }
-    }
-
-    /// Returns the indices of the options in the order that the voter with this `lot` sees. Withdrawn options and those like
-    /// *None of these* keep their positions.
-    #[must_use]
-    pub fn shown_by(&self, lot: Lot) -> Vec<u16> {
-        let mut shown: Vec<u16> = (0..).zip(&self.options).map(|(place, _)| place).collect();
-        if self.order() == Order::Drawn {
-            let stays = |place: &u16| self.withdrawn.contains(place) || stands_for_nobody(&self.options[usize::from(*place)].name);
-            let free: Vec<u16> = shown.iter().copied().filter(|place| !stays(place)).collect();
-            for (place, option) in free.iter().zip(lot.order(free.iter().copied())) {
-                shown[usize::from(*place)] = option;
+impl Order {
+    /// Returns the indices of the options with these `names`, in the order that the voter with this `lot` sees.
+    pub(crate) fn arrange(self, names: &[&str], withdrawn: &[u16], lot: Lot) -> Vec<u16> {
+        let mut order: Vec<u16> = (0..).take(names.len()).collect();
+        if self == Self::Drawn {
+            let is_pinned = |index: &u16| withdrawn.contains(index) || stands_for_nobody(names[usize::from(*index)]);
+            let movable: Vec<u16> = order.iter().copied().filter(|index| !is_pinned(index)).collect();
+            for (position, option) in movable.iter().zip(lot.order(movable.iter().copied())) {
+                order[usize::from(*position)] = option;
             }
         }
-        shown
+        order
     }
 }
 
@@ -74,7 +59,7 @@ mod tests {
     use std::collections::BTreeMap;
 
     use super::*;
-    use crate::election::CountMethodId;
+    use crate::election::{Contest, CountMethodId};
     use crate::ids::Digest;
 
     fn shown(contest: &Contest, voter: u32) -> Vec<u16> {

@@ -1,5 +1,19 @@
-//! Every count method, declared once: [`count_methods!`](crate::count_methods) says what there is to know of each, and the type, the API, the
-//! command line, the forms and the tables in the documents are made of that.
+//! The declaration of every count method. [`CountMethodId`], the API, the command line and the web forms derive from it.
+//!
+//! To add a method:
+//!
+//! 1. Implement [`RankedMethod`](super::RankedMethod) or [`SumMethod`](super::SumMethod) in a new file in `methods/`.
+//! 2. Add its `mod` and `pub use` lines here, and **append** it to [`count_methods!`](crate::count_methods). A method's position
+//!    in that list is its byte in signed definitions, so existing entries must not move.
+
+mod borda;
+mod gregory;
+mod highest_averages;
+mod irv;
+mod meek;
+mod most_votes;
+mod ranked_pairs;
+mod schulze;
 
 use std::fmt;
 use std::str::FromStr;
@@ -8,21 +22,17 @@ use borsh::{BorshDeserialize, BorshSerialize};
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
-use super::{
-    Borda, DHondt, InstantRunoff, MeekStv, MostVotes, RankedMethod, RankedPairs, SainteLague, Schulze, ScottishStv, Setting,
-    SumMethod, Ties, WigmStv, asks_a_question,
-};
+pub use self::borda::Borda;
+pub use self::gregory::{ScottishStv, WigmStv};
+pub use self::highest_averages::{DHondt, SainteLague};
+pub use self::irv::InstantRunoff;
+pub use self::meek::MeekStv;
+pub use self::most_votes::MostVotes;
+pub use self::ranked_pairs::RankedPairs;
+pub use self::schulze::Schulze;
+use super::{Method, Setting, Ties, asks_a_question};
 
-/// The implementation of a method, by what it counts.
-#[derive(Clone, Copy)]
-pub enum Method {
-    /// It counts sums.
-    Sums(&'static dyn SumMethod),
-    /// It counts rankings.
-    Ranked(&'static dyn RankedMethod),
-}
-
-/// What a voter does in a contest.
+/// The way in which a voter fills in a contest.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum BallotForm {
     /// Marks options.
@@ -43,65 +53,77 @@ impl fmt::Display for BallotForm {
     }
 }
 
-/// What there is to know of a method.
-struct Facts {
-    /// Its name in files, on command lines and in the API.
+/// The properties of a method. Code elsewhere asks for a property and never matches on a particular method.
+struct Spec {
+    /// The variant's name in kebab case.
     name: &'static str,
-    /// What reports call it.
+    /// The heading in reports.
     title: &'static str,
     form: BallotForm,
     /// Whether options are lists, which may win several seats.
     is_of_lists: bool,
-    /// Whether a voter may rank options equal.
+    /// Whether a ballot marks one option by default.
+    is_single_choice: bool,
+    /// Whether options may share a rank.
     takes_equal_ranks: bool,
-    /// Whether it fills one seat and never more.
+    /// Whether unranked options may mean "no opinion".
+    takes_no_opinion: bool,
+    /// Whether it can fill only one seat.
     fills_one_seat: bool,
-    /// What reports call that which decides.
+    /// The label of the deciding figure in reports.
     decides_by: &'static str,
-    /// Settings that have a meaning for it.
+    /// The supported settings.
     settings: &'static [Setting],
     implementation: Method,
 }
 
-const MARKS: Facts = Facts {
+/// The base for methods that sum marks.
+const MARKS: Spec = Spec {
     name: "",
     title: "",
     form: BallotForm::Marks,
     is_of_lists: false,
+    is_single_choice: false,
     takes_equal_ranks: false,
+    takes_no_opinion: false,
     fills_one_seat: false,
     decides_by: "votes",
     settings: &[Setting::TieOrder],
     implementation: Method::Sums(&MostVotes),
 };
-const LISTS: Facts = Facts { is_of_lists: true, ..MARKS };
-/// Votes go on from one option to the next, in stages.
-const TRANSFERS: Facts = Facts {
+/// The base for proportional lists.
+const LISTS: Spec = Spec { is_of_lists: true, is_single_choice: true, ..MARKS };
+/// The base for methods that transfer votes in stages.
+const TRANSFERS: Spec = Spec {
     form: BallotForm::Ranking,
     decides_by: "votes at the end",
     settings: &[Setting::Overvote, Setting::SkippedRanks, Setting::EarlierStages, Setting::TieOrder],
     ..MARKS
 };
-const PAIRS: Facts = Facts {
+/// The base for methods that compare options in pairs.
+const PAIRS: Spec = Spec {
     form: BallotForm::Ranking,
     takes_equal_ranks: true,
+    takes_no_opinion: true,
     decides_by: "ranks above",
     settings: &[Setting::Unranked, Setting::TieOrder],
     ..MARKS
 };
 
-/// Hands the list of all count methods to a macro: `$make! { /// What a voter does, and what decides.⏎ Name = facts; … }`. Whoever needs a type
-/// of their own with a variant for each makes it so; the facts are for this crate alone.
+/// Invokes the macro `$make` with the list of all count methods, so that other crates can derive their own types from it.
+///
+/// Each entry is `#[doc = "…"] Name = spec;`. The doc comment is the method's help text. The `spec` expression is private to this
+/// crate: match it as `$spec:expr` and do not expand it.
 #[macro_export]
 macro_rules! count_methods {
     ($make:ident) => {
         $make! {
             /// A voter marks one option, or several if the contest lets them; the most votes win.
-            Plurality = Facts { name: "plurality", title: "Plurality: the most votes win", ..MARKS };
+            Plurality = Spec { name: "plurality", title: "Plurality: the most votes win", is_single_choice: true, ..MARKS };
             /// A voter marks every option they approve of; the most approvals win.
-            Approval = Facts { name: "approval", title: "Approval: the most approvals win", decides_by: "approvals", ..MARKS };
+            Approval = Spec { name: "approval", title: "Approval: the most approvals win", decides_by: "approvals", ..MARKS };
             /// A voter gives every option a score; the highest sums win.
-            Score = Facts {
+            Score = Spec {
                 name: "score",
                 title: "Score: the highest sums of scores win",
                 form: BallotForm::Scores,
@@ -109,7 +131,7 @@ macro_rules! count_methods {
                 ..MARKS
             };
             /// A voter ranks options; the last is excluded until one has a majority.
-            InstantRunoff = Facts {
+            InstantRunoff = Spec {
                 name: "instant-runoff",
                 title: "Instant runoff",
                 fills_one_seat: true,
@@ -117,21 +139,21 @@ macro_rules! count_methods {
                 ..TRANSFERS
             };
             /// A voter ranks options; single transferable vote by the rules of Scottish local elections.
-            ScottishStv = Facts {
+            ScottishStv = Spec {
                 name: "scottish-stv",
                 title: "Single transferable vote, Scottish rules",
                 implementation: Method::Ranked(&ScottishStv),
                 ..TRANSFERS
             };
             /// A voter ranks options; single transferable vote by the weighted inclusive Gregory method.
-            WigmStv = Facts {
+            WigmStv = Spec {
                 name: "wigm-stv",
                 title: "Single transferable vote, weighted inclusive Gregory",
                 implementation: Method::Ranked(&WigmStv),
                 ..TRANSFERS
             };
             /// A voter ranks options; single transferable vote by Meek's method.
-            MeekStv = Facts {
+            MeekStv = Spec {
                 name: "meek-stv",
                 title: "Single transferable vote, Meek's method",
                 settings: &[Setting::Overvote, Setting::SkippedRanks, Setting::TieOrder],
@@ -139,21 +161,22 @@ macro_rules! count_methods {
                 ..TRANSFERS
             };
             /// A voter ranks options; the strongest paths of victories in pairs decide.
-            Schulze = Facts { name: "schulze", title: "Schulze's method", implementation: Method::Ranked(&Schulze), ..PAIRS };
+            Schulze = Spec { name: "schulze", title: "Schulze's method", implementation: Method::Ranked(&Schulze), ..PAIRS };
             /// A voter ranks options; victories in pairs are locked in, the strongest first.
-            RankedPairs = Facts { name: "ranked-pairs", title: "Ranked pairs", implementation: Method::Ranked(&RankedPairs), ..PAIRS };
+            RankedPairs = Spec { name: "ranked-pairs", title: "Ranked pairs", implementation: Method::Ranked(&RankedPairs), ..PAIRS };
             /// A voter ranks options; points by rank decide.
-            Borda = Facts {
+            Borda = Spec {
                 name: "borda",
                 title: "Borda count",
+                takes_no_opinion: false,
                 decides_by: "points",
                 implementation: Method::Ranked(&Borda),
                 ..PAIRS
             };
             /// A voter marks a list; seats go to lists in proportion, by D'Hondt's highest averages.
-            Dhondt = Facts { name: "dhondt", title: "Lists in proportion, D'Hondt", implementation: Method::Sums(&DHondt), ..LISTS };
+            Dhondt = Spec { name: "dhondt", title: "Lists in proportion, D'Hondt", implementation: Method::Sums(&DHondt), ..LISTS };
             /// A voter marks a list; seats go to lists in proportion, by Sainte-Laguë's highest averages.
-            SainteLague = Facts {
+            SainteLague = Spec {
                 name: "sainte-lague",
                 title: "Lists in proportion, Sainte-Laguë",
                 implementation: Method::Sums(&SainteLague),
@@ -164,8 +187,8 @@ macro_rules! count_methods {
 }
 
 macro_rules! declare {
-    ($($(#[doc = $about:literal])+ $method:ident = $facts:expr;)+) => {
-        /// How the ballots of a contest are counted. docs/counting.md states every rule.
+    ($($(#[doc = $about:literal])+ $method:ident = $spec:expr;)+) => {
+        /// Identifies a count method. docs/counting.md states the rules of each.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
         #[serde(rename_all = "kebab-case")]
         pub enum CountMethodId { $($(#[doc = $about])+ $method),+ }
@@ -174,11 +197,11 @@ macro_rules! declare {
             /// Every method.
             pub const ALL: [Self; [$(stringify!($method)),+].len()] = [$(Self::$method),+];
 
-            const fn facts(self) -> &'static Facts {
-                match self { $(Self::$method => const { &$facts }),+ }
+            const fn spec(self) -> &'static Spec {
+                match self { $(Self::$method => const { &$spec }),+ }
             }
 
-            /// What a voter does, and what decides, in a line.
+            /// Returns a one-line description.
             #[must_use]
             pub fn about(self) -> &'static str {
                 let about = match self { $(Self::$method => concat!($($about),+)),+ };
@@ -191,67 +214,85 @@ macro_rules! declare {
 count_methods!(declare);
 
 impl CountMethodId {
-    /// Its name, as it stands in files, on command lines and in the API.
+    /// Returns the name used in files, on the command line and in the API.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
-        self.facts().name
+        self.spec().name
     }
 
-    /// What reports call it.
+    /// Returns the heading used in reports.
     #[must_use]
     pub const fn title(self) -> &'static str {
-        self.facts().title
+        self.spec().title
     }
 
-    /// What a voter does where it is used.
+    /// Returns the form of its ballots.
     #[must_use]
     pub const fn form(self) -> BallotForm {
-        self.facts().form
+        self.spec().form
     }
 
     /// Whether options are lists, which may win several seats.
     #[must_use]
     pub const fn is_of_lists(self) -> bool {
-        self.facts().is_of_lists
+        self.spec().is_of_lists
     }
 
-    /// Whether a voter may rank options equal.
+    /// Whether a ballot marks one option by default.
+    #[must_use]
+    pub const fn is_single_choice(self) -> bool {
+        self.spec().is_single_choice
+    }
+
+    /// Whether a ballot marks any number of options by default.
+    #[must_use]
+    pub const fn counts_approvals(self) -> bool {
+        matches!(self.form(), BallotForm::Marks) && !self.is_single_choice()
+    }
+
+    /// Whether it supports [`Unranked::NoOpinion`](super::Unranked::NoOpinion).
+    #[must_use]
+    pub const fn takes_no_opinion(self) -> bool {
+        self.spec().takes_no_opinion
+    }
+
+    /// Whether options may share a rank.
     #[must_use]
     pub const fn takes_equal_ranks(self) -> bool {
-        self.facts().takes_equal_ranks
+        self.spec().takes_equal_ranks
     }
 
-    /// Whether it fills one seat and never more.
+    /// Whether it can fill only one seat.
     #[must_use]
     pub const fn fills_one_seat(self) -> bool {
-        self.facts().fills_one_seat
+        self.spec().fills_one_seat
     }
 
-    /// What reports call that which decides.
+    /// Returns the label of the deciding figure in reports, such as "votes" or "points".
     #[must_use]
     pub const fn decides_by(self) -> &'static str {
-        self.facts().decides_by
+        self.spec().decides_by
     }
 
-    /// Whether winners can be asked for more than the most votes, such as a majority.
+    /// Whether a contest can require a majority or a turnout quorum.
     #[must_use]
     pub const fn takes_thresholds(self) -> bool {
         !matches!(self.form(), BallotForm::Ranking) && !self.is_of_lists()
     }
 
-    /// The settings that have a meaning for it.
+    /// Returns the supported settings.
     #[must_use]
     pub const fn settings(self) -> &'static [Setting] {
-        self.facts().settings
+        self.spec().settings
     }
 
-    /// What counts by it.
+    /// Returns the implementation.
     #[must_use]
     pub const fn implementation(self) -> Method {
-        self.facts().implementation
+        self.spec().implementation
     }
 
-    /// What a tie leads to unless somebody says otherwise: a tied motion fails; between people, and between lists, a lot decides.
+    /// Returns the default rule for ties: a tied motion fails, and a lot decides between people or lists.
     pub fn usual_ties(self, options: impl IntoIterator<Item = impl AsRef<str>>) -> Ties {
         if !self.is_of_lists() && asks_a_question(options) { Ties::Fail } else { Ties::Lot }
     }
@@ -263,11 +304,11 @@ impl fmt::Display for CountMethodId {
     }
 }
 
-/// A name that no method has.
+/// No count method has this name.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[error("there is no count method `{name}`; there are {}", CountMethodId::ALL.map(CountMethodId::as_str).join(", "))]
 pub struct UnknownMethod {
-    /// What was asked for.
+    /// The name, cut to 40 characters.
     pub name: String,
 }
 

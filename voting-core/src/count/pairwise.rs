@@ -18,9 +18,9 @@ impl Matrix {
         let mut below = Vec::with_capacity(profile.standing.len());
         for (entries, weight) in profile.iter() {
             below.clear();
-            match unranked {
-                Some(Unranked::NoOpinion) => below.extend(entries.iter().map(|entry| entry & !EQUAL)),
-                _ => below.extend_from_slice(&profile.standing),
+            match unranked.unwrap_or_default() {
+                Unranked::NoOpinion => below.extend(entries.iter().map(|entry| entry & !EQUAL)),
+                Unranked::Last => below.extend_from_slice(&profile.standing),
             }
             for tier in tiers(entries) {
                 below.retain(|option| tier.options().all(|ranked| ranked != *option));

@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use super::{Overvote, RankedMethod, Settings, SkippedRanks, Unranked};
+use super::{Overvote, Settings, SkippedRanks, Unranked};
 use crate::ranking::{Ranking, Tier};
 
 /// How a method treats options that share a rank.
@@ -44,7 +44,7 @@ pub struct Profile {
 
 /// The rules for interpreting a ranking.
 #[derive(Debug, Clone, Copy)]
-struct Reading {
+pub(super) struct RankRules {
     equals: Equals,
     /// Applies with [`Equals::End`].
     overvote: Overvote,
@@ -54,23 +54,14 @@ struct Reading {
     has_no_opinions: bool,
 }
 
-impl Reading {
-    const fn new(equals: Equals, gaps: Gaps) -> Self {
-        let skipped_ranks = match gaps {
+impl RankRules {
+    pub(super) fn new(equals: Equals, gaps: Gaps, settings: &Settings) -> Self {
+        let skipped_ranks = settings.skipped_ranks.unwrap_or(match gaps {
             Gaps::Close => SkippedRanks::Any,
             Gaps::End => SkippedRanks::AtMost(0),
-        };
-        Self { equals, overvote: Overvote::Exhaust, skipped_ranks, has_no_opinions: false }
-    }
-
-    fn by(settings: &Settings, method: &dyn RankedMethod) -> Self {
-        let usual = Self::new(method.equals(), method.gaps());
-        Self {
-            overvote: settings.overvote.unwrap_or(usual.overvote),
-            skipped_ranks: settings.skipped_ranks.unwrap_or(usual.skipped_ranks),
-            has_no_opinions: settings.unranked == Some(Unranked::NoOpinion),
-            ..usual
-        }
+        });
+        let has_no_opinions = settings.unranked.unwrap_or_default() == Unranked::NoOpinion;
+        Self { equals, overvote: settings.overvote.unwrap_or_default(), skipped_ranks, has_no_opinions }
     }
 }
 
@@ -86,22 +77,11 @@ impl Profile {
         gaps: Gaps,
         rankings: impl IntoIterator<Item = (&'a Ranking, u64)>,
     ) -> Option<Self> {
-        Self::read_by(Reading::new(equals, gaps), options, withdrawn, rankings)
+        Self::with_rules(RankRules::new(equals, gaps, &Settings::default()), options, withdrawn, rankings)
     }
 
-    /// Like [`Profile::new`], with the rules of `method` as modified by `settings`.
-    pub fn read<'a>(
-        settings: &Settings,
-        method: &dyn RankedMethod,
-        options: u16,
-        withdrawn: &[u16],
-        rankings: impl IntoIterator<Item = (&'a Ranking, u64)>,
-    ) -> Option<Self> {
-        Self::read_by(Reading::by(settings, method), options, withdrawn, rankings)
-    }
-
-    fn read_by<'a>(
-        reading: Reading,
+    pub(super) fn with_rules<'a>(
+        rules: RankRules,
         options: u16,
         withdrawn: &[u16],
         rankings: impl IntoIterator<Item = (&'a Ranking, u64)>,
@@ -119,7 +99,7 @@ impl Profile {
                 continue;
             }
             profile.weight = profile.weight.checked_add(weight)?;
-            let overvote = read_as(ranking, &stands, reading, &mut read);
+            let overvote = interpret(ranking, &stands, rules, &mut read);
             if overvote {
                 profile.overvotes += weight;
             } else if read.is_empty() {
@@ -173,13 +153,13 @@ impl Profile {
 }
 
 /// Writes the preferences that count into `read`. Returns whether the ballot is an overvote.
-fn read_as(ranking: &Ranking, stands: &[bool], reading: Reading, read: &mut Vec<u16>) -> bool {
+fn interpret(ranking: &Ranking, stands: &[bool], rules: RankRules, read: &mut Vec<u16>) -> bool {
     read.clear();
     let (mut skipped, mut has_overvote) = (0u16, false);
     for tier in ranking.tiers() {
         if tier.is_skipped() {
             skipped = skipped.saturating_add(1);
-            match reading.skipped_ranks {
+            match rules.skipped_ranks {
                 SkippedRanks::AtMost(most) if skipped > most => break,
                 _ => continue,
             }
@@ -190,17 +170,17 @@ fn read_as(ranking: &Ranking, stands: &[bool], reading: Reading, read: &mut Vec<
         if !tier.is_overvoted() && read.len() - start <= 1 {
             continue;
         }
-        if reading.equals == Equals::End {
+        if rules.equals == Equals::End {
             read.truncate(start);
             has_overvote = true;
-            match reading.overvote {
+            match rules.overvote {
                 Overvote::Exhaust => break,
                 Overvote::NextRank => continue,
             }
         }
         if tier.is_overvoted() {
             // The marked options are unknown, so all remaining options rank equal.
-            if !reading.has_no_opinions {
+            if !rules.has_no_opinions {
                 let named: Vec<u16> = read.iter().map(|entry| entry & !crate::ranking::EQUAL).collect();
                 let left = (0u16..).zip(stands).filter(|(option, stands)| **stands && !named.contains(option));
                 read.extend(left.map(|(option, _)| option));
@@ -216,7 +196,7 @@ fn read_as(ranking: &Ranking, stands: &[bool], reading: Reading, read: &mut Vec<
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::count::{InstantRunoff, ScottishStv};
+    use crate::count::{InstantRunoff, RankedMethod, ScottishStv};
 
     fn profile(withdrawn: &[u16], equals: Equals, gaps: Gaps) -> Profile {
         let rankings: [(&[&[u16]], u64); 5] =

@@ -1,7 +1,9 @@
-//! What rules for the same method differ in: how marks on paper are read, and what decides ties.
+//! The settings of count methods: how to interpret marks on paper, and how to break ties.
 //!
-//! Each setting is declared once, with its name and its values; each method says which have a meaning for it. The command line, the API, the
-//! forms, the reports and the documents go by that. What is not said is as the method has it.
+//! Each setting is declared once, in `settings!` below; each method lists those that it supports. The command line, the web forms
+//! and the reports take names, values and help texts from here.
+
+mod macros;
 
 use std::fmt;
 use std::str::FromStr;
@@ -9,253 +11,88 @@ use std::str::FromStr;
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
-use super::CountMethodId;
+use self::macros::{keywords, settings};
 
-/// Settings of a method, as far as they are said.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Settings {
-    /// What becomes of a rank that a ballot gives to several.
-    pub overvote: Option<Overvote>,
-    /// How many ranks in a row a ballot may skip.
-    pub skipped_ranks: Option<SkippedRanks>,
-    /// What a ballot says about those whom it does not rank.
-    pub unranked: Option<Unranked>,
-    /// Whether earlier stages of a count decide ties.
-    pub earlier_stages: Option<EarlierStages>,
-    /// An order of all who stand, drawn before the count: of those tied, the first in it is taken for whatever they are tied for. A lot
-    /// decides if it is empty.
-    pub tie_order: Vec<u16>,
+settings! {
+    /// The effect of a rank that a ballot gives to several options.
+    overvote: Option<Overvote> => Overvote {
+        name: "overvote",
+        values: Overvote::VALUES,
+        paper_only: true,
+        help: "What a rank given to several does to a ballot: it ends there, or the next rank counts",
+    }
+    /// The number of consecutive ranks that a ballot may skip. [`gaps`](super::RankedMethod::gaps) gives the default.
+    skipped_ranks: Option<SkippedRanks> => SkippedRanks {
+        name: "skipped-ranks",
+        values: "N|any",
+        paper_only: true,
+        help: "How many ranks in a row a ballot may skip; more of them end it",
+    }
+    /// The meaning of the options that a ballot does not rank.
+    unranked: Option<Unranked> => Unranked {
+        name: "unranked",
+        values: Unranked::VALUES,
+        paper_only: false,
+        help: "Whether those whom a ballot does not rank are its last, or it has no opinion of them",
+    }
+    /// Whether earlier stages break ties. [The method](super::RankedMethod::default_earlier_stages) gives the default.
+    earlier_stages: Option<EarlierStages> => EarlierStages {
+        name: "earlier-stages",
+        values: EarlierStages::VALUES,
+        paper_only: false,
+        help: "Whether the latest earlier stage in which those tied differed decides a tie",
+    }
+    /// An order of all standing options, drawn before the count. The first tied option in it is picked, for election and
+    /// exclusion alike. If it is empty, a lot decides.
+    tie_order: Vec<u16> => TieOrder {
+        name: "tie-order",
+        values: "NAMES",
+        paper_only: false,
+        help: "An order drawn before the count, with commas: of those tied, the first in it is taken, be it to be elected or excluded",
+    }
 }
 
-/// What becomes of a rank that a ballot gives to several.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Overvote {
-    /// The ballot counts up to there.
-    Exhaust,
-    /// It is passed over.
-    NextRank,
+keywords! {
+    /// The effect of a rank that a ballot gives to several options.
+    #[derive(Default)]
+    pub enum Overvote {
+        /// The ballot is exhausted at that rank.
+        #[default]
+        Exhaust = "exhaust",
+        /// The rank is ignored.
+        NextRank = "next-rank",
+    }
+
+    /// The meaning of the options that a ballot does not rank.
+    #[derive(Default, Serialize, Deserialize)]
+    #[serde(rename_all = "kebab-case")]
+    pub enum Unranked {
+        /// They are below all ranked options.
+        #[default]
+        Last = "last",
+        /// The ballot compares only the options that it ranks.
+        NoOpinion = "no-opinion",
+    }
+
+    /// The role of earlier stages in breaking a tie.
+    #[derive(Serialize, Deserialize)]
+    #[serde(rename_all = "kebab-case")]
+    pub enum EarlierStages {
+        /// The latest stage in which the tied options differed decides. Without one, the lot or the tie order does.
+        Decide = "decide",
+        /// Only the lot or the tie order decides.
+        Ignore = "ignore",
+    }
 }
 
-/// How many ranks in a row a ballot may skip and still count for whom it names behind them.
+/// The number of consecutive ranks that a ballot may skip without being exhausted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SkippedRanks {
     /// Any number.
     Any,
-    /// So many.
+    /// At most this many.
     AtMost(u16),
 }
-
-/// What a ballot says about those whom it does not rank.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum Unranked {
-    /// They are below all whom it ranks.
-    Last,
-    /// Nothing: it compares only those whom it ranks.
-    NoOpinion,
-}
-
-/// What earlier stages of a count mean for a tie.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum EarlierStages {
-    /// The latest one in which those tied differed decides; only without one the lot, or the order drawn.
-    Decide,
-    /// Nothing.
-    Ignore,
-}
-
-impl EarlierStages {
-    /// What they mean where nobody says so. An order drawn before the count is there to decide, but Scottish law has earlier stages come first.
-    pub(crate) fn usual(method: CountMethodId, has_tie_order: bool) -> Self {
-        if has_tie_order && method != CountMethodId::ScottishStv { Self::Ignore } else { Self::Decide }
-    }
-}
-
-/// A setting by itself.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Setting {
-    /// [`Settings::overvote`].
-    Overvote,
-    /// [`Settings::skipped_ranks`].
-    SkippedRanks,
-    /// [`Settings::unranked`].
-    Unranked,
-    /// [`Settings::earlier_stages`].
-    EarlierStages,
-    /// [`Settings::tie_order`].
-    TieOrder,
-}
-
-impl Setting {
-    /// Every setting.
-    pub const ALL: [Self; 5] = [Self::Overvote, Self::SkippedRanks, Self::Unranked, Self::EarlierStages, Self::TieOrder];
-
-    /// Its name on command lines.
-    #[must_use]
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Overvote => "overvote",
-            Self::SkippedRanks => "skipped-ranks",
-            Self::Unranked => "unranked",
-            Self::EarlierStages => "earlier-stages",
-            Self::TieOrder => "tie-order",
-        }
-    }
-
-    /// The values it takes.
-    #[must_use]
-    pub const fn values(self) -> &'static str {
-        match self {
-            Self::Overvote => "exhaust|next-rank",
-            Self::SkippedRanks => "N|any",
-            Self::Unranked => "last|no-opinion",
-            Self::EarlierStages => "decide|ignore",
-            Self::TieOrder => "NAMES",
-        }
-    }
-
-    /// The one of a name.
-    #[must_use]
-    pub fn named(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|setting| setting.name() == name)
-    }
-
-    /// Whether it is about marks that only paper has, so that no election held here can have it.
-    #[must_use]
-    pub const fn is_of_paper(self) -> bool {
-        matches!(self, Self::Overvote | Self::SkippedRanks)
-    }
-
-    /// What it decides, in a line.
-    #[must_use]
-    pub const fn about(self) -> &'static str {
-        match self {
-            Self::Overvote => "What a rank given to several does to a ballot: it ends there, or the next rank counts",
-            Self::SkippedRanks => "How many ranks in a row a ballot may skip; more of them end it",
-            Self::Unranked => "Whether those whom a ballot does not rank are its last, or it has no opinion of them",
-            Self::EarlierStages => "Whether the latest earlier stage in which those tied differed decides a tie",
-            Self::TieOrder => {
-                "An order drawn before the count, with commas: of those tied, the first in it is taken, be it to be elected or excluded"
-            }
-        }
-    }
-
-    /// Whether it has a meaning for a method.
-    #[must_use]
-    pub const fn fits(self, method: CountMethodId) -> bool {
-        let (settings, mut at) = (method.settings(), 0);
-        while at < settings.len() {
-            if settings[at] as u8 == self as u8 {
-                return true;
-            }
-            at += 1;
-        }
-        false
-    }
-}
-
-/// Why settings cannot be counted by.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Error)]
-#[non_exhaustive]
-pub enum SettingsError {
-    /// It has no meaning for the method.
-    #[error("{} has no meaning for {method}", .setting.name())]
-    Meaningless {
-        /// Which.
-        setting: Setting,
-        /// The method.
-        method: CountMethodId,
-    },
-    /// Points are sums: whom few rank would have few, whatever those few think.
-    #[error("{0} cannot leave out whom a ballot does not rank: they would get no points from it, as if they were its last")]
-    NoOpinion(CountMethodId),
-}
-
-impl Settings {
-    /// Those that are said.
-    pub fn said(&self) -> impl Iterator<Item = Setting> + '_ {
-        Setting::ALL.into_iter().filter(|setting| match setting {
-            Setting::Overvote => self.overvote.is_some(),
-            Setting::SkippedRanks => self.skipped_ranks.is_some(),
-            Setting::Unranked => self.unranked.is_some(),
-            Setting::EarlierStages => self.earlier_stages.is_some(),
-            Setting::TieOrder => !self.tie_order.is_empty(),
-        })
-    }
-
-    /// Sets one to a value as command lines have it.
-    ///
-    /// # Errors
-    /// [`SettingValueError`] if it has no such value. An order for ties has none: it names those who stand.
-    pub fn set(&mut self, setting: Setting, value: &str) -> Result<(), SettingValueError> {
-        match setting {
-            Setting::Overvote => self.overvote = Some(value.parse()?),
-            Setting::SkippedRanks => self.skipped_ranks = Some(value.parse()?),
-            Setting::Unranked => self.unranked = Some(value.parse()?),
-            Setting::EarlierStages => self.earlier_stages = Some(value.parse()?),
-            Setting::TieOrder => return Err(SettingValueError("names, which only who knows them can place")),
-        }
-        Ok(())
-    }
-
-    /// These, and of others what these leave open.
-    #[must_use]
-    pub fn or(self, others: &Self) -> Self {
-        Self {
-            overvote: self.overvote.or(others.overvote),
-            skipped_ranks: self.skipped_ranks.or(others.skipped_ranks),
-            unranked: self.unranked.or(others.unranked),
-            earlier_stages: self.earlier_stages.or(others.earlier_stages),
-            tie_order: if self.tie_order.is_empty() { others.tie_order.clone() } else { self.tie_order },
-        }
-    }
-
-    /// Whether a method can be counted by them.
-    ///
-    /// # Errors
-    /// [`SettingsError`] names the first that has no meaning for it.
-    pub fn check(&self, method: CountMethodId) -> Result<(), SettingsError> {
-        if let Some(setting) = self.said().find(|setting| !setting.fits(method)) {
-            return Err(SettingsError::Meaningless { setting, method });
-        }
-        match (method, self.unranked) {
-            (CountMethodId::Borda, Some(Unranked::NoOpinion)) => Err(SettingsError::NoOpinion(method)),
-            _ => Ok(()),
-        }
-    }
-}
-
-/// What stands where a value of a setting should.
-#[derive(Debug, Clone, PartialEq, Eq, Error)]
-#[error("it is one of {0}")]
-pub struct SettingValueError(&'static str);
-
-/// The words for values that are nothing but words, each way.
-macro_rules! words {
-    ($kind:ident { $($value:ident = $word:literal),+ }) => {
-        impl fmt::Display for $kind {
-            fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-                f.pad(match self { $(Self::$value => $word),+ })
-            }
-        }
-
-        impl FromStr for $kind {
-            type Err = SettingValueError;
-
-            fn from_str(text: &str) -> Result<Self, Self::Err> {
-                match text {
-                    $($word => Ok(Self::$value),)+
-                    _ => Err(SettingValueError(Setting::$kind.values())),
-                }
-            }
-        }
-    };
-}
-
-words!(Overvote { Exhaust = "exhaust", NextRank = "next-rank" });
-words!(Unranked { Last = "last", NoOpinion = "no-opinion" });
-words!(EarlierStages { Decide = "decide", Ignore = "ignore" });
 
 impl fmt::Display for SkippedRanks {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -274,6 +111,78 @@ impl FromStr for SkippedRanks {
             "any" => Ok(Self::Any),
             _ => text.parse().map(Self::AtMost).map_err(|_| SettingValueError("a whole number and `any`")),
         }
+    }
+}
+
+/// The text is not a valid value of the setting.
+#[derive(Debug, Clone, PartialEq, Eq, Error)]
+#[error("it is one of {0}")]
+pub struct SettingValueError(&'static str);
+
+impl Setting {
+    /// Looks up a setting by name.
+    #[must_use]
+    pub fn named(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|setting| setting.name() == name)
+    }
+}
+
+impl Settings {
+    /// Returns the settings that are set.
+    pub fn said(&self) -> impl Iterator<Item = Setting> + '_ {
+        Setting::ALL.into_iter().filter(|setting| self.field(*setting).is_set())
+    }
+
+    /// Returns a value as the command line writes it. Returns `None` if it is unset, and for the tie order, which needs the
+    /// options' names.
+    #[must_use]
+    pub fn get(&self, setting: Setting) -> Option<String> {
+        self.field(setting).to_text()
+    }
+
+    /// Sets a value from its text on the command line.
+    ///
+    /// # Errors
+    /// [`SettingValueError`] for an invalid value, and always for the tie order, which needs the options' names.
+    pub fn set(&mut self, setting: Setting, value: &str) -> Result<(), SettingValueError> {
+        self.field_mut(setting).set_text(value)
+    }
+}
+
+/// Uniform access to a field of [`Settings`].
+trait Field {
+    fn is_set(&self) -> bool;
+    fn to_text(&self) -> Option<String>;
+    fn set_text(&mut self, text: &str) -> Result<(), SettingValueError>;
+}
+
+impl<T: fmt::Display + FromStr<Err = SettingValueError>> Field for Option<T> {
+    fn is_set(&self) -> bool {
+        self.is_some()
+    }
+
+    fn to_text(&self) -> Option<String> {
+        self.as_ref().map(T::to_string)
+    }
+
+    fn set_text(&mut self, text: &str) -> Result<(), SettingValueError> {
+        *self = Some(text.parse()?);
+        Ok(())
+    }
+}
+
+/// A list of option indices.
+impl Field for Vec<u16> {
+    fn is_set(&self) -> bool {
+        !self.is_empty()
+    }
+
+    fn to_text(&self) -> Option<String> {
+        None
+    }
+
+    fn set_text(&mut self, _text: &str) -> Result<(), SettingValueError> {
+        Err(SettingValueError("names, which only who knows them can place"))
     }
 }
 
@@ -309,19 +218,6 @@ mod tests {
         );
         assert!(settings.set(Setting::TieOrder, "Ada").is_err() && Setting::named("ties").is_none());
         assert_eq!("skip".parse::<Overvote>().unwrap_err().to_string(), "it is one of exhaust|next-rank");
-    }
-
-    #[test]
-    fn a_setting_without_meaning_for_a_method_is_refused() {
-        let overvote = Settings { overvote: Some(Overvote::NextRank), ..Settings::default() };
-        assert_eq!(overvote.check(CountMethodId::MeekStv), Ok(()));
-        let error = overvote.check(CountMethodId::Schulze).unwrap_err();
-        assert_eq!(error.to_string(), "overvote has no meaning for schulze");
-        let unranked = |unranked| Settings { unranked: Some(unranked), ..Settings::default() };
-        assert_eq!(unranked(Unranked::NoOpinion).check(CountMethodId::Schulze), Ok(()));
-        assert_eq!(unranked(Unranked::Last).check(CountMethodId::Borda), Ok(()));
-        assert_eq!(unranked(Unranked::NoOpinion).check(CountMethodId::Borda), Err(SettingsError::NoOpinion(CountMethodId::Borda)));
-        assert!(CountMethodId::ALL.iter().all(|method| Settings::default().check(*method).is_ok()));
     }
 
     #[test]

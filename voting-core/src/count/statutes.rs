@@ -2,8 +2,7 @@
 //!
 //! A statute is listed only if the method reproduces its winners and votes. docs/counting.md has the same table.
 
-use super::{EarlierStages, Overvote, Settings, SkippedRanks};
-use crate::election::CountMethodId;
+use super::{CountMethodId, EarlierStages, Overvote, Settings, SkippedRanks};
 
 /// The counting rules of a jurisdiction.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use super::{EarlierStages, Lot, Round, Settings, Tie, TieBreak, TiePurpose};
+use super::{EarlierStages, Lot, RankedMethod, Round, Settings, Tie, TieBreak, TiePurpose};
 
 /// Whether a tie is for the highest or the lowest position.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -20,15 +20,15 @@ pub(super) struct Draw<'a> {
 }
 
 impl<'a> Draw<'a> {
-    /// By default, earlier stages come before a lot, and are ignored if there is a tie order.
+    /// Creates the draw for a method that never looks at earlier stages.
     pub(super) fn new(settings: &'a Settings, lot: Lot) -> Self {
-        let usual = if settings.tie_order.is_empty() { EarlierStages::Decide } else { EarlierStages::Ignore };
-        Self { lot, order: &settings.tie_order, earlier: settings.earlier_stages.unwrap_or(usual) }
+        Self { lot, order: &settings.tie_order, earlier: EarlierStages::Ignore }
     }
 
-    /// Like [`Draw::new`], but by default earlier stages also come before a tie order.
-    pub(super) fn after_earlier_stages(settings: &'a Settings, lot: Lot) -> Self {
-        Self { earlier: settings.earlier_stages.unwrap_or(EarlierStages::Decide), ..Self::new(settings, lot) }
+    /// Creates the draw for a method that supports [`Settings::earlier_stages`].
+    pub(super) fn with_earlier_stages(method: &dyn RankedMethod, settings: &'a Settings, lot: Lot) -> Self {
+        let default = method.default_earlier_stages(!settings.tie_order.is_empty());
+        Self { earlier: settings.earlier_stages.unwrap_or(default), ..Self::new(settings, lot) }
     }
 
     /// Sorts options by the tie order. Options that it omits follow in the order of the lot.

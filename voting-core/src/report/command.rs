@@ -1,7 +1,7 @@
 //! Builds the `voting count` command line that reproduces a count.
 
-use super::{Counted, Seed, settings};
-use crate::count::{Majority, QuorumOf, Roll, Settings, Thresholds, Ties};
+use super::{Counted, Seed};
+use crate::count::{Majority, QuorumOf, Roll, Setting, Settings, Thresholds, Ties};
 use crate::election::Contest;
 
 /// The shell-quoted words of a command line.
@@ -23,7 +23,12 @@ impl Command {
     }
 
     fn settings<'a>(&mut self, settings: &Settings, name: impl Fn(u16) -> &'a str) {
-        settings::options(settings, name).into_iter().for_each(|(option, value)| self.say(option, value));
+        for setting in Setting::ALL {
+            self.say_some(setting.name(), settings.get(setting));
+        }
+        for names in tie_order_values(settings, name) {
+            self.say(Setting::TieOrder.name(), names);
+        }
     }
 
     fn seats<'a>(&mut self, seats: u16, withdrawn: impl IntoIterator<Item = &'a str>) {
@@ -101,6 +106,12 @@ fn quoted(word: &str) -> String {
         return word.to_owned();
     }
     format!("'{}'", word.replace('\'', r"'\''"))
+}
+
+/// Formats the tie order as one comma-separated argument, or one per name if a name contains a comma.
+fn tie_order_values<'a>(settings: &Settings, name: impl Fn(u16) -> &'a str) -> Vec<String> {
+    let names: Vec<_> = settings.tie_order.iter().map(|option| name(*option).to_owned()).collect();
+    if names.len() < 2 || names.iter().any(|name| name.contains(',')) { names } else { vec![names.join(",")] }
 }
 
 #[cfg(test)]

@@ -7,7 +7,7 @@ use std::fmt::Write as _;
 use crate::count::Amount;
 use crate::formats::sheet::{Stage, Standing, stages};
 
-use super::html::{colour, escape};
+use super::markup::{colour, escape};
 use super::tabulate::Counted;
 use super::words;
 

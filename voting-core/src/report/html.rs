@@ -6,9 +6,9 @@ use crate::count::Step;
 use crate::formats::sheet::{Cell, Change, Stage, Standing, stages};
 
 use super::flow::{self, float};
+use super::markup::{colour, escape};
 use super::tabulate::Counted;
 use super::{command, words};
-use crate::text::harmless;
 
 const STYLE: &str = include_str!("page.css");
 /// The content security policy: no name in the ballot file can load or run anything.
@@ -17,31 +17,6 @@ const POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'";
 const STAGES_WIDE: usize = 4;
 /// Most columns in one table of pairwise comparisons.
 const PAIRS_WIDE: usize = 14;
-/// Colours that colour-blind readers can distinguish. Further options are grey.
-const COLOURS: [&str; 10] =
-    ["#3b6fb6", "#d9792b", "#3d9a6a", "#b8475f", "#7b5fb0", "#8a6d3b", "#c95fa8", "#2fa3b5", "#a3a02e", "#5d7f8f"];
-const GREYS: [&str; 3] = ["#76828d", "#98a2ab", "#b4bcc3"];
-
-/// Returns the colour of the option at this position in the result.
-pub(super) const fn colour(place: usize) -> &'static str {
-    if place < COLOURS.len() { COLOURS[place] } else { GREYS[place % GREYS.len()] }
-}
-
-/// Escapes text for HTML and SVG.
-pub(super) fn escape(text: &str) -> String {
-    let mut escaped = String::with_capacity(text.len());
-    for c in harmless(text).chars() {
-        match c {
-            '&' => escaped.push_str("&amp;"),
-            '<' => escaped.push_str("&lt;"),
-            '>' => escaped.push_str("&gt;"),
-            '"' => escaped.push_str("&quot;"),
-            '\'' => escaped.push_str("&#39;"),
-            _ => escaped.push(c),
-        }
-    }
-    escaped
-}
 
 pub(super) fn page(counted: &Counted) -> String {
     let stages = stages(&counted.outcome);

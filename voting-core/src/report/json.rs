@@ -1,13 +1,13 @@
 //! The report as JSON. docs/formats.md describes every field. Numbers of votes are decimal strings.
 
-use crate::count::{Amount, Outcome, QuorumOf, Ties, Verdict};
+use crate::count::{Amount, Outcome, QuorumOf, Setting, Ties, Verdict};
 use crate::tally::Decision;
 use serde::Serialize;
 use serde_json::{Map, Value, json};
 
 use super::Seed;
 use super::tabulate::{Counted, File};
-use super::{CountError, Result, command, settings};
+use super::{CountError, Result, command};
 
 /// Changes when a field is renamed, removed, or means something else.
 const VERSION: u32 = 1;
@@ -115,7 +115,7 @@ pub(super) fn json(counted: &Counted) -> Result<String> {
         file: &counted.file,
         method: counted.method.as_str(),
         rules: counted.statute.map(|statute| statute.name),
-        settings: settings::json(counted),
+        settings: settings(counted),
         seats: counted.seats,
         ballots: Ballots {
             heads: numbers.heads.map(|heads| heads.to_string()),
@@ -140,4 +140,16 @@ pub(super) fn json(counted: &Counted) -> Result<String> {
     let text = serde_json::to_string_pretty(&report);
     text.map(|text| text + "\n")
         .map_err(|error| CountError::new(format!("the report cannot be written as JSON: {error}"), "report this"))
+}
+
+/// Returns the settings with snake-case keys, and the tie order as a list of names.
+fn settings(counted: &Counted) -> Map<String, Value> {
+    let key = |setting: Setting| setting.name().replace('-', "_");
+    let mut values: Map<String, Value> =
+        Setting::ALL.into_iter().filter_map(|setting| Some((key(setting), counted.settings.get(setting)?.into()))).collect();
+    if !counted.settings.tie_order.is_empty() {
+        let names = counted.settings.tie_order.iter().map(|option| counted.name(*option).into());
+        values.insert(key(Setting::TieOrder), Value::Array(names.collect()));
+    }
+    values
 }

@@ -9,56 +9,27 @@
 mod columns;
 mod command;
 mod doubts;
+mod error;
 mod flow;
 mod html;
 mod json;
+mod markup;
 mod names;
 mod rounds;
 mod rules;
 mod settings;
+mod source;
 mod tabulate;
 mod text;
 mod words;
 
-use std::fmt;
-
-use thiserror::Error;
-
 pub use self::columns::fields;
 pub use self::command::command_for;
+pub use self::error::CountError;
+use self::error::Result;
 pub use self::rules::{Rules, Seed};
+pub use self::source::Source;
 pub use self::tabulate::Counted;
-use crate::Digest;
-use crate::formats::ballots::BallotFile;
-
-/// A parsed ballot file with its name and hash.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Source {
-    /// Its name, without the directory.
-    pub name: String,
-    /// SHA-256 of its bytes, as `sha256sum` prints it.
-    pub digest: Digest,
-    /// Its parsed content.
-    pub file: BallotFile,
-}
-
-/// Why a file was not counted, and what to do about it.
-#[derive(Debug, Clone, PartialEq, Eq, Error)]
-#[error("{what}")]
-pub struct CountError {
-    /// The problem.
-    pub what: String,
-    /// The suggested remedy.
-    pub next: String,
-}
-
-type Result<T, E = CountError> = std::result::Result<T, E>;
-
-impl CountError {
-    fn new(what: impl fmt::Display, next: impl fmt::Display) -> Self {
-        Self { what: what.to_string(), next: next.to_string() }
-    }
-}
 
 impl Counted {
     /// Renders the report as plain text.

@@ -1,11 +1,8 @@
 //! Merges the settings of a count from the user, the statute and the file, in that order of precedence.
 
-use serde_json::{Map, Value};
-
 use super::names::{order, withdrawn};
-use super::tabulate::Counted;
-use super::{CountError, Result, Rules, Source, words};
-use crate::count::{EarlierStages, Lot, Overvote, Setting, Settings, SettingsError, SkippedRanks, Statute, Ties, Unranked};
+use super::{CountError, Result, Rules, Source};
+use crate::count::{Lot, Setting, Settings, SettingsError, Statute, Ties, Unranked};
 use crate::election::CountMethodId;
 
 impl Rules {
@@ -96,79 +93,18 @@ fn explain(error: &SettingsError, rules: &Rules) -> CountError {
             };
             CountError::new(format!("--{} has no meaning for {method}", setting.name()), next)
         }
-        SettingsError::NoOpinion(_) => CountError::new(error, "choose --method schulze or ranked-pairs, or say --unranked last"),
+        SettingsError::NoOpinion(_) => {
+            let methods = suitable_methods(CountMethodId::takes_no_opinion);
+            CountError::new(error, format!("choose --method {methods}, or say --unranked last"))
+        }
     }
 }
 
-/// The settings that were said, each as on a command line; an order for ties is left to [`order_words`].
-fn values(settings: &Settings) -> impl Iterator<Item = (Setting, String)> {
-    let Settings { overvote, skipped_ranks, unranked, earlier_stages, tie_order: _ } = settings;
-    let values = [
-        (Setting::Overvote, overvote.map(|value| value.to_string())),
-        (Setting::SkippedRanks, skipped_ranks.map(|value| value.to_string())),
-        (Setting::Unranked, unranked.map(|value| value.to_string())),
-        (Setting::EarlierStages, earlier_stages.map(|value| value.to_string())),
-    ];
-    values.into_iter().filter_map(|(setting, value)| Some((setting, value?)))
-}
-
-/// Formats the tie order as one comma-separated argument, or one per name if a name contains a comma.
-fn order_words<'a>(settings: &Settings, name: impl Fn(u16) -> &'a str) -> Vec<String> {
-    let names: Vec<_> = settings.tie_order.iter().map(|option| name(*option).to_owned()).collect();
-    if names.len() < 2 || names.iter().any(|name| name.contains(',')) { names } else { vec![names.join(",")] }
-}
-
-/// Returns the command-line options that reproduce `settings`.
-pub(super) fn options<'a>(settings: &Settings, name: impl Fn(u16) -> &'a str) -> Vec<(&'static str, String)> {
-    let order = order_words(settings, name).into_iter().map(|names| (Setting::TieOrder, names));
-    values(settings).chain(order).map(|(setting, value)| (setting.name(), value)).collect()
-}
-
-/// Returns the settings with snake-case keys, and the tie order as a list of names.
-pub(super) fn json(counted: &Counted) -> Map<String, Value> {
-    let key = |setting: Setting| setting.name().replace('-', "_");
-    let mut said: Map<String, Value> =
-        values(&counted.settings).map(|(setting, value)| (key(setting), Value::String(value))).collect();
-    if !counted.settings.tie_order.is_empty() {
-        let names = counted.settings.tie_order.iter().map(|option| counted.name(*option).into());
-        said.insert(key(Setting::TieOrder), Value::Array(names.collect()));
+/// Lists the methods that satisfy `is_suitable`, for a remedy: `a, b or c`.
+pub(super) fn suitable_methods(is_suitable: impl Fn(CountMethodId) -> bool) -> String {
+    let names: Vec<_> = CountMethodId::ALL.into_iter().filter(|method| is_suitable(*method)).map(CountMethodId::as_str).collect();
+    match names.split_last() {
+        Some((last, others)) if !others.is_empty() => format!("{} or {last}", others.join(", ")),
+        _ => names.concat(),
     }
-    said
-}
-
-/// Returns the heading's rows for the statute and the settings.
-pub(super) fn heading(counted: &Counted) -> Vec<(&'static str, String)> {
-    let Settings { overvote, skipped_ranks, unranked, earlier_stages, tie_order } = &counted.settings;
-    let mut rows = Vec::new();
-    if let Some(statute) = counted.statute {
-        let as_it_says = statute.method == counted.method && statute.settings().or(&counted.settings) == counted.settings;
-        let but = if as_it_says { "" } else { ", but for what is set otherwise" };
-        rows.push(("rules", format!("{}: {}{but}", statute.elections, statute.source)));
-    }
-    if let Some(overvote) = overvote {
-        rows.push((
-            "overvotes",
-            if *overvote == Overvote::Exhaust { "the ballot ends there" } else { "the next rank counts" }.into(),
-        ));
-    }
-    if let Some(skipped) = skipped_ranks {
-        rows.push((
-            "skipped ranks",
-            match skipped {
-                SkippedRanks::Any => "passed over".to_owned(),
-                SkippedRanks::AtMost(0) => "the ballot ends there".to_owned(),
-                SkippedRanks::AtMost(most) => format!("passed over; more than {most} in a row end the ballot"),
-            },
-        ));
-    }
-    if let Some(unranked) = unranked {
-        rows.push(("not ranked", if *unranked == Unranked::Last { "last" } else { "no opinion" }.into()));
-    }
-    if let Some(earlier) = earlier_stages {
-        rows.push(("earlier stages", if *earlier == EarlierStages::Decide { "decide ties" } else { "decide no tie" }.into()));
-    }
-    if !tie_order.is_empty() {
-        rows.push(("order for ties", words::names(counted, tie_order)));
-    }
-    rows
 }

@@ -4,14 +4,14 @@ use crate::Digest;
 use crate::count::{
     Equals, Gaps, Lot, Majority, Outcome, Participation, Profile, Round, Settings, Statute, Sums, Thresholds, Verdict, share,
 };
-use crate::election::{CountMethodId, MAX_OPTIONS, MAX_RANKED_OPTIONS};
+use crate::election::{BallotForm, CountMethodId, MAX_OPTIONS, MAX_RANKED_OPTIONS};
 use crate::formats::blt::BltBallot;
 use crate::formats::rankings_csv::ScoreBallot;
 use crate::tally::{Decision, Method, count_method};
 use serde::Serialize;
 
 use super::names::withdrawn;
-use super::settings::settle;
+use super::settings::{settle, suitable_methods};
 use super::{CountError, Result, Rules, Seed, Source};
 use crate::formats::ballots::{Ballots, Format, Setting};
 use crate::text::count;
@@ -106,7 +106,7 @@ impl Counted {
                     demands_nothing(method, thresholds)?;
                 }
                 let (numbers, sums) = match ballots {
-                    Ballots::Rankings(_) if method == CountMethodId::Score => {
+                    Ballots::Rankings(_) if method.form() == BallotForm::Scores => {
                         let what = format!("a {} file holds rankings, which cannot be counted by {method}", source.file.format);
                         return Err(CountError::new(
                             what,
@@ -217,9 +217,11 @@ fn seats(source: &Source, rules: &Rules) -> Result<u16> {
     let one = method.fills_one_seat();
     let seats = rules.seats.unwrap_or(if one { 1 } else { source.file.seats.unwrap_or(1) });
     if one && seats != 1 {
+        let transfers_for_several_seats =
+            |other: CountMethodId| other.form() == BallotForm::Ranking && !other.takes_equal_ranks() && !other.fills_one_seat();
         return Err(CountError::new(
             format!("{method} fills one seat, not {seats}"),
-            "leave --seats out, or choose scottish-stv, wigm-stv or meek-stv",
+            format!("leave --seats out, or choose {}", suitable_methods(transfers_for_several_seats)),
         ));
     }
     let most = if method.is_of_lists() { MAX_OPTIONS } else { candidates };
@@ -243,7 +245,7 @@ fn demands_nothing(method: CountMethodId, thresholds: Thresholds) -> Result<()> 
     }
     Err(CountError::new(
         format!("{method} cannot demand a majority or a quorum"),
-        "leave --majority and --quorum out, or choose --method plurality, approval or score",
+        format!("leave --majority and --quorum out, or choose --method {}", suitable_methods(CountMethodId::takes_thresholds)),
     ))
 }
 
@@ -293,7 +295,7 @@ const fn numbers(profile: &Profile) -> Numbers {
 
 /// Sums rankings as marks: the first preference, or every named option for approval.
 fn marks(method: CountMethodId, options: u16, withdrawn: &[u16], ballots: &[BltBallot]) -> Result<(Numbers, Sums)> {
-    let approval = method == CountMethodId::Approval;
+    let approval = method.counts_approvals();
     let equals = if approval { Equals::Keep } else { Equals::End };
     let rankings = ballots.iter().map(|ballot| (&ballot.ranking, ballot.count));
     let profile = fitting(Profile::new(options, withdrawn, equals, Gaps::Close, rankings))?;

@@ -1,12 +1,15 @@
 //! Labels and sentences that the text and HTML reports share.
 
-use crate::count::{Amount, Majority, QuorumOf, Step, Tie, TieBreak, TiePurpose, asks_a_question};
+use crate::count::{
+    Amount, EarlierStages, Majority, Overvote, QuorumOf, Settings, SkippedRanks, Step, Tie, TieBreak, TiePurpose, Unranked,
+    asks_a_question,
+};
 use crate::election::CountMethodId;
 use crate::formats::sheet::Standing;
 use crate::tally::Decision;
 
+use super::Seed;
 use super::tabulate::{Counted, Numbers};
-use super::{Seed, settings};
 use crate::text::count;
 
 /// Returns the name of the winning threshold: "majority" for a single-seat method, otherwise "quota".
@@ -39,7 +42,7 @@ pub(super) fn heading(counted: &Counted) -> Vec<(&'static str, String)> {
         ("SHA-256", file.sha256.to_string()),
         ("method", format!("{} ({})", counted.method.title(), counted.method)),
     ];
-    rows.extend(settings::heading(counted));
+    rows.extend(settings_rows(counted));
     rows.extend([("seats", counted.seats.to_string()), (options(counted.method), standing.to_string())]);
     if !counted.withdrawn.is_empty() {
         rows.push(("withdrawn", names(counted, &counted.withdrawn)));
@@ -229,4 +232,41 @@ pub(super) fn verdict(counted: &Counted) -> Vec<String> {
 pub(super) fn quotient(votes: u64, divisor: u64) -> String {
     let thousandths = u128::from(votes) * 1_000 / u128::from(divisor.max(1));
     Amount::new(thousandths, 3).to_string()
+}
+
+/// Returns the heading's rows for the statute and the settings.
+fn settings_rows(counted: &Counted) -> Vec<(&'static str, String)> {
+    let Settings { overvote, skipped_ranks, unranked, earlier_stages, tie_order } = &counted.settings;
+    let mut rows = Vec::new();
+    if let Some(statute) = counted.statute {
+        let as_it_says = statute.method == counted.method && statute.settings().or(&counted.settings) == counted.settings;
+        let but = if as_it_says { "" } else { ", but for what is set otherwise" };
+        rows.push(("rules", format!("{}: {}{but}", statute.elections, statute.source)));
+    }
+    if let Some(overvote) = overvote {
+        rows.push((
+            "overvotes",
+            if *overvote == Overvote::Exhaust { "the ballot ends there" } else { "the next rank counts" }.into(),
+        ));
+    }
+    if let Some(skipped) = skipped_ranks {
+        rows.push((
+            "skipped ranks",
+            match skipped {
+                SkippedRanks::Any => "passed over".to_owned(),
+                SkippedRanks::AtMost(0) => "the ballot ends there".to_owned(),
+                SkippedRanks::AtMost(most) => format!("passed over; more than {most} in a row end the ballot"),
+            },
+        ));
+    }
+    if let Some(unranked) = unranked {
+        rows.push(("not ranked", if *unranked == Unranked::Last { "last" } else { "no opinion" }.into()));
+    }
+    if let Some(earlier) = earlier_stages {
+        rows.push(("earlier stages", if *earlier == EarlierStages::Decide { "decide ties" } else { "decide no tie" }.into()));
+    }
+    if !tie_order.is_empty() {
+        rows.push(("order for ties", names(counted, tie_order)));
+    }
+    rows
 }

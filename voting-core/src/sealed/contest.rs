@@ -15,7 +15,7 @@ use std::ops::RangeInclusive;
 use thiserror::Error;
 use zeroize::Zeroizing;
 
-use super::ballot::{BRANCH_BYTES, MAX_SEALED_BALLOT_BYTES};
+use super::selection::{BRANCH_BYTES, FRAME_BYTES, MAX_SEALED_BALLOT_BYTES};
 use crate::ballot::{Selection, SelectionError};
 use crate::election::{BallotForm, Contest, MAX_CONTESTS, MAX_OPTIONS, MAX_SCORE};
 
@@ -239,7 +239,7 @@ pub(crate) fn check_contests(contests: &[SealedContest]) -> Result<(), Unsealabl
     if contests.is_empty() || contests.len() > MAX_CONTESTS {
         return Err(UnsealableContest::Contests { actual: contests.len() });
     }
-    let actual = super::ballot::FRAME_BYTES + contests.iter().map(SealedContest::bytes).sum::<usize>();
+    let actual = FRAME_BYTES + contests.iter().map(SealedContest::bytes).sum::<usize>();
     if actual > MAX_SEALED_BALLOT_BYTES {
         return Err(UnsealableContest::TooLong { actual });
     }

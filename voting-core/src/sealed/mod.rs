@@ -28,6 +28,7 @@ mod params;
 mod range;
 mod refusal;
 mod seal;
+mod selection;
 mod tally;
 mod transcript;
 mod trustee;

@@ -17,7 +17,7 @@ use super::collected::{Collected, Scored};
 use super::input::Lines;
 use super::names::Names;
 use super::{BallotFile, BallotFileError, Ballots, Format, Note, Reading, Reason, preflib};
-use crate::election::{CountMethodId, MAX_SCORE};
+use crate::election::MAX_SCORE;
 use crate::formats::blt::clip;
 use crate::ranking::RankingWriter;
 use crate::text::tidied;
@@ -121,8 +121,7 @@ impl File<'_> {
         let text = uncommented(text);
         if let Some(said) = text.strip_prefix('{').and_then(|text| text.strip_suffix('}')) {
             let bare = |text: &str| tidied(text.trim().trim_matches(['"', '\''])).into_owned();
-            if let Some((key, value)) = said.split_once(':').filter(|(key, _)| bare(key) == "title") {
-                let _ = key;
+            if let Some((_, value)) = said.split_once(':').filter(|(key, _)| bare(key) == "title") {
                 self.title = bare(value);
             }
             return Ok(());
@@ -247,7 +246,7 @@ impl File<'_> {
         }
         self.names = Some(names);
         self.collected.add(times, &ranking).map_err(|error| error.at(line))?;
-        if self.reading.method == Some(CountMethodId::Score) && times > 0 {
+        if self.reading.expects_scores() && times > 0 {
             self.has_scores |= !scores.is_empty();
             scores.sort_unstable();
             let within = |(place, score): (u16, u64)| {

@@ -132,7 +132,7 @@ pub(super) fn read(text: &mut dyn BufRead, reading: &Reading) -> Result<BallotFi
         let mut ranks = ranks(order, line)?;
         if head.format == Some(Format::PreflibCat) {
             // The first category is the best. The last is equivalent to being unranked.
-            if reading.method == Some(CountMethodId::Approval) {
+            if reading.method.is_some_and(CountMethodId::counts_approvals) {
                 ranks.truncate(1);
             } else if head.categories.is_some_and(|categories| categories > 1 && categories == ranks.len()) {
                 ranks.pop();

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::election::CountMethodId;
+use crate::election::{BallotForm, CountMethodId};
 
 /// Options for reading a ballot file. The reader infers those left unset.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -26,6 +26,11 @@ pub struct Reading {
 }
 
 impl Reading {
+    /// Whether the count method needs scores.
+    pub(super) fn expects_scores(&self) -> bool {
+        self.method.is_some_and(|method| method.form() == BallotForm::Scores)
+    }
+
     /// Returns the options, except the method, as command-line values. Lists are comma-separated unless a name contains a comma.
     pub(super) fn said(&self) -> Vec<(Setting, String)> {
         let lists = [

@@ -5,9 +5,9 @@ use std::io::{self, Read, Seek, SeekFrom};
 use zip::ZipArchive;
 use zip::result::ZipError;
 
-use super::super::input::{File, Input};
-use super::super::{BallotFile, BallotFileError, Reading, Reason};
-use super::{Files, read_files};
+use super::super::input::Input;
+use super::super::{BallotFileError, Reason};
+use super::Files;
 
 /// Cast vote records compress about a hundredfold, zip bombs about a thousandfold.
 const MOST_TIMES_ITS_SIZE: u64 = 300;
@@ -23,12 +23,6 @@ pub(super) fn is(input: &mut Input<'_>) -> bool {
     let is_zip = input.begin.starts_with(b"PK");
     let Some(archive) = input.bytes().ok().filter(|_| is_zip).and_then(|file| ZipArchive::new(file).ok()) else { return false };
     !["[Content_Types].xml", "content.xml"].iter().any(|part| archive.index_for_name(part).is_some())
-}
-
-/// Reads the export in an archive.
-pub(super) fn read(input: &mut Input<'_>, reading: &Reading) -> Result<BallotFile, BallotFileError> {
-    let file: &mut dyn File = input.bytes()?;
-    read_files(&mut Archive::new(file)?, reading)
 }
 
 /// The files of an archive.

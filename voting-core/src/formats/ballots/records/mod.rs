@@ -16,20 +16,23 @@ mod contest;
 mod dominion;
 mod files;
 mod hart;
+mod members;
 mod stream;
 mod tree;
 
 use std::io::BufRead;
 
-pub use files::{Files, read_files};
+pub use files::Files;
+pub use members::read_files;
 
+use self::archive::Archive;
 use super::input::Input;
 use super::{BallotFile, BallotFileError, Format, Reading};
 
 /// Reads a file if it has cast vote records, or is an archive of files.
 pub(super) fn read(input: &mut Input<'_>, reading: &Reading) -> Result<Option<BallotFile>, BallotFileError> {
     if input.is_packed() {
-        return if archive::is(input) { archive::read(input, reading).map(Some) } else { Ok(None) };
+        return if archive::is(input) { read_files(&mut Archive::new(input.bytes()?)?, reading).map(Some) } else { Ok(None) };
     }
     let Some(format) = format_of("", &input.head()?) else { return Ok(None) };
     read_texts(input, format, reading).map(Some)

@@ -82,7 +82,7 @@ pub(super) fn candidates(
         let lines = ballots.lines();
         let file = BallotFile::new(Format::CsvCandidates, standing.names, Ballots::Rankings(ballots.ballots()), lines);
         let mut file = BallotFile { has_no_opinions, ..file };
-        let compares = matches!(reading.method, Some(CountMethodId::Schulze | CountMethodId::RankedPairs));
+        let compares = reading.method.is_some_and(CountMethodId::takes_no_opinion);
         if compares && has_gaps && !has_no_opinions {
             let text =
                 "who has no rank is taken to be last on that ballot; --unranked no-opinion leaves them out of its comparisons";

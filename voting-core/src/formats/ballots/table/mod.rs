@@ -134,7 +134,7 @@ impl Plan {
     fn format(&self, reading: &Reading) -> Format {
         match self.layout {
             Layout::Ranks(_) => Format::CsvRanks,
-            Layout::Candidates(_) if reading.method == Some(crate::election::CountMethodId::Score) => Format::CsvScores,
+            Layout::Candidates(_) if reading.expects_scores() => Format::CsvScores,
             Layout::Candidates(_) => Format::CsvCandidates,
             Layout::Grid { .. } => Format::CsvGrid,
             Layout::OneCell(_) => Format::CsvAnswers,

@@ -6,7 +6,7 @@ use super::super::collected::Collected;
 use super::super::names::Names;
 use super::words::{Answer, answer};
 use super::{Rows, Survey};
-use crate::election::{BallotForm, CountMethodId};
+use crate::election::BallotForm;
 use crate::formats::ballots::{BallotFile, BallotFileError, Ballots, Format, Reading, Setting};
 use crate::ranking::RankingWriter;
 
@@ -220,7 +220,7 @@ fn finished(format: Format, names: Names, ballots: Collected, reading: &Reading)
     if names.len() == 0 {
         return Err(BallotFileError::wrong(1, "the ballots name nobody"));
     }
-    if reading.method == Some(CountMethodId::Score) {
+    if reading.expects_scores() {
         let what = "the cells name candidates, and give no scores";
         return Err(BallotFileError::ambiguous(
             Setting::Method,

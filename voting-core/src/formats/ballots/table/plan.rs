@@ -6,7 +6,7 @@ use super::cells::{Mark, mark, whole};
 use super::head::{self, Head, Kind};
 use super::sheet::Row;
 use super::words::{Heading, answer, folded, in_brackets, is_of_all};
-use crate::election::{BallotForm, MAX_OPTIONS};
+use crate::election::MAX_OPTIONS;
 use crate::formats::ballots::{BallotFileError, Reading, Reason, Setting};
 use crate::text::tidied;
 
@@ -233,8 +233,7 @@ impl Table<'_> {
         let first = |kind| self.are(&kind).next();
         let (voter, rank, score) = (first(Heading::Voter), first(Heading::RankOfLine), first(Heading::ScoreOfLine));
         let candidate = first(Heading::CandidateOfLine)?;
-        let takes_several =
-            matches!(self.reading.method.map(crate::election::CountMethodId::form), Some(BallotForm::Scores)) || rank.is_some();
+        let takes_several = self.reading.expects_scores() || rank.is_some();
         (voter.is_some() && takes_several && (rank.is_some() || score.is_some())).then_some(Layout::Lines {
             voter,
             rank,
@@ -378,9 +377,7 @@ impl Table<'_> {
         let look = self.look(at);
         let is_known = self.kinds.get(at).is_some_and(|kind| *kind == Heading::Perhaps);
         // No rank is higher than the number of candidates, but years and ages are.
-        let is_too_high = look.numbers > 0
-            && look.least > self.kinds.len() as u64
-            && self.reading.method.is_none_or(|method| method.form() != BallotForm::Scores);
+        let is_too_high = look.numbers > 0 && look.least > self.kinds.len() as u64 && !self.reading.expects_scores();
         let name = self.name(at);
         let name = in_brackets(name).map_or(name, |(_, part)| part).to_owned();
         Column { at, name, is_doubtful: may_be_doubtful && (is_known || is_too_high) }

@@ -1,8 +1,8 @@
 //! Instant runoff: excludes the last option, one at a time, until one has more than half of the continuing votes.
 
-use super::piles::Piles;
-use super::ties::{Draw, Wanted, break_tie};
-use super::{Amount, Equals, Gaps, Lot, Outcome, Profile, RankedMethod, Round, Settings, Step, TiePurpose};
+use crate::count::piles::Piles;
+use crate::count::ties::{Draw, Wanted, break_tie};
+use crate::count::{Amount, Equals, Gaps, Lot, Outcome, Profile, RankedMethod, Round, Settings, Step, TiePurpose};
 
 /// Instant runoff: a majority of the continuing votes wins.
 #[derive(Debug, Clone, Copy)]
@@ -19,7 +19,7 @@ impl RankedMethod for InstantRunoff {
 
     /// With several seats, excludes options until that many remain and elects them. A valid contest has one seat.
     fn count_with(&self, settings: &Settings, profile: &Profile, seats: u16, lot: Lot) -> Outcome {
-        let draw = Draw::new(settings, lot);
+        let draw = Draw::with_earlier_stages(self, settings, lot);
         let mut piles = Piles::new(profile, 1);
         let (mut rounds, mut ties, mut excluded) = (Vec::<Round>::new(), Vec::new(), Vec::new());
         let mut step = Step::First;

@@ -2,8 +2,8 @@
 //!
 //! An option without a single vote is never elected. A tie at the last seat is decided by lot.
 
-use super::ties::{Draw, Highest, highest};
-use super::{Amount, Lot, Outcome, Settings, SumMethod, Sums};
+use crate::count::ties::{Draw, Highest, highest};
+use crate::count::{Amount, Lot, Outcome, Settings, SumMethod, Sums};
 
 /// The highest sums win.
 #[derive(Debug, Clone, Copy)]

@@ -3,8 +3,8 @@
 //! With n standing options, a ballot's first preference gets n − 1 points, the next n − 2, and so on. Options that share a rank
 //! share their points equally, and so do the unranked ones, so every ballot gives the same total. Half points are exact.
 
-use super::ties::{Draw, Highest, highest};
-use super::{Amount, Equals, Gaps, Lot, Outcome, Profile, RankedMethod, Settings};
+use crate::count::ties::{Draw, Highest, highest};
+use crate::count::{Amount, Equals, Gaps, Lot, Outcome, Profile, RankedMethod, Settings};
 
 /// The Borda count: the most points win.
 #[derive(Debug, Clone, Copy)]

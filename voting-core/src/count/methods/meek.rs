@@ -3,8 +3,8 @@
 //! Every elected candidate keeps a share of each vote that reaches them, and passes the rest on at once; the shares are
 //! adjusted until nobody has a surplus. Nine decimals; shares of votes are rounded up, so that no vote is given twice.
 
-use super::ties::{Draw, Wanted};
-use super::{Amount, Equals, Gaps, Lot, Outcome, Profile, RankedMethod, Round, Settings, Step, Tie, TiePurpose};
+use crate::count::ties::{Draw, Wanted};
+use crate::count::{Amount, Equals, Gaps, Lot, Outcome, Profile, RankedMethod, Round, Settings, Step, Tie, TiePurpose};
 
 /// One vote, or a whole share.
 const ONE: u128 = 1_000_000_000;

@@ -28,8 +28,7 @@ impl Contest {
     pub fn with_settings(self, settings: &Settings) -> Result<Self, SettingsError> {
         settings.check(self.method)?;
         let Settings { overvote: _, skipped_ranks: _, unranked, earlier_stages, tie_order } = settings;
-        let usual = EarlierStages::usual(self.method, !tie_order.is_empty());
-        let earlier_stages = Some(earlier_stages.unwrap_or(usual)).filter(|_| Setting::EarlierStages.fits(self.method));
+        let earlier_stages = earlier_stages.or(self.method.default_earlier_stages(!tie_order.is_empty()));
         Ok(self.listed_by(tie_order).with_rules(*unranked, earlier_stages, !tie_order.is_empty()))
     }
 

@@ -6,8 +6,8 @@
 
 use std::cmp::Ordering;
 
-use super::ties::Draw;
-use super::{Amount, Lot, Outcome, Round, Settings, Step, SumMethod, Sums, Tie, TiePurpose};
+use crate::count::ties::Draw;
+use crate::count::{Amount, Lot, Outcome, Round, Settings, Step, SumMethod, Sums, Tie, TiePurpose};
 
 /// D'Hondt's method: divisors 1, 2, 3, …
 #[derive(Debug, Clone, Copy)]

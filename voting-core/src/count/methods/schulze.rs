@@ -1,9 +1,9 @@
 //! Schulze's method: an option beats another if the strongest path of pairwise victories to it is stronger than the
 //! one back. A victory is as strong as the number who prefer the winner.
 
-use super::pairwise::{Matrix, order};
-use super::ties::Draw;
-use super::{Amount, Equals, Gaps, Lot, Outcome, Pairs, Profile, RankedMethod, Settings};
+use crate::count::pairwise::{Matrix, order};
+use crate::count::ties::Draw;
+use crate::count::{Amount, Equals, Gaps, Lot, Outcome, Pairs, Profile, RankedMethod, Settings};
 
 /// Schulze's method: the strongest paths decide.
 #[derive(Debug, Clone, Copy)]

@@ -5,9 +5,9 @@
 
 use std::cmp::Reverse;
 
-use super::pairwise::{Matrix, order};
-use super::ties::Draw;
-use super::{Amount, Equals, Gaps, Lot, Outcome, Pairs, Profile, RankedMethod, Settings, Tie, TiePurpose};
+use crate::count::pairwise::{Matrix, order};
+use crate::count::ties::Draw;
+use crate::count::{Amount, Equals, Gaps, Lot, Outcome, Pairs, Profile, RankedMethod, Settings, Tie, TiePurpose};
 
 /// Tideman's ranked pairs.
 #[derive(Debug, Clone, Copy)]

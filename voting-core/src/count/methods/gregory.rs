@@ -5,9 +5,11 @@
 //! decimals. The largest surplus goes first. When none is left, the last candidate is excluded, and those ballots are transferred
 //! at their current value. By default, the latest earlier round in which tied options differed breaks a tie, and then the lot.
 
-use super::piles::Piles;
-use super::ties::{Draw, Wanted, break_tie};
-use super::{Amount, Equals, Gaps, Lot, Outcome, Profile, RankedMethod, Round, Settings, Step, Tie, TiePurpose};
+use crate::count::piles::Piles;
+use crate::count::ties::{Draw, Wanted, break_tie};
+use crate::count::{
+    Amount, EarlierStages, Equals, Gaps, Lot, Outcome, Profile, RankedMethod, Round, Settings, Step, Tie, TiePurpose,
+};
 
 /// The rules of Scottish local government elections: whole quota, five decimals.
 #[derive(Debug, Clone, Copy)]
@@ -27,10 +29,15 @@ impl RankedMethod for ScottishStv {
         Gaps::End
     }
 
+    /// Scottish law puts earlier stages first, even before a tie order.
+    fn default_earlier_stages(&self, _has_tie_order: bool) -> EarlierStages {
+        EarlierStages::Decide
+    }
+
     fn count_with(&self, settings: &Settings, profile: &Profile, seats: u16, lot: Lot) -> Outcome {
         let votes = u128::from(profile.valid());
         let quota = (votes / (u128::from(seats) + 1) + 1) * 100_000;
-        Count::new(profile, seats, Draw::after_earlier_stages(settings, lot), 5, quota).run()
+        Count::new(profile, seats, Draw::with_earlier_stages(self, settings, lot), 5, quota).run()
     }
 }
 
@@ -46,7 +53,7 @@ impl RankedMethod for WigmStv {
     fn count_with(&self, settings: &Settings, profile: &Profile, seats: u16, lot: Lot) -> Outcome {
         let votes = u128::from(profile.valid()) * 10_000;
         let quota = votes / (u128::from(seats) + 1) + 1;
-        Count::new(profile, seats, Draw::new(settings, lot), 4, quota).run()
+        Count::new(profile, seats, Draw::with_earlier_stages(self, settings, lot), 4, quota).run()
     }
 }
 
