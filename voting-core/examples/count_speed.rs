@@ -1,6 +1,8 @@
-//! How long counts take: `cargo run --release -p voting-core --features testing --example count_speed [BALLOTS] [CANDIDATES]`.
+//! Measures each ranked method on one thread.
 //!
-//! Random rankings, nearly all of them distinct, which is the hardest there is: real ballots repeat each other. One thread.
+//! `cargo run --release -p voting-core --features testing --example count_speed [BALLOTS] [CANDIDATES]`
+//!
+//! The rankings are random and nearly all distinct. That is the worst case: real ballots repeat.
 
 #![allow(clippy::print_stdout, reason = "it prints figures")]
 

@@ -1,8 +1,9 @@
-//! How long files of ballots take to be read, and how much memory: `cargo run --release -p voting-core --features testing --example reading_speed
-//! [BALLOTS]`.
+//! Measures the time and memory needed to read ballot files, on one thread.
 //!
-//! The same ballots in every large format: rankings of some of ten candidates, many of them alike, as real ones are. Each is read by a process of its own, whose
-//! highest memory is that of reading; beside it stands what the count itself takes. One thread.
+//! `cargo run --release -p voting-core --features testing --example reading_speed [BALLOTS]`
+//!
+//! Every format holds the same partial rankings of ten candidates, with many duplicates, like real ballots. A separate process
+//! reads each file, so that its peak memory is the reader's. The cost of the count is shown for comparison.
 
 #![allow(clippy::print_stdout, reason = "it prints figures")]
 
@@ -15,12 +16,12 @@ use std::time::Instant;
 
 use voting_core::Digest;
 use voting_core::election::CountMethodId;
-use voting_core::formats::ballots::{self, Reading};
-use voting_core::report::{Counted, Rules, Source};
+use voting_core::formats::ballots::{self, ReadOptions};
+use voting_core::report::{FileCount, Rules, Source};
 use voting_core::testing::Numbers;
 
 const CANDIDATES: u16 = 10;
-/// Preferences of a ballot at most: what paper has room for.
+/// Most preferences per ballot, as on a typical paper.
 const RANKS: usize = 5;
 const FORMATS: [&str; 6] = ["ranks.csv", "candidates.csv", "lines.csv", "ballots.blt", "ballots.soi", "records.json"];
 
@@ -53,7 +54,7 @@ fn read(path: &Path) {
     let size = file.metadata().expect("a file").len();
     let before = memory();
     let started = Instant::now();
-    let reading = Reading { method: Some(CountMethodId::InstantRunoff), ..Reading::default() };
+    let reading = ReadOptions { method: Some(CountMethodId::InstantRunoff), ..ReadOptions::default() };
     let read = ballots::read(&mut file, &reading).expect("ballots");
     let (took, most) = (started.elapsed().as_secs_f64(), memory());
     let different = match &read.ballots {
@@ -62,7 +63,7 @@ fn read(path: &Path) {
     };
     let started = Instant::now();
     let source = Source { name: String::new(), digest: Digest::ZERO, file: read };
-    Counted::of(source, Rules::of(CountMethodId::InstantRunoff)).expect("a count");
+    FileCount::of(source, Rules::of(CountMethodId::InstantRunoff)).expect("a count");
     let counted = started.elapsed().as_secs_f64();
     let name = path.file_name().unwrap_or_default().to_string_lossy();
     println!(
@@ -72,7 +73,7 @@ fn read(path: &Path) {
     );
 }
 
-/// Most memory so far in kB, where the system tells.
+/// Returns the peak memory in kB, if the system reports it.
 fn memory() -> u64 {
     let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
     let line = status.lines().find_map(|line| line.strip_prefix("VmHWM:"));

@@ -91,14 +91,17 @@ pub struct Trustee {
 
 impl Trustees {
     /// The default of `min_ballots`. With two ballots, each voter would learn the other's.
-    pub const USUAL_MIN_BALLOTS: u64 = 3;
+    pub const DEFAULT_MIN_BALLOTS: u64 = 3;
+    /// The former name of [`Self::DEFAULT_MIN_BALLOTS`].
+    #[deprecated(note = "renamed to `DEFAULT_MIN_BALLOTS`")]
+    pub const USUAL_MIN_BALLOTS: u64 = Self::DEFAULT_MIN_BALLOTS;
 
     /// Creates a set of trustees. `threshold` defaults to more than half of them, `min_ballots` to
-    /// [`Trustees::USUAL_MIN_BALLOTS`].
+    /// [`Trustees::DEFAULT_MIN_BALLOTS`].
     #[must_use]
     pub fn of(trustees: Vec<Trustee>, threshold: Option<u16>, min_ballots: Option<u64>) -> Self {
         let usual = u16::try_from(trustees.len() / 2 + 1).unwrap_or(u16::MAX);
-        let min_ballots = min_ballots.unwrap_or(Self::USUAL_MIN_BALLOTS);
+        let min_ballots = min_ballots.unwrap_or(Self::DEFAULT_MIN_BALLOTS);
         Self { threshold: threshold.unwrap_or(usual), min_ballots, trustees }
     }
 
@@ -124,7 +127,7 @@ impl Trustees {
     /// Checks that the trustees can hold a ceremony, have distinct names, and that `min_ballots` is positive.
     ///
     /// # Errors
-    /// [`DefinitionError`] naming what is wrong.
+    /// [`DefinitionError`] naming the first problem.
     pub fn check(&self) -> Result<(), DefinitionError> {
         use DefinitionError as E;
         self.ceremony(Digest::ZERO, 0).check().map_err(E::Trustees)?;
@@ -204,7 +207,7 @@ impl ElectionDefinition {
     /// Checks a new definition: a ledger must accept it, and its majorities must be reachable.
     ///
     /// # Errors
-    /// [`DefinitionError`] naming the first thing wrong.
+    /// [`DefinitionError`] naming the first problem.
     pub fn check(&self) -> Result<(), DefinitionError> {
         self.check_acceptable()?;
         (0..).zip(&self.contests).try_for_each(|(index, contest)| contest.check_reachable(index))
@@ -214,7 +217,7 @@ impl ElectionDefinition {
     /// [`ElectionDefinition::check`].
     ///
     /// # Errors
-    /// [`DefinitionError`] naming the first thing wrong.
+    /// [`DefinitionError`] naming the first problem.
     pub fn check_acceptable(&self) -> Result<(), DefinitionError> {
         use DefinitionError as E;
         let text =
@@ -280,7 +283,7 @@ impl Contest {
         if self.min == 0 || self.min > self.max || usize::from(self.max) > options {
             return Err(E::Limits { contest: index, min: self.min, max: self.max, options });
         }
-        let seats = if self.method.is_of_lists() { MAX_OPTIONS } else { options };
+        let seats = if self.method.is_list_method() { MAX_OPTIONS } else { options };
         if self.seats == 0 || usize::from(self.seats) > seats {
             return Err(E::Seats { contest: index, seats: self.seats, most: seats });
         }
@@ -298,7 +301,7 @@ impl Contest {
         if self.method.fills_one_seat() && self.seats != 1 {
             return wrong("fills one seat; for several, choose a single transferable vote");
         }
-        if self.method.is_of_lists() && self.max != 1 {
+        if self.method.is_list_method() && self.max != 1 {
             return wrong("takes one mark per ballot");
         }
         match (form, self.max_score) {
@@ -310,7 +313,7 @@ impl Contest {
         if self.thresholds.demands() && !self.method.takes_thresholds() {
             return wrong("cannot demand a majority or a quorum");
         }
-        if self.thresholds.ties() == Ties::Fail && self.method.is_of_lists() {
+        if self.thresholds.ties() == Ties::Fail && self.method.is_list_method() {
             return wrong("gives out every seat: a tie for the last one needs a lot");
         }
         if self.thresholds.quorum_percent > 100 {

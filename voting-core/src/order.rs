@@ -63,7 +63,7 @@ mod tests {
     use crate::ids::Digest;
 
     fn shown(contest: &Contest, voter: u32) -> Vec<u16> {
-        contest.shown_by(Lot { seed: Digest::of_parts("voter", &[&voter.to_le_bytes()]), contest: 0 })
+        contest.display_order(Lot { seed: Digest::of_parts("voter", &[&voter.to_le_bytes()]), contest: 0 })
     }
 
     #[test]

@@ -85,11 +85,11 @@ impl Ranking {
     /// Builds a ranking from tiers, best first. An empty tier is a skipped rank; trailing ones are dropped.
     #[must_use]
     pub fn from_tiers<T: IntoIterator<Item = u16>>(tiers: impl IntoIterator<Item = T>) -> Self {
-        let mut written = RankingWriter::default();
+        let mut writer = RankingWriter::default();
         for tier in tiers {
-            written.rank(tier);
+            writer.rank(tier);
         }
-        written.ranking()
+        writer.ranking()
     }
 
     /// Builds a ranking without shared or skipped ranks.
@@ -101,18 +101,18 @@ impl Ranking {
     /// Maps each option to its new index in `places`. Options mapped to `None` are removed, and later preferences move up.
     #[must_use]
     pub fn renumbered(&self, places: &[Option<u16>]) -> Self {
-        let mut written = RankingWriter::default();
+        let mut writer = RankingWriter::default();
         for tier in self.tiers() {
             let mut left = tier.options().filter_map(|option| places.get(usize::from(option)).copied().flatten()).peekable();
             if tier.is_overvoted() {
-                written.overvote();
+                writer.overvote();
             } else if tier.0 == [REPEATED] {
-                written.repeat();
+                writer.repeat();
             } else if left.peek().is_some() || tier.is_skipped() {
-                written.rank(left);
+                writer.rank(left);
             }
         }
-        written.ranking()
+        writer.ranking()
     }
 
     /// The ranks, best first.
@@ -147,9 +147,9 @@ impl Ranking {
     /// options.
     #[must_use]
     pub fn is_well_formed(&self) -> bool {
-        let anew = Self::from_tiers(self.tiers().map(Tier::options));
+        let canonical = Self::from_tiers(self.tiers().map(Tier::options));
         let stray = |entry: &u16| *entry == SKIPPED | EQUAL || matches!(entry & !EQUAL, REPEATED | OVERVOTED);
-        self.0.first().is_none_or(|first| first & EQUAL == 0) && !self.0.iter().any(stray) && anew == *self
+        self.0.first().is_none_or(|first| first & EQUAL == 0) && !self.0.iter().any(stray) && canonical == *self
     }
 }
 
@@ -254,27 +254,27 @@ mod tests {
 
     #[test]
     fn an_overvote_names_nobody_and_is_no_gap() {
-        let mut written = RankingWriter::default();
-        written.rank([1]);
-        written.overvote();
-        written.rank([0]);
-        written.rank([]);
-        let ranking = written.ranking();
+        let mut writer = RankingWriter::default();
+        writer.rank([1]);
+        writer.overvote();
+        writer.rank([0]);
+        writer.rank([]);
+        let ranking = writer.ranking();
         assert_eq!(ranking.options().collect::<Vec<_>>(), [1, 0]);
         assert_eq!(ranking.tiers().map(Tier::is_overvoted).collect::<Vec<_>>(), [false, true, false]);
         assert!(ranking.tiers().all(|tier| !tier.is_skipped()) && !ranking.has_gaps() && !ranking.is_well_formed());
-        assert_eq!(Borrow::<[u16]>::borrow(&ranking), written.entries());
+        assert_eq!(Borrow::<[u16]>::borrow(&ranking), writer.entries());
     }
 
     #[test]
     fn a_repeated_rank_names_nobody_anew_and_is_no_gap() {
-        let mut written = RankingWriter::default();
-        written.rank([1]);
-        written.repeat();
-        written.rank([0]);
-        written.repeat();
-        written.rank([]);
-        let ranking = written.ranking();
+        let mut writer = RankingWriter::default();
+        writer.rank([1]);
+        writer.repeat();
+        writer.rank([0]);
+        writer.repeat();
+        writer.rank([]);
+        let ranking = writer.ranking();
         assert_eq!(ranking.options().collect::<Vec<_>>(), [1, 0]);
         assert_eq!(ranking.tiers().map(Tier::single).collect::<Vec<_>>(), [Some(1), None, Some(0)], "at the end it says nothing");
         assert!(!ranking.has_gaps() && !ranking.is_well_formed() && ranking.renumbered(&[Some(0), Some(1)]) == ranking);

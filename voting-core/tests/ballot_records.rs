@@ -1,5 +1,4 @@
-//! Cast vote records of voting machines: what is written in each format is read back, marks mean what the machines say of them, and files made
-//! to do harm are refused at once.
+//! Cast vote records: round trips in each format, the meaning of each machine's marks, and the limits on malicious files.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -9,7 +8,7 @@ use proptest::collection::vec;
 use proptest::prelude::*;
 use serde_json::{Value, json};
 use voting_core::election::CountMethodId;
-use voting_core::formats::ballots::{self, BallotFile, BallotFileError, Ballots, Files, Format, Reading, Reason, Setting};
+use voting_core::formats::ballots::{self, BallotFile, BallotFileError, Ballots, Files, Format, ReadOptions, Reason, Setting};
 use voting_core::ranking::Ranking;
 use voting_core::testing::workbooks::{packed, xlsx};
 
@@ -23,7 +22,7 @@ impl Folder {
         Self(files.into_iter().map(|(name, text)| (name.into(), text.into())).collect())
     }
 
-    fn read(&mut self, reading: &Reading) -> Result<BallotFile, BallotFileError> {
+    fn read(&mut self, reading: &ReadOptions) -> Result<BallotFile, BallotFileError> {
         ballots::read_files(self, reading)
     }
 }
@@ -38,20 +37,20 @@ impl Files for Folder {
     }
 }
 
-fn read_with(bytes: impl AsRef<[u8]>, reading: &Reading) -> Result<BallotFile, BallotFileError> {
+fn read_with(bytes: impl AsRef<[u8]>, reading: &ReadOptions) -> Result<BallotFile, BallotFileError> {
     ballots::read(&mut Cursor::new(bytes), reading)
 }
 
 fn read(bytes: impl AsRef<[u8]>) -> Result<BallotFile, BallotFileError> {
-    read_with(bytes, &Reading::default())
+    read_with(bytes, &ReadOptions::default())
 }
 
-fn of_contest(name: &str) -> Reading {
-    Reading { contest: Some(name.into()), ..Reading::default() }
+fn of_contest(name: &str) -> ReadOptions {
+    ReadOptions { contest: Some(name.into()), ..ReadOptions::default() }
 }
 
-/// Ballots as people write them: `Ada > Bob = Cyd > _ > Dan` with a skipped rank, `!` for an overvote.
-fn said(file: &BallotFile) -> Vec<String> {
+/// Formats ballots as `Ada > Bob = Cyd > _ > Dan`, with `_` for a skipped rank and `!` for an overvote.
+fn formatted(file: &BallotFile) -> Vec<String> {
     let Ballots::Rankings(ballots) = &file.ballots else { panic!("{file:?}") };
     let name = |place: u16| file.candidates[usize::from(place)].as_str();
     let tiers = |ranking: &Ranking| {
@@ -91,7 +90,7 @@ fn snapshot(id: &str, kind: &str, marks: &Value) -> Value {
     json!({"@id": id, "Type": kind, "CVRContest": [{"ContestId": "k1", "CVRContestSelection": marks}]})
 }
 
-/// A mark for a candidate with all that a machine says of it.
+/// A mark for a candidate, with the machine's attributes in `position`.
 fn mark(name: &str, position: Value) -> Value {
     let mut whole = json!({"HasIndication": "yes", "NumberVotes": 1});
     whole.as_object_mut().unwrap().extend(position.as_object().unwrap().clone());
@@ -102,7 +101,7 @@ fn ranked(marks: &[(&str, u16)]) -> Value {
     marks.iter().map(|(name, rank)| mark(name, json!({"Rank": rank}))).collect()
 }
 
-/// The same as XML, as the schema of the format has it.
+/// Converts a JSON report to the format's XML schema.
 fn to_xml(name: &str, value: &Value, text: &mut String) {
     match value {
         Value::Array(values) => values.iter().for_each(|value| to_xml(name, value, text)),
@@ -131,7 +130,7 @@ fn xml(report: &Value) -> String {
     text.replacen("<c:CastVoteRecordReport", &format!("<c:CastVoteRecordReport{spaces}"), 1)
 }
 
-/// An export of Dominion with a contest for [`NAMES`] and another for nobody else.
+/// A Dominion export with a contest for [`NAMES`] and a second contest.
 fn dominion(contest: &Value, sessions: &Value) -> Folder {
     let mut chair = json!({"Description": "Chair", "Id": 4, "VoteFor": 1, "NumOfRanks": 5});
     chair.as_object_mut().unwrap().extend(contest.as_object().unwrap().clone());
@@ -211,7 +210,7 @@ proptest! {
         });
         let numbered = |texts: Vec<String>| Folder::new(texts.into_iter().enumerate().map(|(at, text)| (format!("1_{at:03}.xml"), text)));
 
-        let reading = Reading { one_by_one: true, ..Reading::default() };
+        let reading = ReadOptions { one_by_one: true, ..ReadOptions::default() };
         for file in [
             read_with(cdf.to_string(), &reading),
             read_with(xml(&cdf), &reading),
@@ -226,7 +225,7 @@ proptest! {
         }
     }
 
-    /// Nothing that is cut off or changed anywhere makes a reader panic, and what is cut off is never taken for whole.
+    /// No truncated or modified file makes a reader panic, and no truncated file is accepted.
     #[test]
     fn damaged_files_are_refused(at in 0.0..1.0, byte: u8) {
         let cdf = report(&json!({}), vec![ranked(&[("Ada", 1), ("Bob", 2)])]);
@@ -249,7 +248,7 @@ fn the_contest_is_chosen_by_name_where_there_are_several() {
     day["Election"][0]["Contest"].as_array_mut().unwrap().push(other);
     // One of two is on the ballots.
     let file = read(day.to_string()).unwrap();
-    assert_eq!((file.title.as_str(), file.seats, said(&file)), ("Chair", Some(2), vec!["Bob".to_owned()]));
+    assert_eq!((file.title.as_str(), file.seats, formatted(&file)), ("Chair", Some(2), vec!["Bob".to_owned()]));
 
     let yes = json!({"ContestId": "k2", "CVRContestSelection": [{"ContestSelectionId": "s-y", "SelectionPosition": [{"HasIndication": "yes"}]}]});
     day["CVR"][0]["CVRSnapshot"][0]["CVRContest"].as_array_mut().unwrap().push(yes);
@@ -259,7 +258,7 @@ fn the_contest_is_chosen_by_name_where_there_are_several() {
         assert!(error.what.contains("`Chair`, `City Clerk`") && error.next.contains("--contest"), "{error:?}");
         for name in ["city clerk", " CITYCLERK", "k2"] {
             let file = read_with(&text, &of_contest(name)).unwrap();
-            assert_eq!((file.title.as_str(), file.seats, said(&file)), ("City Clerk", Some(1), vec!["Yes".to_owned()]));
+            assert_eq!((file.title.as_str(), file.seats, formatted(&file)), ("City Clerk", Some(1), vec!["Yes".to_owned()]));
         }
         assert!(read_with(&text, &of_contest("Mayor")).unwrap_err().what.contains("`Chair`, `City Clerk`"));
     }
@@ -275,8 +274,9 @@ fn the_current_state_of_a_ballot_counts() {
     let before_snapshots = json!({"CVRContest": [{"ContestId": "k1", "CVRContestSelection": third}]});
     let records =
         vec![record("a", states()), record("c", states()), record("", states()), record("a-round-1", rounds), before_snapshots];
-    let said_by =
-        said(&read_with(report(&json!({}), records).to_string(), &Reading { one_by_one: true, ..Reading::default() }).unwrap());
+    let said_by = formatted(
+        &read_with(report(&json!({}), records).to_string(), &ReadOptions { one_by_one: true, ..ReadOptions::default() }).unwrap(),
+    );
     assert_eq!(said_by, ["Ada", "Cyd", "Bob", "Ada", "Cyd"]);
 }
 
@@ -294,7 +294,7 @@ fn marks_mean_what_the_machine_says_of_them() {
             rank("Ada", 1, json!({"HasIndication": "unknown"})),
             rank("Bob", 2, json!({"HasIndication": "unknown", "IsAllocable": "yes"}))
         ]),
-        // Two at a rank that does not count: nobody knows who was meant.
+        // Two void marks at one rank are an overvote.
         json!([rank("Ada", 1, json!({})), rank("Bob", 2, no()), rank("Cyd", 2, no()), rank("Dan", 3, json!({}))]),
         json!([rank("Ada", 1, no()), rank("Bob", 2, json!({"NumberVotes": 0})), rank("Cyd", 3, json!({}))]),
         // Named again, once alone and once beside another.
@@ -303,8 +303,8 @@ fn marks_mean_what_the_machine_says_of_them() {
     ];
     let report = report(&json!({}), records);
     for text in [report.to_string(), xml(&report)] {
-        let file = read_with(text, &Reading { one_by_one: true, ..Reading::default() }).unwrap();
-        assert_eq!(said(&file), ["_ > Bob", "_ > Bob", "Ada > !", "_ > _ > Cyd", "Ada > _ > Bob", "Ada > !"]);
+        let file = read_with(text, &ReadOptions { one_by_one: true, ..ReadOptions::default() }).unwrap();
+        assert_eq!(formatted(&file), ["_ > Bob", "_ > Bob", "Ada > !", "_ > _ > Cyd", "Ada > _ > Bob", "Ada > !"]);
         assert!(file.notes.iter().any(|note| note.0.contains("nobody has decided") && note.0.ends_with(": 1")), "{:?}", file.notes);
     }
 }
@@ -315,15 +315,15 @@ fn where_nobody_ranks_everybody_marked_is_first() {
     let three = json!([mark("Ada", json!({})), mark("Bob", json!({})), mark("Cyd", json!({}))]);
     let text = report(&json!({"VotesAllowed": 2}), vec![two.clone(), three.clone(), json!([])]).to_string();
     let file = read(&text).unwrap();
-    assert_eq!((file.seats, said(&file)), (Some(2), vec!["Ada = Bob".into(), "!".into(), String::new()]));
+    assert_eq!((file.seats, formatted(&file)), (Some(2), vec!["Ada = Bob".into(), "!".into(), String::new()]));
     let approval = report(&json!({"VotesAllowed": 2, "VoteVariation": "approval"}), vec![three]).to_string();
-    assert_eq!(said(&read(approval).unwrap()), ["Ada = Bob = Cyd"]);
+    assert_eq!(formatted(&read(approval).unwrap()), ["Ada = Bob = Cyd"]);
 }
 
 #[test]
 fn a_column_is_a_rank_where_the_contest_has_ranks() {
     let marks = vec![json!([mark("Ada", json!({"Position": 2})), mark("Bob", json!({"Position": 1}))])];
-    let read_as = |kind: &str| said(&read(report(&json!({"VoteVariation": kind}), marks.clone()).to_string()).unwrap());
+    let read_as = |kind: &str| formatted(&read(report(&json!({"VoteVariation": kind}), marks.clone()).to_string()).unwrap());
     assert_eq!((read_as("rcv"), read_as("n-of-m")), (vec!["Bob > Ada".to_owned()], vec!["Ada = Bob".to_owned()]));
 }
 
@@ -338,7 +338,7 @@ fn several_votes_for_one_candidate_are_scores() {
     assert_eq!(scores(read(range).unwrap()), [(1, vec![(1, 9)])]);
     let silent = report(&json!({}), marks).to_string();
     assert_eq!(read(&silent).unwrap_err().reason, Reason::Ambiguous(Setting::Method));
-    let by_score = Reading { method: Some(CountMethodId::Score), ..Reading::default() };
+    let by_score = ReadOptions { method: Some(CountMethodId::Score), ..ReadOptions::default() };
     assert_eq!(scores(read_with(&silent, &by_score).unwrap()), [(1, vec![(1, 9)])]);
 }
 
@@ -350,11 +350,11 @@ fn people_who_are_written_in_are_candidates_by_name() {
         let file = read(&text).unwrap();
         // The file's own list comes first.
         assert_eq!(file.candidates, ["Ada", "Bob", "Cyd", "Dan", "Write-in", "Zoë"]);
-        assert_eq!(said(&file), ["Zoë", "Bob", "Write-in", "Dan"]);
-        let only = Reading { candidates: vec!["Dan".into(), "Bob".into()], ..Reading::default() };
+        assert_eq!(formatted(&file), ["Zoë", "Bob", "Write-in", "Dan"]);
+        let only = ReadOptions { candidates: vec!["Dan".into(), "Bob".into()], ..ReadOptions::default() };
         let file = read_with(&text, &only).unwrap();
         assert_eq!(
-            (said(&file), file.candidates),
+            (formatted(&file), file.candidates),
             (vec![String::new(), String::new(), "Bob".into(), "Dan".into()], vec!["Dan".into(), "Bob".into()])
         );
     }
@@ -363,9 +363,9 @@ fn people_who_are_written_in_are_candidates_by_name() {
 #[test]
 fn who_does_not_stand_is_struck_out_without_a_gap() {
     let text = report(&json!({}), vec![ranked(&[("Ada", 1), ("Bob", 2), ("Cyd", 2), ("Dan", 3)])]).to_string();
-    let reading = Reading { candidates: vec!["Bob".into(), "Dan".into()], ..Reading::default() };
+    let reading = ReadOptions { candidates: vec!["Bob".into(), "Dan".into()], ..ReadOptions::default() };
     let file = read_with(text, &reading).unwrap();
-    assert_eq!(said(&file), ["Bob > Dan"]);
+    assert_eq!(formatted(&file), ["Bob > Dan"]);
     assert!(file.notes.iter().any(|note| note.0.contains("`Ada`")), "{:?}", file.notes);
 }
 
@@ -380,12 +380,12 @@ fn names_stand_anywhere_and_may_be_those_of_parties_tickets_and_namesakes() {
     contest[3]["CandidateIds"] = json!(["c-Cyd"]);
     for text in [day.to_string(), xml(&day)] {
         let file = read(text).unwrap();
-        assert_eq!(said(&file), ["Tea & Cake <3", "Cyd", "Ada / Bob", "Cyd (2)"]);
+        assert_eq!(formatted(&file), ["Tea & Cake <3", "Cyd", "Ada / Bob", "Cyd (2)"]);
     }
     let in_one =
         xml(&day).replace("<c:CandidateIds>c-Ada</c:CandidateIds>\n<c:CandidateIds>c-Bob<", "<c:CandidateIds>c-Ada c-Bob<");
     assert_eq!(
-        said(&read(in_one.replace("Cyd</c:Name>", "<![CDATA[C & ]]>&#233;</c:Name>")).unwrap())[1..3],
+        formatted(&read(in_one.replace("Cyd</c:Name>", "<![CDATA[C & ]]>&#233;</c:Name>")).unwrap())[1..3],
         ["C & é", "Ada / Bob"]
     );
 }
@@ -396,14 +396,14 @@ fn encodings_make_no_difference() {
     let wide: Vec<u8> = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
     let western: Vec<u8> = text.chars().map(|c| u8::try_from(c).unwrap()).collect();
     for bytes in [wide, western] {
-        assert_eq!(said(&read(&bytes).unwrap()), ["Zoë"]);
-        assert_eq!(said(&Folder::new([("report.json", bytes)]).read(&Reading::default()).unwrap()), ["Zoë"]);
+        assert_eq!(formatted(&read(&bytes).unwrap()), ["Zoë"]);
+        assert_eq!(formatted(&Folder::new([("report.json", bytes)]).read(&ReadOptions::default()).unwrap()), ["Zoë"]);
     }
     let markup = xml(&report(&json!({}), vec![ranked(&[("Ada", 1)])])).replace("Ada</c:Name>", "Zoë</c:Name>");
     let wide: Vec<u8> = markup.replace("UTF-8", "UTF-16").encode_utf16().flat_map(u16::to_le_bytes).collect();
     let western: Vec<u8> = markup.replace("UTF-8", "windows-1252").chars().map(|c| u8::try_from(c).unwrap()).collect();
     for bytes in [wide, western] {
-        assert_eq!(said(&read(&bytes).unwrap()), ["Zoë"]);
+        assert_eq!(formatted(&read(&bytes).unwrap()), ["Zoë"]);
     }
 }
 
@@ -421,12 +421,12 @@ fn dominion_counts_the_latest_state_and_clear_marks() {
     let mut undone = session(&[(11, 1)]);
     undone["Original"]["IsCurrent"] = json!(false);
     let sessions = json!([modified, without_cards, unclear, invalid, undone, session(&[(20, 1), (11, 2)])]);
-    let file = dominion(&json!({}), &sessions).read(&Reading::default()).unwrap();
-    assert_eq!(said(&file), ["Bob", "Cyd", "_ > Dan", "Write-in > Ada"]);
+    let file = dominion(&json!({}), &sessions).read(&ReadOptions::default()).unwrap();
+    assert_eq!(formatted(&file), ["Bob", "Cyd", "_ > Dan", "Write-in > Ada"]);
     assert_eq!((file.format, file.title.as_str(), file.seats, file.lines), (Format::DominionExport, "Chair", Some(1), 4));
     assert_eq!(file.notes.len(), 2, "{:?}", file.notes);
     // A line for write-ins that nobody filled in is no candidate.
-    assert_eq!(dominion(&json!({}), &json!([session(&[(11, 1)])])).read(&Reading::default()).unwrap().candidates, NAMES);
+    assert_eq!(dominion(&json!({}), &json!([session(&[(11, 1)])])).read(&ReadOptions::default()).unwrap().candidates, NAMES);
 }
 
 #[test]
@@ -439,15 +439,16 @@ fn dominion_says_which_marks_are_votes_where_nobody_ranks() {
         session
     };
     let sessions = json!([with(&[(11, true), (12, true)]), with(&[(11, false), (12, false), (13, false)]), with(&[(11, false)])]);
-    let file = dominion(&json!({"NumOfRanks": 0, "VoteFor": 2}), &sessions).read(&Reading::default()).unwrap();
-    assert_eq!((file.seats, said(&file)), (Some(2), vec!["Ada = Bob".into(), "!".into(), String::new()]));
+    let file = dominion(&json!({"NumOfRanks": 0, "VoteFor": 2}), &sessions).read(&ReadOptions::default()).unwrap();
+    assert_eq!((file.seats, formatted(&file)), (Some(2), vec!["Ada = Bob".into(), "!".into(), String::new()]));
 }
 
 #[test]
 fn dominions_ballots_alone_are_refused_with_what_is_missing() {
     let folder = dominion(&json!({}), &json!([session(&[(11, 1)])]));
     let ballots = folder.0["export/CvrExport_1.json"].clone();
-    for error in [read(&ballots).unwrap_err(), Folder::new([("CvrExport_1.json", ballots)]).read(&Reading::default()).unwrap_err()]
+    for error in
+        [read(&ballots).unwrap_err(), Folder::new([("CvrExport_1.json", ballots)]).read(&ReadOptions::default()).unwrap_err()]
     {
         assert_eq!(error.format, Some(Format::DominionExport));
         assert!(error.what.contains("ContestManifest.json") && error.next.contains("folder"), "{error:?}");
@@ -471,23 +472,26 @@ fn hart_has_write_ins_and_overvotes() {
         // Another sheet, without the contest.
         ("f.xml", hart(&[])),
     ]);
-    let file = folder.read(&Reading::default()).unwrap();
-    assert_eq!((said(&file), file.format), (["Zoë", "Write-in", "", "!", "Ada"].map(str::to_owned).to_vec(), Format::HartVerity));
-    assert_eq!(said(&read(hart(&[("Chair", &[("Ada", "0100")])])).unwrap()), ["_ > Ada"]);
+    let file = folder.read(&ReadOptions::default()).unwrap();
+    assert_eq!(
+        (formatted(&file), file.format),
+        (["Zoë", "Write-in", "", "!", "Ada"].map(str::to_owned).to_vec(), Format::HartVerity)
+    );
+    assert_eq!(formatted(&read(hart(&[("Chair", &[("Ada", "0100")])])).unwrap()), ["_ > Ada"]);
     assert!(read(hart(&[("Chair", &[("Ada", "2")])])).is_err());
 }
 
 #[test]
 fn several_files_are_one_election() {
     let one = |name: &str| report(&json!({}), vec![ranked(&[(name, 1)])]);
-    // Ids are those of a file.
+    // Ids are local to each file.
     let other = xml(&one("Bob")).replace("k1", "k7").replace("s-", "t-").replace("c-", "d-");
     let mut folder = Folder::new([("a.json", one("Ada").to_string()), ("b/c.XML", other), ("notes.txt", "Ada won".into())]);
-    assert_eq!(said(&folder.read(&Reading::default()).unwrap()), ["Ada", "Bob"]);
+    assert_eq!(formatted(&folder.read(&ReadOptions::default()).unwrap()), ["Ada", "Bob"]);
     folder.0.insert("d.json".into(), b"{\"CVR\": [\n{\"CVRSnapshot\": [}]}".to_vec());
-    let error = folder.read(&Reading::default()).unwrap_err();
+    let error = folder.read(&ReadOptions::default()).unwrap_err();
     assert!(error.what.starts_with("d.json, line 2: "), "{error:?}");
-    assert_eq!(Folder::new([("notes.txt", "Ada won")]).read(&Reading::default()).unwrap_err().reason, Reason::Unknown);
+    assert_eq!(Folder::new([("notes.txt", "Ada won")]).read(&ReadOptions::default()).unwrap_err().reason, Reason::Unknown);
 }
 
 #[test]
@@ -496,13 +500,13 @@ fn archives_are_read_like_folders() {
     let folder = dominion(&json!({}), &json!([session(&[(12, 1)])]));
     let files: Vec<_> = folder.0.iter().map(|(name, bytes)| (name.as_str(), text(bytes))).collect();
     let hidden = [("__MACOSX/export/._CvrExport_1.json", "no JSON".to_owned())];
-    assert_eq!(said(&read(packed(&[files.as_slice(), &hidden].concat())).unwrap()), ["Bob"]);
+    assert_eq!(formatted(&read(packed(&[files.as_slice(), &hidden].concat())).unwrap()), ["Bob"]);
 
     // Hart's drives have archives of ballots in a folder.
     let inner = packed(&[("1_a.xml", hart(&[("Chair", &[("Ada", "1")])])), ("1_b.xml", hart(&[("Chair", &[("Bob", "1")])]))]);
-    assert_eq!(said(&Folder::new([("drive/CVRArchive_2.zip", inner)]).read(&Reading::default()).unwrap()), ["Ada", "Bob"]);
+    assert_eq!(formatted(&Folder::new([("drive/CVRArchive_2.zip", inner)]).read(&ReadOptions::default()).unwrap()), ["Ada", "Bob"]);
 
-    // A workbook is packed as well, and is none.
+    // A workbook is also a zip file, but not an export.
     let error = read(xlsx(&[&[&["Ada".into()]]])).unwrap_err();
     assert!(!error.what.contains("cast vote records"), "{error:?}");
 }
@@ -526,7 +530,7 @@ fn files_made_to_do_harm_are_refused() {
         let error = read(&text).unwrap_err();
         assert_eq!((error.reason, error.format), (reason, Some(Format::CommonData)), "{error:?}");
     }
-    // Blanks: a thousandth is left of them when they are packed.
+    // Spaces compress a thousandfold.
     let bomb = packed(&[("a.json", format!("{{\"CVRSnapshot\": {}", " ".repeat(80 << 20)))]);
     assert_eq!(read(bomb).unwrap_err().reason, Reason::TooLarge);
 }
@@ -546,5 +550,5 @@ impl Files for Endless {
 
 #[test]
 fn a_record_without_an_end_is_refused() {
-    assert_eq!(ballots::read_files(&mut Endless, &Reading::default()).unwrap_err().reason, Reason::TooLarge);
+    assert_eq!(ballots::read_files(&mut Endless, &ReadOptions::default()).unwrap_err().reason, Reason::TooLarge);
 }

@@ -1,4 +1,4 @@
-//! Tables of ballots as people and programs keep them: each kind gives the right winner, or a question.
+//! Ballot tables in common layouts: each gives the right winner or is refused as ambiguous.
 
 use std::io::Cursor;
 
@@ -7,36 +7,36 @@ use proptest::prelude::*;
 use proptest::sample::select;
 use voting_core::Digest;
 use voting_core::election::CountMethodId;
-use voting_core::formats::ballots::{self, BallotFile, BallotFileError, Ballots, Format, Reading, Reason, Setting};
-use voting_core::report::{CountError, Counted, Rules, Source};
+use voting_core::formats::ballots::{self, BallotFile, BallotFileError, Ballots, Format, ReadOptions, Reason, Setting};
+use voting_core::report::{CountError, FileCount, Rules, Source};
 use voting_core::testing::workbooks::{Value, ods, xlsx};
 
 use CountMethodId::{Approval, Dhondt, InstantRunoff, Plurality, Schulze, Score};
 
-fn read(bytes: impl AsRef<[u8]>, reading: &Reading) -> Result<BallotFile, BallotFileError> {
+fn read(bytes: impl AsRef<[u8]>, reading: &ReadOptions) -> Result<BallotFile, BallotFileError> {
     ballots::read(&mut Cursor::new(bytes.as_ref()), reading)
 }
 
-fn by(method: CountMethodId) -> Reading {
-    Reading { method: Some(method), ..Reading::default() }
+fn by(method: CountMethodId) -> ReadOptions {
+    ReadOptions { method: Some(method), ..ReadOptions::default() }
 }
 
 fn names(names: &[&str]) -> Vec<String> {
     names.iter().map(|name| (*name).to_owned()).collect()
 }
 
-fn counted(file: BallotFile, method: CountMethodId) -> Result<Counted, CountError> {
-    Counted::of(Source { name: "ballots".to_owned(), digest: Digest::ZERO, file }, Rules::of(method))
+fn counted(file: BallotFile, method: CountMethodId) -> Result<FileCount, CountError> {
+    FileCount::of(Source { name: "ballots".to_owned(), digest: Digest::ZERO, file }, Rules::of(method))
 }
 
-/// Who is elected, as the file is.
+/// Returns the winners, reading the file without options.
 #[track_caller]
 fn elected(text: &str, method: CountMethodId) -> Vec<String> {
     elected_by(text, &by(method))
 }
 
 #[track_caller]
-fn elected_by(text: &str, reading: &Reading) -> Vec<String> {
+fn elected_by(text: &str, reading: &ReadOptions) -> Vec<String> {
     let file = read(text, reading).unwrap();
     counted(file, reading.method.unwrap()).unwrap().elected().into_iter().map(str::to_owned).collect()
 }
@@ -46,7 +46,7 @@ fn notes(file: &BallotFile) -> String {
 }
 
 #[track_caller]
-fn refused(text: &str, reading: &Reading) -> BallotFileError {
+fn refused(text: &str, reading: &ReadOptions) -> BallotFileError {
     read(text, reading).unwrap_err()
 }
 
@@ -69,9 +69,9 @@ fn where_a_column_may_be_a_candidate_and_it_matters_somebody_has_to_say() {
     assert_eq!(file.doubts.len(), 1);
     let error = counted(file, Score).unwrap_err();
     assert!(error.what.contains("`ward`") && error.what.contains("Ada") && error.next.contains("--candidate-columns"), "{error:?}");
-    let said = Reading { candidate_columns: names(&["Ada", "Bob"]), ..by(Score) };
+    let said = ReadOptions { candidate_columns: names(&["Ada", "Bob"]), ..by(Score) };
     assert_eq!(elected_by(text, &said), ["Ada"]);
-    let said = Reading { candidates: names(&["ward", "Ada", "Bob"]), ..by(Score) };
+    let said = ReadOptions { candidates: names(&["ward", "Ada", "Bob"]), ..by(Score) };
     assert_eq!(elected_by(text, &said), ["ward"]);
     let harmless = read("ward,Ada,Bob\n1,5,3\n1,2,4\n2,5,4\n", &by(Score)).unwrap();
     let counted = counted(harmless, Score).unwrap();
@@ -89,7 +89,7 @@ fn columns_say_how_many_ballots_are_alike() {
     let two = refused("Ada,Bob,votes,count\n1,2,9,1\n", &by(InstantRunoff));
     assert_eq!(two.reason, Reason::Ambiguous(Setting::WeightColumn));
     assert!(refused("rank1,votes\nAda,1.000\n", &by(Plurality)).to_string().contains("line 2: field 2: `1.000`"));
-    let said = Reading { weight_column: Some("COUNT".to_owned()), ..by(InstantRunoff) };
+    let said = ReadOptions { weight_column: Some("COUNT".to_owned()), ..by(InstantRunoff) };
     assert_eq!(elected_by("Ada,Bob,votes,count\n1,2,9,1\n2,1,1,4\n", &said), ["Bob"]);
 }
 
@@ -109,7 +109,7 @@ fn answers_are_no_people() {
         let text = format!("rank1,rank2,count\n{answer},,9\nAda,Bob,3\nBob,,2\n");
         assert_eq!(elected(&text, Schulze), ["Ada"], "{answer}");
     }
-    let listed = Reading { candidates: names(&["Yes", "No", "Abstain"]), ..by(Plurality) };
+    let listed = ReadOptions { candidates: names(&["Yes", "No", "Abstain"]), ..by(Plurality) };
     assert_eq!(elected_by("rank1,count\nAbstain,9\nYes,3\nNo,2\n", &listed), ["Abstain"], "unless somebody says so");
     let civs = read("Ada,Bob,Cyd\n1,2,3\nNo opinion,1,2\n", &by(Schulze)).unwrap();
     assert!(civs.has_no_opinions);
@@ -150,7 +150,7 @@ fn a_name_counts_for_one_candidate_however_it_is_written() {
     assert_eq!(elected("rank1\nAda\nBob\nBob\n\u{feff}Ada\nAda\n", Plurality), ["Ada"]);
     let typo = "rank1,count\nAda Lark,3\nada lark,1\nAda Larc,1\nBob Moor,4\n";
     assert!(notes(&read(typo, &by(Plurality)).unwrap()).contains("nearly the same name"));
-    let listed = Reading { candidates: names(&["Ada Lark", "Bob Moor"]), ..by(Plurality) };
+    let listed = ReadOptions { candidates: names(&["Ada Lark", "Bob Moor"]), ..by(Plurality) };
     assert_eq!(elected_by(typo, &listed), ["Ada Lark"]);
     assert!(notes(&read(typo, &listed).unwrap()).contains("line 4: `Ada Larc`"));
 }
@@ -196,7 +196,7 @@ fn exports_of_voting_machines_are_read_as_they_are() {
         "Cast Vote Record,Mayor Choice 1 (45),Mayor Choice 2 (50),Clerk Choice 1 (55)\n1,Ada,Bob,Eve\n2,Ada,,Fay\n3,Bob,,Eve\n";
     let error = refused(several, &by(InstantRunoff));
     assert!(error.reason == Reason::Ambiguous(Setting::Contest) && error.next.contains("`mayor`, `clerk`"), "{error:?}");
-    assert_eq!(elected_by(several, &Reading { contest: Some("Clerk".to_owned()), ..by(InstantRunoff) }), ["Eve"]);
+    assert_eq!(elected_by(several, &ReadOptions { contest: Some("Clerk".to_owned()), ..by(InstantRunoff) }), ["Eve"]);
     let precincts = "Precinct,1ST CHOICE MAYOR,2ND CHOICE MAYOR,COUNT\nP-01,Ada,undervote,4\nP-02,Bob,Ada,3\nP-02,overvote,Bob,2\n";
     assert_eq!(elected(precincts, InstantRunoff), ["Ada"]);
 }
@@ -234,11 +234,11 @@ fn what_a_file_does_not_say_can_be_said() {
     let twice = "Vote,Vote,Seat\nAda,Bob,x\nBob,Ada,y\nAda,,z\n";
     let next = refused(twice, &by(InstantRunoff)).next;
     assert!(next.contains("--rank-columns '1,2'"), "columns of one name have their numbers: {next}");
-    assert_eq!(elected_by(twice, &Reading { rank_columns: names(&["1", "2"]), ..by(InstantRunoff) }), ["Ada"]);
+    assert_eq!(elected_by(twice, &ReadOptions { rank_columns: names(&["1", "2"]), ..by(InstantRunoff) }), ["Ada"]);
     for columns in [["Favourite", "Runner-up"], ["favourite", "runner up"], ["1", "2"]] {
-        assert_eq!(elected_by(text, &Reading { rank_columns: names(&columns), ..by(InstantRunoff) }), ["Ada"]);
+        assert_eq!(elected_by(text, &ReadOptions { rank_columns: names(&columns), ..by(InstantRunoff) }), ["Ada"]);
     }
-    let unknown = refused(text, &Reading { rank_columns: names(&["First"]), ..by(InstantRunoff) });
+    let unknown = refused(text, &ReadOptions { rank_columns: names(&["First"]), ..by(InstantRunoff) });
     assert!(unknown.what.contains("`First`") && unknown.next.contains("`Favourite`"), "{unknown:?}");
     let either = refused("Choice 1,Choice 2\n2,1\n1,2\n", &by(InstantRunoff));
     assert!(either.next.contains("--candidate-columns") && either.next.contains("--rank-columns"), "{either:?}");
@@ -257,17 +257,17 @@ fn workbooks_are_tables_too() {
         &[Value::Text("Bob"), Value::Text("Ada")],
         &[Value::Text("Ada")],
     ];
-    let notes_sheet: [&[Value<'_>]; 1] = [&[Value::Text("Counted on Monday")]];
+    let notes_sheet: [&[Value<'_>]; 1] = [&[Value::Text("FileCount on Monday")]];
     for bytes in [xlsx(&[&rows]), ods(&rows), xlsx(&[&notes_sheet, &rows])] {
         let file = read(&bytes, &by(InstantRunoff)).unwrap();
-        assert_eq!((file.taken_for().as_str(), file.lines), ("workbook, a column per rank", 3));
+        assert_eq!((file.describe_format().as_str(), file.lines), ("workbook, a column per rank", 3));
         assert_eq!(counted(file, InstantRunoff).unwrap().elected(), ["Ada"]);
     }
     let two = xlsx(&[&rows, &rows]);
     let error = read(&two, &by(InstantRunoff)).unwrap_err();
     assert!(error.reason == Reason::Ambiguous(Setting::Sheet) && error.next.contains("`Sheet1`, `Sheet2`"), "{error:?}");
-    assert!(read(&two, &Reading { sheet: Some("sheet2".to_owned()), ..by(InstantRunoff) }).is_ok());
-    assert!(read(&two, &Reading { sheet: Some("3".to_owned()), ..by(InstantRunoff) }).is_err());
+    assert!(read(&two, &ReadOptions { sheet: Some("sheet2".to_owned()), ..by(InstantRunoff) }).is_ok());
+    assert!(read(&two, &ReadOptions { sheet: Some("3".to_owned()), ..by(InstantRunoff) }).is_err());
 }
 
 const NAMES: [&str; 5] = ["Ada Lark", "Moor, Bob", "Zoë", "Dan \"Dee\"", "Eve & Co"];
@@ -278,7 +278,7 @@ fn rankings() -> impl Strategy<Value = Vec<Vec<usize>>> {
         .prop_map(|ballots| ballots.into_iter().map(|(order, length)| order.into_iter().take(length).collect()).collect())
 }
 
-/// How a spreadsheet saves a table.
+/// Writes a table in a CSV dialect.
 fn saved(rows: &[Vec<String>], separator: char, ending: &str, mark: &str, every: bool) -> String {
     let cell = |cell: &String| {
         let needs = every || cell.contains([separator, '"', '\n']);
@@ -302,7 +302,7 @@ fn said(file: &BallotFile) -> Vec<(u64, Vec<Vec<String>>)> {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(200))]
 
-    /// However it is saved, and with a column per rank or per candidate, a table says the same.
+    /// Every dialect, with a column per rank or per candidate, gives the same ballots.
     #[test]
     fn what_is_saved_is_read(
         ballots in rankings(),

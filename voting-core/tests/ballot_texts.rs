@@ -1,37 +1,36 @@
-//! Ballots that are written as text: BLT, PrefLib, ABIF, the Condorcet Election Format, and rankings in mails. What is written is read,
-//! however people and programs vary it.
+//! Text formats and their variants: BLT, PrefLib, ABIF, the Condorcet Election Format and informal rankings.
 use std::io::Cursor;
 
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
 use voting_core::election::CountMethodId;
-use voting_core::formats::ballots::{self, BallotFile, BallotFileError, Ballots, Format, Reading, Reason, Setting};
+use voting_core::formats::ballots::{self, BallotFile, BallotFileError, Ballots, Format, ReadOptions, Reason, Setting};
 use voting_core::formats::blt::BltBallot;
 use voting_core::ranking::{Ranking, Tier};
 
 const NAMES: [&str; 4] = ["Ada Lark", "Bob Moor", "Cyd Reed", "Dan O'Neil"];
 
-fn read_as(text: &str, reading: &Reading) -> Result<BallotFile, BallotFileError> {
+fn read_as(text: &str, reading: &ReadOptions) -> Result<BallotFile, BallotFileError> {
     ballots::read(&mut Cursor::new(text.as_bytes()), reading)
 }
 
 fn read(text: &str) -> BallotFile {
-    read_as(text, &Reading::default()).unwrap_or_else(|error| panic!("{error}\n{text}"))
+    read_as(text, &ReadOptions::default()).unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
 fn refused(text: &str) -> BallotFileError {
-    read_as(text, &Reading::default()).expect_err(text)
+    read_as(text, &ReadOptions::default()).expect_err(text)
 }
 
-/// A ranking in the words of a mail: `Ada > Bob = Cyd`. Skipped ranks are left out.
+/// Formats a ranking as `Ada > Bob = Cyd`, without skipped ranks.
 fn words(names: &[String], ranking: &Ranking, more: &str, equal: &str) -> String {
     let tier = |tier: Tier<'_>| tier.options().map(|option| names[usize::from(option)].clone()).collect::<Vec<_>>().join(equal);
     ranking.tiers().filter(|tier| !tier.is_skipped()).map(tier).collect::<Vec<_>>().join(more)
 }
 
 /// Every ballot as `4: Ada > Bob`, sorted.
-fn said(file: &BallotFile) -> Vec<String> {
+fn formatted(file: &BallotFile) -> Vec<String> {
     let Ballots::Rankings(ballots) = &file.ballots else { panic!("{file:?}") };
     let mut said: Vec<String> = ballots
         .iter()
@@ -51,27 +50,27 @@ fn blt_of_councils_and_of_other_programs() {
         "3 2\n5 1 2 0\n4 2 0\n3 3 1 0\n0\n\"Ada Lark\" \"Green List\"\n\"Bob Moor\" \"Blue List\"\n\"Cyd Reed\" \"\"\n\"Invented ward\"\n",
     );
     assert_eq!((ward.format, ward.title.as_str(), ward.seats, ward.lines), (Format::Blt, "Invented ward", Some(2), 3));
-    assert_eq!(said(&ward), ["3: Cyd Reed > Ada Lark", "4: Bob Moor", "5: Ada Lark > Bob Moor"]);
+    assert_eq!(formatted(&ward), ["3: Cyd Reed > Ada Lark", "4: Bob Moor", "5: Ada Lark > Bob Moor"]);
     let droop =
         read("3 1\n[nick a b c]\n[withdrawn c]\n[tie b c a]\n4 a b 0\n3 b 0\n2 c b 0\n0\n\"Ada\"\n\"Bob\"\n\"Cyd\"\n\"Poll\"\n");
     assert_eq!((droop.withdrawn.as_slice(), droop.tie_order.as_slice()), (&[2][..], &[1, 2, 0][..]));
-    assert_eq!(said(&droop), ["2: Cyd > Bob", "3: Bob", "4: Ada > Bob"]);
+    assert_eq!(formatted(&droop), ["2: Cyd > Bob", "3: Bob", "4: Ada > Bob"]);
     let free = read("3 1 4 1 2 0 3 2 0 2 3 2 0 0 \"Ada\" \"Bob\" \"Cyd\" \"Invented poll\"");
     assert_eq!(
-        (said(&free), free.title.as_str()),
+        (formatted(&free), free.title.as_str()),
         (vec!["2: Cyd > Bob".into(), "3: Bob".into(), "4: Ada > Bob".into()], "Invented poll")
     );
     // A spreadsheet takes both quotes for one text.
     let saved = read("2 1,\n5 1 2 0,\n0,\n\"Ada Lark \"\"Green List\"\"\",\n\"Bob Moor \"\"Blue, and more\"\"\",\nWard 1,\n");
-    assert_eq!((said(&saved), saved.title.as_str()), (vec!["5: Ada Lark > Bob Moor".into()], "Ward 1"));
+    assert_eq!((formatted(&saved), saved.title.as_str()), (vec!["5: Ada Lark > Bob Moor".into()], "Ward 1"));
 }
 
 #[test]
 fn ballots_that_say_the_same_are_one_unless_somebody_wants_them_apart() {
     let text = "2 1\n1 1 0\n1 2 0\n1 1 0\n0\nAda\nBob\n";
-    assert_eq!((said(&read(text)), read(text).lines), (vec!["1: Bob".into(), "2: Ada".into()], 3));
-    let apart = read_as(text, &Reading { one_by_one: true, ..Reading::default() }).unwrap();
-    assert_eq!(said(&apart), ["1: Ada", "1: Ada", "1: Bob"]);
+    assert_eq!((formatted(&read(text)), read(text).lines), (vec!["1: Bob".into(), "2: Ada".into()], 3));
+    let apart = read_as(text, &ReadOptions { one_by_one: true, ..ReadOptions::default() }).unwrap();
+    assert_eq!(formatted(&apart), ["1: Ada", "1: Ada", "1: Bob"]);
 }
 
 #[test]
@@ -79,16 +78,16 @@ fn who_stands_decides_what_is_a_party() {
     let text = "2 1\n5 1 2 0\n0\n\"Ada\"\n\"Green\"\n\"Bob\"\n\"Blue\"\n\"Ward\"\n";
     let error = refused(text);
     assert_eq!((error.reason, error.line), (Reason::Ambiguous(Setting::Candidates), Some(5)));
-    let reading = Reading { candidates: vec!["Bob".into(), "Ada".into()], ..Reading::default() };
-    assert_eq!(said(&read_as(text, &reading).unwrap()), ["5: Ada > Bob"]);
+    let reading = ReadOptions { candidates: vec!["Bob".into(), "Ada".into()], ..ReadOptions::default() };
+    assert_eq!(formatted(&read_as(text, &reading).unwrap()), ["5: Ada > Bob"]);
 }
 
 #[test]
 fn others_than_those_who_stand_are_reported_and_not_counted() {
-    let reading = Reading { candidates: vec!["Cyd Reed".into(), "Ada Lark".into()], ..Reading::default() };
+    let reading = ReadOptions { candidates: vec!["Cyd Reed".into(), "Ada Lark".into()], ..ReadOptions::default() };
     let file = read_as("3 1\n-3\n5 1 2 3 0\n0\nada lark\nBob Moor\nCyd Reed\n", &reading).unwrap();
     assert_eq!((file.candidates.join(", ").as_str(), file.withdrawn.as_slice()), ("Cyd Reed, Ada Lark, Bob Moor", &[0, 2][..]));
-    assert_eq!(said(&file), ["5: Ada Lark > Bob Moor > Cyd Reed"]);
+    assert_eq!(formatted(&file), ["5: Ada Lark > Bob Moor > Cyd Reed"]);
     assert!(notes(&file).contains("`Bob Moor` is not on the list"), "{}", notes(&file));
 }
 
@@ -99,22 +98,22 @@ fn preflib_of_today_and_of_old() {
     let names = "# ALTERNATIVE NAME 1: Ada\n# ALTERNATIVE NAME 2: Bob\n# ALTERNATIVE NAME 3: Cyd, the third\n";
     let file = read(&format!("{head}{names}4: 1,2\n3: 2\n2: 3, 2\n"));
     assert_eq!((file.format, file.title.as_str(), notes(&file).as_str()), (Format::PreflibSoi, "Invented poll", ""));
-    assert_eq!(said(&file), ["2: Cyd, the third > Bob", "3: Bob", "4: Ada > Bob"]);
+    assert_eq!(formatted(&file), ["2: Cyd, the third > Bob", "3: Bob", "4: Ada > Bob"]);
     let old = read("3\n1,Ada\n2,Bob\n3,Cyd, the third\n10,10,3\n4,1,2\n3,{2,3},1\n2,3,{1,2}\n");
-    assert_eq!((old.format, said(&old)[1].as_str()), (Format::PreflibToi, "3: Bob = Cyd, the third > Ada"));
+    assert_eq!((old.format, formatted(&old)[1].as_str()), (Format::PreflibToi, "3: Bob = Cyd, the third > Ada"));
     assert!(notes(&old).contains("10 voters") && notes(&old).contains("have 9"), "{}", notes(&old));
-    // The last category is that of the others.
+    // The last category holds the unranked candidates.
     let categories = "# DATA TYPE: cat\n# NUMBER CATEGORIES: 2\n# CATEGORY NAME 1: Yes\n# CATEGORY NAME 2: No\n";
     let approved = read(&format!("{categories}{names}4: {{1,2}}, 3\n3: 2, {{1,3}}\n2: {{}}, {{1,2,3}}\n"));
     assert_eq!(
-        (approved.format, said(&approved)),
+        (approved.format, formatted(&approved)),
         (Format::PreflibCat, vec!["2: ".into(), "3: Bob".into(), "4: Ada = Bob".into()])
     );
     // Approval takes the first category alone, however many there are.
-    let approval = Reading { method: Some(CountMethodId::Approval), ..Reading::default() };
+    let approval = ReadOptions { method: Some(CountMethodId::Approval), ..ReadOptions::default() };
     let three = format!("{}{names}4: 1, 2, 3\n", categories.replace("CATEGORIES: 2", "CATEGORIES: 3"));
-    assert_eq!(said(&read_as(&three, &approval).unwrap()), ["4: Ada"]);
-    assert_eq!(said(&read(&three)), ["4: Ada > Bob"]);
+    assert_eq!(formatted(&read_as(&three, &approval).unwrap()), ["4: Ada"]);
+    assert_eq!(formatted(&read(&three)), ["4: Ada > Bob"]);
     let pairs = refused(&format!("# DATA TYPE: wmd\n{names}1, 2, 0.5\n"));
     assert!(pairs.reason == Reason::Unknown && pairs.what.contains("wmd"), "{pairs}");
     for (ballot, what) in
@@ -131,7 +130,7 @@ fn numbers_in_csv_are_blt_without_zeros() {
         "3,2,\n12,1,\n88,1,3,2,\n10,2,\n\"Candidate 1\",\"Ada Lark\",\"Green (G)\",\n\"Candidate 2\",\"Bob Moor\",\"Blue (B)\",\n\"Candidate 3\",\"Cyd Reed\",\"Independent\",\n\"\"\"Ward 1, North\"\"\",\n",
     );
     assert_eq!((file.format, file.title.as_str(), file.seats), (Format::NumberedCsv, "Ward 1, North", Some(2)));
-    assert_eq!(said(&file), ["10: Bob Moor", "12: Ada Lark", "88: Ada Lark > Cyd Reed > Bob Moor"]);
+    assert_eq!(formatted(&file), ["10: Bob Moor", "12: Ada Lark", "88: Ada Lark > Cyd Reed > Bob Moor"]);
     let error = refused("2,1,\n5,1,2,1,\n\"Candidate 1\",\"Ada\",\"\",\n\"Candidate 2\",\"Bob\",\"\",\n\"Ward\",\n");
     assert_eq!((error.line, error.what.as_str()), (Some(2), "candidate 1 is ranked twice"));
 }
@@ -151,7 +150,7 @@ fn rankings_as_in_mails() {
     ] {
         let file = read(text);
         assert_eq!(
-            (said(&file), file.candidates.join(" ").as_str()),
+            (formatted(&file), file.candidates.join(" ").as_str()),
             (expected.map(str::to_owned).to_vec(), "Ada Bob Cyd"),
             "{text}"
         );
@@ -167,8 +166,8 @@ fn abif_has_short_names_and_scores() {
     let file = read(text);
     assert_eq!((file.format, file.title.as_str()), (Format::Abif, "Invented poll"));
     assert_eq!(file.candidates, ["Cyd Reed, the third", "Ada Lark", "Bob M."], "whom the file lists come first");
-    assert_eq!(said(&file), ["3: Cyd Reed, the third = Bob M. > Ada Lark", "4: Ada Lark > Cyd Reed, the third = Bob M."]);
-    let scored = Reading { method: Some(CountMethodId::Score), ..Reading::default() };
+    assert_eq!(formatted(&file), ["3: Cyd Reed, the third = Bob M. > Ada Lark", "4: Ada Lark > Cyd Reed, the third = Bob M."]);
+    let scored = ReadOptions { method: Some(CountMethodId::Score), ..ReadOptions::default() };
     let Ballots::Scores(scores) = read_as(text, &scored).unwrap().ballots else { panic!("no scores") };
     let given: Vec<_> = scores.iter().map(|ballot| (ballot.count, ballot.scores.to_vec())).collect();
     assert_eq!(given, [(4, vec![(0, 2), (1, 5), (2, 2)]), (3, vec![(0, 5), (1, 1), (2, 5)])]);
@@ -182,10 +181,10 @@ fn the_condorcet_election_format() {
         "{head}\n# ballots\nAda > Bob = Cyd ^7 * 5\nme@example.org , signed:7f || Cyd > Ada # a tag\n/EMPTY_RANKING/ * 3\nBob*2;Cyd\nCyd > Eve\n"
     ));
     assert_eq!((file.format, file.seats, file.has_no_opinions), (Format::Condorcet, Some(2), true));
-    assert_eq!(said(&file), ["1: Cyd > Ada", "2: Bob", "2: Cyd", "35: Ada > Bob = Cyd", "3: "]);
+    assert_eq!(formatted(&file), ["1: Cyd > Ada", "2: Bob", "2: Cyd", "35: Ada > Bob = Cyd", "3: "]);
     assert!(notes(&file).contains("`Eve` is not on the list"), "{}", notes(&file));
     let file = read(&format!("{}\nAda ^7 * 2\n", head.replace("true", "false")));
-    assert_eq!(said(&file), ["2: Ada"]);
+    assert_eq!(formatted(&file), ["2: Ada"]);
     assert!(notes(&file).contains("does not allow weights"), "{}", notes(&file));
 }
 
@@ -203,14 +202,14 @@ fn the_documented_examples_are_read() {
         ("abif", 2, vec!["3: Bob Moor, the second > Ada Lark", "4: Ada Lark > Bob Moor, the second"]),
         ("condorcet", 1, vec!["1: Bob > Ada", "2: ", "35: Ada > Bob = Cyd"]),
     ] {
-        assert_eq!(said(&example(format, number)), expected, "{format}");
+        assert_eq!(formatted(&example(format, number)), expected, "{format}");
     }
 }
 
 #[test]
 fn nobodys_place_depends_on_the_order_of_the_ballots() {
     let [one, other] = ["4:Cyd>Bob\n3:Ada\n", "3:Ada\n4:Cyd>Bob\n"].map(read);
-    assert_eq!((said(&one), &one.candidates), (said(&other), &other.candidates));
+    assert_eq!((formatted(&one), &one.candidates), (formatted(&other), &other.candidates));
 }
 
 #[test]
@@ -264,7 +263,7 @@ fn numbers(ranking: &Ranking, (open, equal, close): (&str, &str, &str), more: &s
 proptest! {
     #![proptest_config(ProptestConfig { cases: 128, ..ProptestConfig::default() })]
 
-    /// Numbers apart by anything, and names in any quotes, with parties and comments.
+    /// Any separators between numbers and any quotes around names, with parties and comments.
     #[test]
     fn blt_is_read_however_it_is_written(
         ballots in ballots(),
@@ -289,7 +288,7 @@ proptest! {
         let file = read(&text);
         prop_assert_eq!((file.format, file.seats, file.title.as_str()), (Format::Blt, Some(2), "Spring vote"));
         prop_assert_eq!(&file.candidates, &NAMES.map(str::to_owned));
-        prop_assert_eq!(said(&file), said(&expected(ballots)));
+        prop_assert_eq!(formatted(&file), formatted(&expected(ballots)));
     }
 
     /// The same ballots in every format.
@@ -311,7 +310,7 @@ proptest! {
             format!("#/Candidates: {}\n{}", names.join(";"), line(&|ballot| format!("{} * {}", words(&names, &ballot.ranking, signs.0, signs.1), ballot.count))),
         ] {
             let file = read(&text.replace('\n', end));
-            prop_assert_eq!(said(&file), said(&expected), "{}", text);
+            prop_assert_eq!(formatted(&file), formatted(&expected), "{}", text);
             prop_assert_eq!(notes(&file), "", "{}", text);
         }
     }
@@ -322,13 +321,13 @@ proptest! {
         text in "([0-3]{1,2}|[A-C]|[=>,:;*^/# \n\"'\\[\\](){}|-]|Candidate 1){0,60}",
     ) {
         for method in [None, Some(CountMethodId::Score)] {
-            let _ = read_as(&format!("{begin}{text}"), &Reading { method, ..Reading::default() });
-            let _ = read_as(&format!("{begin}{text}"), &Reading { method, candidates: vec!["A".into(), "C".into()], ..Reading::default() });
+            let _ = read_as(&format!("{begin}{text}"), &ReadOptions { method, ..ReadOptions::default() });
+            let _ = read_as(&format!("{begin}{text}"), &ReadOptions { method, candidates: vec!["A".into(), "C".into()], ..ReadOptions::default() });
         }
     }
 }
 
-/// What a reader should make of these ballots.
+/// The file that a reader should return for these ballots.
 fn expected(ballots: Vec<BltBallot>) -> BallotFile {
     let mut together: Vec<BltBallot> = Vec::new();
     for ballot in ballots {
@@ -357,7 +356,7 @@ fn json_behind_remarks_is_not_taken_for_a_table() {
 
 #[test]
 fn a_voter_is_the_same_whichever_keyboard_wrote_the_number() {
-    assert_eq!(said(&read("voter,rank,candidate\n１,1,Ada\n2,1,Bob\n1,2,Bob\n")), ["1: Ada > Bob", "1: Bob"]);
+    assert_eq!(formatted(&read("voter,rank,candidate\n１,1,Ada\n2,1,Bob\n1,2,Bob\n")), ["1: Ada > Bob", "1: Bob"]);
     let twice = |again: &str| notes(&read(&format!("voter id,choice\n7,Ada\n8,Bob\n{again},Ada\n")));
     assert_eq!(twice("７"), twice("7"));
     assert_ne!(twice("７"), twice("9"));

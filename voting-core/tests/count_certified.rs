@@ -1,7 +1,7 @@
-//! What authorities have certified is counted the same by every later version: reports of random elections, by their hash.
+//! Pins the reports of random elections by hash, so that later versions reproduce certified results.
 //!
-//! Reports hold who is elected, the order, the votes at the end and whom a lot concerned, but not the stages. A hash that differs means that
-//! bundles of elections held before no longer verify.
+//! A report holds the winners, the order, the final votes and the options in a lot, but not the stages. A changed hash means that
+//! bundles of past elections no longer verify.
 
 use voting_core::count::Ties;
 use voting_core::election::{BallotForm, CountMethodId};
@@ -18,7 +18,7 @@ fn certified(method: CountMethodId) -> String {
     for number in 0..CONTESTS {
         let mut numbers = Numbers::new(number);
         let mut contest = numbers.contest(method);
-        if !method.is_of_lists() && number % 4 == 0 {
+        if !method.is_list_method() && number % 4 == 0 {
             contest.thresholds = contest.thresholds.with_ties(Ties::Fail);
         }
         let mut tally = ContestTally::new(&contest);

@@ -1,4 +1,4 @@
-//! What docs/counting.md says of methods, settings and statutes is what the program has.
+//! Checks that docs/counting.md lists the declared methods, settings and statutes.
 
 use voting_core::count::{BallotForm, CountMethodId, STATUTES, Setting, Statute};
 
@@ -7,7 +7,7 @@ const DOCUMENT: &str = include_str!("../../docs/counting.md");
 #[test]
 fn it_has_every_method() {
     for method in CountMethodId::ALL {
-        let ballot = match (method.form(), method.is_of_lists(), method.takes_equal_ranks()) {
+        let ballot = match (method.form(), method.is_list_method(), method.takes_equal_ranks()) {
             (_, true, _) => "one mark",
             (BallotForm::Ranking, _, true) => "ranking, ranks may be shared",
             (BallotForm::Ranking, ..) => "ranking",

@@ -1,4 +1,4 @@
-//! Single transferable vote with the weighted inclusive Gregory method, against a count paper by paper.
+//! Compares the Gregory methods with a reference count that moves every paper separately.
 
 use voting_core::count::{Amount, Lot, MeekStv, Outcome, Profile, RankedMethod, ScottishStv, Step, TieBreak, TiePurpose, WigmStv};
 use voting_core::ids::Digest;
@@ -14,14 +14,14 @@ fn count(method: &dyn RankedMethod, options: u16, seats: u16, ballots: &[(Vec<u1
     method.count(&profile, seats, LOT)
 }
 
-/// One paper: its preferences, who has it, and what it is worth.
+/// One paper: its preferences, its holder and its value.
 struct Paper {
     preferences: Vec<u16>,
     holder: Option<u16>,
     value: u128,
 }
 
-/// The whole count with every paper in hand at every stage: votes per candidate, and the exhausted.
+/// The result of the reference count: votes per candidate and exhausted votes at every stage.
 struct ByHand {
     stages: Vec<(Vec<u128>, u128)>,
     /// How many are elected after each stage.
@@ -30,7 +30,7 @@ struct ByHand {
     lots: bool,
 }
 
-/// What the rules say, done the long way. Gives up where a lot would be needed.
+/// Applies the rules literally. Stops if a lot would be needed.
 fn by_hand(options: u16, seats: u16, ballots: &[(Vec<u16>, u64)], one: u128, whole_quota: bool) -> ByHand {
     let mut papers: Vec<Paper> = Vec::new();
     for (preferences, weight) in ballots {
@@ -44,7 +44,7 @@ fn by_hand(options: u16, seats: u16, ballots: &[(Vec<u16>, u64)], one: u128, who
     let (mut elected, mut out, mut done): (Vec<u16>, Vec<u16>, Vec<u16>) = (vec![], vec![], vec![]);
     let (mut stages, mut seated): (Vec<(Vec<u128>, u128)>, Vec<usize>) = (vec![], vec![]);
     let mut lots = false;
-    let mut fixed = vec![None; usize::from(options)]; // what candidates whose surplus went on are left with
+    let mut fixed = vec![None; usize::from(options)]; // the votes left after transferring a surplus
     loop {
         let held = |c: u16| papers.iter().filter(|paper| paper.holder == Some(c)).map(|paper| paper.value).sum::<u128>();
         let votes: Vec<u128> = (0..options).map(|c| fixed[usize::from(c)].unwrap_or_else(|| held(c))).collect();
@@ -144,7 +144,7 @@ fn ten_thousand_elections_agree_stage_by_stage_with_a_count_paper_by_paper() {
     assert!(compared >= 10_000 && surpluses > 1_000, "{compared} compared, {surpluses} surpluses, {lots} lots");
 }
 
-/// A small council: two seats, quota 34, worked by hand with paper and pencil.
+/// A worked example: two seats, quota 34.
 ///
 /// A has 50 first preferences, 16 above the quota: each of A's papers goes on at 16/50 = 0.32000. Thirty of them to B (9.60000),
 /// ten to C (3.20000), ten name nobody else (3.20000).

@@ -1,8 +1,7 @@
-//! The counts of other people's programs on the same random elections, 10,000 and more each: stv-rs (Meek), rcir (instant
-//! runoff); and Schulze's method and plurality by their definitions.
+//! Compares at least 10,000 random elections per method with independent counts: stv-rs (Meek), rcir (instant runoff), and the
+//! definitions of Schulze's method and plurality.
 //!
-//! What they decide otherwise is explained by a stated rule, and left out of the comparison only where that rule was used:
-//! ties, which they break by other means or leave open.
+//! An election is skipped only if a known difference applies to it, such as a tie that the other program breaks differently.
 
 use std::collections::BTreeSet;
 
@@ -91,7 +90,7 @@ fn rcir_elects_the_same_by_instant_runoff() {
     let (mut compared, mut tied) = (0, 0);
     for number in 0..ELECTIONS * 3 {
         let mut election = Election::new(number, true);
-        // Theirs never excludes who has no first preference, ours does so first.
+        // Theirs never excludes a candidate without first preferences; ours does so first.
         let mut numbers = Numbers::new(!number);
         for option in 0..election.options {
             election.ballots.push((vec![option, (option + 1) % election.options], 1 + numbers.below(40)));

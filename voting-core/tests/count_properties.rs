@@ -1,7 +1,7 @@
-//! The laws of social choice: what each method keeps, on thousands of random elections, and what it breaks, by example.
+//! Social choice criteria: those that a method satisfies, on random elections, and those that it violates, by counter-example.
 //!
-//! Names and proofs of who keeps what: D. R. Woodall, Properties of preferential election rules (1994); M. Schulze (2011); T. N. Tideman
-//! (1987). Elections in which a lot was needed are left out where a law speaks of winners: no law binds a lot.
+//! Definitions and proofs: D. R. Woodall, Properties of preferential election rules (1994); M. Schulze (2011); T. N. Tideman
+//! (1987). Criteria about winners skip elections that needed a lot.
 
 use voting_core::count::{
     Borda, InstantRunoff, Lot, MeekStv, MostVotes, Outcome, Overvote, Profile, RankedMethod, RankedPairs, Schulze, ScottishStv,
@@ -120,7 +120,7 @@ fn loses_to_all(ballots: &[Ballot], options: u16, a: u16) -> bool {
     (0..options).filter(|b| *b != a).all(|b| prefer(ballots, a, b) < prefer(ballots, b, a))
 }
 
-/// Insists that a law had something to say often enough.
+/// Asserts that a criterion applied often enough for the test to be meaningful.
 fn often(times: u64, law: &str, method: Method) {
     assert!(times > ELECTIONS / 20, "{law} of {method:?} was tried {times} times");
 }

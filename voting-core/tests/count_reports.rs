@@ -1,4 +1,4 @@
-//! Files counted by settings and statutes: who says what, what is refused, and how reports tell it.
+//! Counting files with settings and statutes: their precedence, their errors, and how reports show them.
 
 use serde_json::{Value, json};
 use voting_core::count::{Overvote, STATUTES, Settings, SkippedRanks, Statute, Ties, Unranked};
@@ -7,7 +7,7 @@ use voting_core::formats::ballots::{BallotFile, Ballots, Format};
 use voting_core::formats::blt::Blt;
 use voting_core::formats::rankings_csv::RankingsCsv;
 use voting_core::ids::Digest;
-use voting_core::report::{CountError, Counted, Rules, Source};
+use voting_core::report::{CountError, FileCount, Rules, Source};
 
 /// Three ballots of five have no opinion of Ada.
 const NO_OPINION: &str = "Ada,Bob,Cyd\n1,2,3\n1,3,2\n-,1,2\n-,1,2\n-,2,1\n";
@@ -37,14 +37,14 @@ fn ordered(method: CountMethodId, names: &[&str]) -> Rules {
 }
 
 fn elected(text: &str, rules: Rules) -> String {
-    Counted::of(source(text), rules).unwrap().elected().join(", ")
+    FileCount::of(source(text), rules).unwrap().elected().join(", ")
 }
 
 fn refused(text: &str, rules: Rules) -> CountError {
-    Counted::of(source(text), rules).unwrap_err()
+    FileCount::of(source(text), rules).unwrap_err()
 }
 
-fn json(counted: &Counted) -> Value {
+fn json(counted: &FileCount) -> Value {
     serde_json::from_str(&counted.json().unwrap()).unwrap()
 }
 
@@ -74,7 +74,7 @@ fn a_statute_says_what_nobody_else_says() {
     assert_eq!(winners(OVERVOTE).to_vec(), of(names, ["Ada", "Ada", "Bob", "Ada", "Ada", "Ada"]));
     assert_eq!(winners(TWO_SKIPPED).to_vec(), of(names, ["Ada", "Ada", "Bob", "Bob", "Bob", "Ada"]));
     let settings = Settings { skipped_ranks: Some(SkippedRanks::Any), ..Settings::default() };
-    let other = Counted::of(source(TWO_SKIPPED), Rules { settings, ..by("maine") }).unwrap();
+    let other = FileCount::of(source(TWO_SKIPPED), Rules { settings, ..by("maine") }).unwrap();
     assert_eq!(other.elected(), ["Bob"], "what is said beside it goes before it");
     assert!(other.text().contains("21-A M.R.S. §723-A, but for what is set otherwise\n"), "{}", other.text());
     let error = refused(TWO_SKIPPED, Rules { method: CountMethodId::Schulze, ..by("maine") });
@@ -83,7 +83,7 @@ fn a_statute_says_what_nobody_else_says() {
 
 #[test]
 fn reports_tell_what_was_set_and_the_command_says_it_again() {
-    let counted = Counted::of(source(TIED), Rules { tie_order: vec!["bob , CYD,Ada,Dan".to_owned()], ..by("maine") }).unwrap();
+    let counted = FileCount::of(source(TIED), Rules { tie_order: vec!["bob , CYD,Ada,Dan".to_owned()], ..by("maine") }).unwrap();
     let text = counted.text();
     for line in [
         "rules           Maine, state and federal offices: 21-A M.R.S. §723-A\n",
@@ -101,7 +101,7 @@ fn reports_tell_what_was_set_and_the_command_says_it_again() {
     let command = "voting count ballots --method instant-runoff --rules maine --overvote exhaust --skipped-ranks 1 \
                    --earlier-stages ignore --tie-order 'Bob,Cyd,Ada,Dan' --seats 1";
     assert_eq!(report["command"], command);
-    let usual = json(&Counted::of(source(TIED), Rules::of(CountMethodId::InstantRunoff)).unwrap());
+    let usual = json(&FileCount::of(source(TIED), Rules::of(CountMethodId::InstantRunoff)).unwrap());
     assert!(usual.get("rules").is_none() && usual.get("settings").is_none(), "{usual}");
 }
 
@@ -114,7 +114,7 @@ fn an_order_for_ties_names_everybody_once() {
     // Names with commas, each in a text of its own; who has withdrawn may be left out.
     let commas = TIED.replace("Bob", "Moor, Bob").replace("Cyd", "Lark, Cyd");
     let order = ordered(CountMethodId::WigmStv, &["Moor, Bob", "Lark, Cyd", "Ada"]);
-    let counted = Counted::of(source(&commas), Rules { withdrawn: vec!["Dan".to_owned()], ..order }).unwrap();
+    let counted = FileCount::of(source(&commas), Rules { withdrawn: vec!["Dan".to_owned()], ..order }).unwrap();
     let command = json(&counted)["command"].as_str().unwrap().to_owned();
     assert!(command.contains("--tie-order 'Moor, Bob' --tie-order 'Lark, Cyd' --tie-order Ada"), "{command}");
     let fails = Rules { ties: Some(Ties::Fail), ..ordered(CountMethodId::WigmStv, &["Bob,Cyd,Ada,Dan"]) };
@@ -127,7 +127,7 @@ fn what_the_file_says_holds_unless_somebody_says_otherwise() {
     poll.file.has_no_opinions = true;
     let count = |method, unranked| {
         let settings = Settings { unranked, ..Settings::default() };
-        Counted::of(poll.clone(), Rules { settings, ..Rules::of(method) }).map(|counted| counted.elected().join(", "))
+        FileCount::of(poll.clone(), Rules { settings, ..Rules::of(method) }).map(|counted| counted.elected().join(", "))
     };
     assert_eq!(count(CountMethodId::Schulze, None).unwrap(), "Ada");
     assert_eq!(count(CountMethodId::Schulze, Some(Unranked::Last)).unwrap(), "Bob");
@@ -138,7 +138,7 @@ fn what_the_file_says_holds_unless_somebody_says_otherwise() {
 
     let mut tied = source(TIED);
     tied.file.tie_order = vec![1, 2];
-    let count = |rules| Counted::of(tied.clone(), rules).unwrap().elected().join(", ");
+    let count = |rules| FileCount::of(tied.clone(), rules).unwrap().elected().join(", ");
     assert_eq!(count(Rules::of(CountMethodId::WigmStv)), "Cyd");
     assert_eq!(count(ordered(CountMethodId::WigmStv, &["Cyd,Bob,Ada,Dan"])), "Bob");
 }

@@ -1,4 +1,4 @@
-//! Settings of methods: paper ballots read round by round as statutes say it, and orders for ties.
+//! Count settings: paper ballots interpreted round by round as the statutes prescribe, and tie orders.
 
 use voting_core::ballot::Selection;
 use voting_core::count::{
@@ -23,13 +23,13 @@ fn strict<const N: usize>(ballots: [(&[u16], u64); N]) -> Vec<(Ranking, u64)> {
     ballots.map(|(options, weight)| (Ranking::strict(options.iter().copied()), weight)).into()
 }
 
-/// A rank as it stands on paper.
+/// One rank on a paper ballot.
 #[derive(Debug, Clone, PartialEq, Eq)]
 enum Rank {
     Blank,
     One(u16),
     Two(u16, u16),
-    /// Several, and the file does not say who.
+    /// Several unknown candidates.
     Several,
 }
 
@@ -47,7 +47,7 @@ fn paper(numbers: &mut Numbers, options: u16) -> Vec<Rank> {
     (0..6).map(|_| rank(numbers)).collect()
 }
 
-/// As the readers of files write it down.
+/// Encodes a paper as the file readers do.
 fn written(paper: &[Rank]) -> Ranking {
     let mut written = RankingWriter::default();
     for (at, rank) in paper.iter().enumerate() {

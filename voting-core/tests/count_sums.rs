@@ -115,7 +115,7 @@ fn partitions_add_up_and_ballots_can_be_taken_back() {
             assert!(result.options.iter().all(|line| !contest.withdrawn.contains(&line.option) || line.seats == 0));
             assert_eq!(outcome.order.len() + contest.withdrawn.len(), 5);
 
-            // Taken back in any order, nothing is left; what was never there cannot be.
+            // Removing all ballots in any order empties the tally, and an unknown ballot cannot be removed.
             for (selection, weight) in numbers.order(ballots) {
                 whole.remove(&contest, &selection, weight).unwrap();
             }

@@ -1,4 +1,4 @@
-//! Counting by plurality and approval: against a count by hand, and by the laws that any fair count obeys.
+//! Plurality and approval: comparison with a reference count, and fairness properties.
 
 use std::collections::BTreeSet;
 
@@ -272,7 +272,7 @@ fn lots_are_drawn_again_with_the_same_result() {
     }
 }
 
-/// Computed with another implementation of `voting/lot/v1`: who wins a tie can never change.
+/// Computed with another implementation of `voting/lot/v1`. The winner of a tie must never change.
 #[test]
 fn the_lot_is_pinned() {
     let (definition, tally) = tied(1, 5);
@@ -314,7 +314,7 @@ fn pairs_drawn_for_two_seats_are_fair_too() {
 
 #[test]
 fn a_lot_is_drawn_only_between_those_at_the_last_seat() {
-    /// Votes per option, seats, between whom the lot is drawn, and who is elected without it.
+    /// Votes per option, seats, the options in the lot, and those elected without it.
     type Line<'a> = (&'a [u64], u16, &'a [u16], &'a [u16]);
     let cases: [Line<'_>; 9] = [
         (&[3, 2, 1], 1, &[], &[0]),
@@ -379,7 +379,7 @@ fn a_sum_beyond_64_bits_is_refused_and_changes_nothing() {
     assert_eq!(many.add(&definition, &selections, 1), Err(TallyError::Overflow), "the number of ballots is a sum too");
     assert_eq!(many, full);
 
-    // The second contest only: the first is not changed on its behalf.
+    // Only the second contest fails; the first must stay unchanged.
     let mut second = ElectionTally::new(&definition);
     second.0[1].weight = u64::MAX;
     let full = second.clone();

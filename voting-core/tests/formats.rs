@@ -1,4 +1,4 @@
-//! Files of ballots: what is written is read back, and files made to do harm are refused at once.
+//! BLT and CSV ballot files: round trips, and the limits on malicious files.
 use proptest::collection::vec;
 use proptest::prelude::*;
 use voting_core::formats::blt::{Blt, BltBallot, BltReason};
@@ -94,7 +94,7 @@ proptest! {
     }
 }
 
-/// More than any bound lets through, of the same bytes.
+/// Repeats `bytes` beyond every size limit.
 fn endless(bytes: &[u8]) -> Vec<u8> {
     bytes.repeat(4 * 1024 * 1024 / bytes.len())
 }

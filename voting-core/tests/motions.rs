@@ -1,4 +1,4 @@
-//! Majorities, quorums and ties as assemblies know them, on a ledger that knows what the roll weighs.
+//! Majorities, turnout quorums and ties, on a ledger that stores the roll's weight.
 
 use voting_core::ballot::Selection;
 use voting_core::codec::Canonical;
@@ -36,7 +36,7 @@ fn opened(definition: &ElectionDefinition, roll: Act, weights: &[u64]) -> Ledger
     ledger
 }
 
-/// What the ledger agrees on when the voters say this, one after the other.
+/// Casts these ballots and returns the certified report.
 fn result(definition: &ElectionDefinition, roll: Act, voters: &[(u64, &[u16])]) -> (ContestReport, Roll) {
     let weights: Vec<u64> = voters.iter().map(|(weight, _)| *weight).collect();
     let (mut ledger, id) = (opened(definition, roll, &weights), definition.id);
@@ -60,14 +60,14 @@ fn an_absolute_majority_goes_by_what_the_roll_weighs() {
     let (all, roll) = result(&motion, weighed(3, 100), &[(70, YES), (20, YES), (10, YES)]);
     assert_eq!((all.decision(), roll.weight), (Decision::Elected, Some(100)));
     assert_eq!(all.verdict, Some(Verdict { needed: Some(51), quorum: 0, ballots: 3 }));
-    // Who does not vote weighs all the same.
+    // Absent voters still add to the roll's weight.
     for (said, decision) in [((50, 20), Decision::NoMajority), ((51, 20), Decision::Elected)] {
         let (report, roll) = result(&motion, weighed(4, 100), &[(said.0, YES), (said.1, BLANK)]);
         assert_eq!(report.decision(), decision);
         let base = report.share_of(&motion.contests[0], roll).expect("votes have shares");
         assert_eq!((share(said.0.into(), base), base), (format!("{}.0", said.0), 100), "the share that the rule goes by");
     }
-    // Where only the number of voters was stated, it counts as it always did.
+    // A roll that states only its size has no known weight.
     let (old, roll) = result(&motion, Act::SetRoll { size: 3 }, &[(70, YES), (20, YES), (10, YES)]);
     assert_eq!((old.decision(), old.verdict.and_then(|verdict| verdict.needed)), (Decision::NoMajority, None));
     assert_eq!((old.share_of(&motion.contests[0], roll), roll.weight), (None, None));
@@ -102,7 +102,7 @@ fn a_tied_motion_fails_and_people_draw_lots() {
         let order: Vec<u16> = report.options.iter().map(|line| line.option).collect();
         assert!(ties == Ties::Lot || order == [0, 1], "no lot is left in the order");
     }
-    // Of several seats those are filled that nobody else could have.
+    // Seats that do not depend on the tie are still filled.
     let three = Contest { seats: 2, max: 2, ..Contest::new("Which rules?", CountMethodId::Approval, ["A", "B", "C"]) };
     let three = Contest { thresholds: Thresholds::default().with_ties(Ties::Fail), ..three };
     let rules = ElectionDefinition { contests: vec![three], ..definition(1, &["unused"]) };
@@ -142,7 +142,7 @@ fn where_ties_fail_no_seat_depends_on_a_lot() {
     for number in 0..150 {
         let mut numbers = Numbers::new(number);
         let fails = |contest: Contest| Contest { thresholds: contest.thresholds.with_ties(Ties::Fail), ..contest };
-        let methods = CountMethodId::ALL.into_iter().filter(|method| !method.is_of_lists());
+        let methods = CountMethodId::ALL.into_iter().filter(|method| !method.is_list_method());
         let contests: Vec<Contest> = methods.map(|method| fails(numbers.contest(method))).collect();
         let definition = ElectionDefinition { contests, ..definition(1, &["unused"]) };
         let mut tally = ElectionTally::new(&definition);
@@ -224,7 +224,7 @@ fn a_majority_that_ballots_cannot_reach_is_refused_before_anybody_votes() {
     for (method, seats, max, majority) in bad {
         let definition = contest(method, seats, max, majority);
         assert!(matches!(definition.check(), Err(DefinitionError::Unreachable { .. })), "{method}, {seats}, {max}, {majority:?}");
-        // What stands on a ledger is replayed; where the roll is weighed it goes no further.
+        // An existing election still replays, but cannot continue with a weighed roll.
         for (roll, refused) in [(Act::SetRoll { size: 3 }, false), (weighed(3, 3), true)] {
             let mut ledger = Ledger::new();
             for act in [Act::Define(definition.clone()), roll] {

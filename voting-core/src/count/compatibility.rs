@@ -27,7 +27,7 @@ impl Settings {
     /// # Errors
     /// [`SettingsError`] naming the first unsupported one.
     pub fn check(&self, method: CountMethodId) -> Result<(), SettingsError> {
-        if let Some(setting) = self.said().find(|setting| !setting.fits(method)) {
+        if let Some(setting) = self.explicit().find(|setting| !setting.fits(method)) {
             return Err(SettingsError::Meaningless { setting, method });
         }
         if self.unranked == Some(Unranked::NoOpinion) && !method.takes_no_opinion() {

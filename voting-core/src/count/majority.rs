@@ -60,8 +60,8 @@ impl Participation {
 
 impl Thresholds {
     /// Like [`Thresholds::judge`], for a roll whose total weight is unknown.
-    pub fn apply(self, outcome: &mut Outcome, sums: &Sums, took_part: Participation, highest_score: u16) -> Option<Verdict> {
-        self.judge(outcome, sums, took_part, None, highest_score)
+    pub fn apply(self, outcome: &mut Outcome, sums: &Sums, turnout: Participation, highest_score: u16) -> Option<Verdict> {
+        self.judge(outcome, sums, turnout, None, highest_score)
     }
 
     /// Removes the seats of options that miss the thresholds. Returns `None` if the contest has no thresholds.
@@ -69,14 +69,14 @@ impl Thresholds {
         self,
         outcome: &mut Outcome,
         sums: &Sums,
-        took_part: Participation,
+        turnout: Participation,
         roll_weight: Option<u64>,
         highest_score: u16,
     ) -> Option<Verdict> {
         if !self.demands() {
             return None;
         }
-        let base = self.share_of(sums.attainable, took_part, roll_weight, highest_score);
+        let base = self.share_of(sums.attainable, turnout, roll_weight, highest_score);
         let needed = match self.majority() {
             Majority::MostVotes | Majority::With(_) => Some(0),
             Majority::Simple | Majority::Absolute => base.map(|base| base / 2 + 1),
@@ -84,8 +84,8 @@ impl Thresholds {
         };
         let part = |whole: u64| (u128::from(whole) * u128::from(self.quorum_percent.min(100))).div_ceil(100) as u64; // at most the whole
         let (quorum, ballots) = match self.quorum_of() {
-            QuorumOf::Voters => (part(took_part.roll), took_part.ballots),
-            QuorumOf::Weight => (took_part.roll_weight(roll_weight).map_or(u64::MAX, part), took_part.weight),
+            QuorumOf::Voters => (part(turnout.roll), turnout.ballots),
+            QuorumOf::Weight => (turnout.roll_weight(roll_weight).map_or(u64::MAX, part), turnout.weight),
         };
         let verdict = Verdict { needed, quorum, ballots };
         for (seats, votes) in outcome.seats.iter_mut().zip(&sums.options) {
@@ -101,16 +101,10 @@ impl Thresholds {
     /// For an absolute majority, this is the most that the whole roll can give, or `None` if its weight is unknown. Otherwise it
     /// is `attainable`: see [`Sums::attainable`].
     #[must_use]
-    pub fn share_of(
-        self,
-        attainable: u128,
-        took_part: Participation,
-        roll_weight: Option<u64>,
-        highest_score: u16,
-    ) -> Option<u128> {
+    pub fn share_of(self, attainable: u128, turnout: Participation, roll_weight: Option<u64>, highest_score: u16) -> Option<u128> {
         match self.majority() {
             Majority::Absolute => {
-                took_part.roll_weight(roll_weight).map(|weight| u128::from(weight) * u128::from(highest_score.max(1)))
+                turnout.roll_weight(roll_weight).map(|weight| u128::from(weight) * u128::from(highest_score.max(1)))
             }
             _ => Some(attainable),
         }
@@ -164,10 +158,10 @@ fn elected_before(outcome: &Outcome, tie: &Tie) -> Vec<u16> {
 mod tests {
     use super::*;
 
-    fn judged(thresholds: Thresholds, votes: [u64; 2], took_part: Participation) -> (Vec<u16>, Option<Verdict>) {
+    fn judged(thresholds: Thresholds, votes: [u64; 2], turnout: Participation) -> (Vec<u16>, Option<Verdict>) {
         let sums = Sums { options: votes.to_vec(), standing: vec![0, 1], attainable: u128::from(votes[0] + votes[1]) };
         let mut outcome = Outcome { seats: vec![1, 0], order: vec![0, 1], ..Outcome::default() };
-        let verdict = thresholds.apply(&mut outcome, &sums, took_part, 0);
+        let verdict = thresholds.apply(&mut outcome, &sums, turnout, 0);
         (outcome.seats, verdict)
     }
 
@@ -189,8 +183,8 @@ mod tests {
 
     #[test]
     fn nothing_demanded_is_nothing_judged() {
-        let took_part = Participation { roll: 0, ballots: 0, weight: 0 };
-        assert_eq!(judged(Thresholds::default(), [0, 0], took_part), (vec![1, 0], None));
+        let turnout = Participation { roll: 0, ballots: 0, weight: 0 };
+        assert_eq!(judged(Thresholds::default(), [0, 0], turnout), (vec![1, 0], None));
         let verdict = judged(
             Thresholds { majority: Majority::Simple, quorum_percent: 50 },
             [3, 1],
@@ -203,9 +197,9 @@ mod tests {
     fn the_largest_numbers_fit() {
         let sums = Sums { options: vec![u64::MAX], standing: vec![0], attainable: u128::from(u64::MAX) * 100 };
         let mut outcome = Outcome { seats: vec![1], order: vec![0], ..Outcome::default() };
-        let took_part = Participation { roll: u64::MAX, ballots: u64::MAX, weight: u64::MAX };
+        let turnout = Participation { roll: u64::MAX, ballots: u64::MAX, weight: u64::MAX };
         for majority in [Majority::Simple, Majority::TwoThirds, Majority::Absolute] {
-            let verdict = Thresholds { majority, quorum_percent: 100 }.apply(&mut outcome, &sums, took_part, 100);
+            let verdict = Thresholds { majority, quorum_percent: 100 }.apply(&mut outcome, &sums, turnout, 100);
             assert!(verdict.is_some_and(|verdict| verdict.is_quorate() && verdict.needed > Some(u128::from(u64::MAX))));
         }
     }

@@ -61,7 +61,7 @@ struct Spec {
     title: &'static str,
     form: BallotForm,
     /// Whether options are lists, which may win several seats.
-    is_of_lists: bool,
+    is_list_method: bool,
     /// Whether a ballot marks one option by default.
     is_single_choice: bool,
     /// Whether options may share a rank.
@@ -82,7 +82,7 @@ const MARKS: Spec = Spec {
     name: "",
     title: "",
     form: BallotForm::Marks,
-    is_of_lists: false,
+    is_list_method: false,
     is_single_choice: false,
     takes_equal_ranks: false,
     takes_no_opinion: false,
@@ -92,7 +92,7 @@ const MARKS: Spec = Spec {
     implementation: Method::Sums(&MostVotes),
 };
 /// The base for proportional lists.
-const LISTS: Spec = Spec { is_of_lists: true, is_single_choice: true, ..MARKS };
+const LISTS: Spec = Spec { is_list_method: true, is_single_choice: true, ..MARKS };
 /// The base for methods that transfer votes in stages.
 const TRANSFERS: Spec = Spec {
     form: BallotForm::Ranking,
@@ -234,8 +234,15 @@ impl CountMethodId {
 
     /// Whether options are lists, which may win several seats.
     #[must_use]
+    pub const fn is_list_method(self) -> bool {
+        self.spec().is_list_method
+    }
+
+    /// The former name of [`Self::is_list_method`].
+    #[deprecated(note = "renamed to `is_list_method`")]
+    #[must_use]
     pub const fn is_of_lists(self) -> bool {
-        self.spec().is_of_lists
+        self.is_list_method()
     }
 
     /// Whether a ballot marks one option by default.
@@ -277,7 +284,7 @@ impl CountMethodId {
     /// Whether a contest can require a majority or a turnout quorum.
     #[must_use]
     pub const fn takes_thresholds(self) -> bool {
-        !matches!(self.form(), BallotForm::Ranking) && !self.is_of_lists()
+        !matches!(self.form(), BallotForm::Ranking) && !self.is_list_method()
     }
 
     /// Returns the supported settings.
@@ -293,8 +300,14 @@ impl CountMethodId {
     }
 
     /// Returns the default rule for ties: a tied motion fails, and a lot decides between people or lists.
+    pub fn default_ties(self, options: impl IntoIterator<Item = impl AsRef<str>>) -> Ties {
+        if !self.is_list_method() && asks_a_question(options) { Ties::Fail } else { Ties::Lot }
+    }
+
+    /// The former name of [`Self::default_ties`].
+    #[deprecated(note = "renamed to `default_ties`")]
     pub fn usual_ties(self, options: impl IntoIterator<Item = impl AsRef<str>>) -> Ties {
-        if !self.is_of_lists() && asks_a_question(options) { Ties::Fail } else { Ties::Lot }
+        self.default_ties(options)
     }
 }
 

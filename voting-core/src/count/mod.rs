@@ -37,6 +37,10 @@ pub use question::asks_a_question;
 pub use settings::{EarlierStages, Overvote, Setting, SettingValueError, Settings, SkippedRanks, Unranked};
 pub use share::share;
 pub use statutes::{STATUTES, Statute};
-pub(crate) use thresholds::is_usual;
-pub use thresholds::{Majority, QuorumOf, RulesBeside, Thresholds, Ties};
+pub(crate) use thresholds::is_default;
+pub use thresholds::{FlaggedMajority, Majority, QuorumOf, Thresholds, Ties};
 pub use traits::{Method, RankedMethod, SumMethod, Sums};
+
+/// The former name of [`FlaggedMajority`].
+#[deprecated(note = "renamed to `FlaggedMajority`")]
+pub type RulesBeside = FlaggedMajority;

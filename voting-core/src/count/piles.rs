@@ -34,7 +34,7 @@ impl<'a> Piles<'a> {
         }
         let mut piles = Self { profile, piles: vec![Vec::new(); options], votes: vec![0; options], continues, exhausted: 0 };
         for ranking in 0..profile.len() {
-            piles.lay(Parcel { ranking, at: 0, value: one });
+            piles.deposit(Parcel { ranking, at: 0, value: one });
         }
         piles
     }
@@ -68,11 +68,11 @@ impl<'a> Piles<'a> {
     }
 
     /// Transfers a parcel at a new value to its next continuing preference, or exhausts it. Returns its total new value.
-    pub(super) fn pass_on(&mut self, parcel: Parcel, value: u64) -> u128 {
-        self.lay(Parcel { at: parcel.at + 1, value, ..parcel })
+    pub(super) fn transfer(&mut self, parcel: Parcel, value: u64) -> u128 {
+        self.deposit(Parcel { at: parcel.at + 1, value, ..parcel })
     }
 
-    fn lay(&mut self, parcel: Parcel) -> u128 {
+    fn deposit(&mut self, parcel: Parcel) -> u128 {
         let (ranking, weight) = self.profile.get(parcel.ranking);
         let worth = u128::from(weight) * u128::from(parcel.value); // 2^64 ballots of 10^9 units fit
         let from = usize::from(parcel.at);

@@ -125,12 +125,25 @@ impl Setting {
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|setting| setting.name() == name)
     }
+
+    /// The former name of [`Self::is_paper_only`].
+    #[deprecated(note = "renamed to `is_paper_only`")]
+    #[must_use]
+    pub const fn is_of_paper(self) -> bool {
+        self.is_paper_only()
+    }
 }
 
 impl Settings {
     /// Returns the settings that are set.
-    pub fn said(&self) -> impl Iterator<Item = Setting> + '_ {
+    pub fn explicit(&self) -> impl Iterator<Item = Setting> + '_ {
         Setting::ALL.into_iter().filter(|setting| self.field(*setting).is_set())
+    }
+
+    /// The former name of [`Self::explicit`].
+    #[deprecated(note = "renamed to `explicit`")]
+    pub fn said(&self) -> impl Iterator<Item = Setting> + '_ {
+        self.explicit()
     }
 
     /// Returns a value as the command line writes it. Returns `None` if it is unset, and for the tie order, which needs the
@@ -213,7 +226,7 @@ mod tests {
             assert!(settings.set(Setting::named(name).unwrap(), "perhaps").is_err());
         }
         assert_eq!(
-            settings.said().map(Setting::name).collect::<Vec<_>>(),
+            settings.explicit().map(Setting::name).collect::<Vec<_>>(),
             ["overvote", "skipped-ranks", "unranked", "earlier-stages"]
         );
         assert!(settings.set(Setting::TieOrder, "Ada").is_err() && Setting::named("ties").is_none());
@@ -230,7 +243,7 @@ mod tests {
         };
         let said = Settings { overvote: Some(Overvote::NextRank), ..Settings::default() }.or(&statute);
         assert_eq!((said.overvote, said.skipped_ranks), (Some(Overvote::NextRank), Some(SkippedRanks::AtMost(1))));
-        assert_eq!(said.said().collect::<Vec<_>>(), [Setting::Overvote, Setting::SkippedRanks, Setting::TieOrder]);
+        assert_eq!(said.explicit().collect::<Vec<_>>(), [Setting::Overvote, Setting::SkippedRanks, Setting::TieOrder]);
         assert_eq!(Settings { tie_order: vec![0], ..Settings::default() }.or(&statute).tie_order, [0]);
     }
 }

@@ -23,7 +23,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::order::Order;
 
-const RULE: u8 = 0x03;
+const MAJORITY_MASK: u8 = 0x03;
 /// [`Unranked::NoOpinion`](super::Unranked::NoOpinion).
 pub(crate) const NO_OPINION: u8 = 0x04;
 /// [`EarlierStages::Ignore`](super::EarlierStages::Ignore).
@@ -36,7 +36,7 @@ pub(crate) const TIES_AS_LISTED: u8 = 0x80;
 
 /// A majority that winners need.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[serde(into = "PlainMajority", from = "PlainMajority")]
+#[serde(into = "MajorityJson", from = "MajorityJson")]
 pub enum Majority {
     /// No majority: the most votes win.
     #[default]
@@ -48,12 +48,12 @@ pub enum Majority {
     /// More than half of the roll, including those who did not vote.
     Absolute,
     /// One of the other variants, combined with flags. Use the accessors of [`Thresholds`] to read and set them.
-    With(RulesBeside),
+    With(FlaggedMajority),
 }
 
 /// A majority packed together with non-default flags for ties, the quorum, settings or the display order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub struct RulesBeside(u8);
+pub struct FlaggedMajority(u8);
 
 /// The consequence of a tie for a seat.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -79,7 +79,7 @@ pub enum QuorumOf {
 
 /// The requirements for winning, beyond having the most votes.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Hash, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
-#[serde(into = "WrittenThresholds", from = "WrittenThresholds")]
+#[serde(into = "ThresholdsJson", from = "ThresholdsJson")]
 pub struct Thresholds {
     /// The majority, possibly with flags. [`Thresholds::majority`] returns it without them.
     pub majority: Majority,
@@ -97,38 +97,38 @@ impl Thresholds {
     /// Returns the rule for ties.
     #[must_use]
     pub const fn ties(self) -> Ties {
-        if self.says(TIE_FAILS) { Ties::Fail } else { Ties::Lot }
+        if self.has_flag(TIE_FAILS) { Ties::Fail } else { Ties::Lot }
     }
 
     /// Returns the base of the quorum.
     #[must_use]
     pub const fn quorum_of(self) -> QuorumOf {
-        if self.says(QUORUM_OF_WEIGHT) { QuorumOf::Weight } else { QuorumOf::Voters }
+        if self.has_flag(QUORUM_OF_WEIGHT) { QuorumOf::Weight } else { QuorumOf::Voters }
     }
 
     pub(crate) const fn order(self) -> Order {
-        if self.says(ORDER_DRAWN) { Order::Drawn } else { Order::Listed }
+        if self.has_flag(ORDER_DRAWN) { Order::Drawn } else { Order::Listed }
     }
 
     /// Whether a flag is set.
-    pub(crate) const fn says(self, rule: u8) -> bool {
-        self.majority.byte() & rule != 0
+    pub(crate) const fn has_flag(self, flag: u8) -> bool {
+        self.majority.byte() & flag != 0
     }
 
     /// Sets the rule for ties.
     #[must_use]
     pub const fn with_ties(self, ties: Ties) -> Self {
-        self.with(TIE_FAILS, matches!(ties, Ties::Fail))
+        self.with_flag(TIE_FAILS, matches!(ties, Ties::Fail))
     }
 
     /// Sets the base of the quorum.
     #[must_use]
     pub const fn with_quorum_of(self, of: QuorumOf) -> Self {
-        self.with(QUORUM_OF_WEIGHT, matches!(of, QuorumOf::Weight))
+        self.with_flag(QUORUM_OF_WEIGHT, matches!(of, QuorumOf::Weight))
     }
 
     pub(crate) const fn with_order(self, order: Order) -> Self {
-        self.with(ORDER_DRAWN, matches!(order, Order::Drawn))
+        self.with_flag(ORDER_DRAWN, matches!(order, Order::Drawn))
     }
 
     /// Whether a majority or a quorum is required.
@@ -144,11 +144,11 @@ impl Thresholds {
     }
 
     /// Sets or clears a flag.
-    pub(crate) const fn with(self, rule: u8, holds: bool) -> Self {
-        let others = self.majority.byte() & !rule;
-        let byte = if holds { others | rule } else { others };
+    pub(crate) const fn with_flag(self, flag: u8, is_set: bool) -> Self {
+        let others = self.majority.byte() & !flag;
+        let byte = if is_set { others | flag } else { others };
         let plain = Self { majority: self.majority(), quorum_percent: self.quorum_percent };
-        if byte > RULE { Self { majority: Majority::With(RulesBeside(byte)), ..plain } } else { plain }
+        if byte > MAJORITY_MASK { Self { majority: Majority::With(FlaggedMajority(byte)), ..plain } } else { plain }
     }
 }
 
@@ -156,7 +156,7 @@ impl Majority {
     /// Returns the majority without flags: never [`Majority::With`].
     #[must_use]
     pub const fn plain(self) -> Self {
-        match self.byte() & RULE {
+        match self.byte() & MAJORITY_MASK {
             0 => Self::MostVotes,
             1 => Self::Simple,
             2 => Self::TwoThirds,
@@ -170,7 +170,7 @@ impl Majority {
             Self::Simple => 1,
             Self::TwoThirds => 2,
             Self::Absolute => 3,
-            Self::With(RulesBeside(byte)) => byte,
+            Self::With(FlaggedMajority(byte)) => byte,
         }
     }
 }
@@ -184,22 +184,22 @@ impl BorshSerialize for Majority {
 impl BorshDeserialize for Majority {
     fn deserialize_reader<R: Read>(reader: &mut R) -> std::io::Result<Self> {
         let byte = u8::deserialize_reader(reader)?;
-        let rules = Self::With(RulesBeside(byte));
-        Ok(if byte > RULE { rules } else { rules.plain() })
+        let rules = Self::With(FlaggedMajority(byte));
+        Ok(if byte > MAJORITY_MASK { rules } else { rules.plain() })
     }
 }
 
 /// The JSON form of [`Majority`]. Flags are separate fields.
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case", rename = "Majority")]
-enum PlainMajority {
+enum MajorityJson {
     MostVotes,
     Simple,
     TwoThirds,
     Absolute,
 }
 
-impl From<Majority> for PlainMajority {
+impl From<Majority> for MajorityJson {
     fn from(majority: Majority) -> Self {
         match majority.plain() {
             Majority::Simple => Self::Simple,
@@ -210,13 +210,13 @@ impl From<Majority> for PlainMajority {
     }
 }
 
-impl From<PlainMajority> for Majority {
-    fn from(majority: PlainMajority) -> Self {
+impl From<MajorityJson> for Majority {
+    fn from(majority: MajorityJson) -> Self {
         match majority {
-            PlainMajority::MostVotes => Self::MostVotes,
-            PlainMajority::Simple => Self::Simple,
-            PlainMajority::TwoThirds => Self::TwoThirds,
-            PlainMajority::Absolute => Self::Absolute,
+            MajorityJson::MostVotes => Self::MostVotes,
+            MajorityJson::Simple => Self::Simple,
+            MajorityJson::TwoThirds => Self::TwoThirds,
+            MajorityJson::Absolute => Self::Absolute,
         }
     }
 }
@@ -224,29 +224,29 @@ impl From<PlainMajority> for Majority {
 /// The JSON form of [`Thresholds`], which omits defaults. The display order is a field of the contest.
 #[derive(Serialize, Deserialize)]
 #[serde(rename = "Thresholds")]
-struct WrittenThresholds {
+struct ThresholdsJson {
     majority: Majority,
     quorum_percent: u8,
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
     ties: Ties,
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
     quorum_of: QuorumOf,
 }
 
-pub(crate) fn is_usual<T: Default + PartialEq>(rule: &T) -> bool {
-    *rule == T::default()
+pub(crate) fn is_default<T: Default + PartialEq>(value: &T) -> bool {
+    *value == T::default()
 }
 
-impl From<Thresholds> for WrittenThresholds {
+impl From<Thresholds> for ThresholdsJson {
     fn from(thresholds: Thresholds) -> Self {
         let Thresholds { majority, quorum_percent } = thresholds;
         Self { majority, quorum_percent, ties: thresholds.ties(), quorum_of: thresholds.quorum_of() }
     }
 }
 
-impl From<WrittenThresholds> for Thresholds {
-    fn from(written: WrittenThresholds) -> Self {
-        let WrittenThresholds { majority, quorum_percent, ties, quorum_of } = written;
+impl From<ThresholdsJson> for Thresholds {
+    fn from(written: ThresholdsJson) -> Self {
+        let ThresholdsJson { majority, quorum_percent, ties, quorum_of } = written;
         Self { majority, quorum_percent }.with_ties(ties).with_quorum_of(quorum_of)
     }
 }

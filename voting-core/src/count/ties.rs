@@ -6,7 +6,7 @@ use super::{EarlierStages, Lot, RankedMethod, Round, Settings, Tie, TieBreak, Ti
 
 /// Whether a tie is for the highest or the lowest position.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Wanted {
+pub(super) enum Extreme {
     Highest,
     Lowest,
 }
@@ -42,9 +42,9 @@ impl<'a> Draw<'a> {
 
     /// Picks one tied option. The winner of a lot is elected first and excluded last. The first in a tie order is picked for
     /// election and for exclusion alike.
-    pub(super) fn pick(&self, options: &[u16], wanted: Wanted) -> Option<u16> {
+    pub(super) fn pick(&self, options: &[u16], extreme: Extreme) -> Option<u16> {
         let drawn = self.order(options.iter().copied());
-        if wanted == Wanted::Highest || !self.order.is_empty() { drawn.first().copied() } else { drawn.last().copied() }
+        if extreme == Extreme::Highest || !self.order.is_empty() { drawn.first().copied() } else { drawn.last().copied() }
     }
 
     /// Returns the rule to record for a tie that this draw breaks.
@@ -57,7 +57,7 @@ impl<'a> Draw<'a> {
 /// the settings allow it; then the draw. `rounds` ends with the current round.
 pub(super) fn break_tie(
     options: &[u16],
-    wanted: Wanted,
+    extreme: Extreme,
     purpose: TiePurpose,
     rounds: &[Round],
     draw: Draw<'_>,
@@ -75,9 +75,9 @@ pub(super) fn break_tie(
     let earlier = if draw.earlier == EarlierStages::Decide { now } else { 0 };
     for (at, round) in rounds.iter().enumerate().take(earlier).rev() {
         let votes = |option: &u16| round.votes.get(usize::from(*option)).map_or(0, |amount| amount.units);
-        let best = match wanted {
-            Wanted::Highest => left.iter().map(votes).max(),
-            Wanted::Lowest => left.iter().map(votes).min(),
+        let best = match extreme {
+            Extreme::Highest => left.iter().map(votes).max(),
+            Extreme::Lowest => left.iter().map(votes).min(),
         };
         left.retain(|option| Some(votes(option)) == best);
         if left.len() == 1 {
@@ -85,13 +85,13 @@ pub(super) fn break_tie(
             break;
         }
     }
-    let picked = draw.pick(&left, wanted)?;
+    let picked = draw.pick(&left, extreme)?;
     ties.push(Tie { round: now as u32, purpose, options: tied, picked: vec![picked], by });
     Some(picked)
 }
 
 /// The winners by highest sums.
-pub(super) struct Highest {
+pub(super) struct Winners {
     /// All standing options by sum, winners first. The draw orders those tied for the last seat.
     pub(super) order: Vec<u16>,
     /// Per option, 1 for a winner.
@@ -100,7 +100,7 @@ pub(super) struct Highest {
 }
 
 /// Elects the options with the highest non-zero sums. The draw breaks a tie for the last seat.
-pub(super) fn highest(sums: &[u128], standing: &[u16], seats: u16, draw: Draw<'_>) -> Highest {
+pub(super) fn highest(sums: &[u128], standing: &[u16], seats: u16, draw: Draw<'_>) -> Winners {
     let sum = |option: u16| sums.get(usize::from(option)).copied().unwrap_or(0);
     let mut order = standing.to_vec();
     order.sort_by_key(|option| (Reverse(sum(*option)), *option));
@@ -123,5 +123,5 @@ pub(super) fn highest(sums: &[u128], standing: &[u16], seats: u16, draw: Draw<'_
     for option in &order[..winners] {
         won[usize::from(*option)] = 1;
     }
-    Highest { order, seats: won, ties }
+    Winners { order, seats: won, ties }
 }

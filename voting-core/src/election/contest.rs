@@ -5,7 +5,7 @@ mod settings;
 use borsh::{BorshDeserialize, BorshSerialize};
 use serde::{Deserialize, Serialize};
 
-use crate::count::{BallotForm, CountMethodId, EarlierStages, Lot, Settings, Thresholds, Unranked, is_usual};
+use crate::count::{BallotForm, CountMethodId, EarlierStages, Lot, Settings, Thresholds, Unranked, is_default};
 use crate::order::Order;
 
 /// The highest score of a new contest.
@@ -22,7 +22,7 @@ pub struct ContestOption {
 
 /// One question on the ballot.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
-#[serde(into = "WrittenContest", from = "WrittenContest")]
+#[serde(into = "ContestJson", from = "ContestJson")]
 pub struct Contest {
     /// The question.
     pub title: String,
@@ -82,16 +82,23 @@ impl Contest {
     /// Returns the indices of the options in the order that the voter with this `lot` sees. Withdrawn options and those like
     /// *None of these* keep their positions.
     #[must_use]
-    pub fn shown_by(&self, lot: Lot) -> Vec<u16> {
+    pub fn display_order(&self, lot: Lot) -> Vec<u16> {
         let names: Vec<&str> = self.options.iter().map(|option| option.name.as_str()).collect();
         self.order().arrange(&names, &self.withdrawn, lot)
+    }
+
+    /// The former name of [`Self::display_order`].
+    #[deprecated(note = "renamed to `display_order`")]
+    #[must_use]
+    pub fn shown_by(&self, lot: Lot) -> Vec<u16> {
+        self.display_order(lot)
     }
 }
 
 /// The JSON form of [`Contest`], in which the display order and the settings are separate fields.
 #[derive(Serialize, Deserialize)]
 #[serde(rename = "Contest")]
-struct WrittenContest {
+struct ContestJson {
     title: String,
     method: CountMethodId,
     seats: u16,
@@ -102,21 +109,21 @@ struct WrittenContest {
     max_score: u16,
     #[serde(default)]
     thresholds: Thresholds,
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
     order: Order,
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
     unranked: Option<Unranked>,
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
     earlier_stages: Option<EarlierStages>,
     /// The names of all options, if the order in which they are listed decides ties.
-    #[serde(default, skip_serializing_if = "is_usual")]
+    #[serde(default, skip_serializing_if = "is_default")]
     tie_order: Vec<String>,
     #[serde(default)]
     withdrawn: Vec<u16>,
     options: Vec<ContestOption>,
 }
 
-impl From<Contest> for WrittenContest {
+impl From<Contest> for ContestJson {
     fn from(contest: Contest) -> Self {
         let (order, Settings { unranked, earlier_stages, tie_order, .. }) = (contest.order(), contest.settings());
         let tie_order = tie_order.iter().zip(&contest.options).map(|(_, option)| option.name.clone()).collect();
@@ -140,11 +147,11 @@ impl From<Contest> for WrittenContest {
     }
 }
 
-impl From<WrittenContest> for Contest {
-    fn from(written: WrittenContest) -> Self {
-        let WrittenContest { title, method, seats, min, max, allow_blank, max_score, thresholds, withdrawn, options, .. } = written;
+impl From<ContestJson> for Contest {
+    fn from(written: ContestJson) -> Self {
+        let ContestJson { title, method, seats, min, max, allow_blank, max_score, thresholds, withdrawn, options, .. } = written;
         Self { title, method, seats, min, max, allow_blank, max_score, thresholds, withdrawn, options }
             .with_order(written.order)
-            .with_rules(written.unranked, written.earlier_stages, !written.tie_order.is_empty())
+            .with_flags(written.unranked, written.earlier_stages, !written.tie_order.is_empty())
     }
 }

@@ -1,6 +1,6 @@
 //! Builds the `voting count` command line that reproduces a count.
 
-use super::{Counted, Seed};
+use super::{FileCount, Seed};
 use crate::count::{Majority, QuorumOf, Roll, Setting, Settings, Thresholds, Ties};
 use crate::election::Contest;
 
@@ -12,70 +12,70 @@ impl Command {
         Self(vec!["voting".to_owned(), "count".to_owned(), quoted(file)])
     }
 
-    fn say(&mut self, option: &str, value: impl ToString) {
+    fn option(&mut self, option: &str, value: impl ToString) {
         self.0.extend([format!("--{option}"), quoted(&value.to_string())]);
     }
 
-    fn say_some(&mut self, option: &str, value: Option<impl ToString>) {
+    fn optional(&mut self, option: &str, value: Option<impl ToString>) {
         if let Some(value) = value {
-            self.say(option, value);
+            self.option(option, value);
         }
     }
 
     fn settings<'a>(&mut self, settings: &Settings, name: impl Fn(u16) -> &'a str) {
         for setting in Setting::ALL {
-            self.say_some(setting.name(), settings.get(setting));
+            self.optional(setting.name(), settings.get(setting));
         }
         for names in tie_order_values(settings, name) {
-            self.say(Setting::TieOrder.name(), names);
+            self.option(Setting::TieOrder.name(), names);
         }
     }
 
     fn seats<'a>(&mut self, seats: u16, withdrawn: impl IntoIterator<Item = &'a str>) {
-        self.say("seats", seats);
-        withdrawn.into_iter().for_each(|name| self.say("withdrawn", name));
+        self.option("seats", seats);
+        withdrawn.into_iter().for_each(|name| self.option("withdrawn", name));
     }
 
-    fn thresholds(&mut self, thresholds: Thresholds, usual_ties: Ties) {
+    fn thresholds(&mut self, thresholds: Thresholds, default_ties: Ties) {
         let majority = match thresholds.majority() {
             Majority::MostVotes | Majority::With(_) => None,
             Majority::Simple => Some("simple"),
             Majority::TwoThirds => Some("two-thirds"),
             Majority::Absolute => Some("absolute"),
         };
-        self.say_some("majority", majority);
-        self.say_some("quorum", Some(thresholds.quorum_percent).filter(|percent| *percent > 0));
-        self.say_some("quorum-of", (thresholds.quorum_of() == QuorumOf::Weight).then_some("weight"));
+        self.optional("majority", majority);
+        self.optional("quorum", Some(thresholds.quorum_percent).filter(|percent| *percent > 0));
+        self.optional("quorum-of", (thresholds.quorum_of() == QuorumOf::Weight).then_some("weight"));
         let ties = if thresholds.ties() == Ties::Fail { "fail" } else { "lot" };
-        self.say_some("ties", (thresholds.ties() != usual_ties).then_some(ties));
+        self.optional("ties", (thresholds.ties() != default_ties).then_some(ties));
     }
 
-    fn finished(mut self, is_weighted: bool) -> String {
+    fn finish(mut self, is_weighted: bool) -> String {
         self.0.extend(is_weighted.then(|| "--weighted".to_owned()));
         self.0.join(" ")
     }
 }
 
 /// Returns the command that repeats this count.
-pub(super) fn again(counted: &Counted) -> String {
+pub(super) fn to_repeat(counted: &FileCount) -> String {
     let mut command = Command::of(&counted.file.name);
-    for (setting, value) in &counted.said {
-        command.say(setting.name(), value);
+    for (setting, value) in &counted.read_options {
+        command.option(setting.name(), value);
     }
-    command.say("method", counted.method);
-    command.say_some("rules", counted.statute.map(|statute| statute.name));
+    command.option("method", counted.method);
+    command.optional("rules", counted.statute.map(|statute| statute.name));
     command.settings(&counted.settings, |option| counted.name(option));
     command.seats(counted.seats, counted.withdrawn.iter().map(|option| counted.name(*option)));
-    command.thresholds(counted.thresholds, counted.method.usual_ties(&counted.names));
-    command.say_some("roll", counted.roll);
-    command.say_some("roll-weight", counted.roll_weight);
-    command.say_some("max-score", counted.max_score);
+    command.thresholds(counted.thresholds, counted.method.default_ties(&counted.names));
+    command.optional("roll", counted.roll);
+    command.optional("roll-weight", counted.roll_weight);
+    command.optional("max-score", counted.max_score);
     match &counted.seed {
         Seed::File => {}
-        Seed::Given(digest) => command.say("seed", digest),
-        Seed::Words(text) => command.say("seed", text),
+        Seed::Given(digest) => command.option("seed", digest),
+        Seed::Words(text) => command.option("seed", text),
     }
-    command.finished(counted.numbers.heads.is_some())
+    command.finish(counted.numbers.heads.is_some())
 }
 
 /// Returns the command that counts a contest's exported ballots by the contest's rules. The file seeds its lots, so they can
@@ -83,20 +83,20 @@ pub(super) fn again(counted: &Counted) -> String {
 #[must_use]
 pub fn command_for(file: &str, contest: &Contest, roll: Roll, is_weighted: bool) -> String {
     let mut command = Command::of(file);
-    command.say("method", contest.method);
+    command.option("method", contest.method);
     let name = |option: &u16| contest.options.get(usize::from(*option)).map(|option| option.name.as_str());
     command.settings(&contest.settings(), |option| name(&option).unwrap_or("?"));
     command.seats(contest.seats, contest.withdrawn.iter().filter_map(name));
     let thresholds = contest.thresholds;
     // Without weights, a quorum of the weight equals a quorum of the voters.
-    let said = if is_weighted { thresholds } else { thresholds.with_quorum_of(QuorumOf::Voters) };
-    command.thresholds(said, contest.method.usual_ties(contest.options.iter().map(|option| &option.name)));
+    let effective = if is_weighted { thresholds } else { thresholds.with_quorum_of(QuorumOf::Voters) };
+    command.thresholds(effective, contest.method.default_ties(contest.options.iter().map(|option| &option.name)));
     if thresholds.quorum_percent > 0 || thresholds.majority() == Majority::Absolute {
-        command.say("roll", roll.voters);
-        command.say_some("roll-weight", roll.weight.filter(|_| is_weighted));
+        command.option("roll", roll.voters);
+        command.optional("roll-weight", roll.weight.filter(|_| is_weighted));
     }
-    command.say_some("max-score", Some(contest.max_score).filter(|highest| *highest > 0));
-    command.finished(is_weighted)
+    command.optional("max-score", Some(contest.max_score).filter(|highest| *highest > 0));
+    command.finish(is_weighted)
 }
 
 /// Quotes a word for a POSIX shell, if needed.
@@ -123,18 +123,18 @@ mod tests {
     fn a_contest_is_counted_as_it_says() {
         let chair = Contest { withdrawn: vec![1], ..Contest::new("Chair", CountMethodId::InstantRunoff, ["Ada", "Bob's", "Cyd"]) };
         let roll = Roll { voters: 40, weight: Some(90) };
-        let told = command_for("a b.csv", &chair, roll, false);
-        assert_eq!(told, r"voting count 'a b.csv' --method instant-runoff --seats 1 --withdrawn 'Bob'\''s'");
+        let command = command_for("a b.csv", &chair, roll, false);
+        assert_eq!(command, r"voting count 'a b.csv' --method instant-runoff --seats 1 --withdrawn 'Bob'\''s'");
         let settings = Settings { tie_order: vec![2, 0, 1], ..Settings::default() };
-        let told = command_for("a b.csv", &chair.with_settings(&settings).unwrap(), roll, false);
+        let command = command_for("a b.csv", &chair.with_settings(&settings).unwrap(), roll, false);
         let settings = "--earlier-stages ignore --tie-order 'Cyd,Ada,Bob'\\''s'";
-        assert_eq!(told, format!(r"voting count 'a b.csv' --method instant-runoff {settings} --seats 1 --withdrawn 'Bob'\''s'"));
+        assert_eq!(command, format!(r"voting count 'a b.csv' --method instant-runoff {settings} --seats 1 --withdrawn 'Bob'\''s'"));
         let thresholds = Thresholds { majority: Majority::Simple, quorum_percent: 50 }.with_quorum_of(QuorumOf::Weight);
         let motion = Contest { thresholds, ..Contest::new("Dues", CountMethodId::Plurality, ["Ada", "Bob"]) };
-        let told = command_for("dues.csv", &motion, roll, true);
+        let command = command_for("dues.csv", &motion, roll, true);
         let quorum = "--quorum 50 --quorum-of weight --roll 40 --roll-weight 90 --weighted";
-        assert_eq!(told, format!("voting count dues.csv --method plurality --seats 1 --majority simple {quorum}"));
-        let told = command_for("dues.csv", &motion, Roll { voters: 40, weight: Some(40) }, false);
-        assert_eq!(told, "voting count dues.csv --method plurality --seats 1 --majority simple --quorum 50 --roll 40");
+        assert_eq!(command, format!("voting count dues.csv --method plurality --seats 1 --majority simple {quorum}"));
+        let command = command_for("dues.csv", &motion, Roll { voters: 40, weight: Some(40) }, false);
+        assert_eq!(command, "voting count dues.csv --method plurality --seats 1 --majority simple --quorum 50 --roll 40");
     }
 }

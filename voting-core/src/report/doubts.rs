@@ -1,6 +1,6 @@
 //! Resolves columns that may or may not be candidates by counting both ways. If the winners differ, the user must decide.
 
-use super::{CountError, Counted, Result, Rules, Source};
+use super::{CountError, FileCount, Result, Rules, Source};
 use crate::formats::ballots::{BallotFile, Note, Setting};
 
 impl Source {
@@ -8,7 +8,7 @@ impl Source {
     ///
     /// # Errors
     /// [`CountError`] if the choice changes the winners.
-    pub fn settled(self, rules: &Rules) -> Result<Self> {
+    pub fn resolve_doubts(self, rules: &Rules) -> Result<Self> {
         if self.file.doubts.is_empty() {
             return Ok(self);
         }
@@ -21,8 +21,8 @@ impl Source {
             options.iter().filter_map(|option| with.file.candidates.get(usize::from(*option)).cloned()).collect();
         let names = names.join("`, `");
         // Either count can fail: removing the columns may leave no candidates.
-        let [one, other] = [&with, &without].map(|source| Counted::of(source.clone(), rules.clone()));
-        let elected = |counted: &Counted| {
+        let [one, other] = [&with, &without].map(|source| FileCount::of(source.clone(), rules.clone()));
+        let elected = |counted: &FileCount| {
             let mut elected: Vec<String> = counted.elected().into_iter().map(str::to_owned).collect();
             elected.sort_unstable();
             elected
@@ -50,5 +50,11 @@ impl Source {
         let mut settled = without;
         settled.file.notes.push(Note(format!("`{names}` is taken for no candidate; who is elected does not depend on it")));
         Ok(settled)
+    }
+
+    /// The former name of [`Self::resolve_doubts`].
+    #[deprecated(note = "renamed to `resolve_doubts`")]
+    pub fn settled(self, rules: &Rules) -> Result<Self> {
+        self.resolve_doubts(rules)
     }
 }

@@ -8,25 +8,25 @@ use crate::count::Amount;
 use crate::formats::sheet::{Stage, Standing, stages};
 
 use super::markup::{colour, escape};
-use super::tabulate::Counted;
-use super::words;
+use super::phrases;
+use super::tabulate::FileCount;
 
 /// Most options drawn separately. The rest are merged into one band.
-const DRAWN: usize = 24;
+const MAX_SEPARATE_OPTIONS: usize = 24;
 /// Most columns in one diagram: more would be too narrow on paper.
-const COLUMNS: usize = 9;
+const MAX_COLUMNS: usize = 9;
 /// Width of the diagram, and of the labels on each side.
 const WIDTH: f64 = 1_120.0;
-const NAMES: f64 = 214.0;
+const LABEL_WIDTH: f64 = 214.0;
 /// Room for the headings.
-const TOP: f64 = 46.0;
+const HEADING_HEIGHT: f64 = 46.0;
 /// Width of a bar, and the gap below it.
-const BAR: f64 = 11.0;
+const BAR_WIDTH: f64 = 11.0;
 const GAP: f64 = 7.0;
 /// Least distance between two names.
-const LINE: f64 = 14.0;
+const LINE_HEIGHT: f64 = 14.0;
 /// Bands thinner than this cannot be seen.
-const THINNEST: f64 = 0.12;
+const MIN_BAND_HEIGHT: f64 = 0.12;
 
 /// One band: an option, the merged remaining options, or the exhausted ballots.
 struct Node {
@@ -41,12 +41,12 @@ struct Node {
 }
 
 /// Returns the diagrams in order. Requires valid ballots and at least two stages.
-pub(super) fn pictures(counted: &Counted) -> Vec<String> {
+pub(super) fn pictures(counted: &FileCount) -> Vec<String> {
     let stages = stages(&counted.outcome);
     let nodes = nodes(counted, &stages);
     let (mut pictures, mut first) = (Vec::new(), 0);
     while first + 1 < stages.len() {
-        let last = (first + COLUMNS - 1).min(stages.len() - 1);
+        let last = (first + MAX_COLUMNS - 1).min(stages.len() - 1);
         pictures.push(Strip::new(&nodes, &stages, first, last).draw());
         first = last;
     }
@@ -57,7 +57,7 @@ pub(super) fn float(amount: Amount) -> f64 {
     amount.units as f64 / 10f64.powi(i32::from(amount.decimals))
 }
 
-fn nodes(counted: &Counted, stages: &[Stage<'_>]) -> Vec<Node> {
+fn nodes(counted: &FileCount, stages: &[Stage<'_>]) -> Vec<Node> {
     let of = |name: &str, colour, option: Option<usize>, amounts: Vec<Amount>| Node {
         name: name.to_owned(),
         colour,
@@ -67,7 +67,7 @@ fn nodes(counted: &Counted, stages: &[Stage<'_>]) -> Vec<Node> {
     };
     let votes = |option: usize| stages.iter().map(|stage| stage.cells[option].votes).collect::<Vec<_>>();
     let order = &counted.outcome.order;
-    let shown = if order.len() <= DRAWN + 1 { order.len() } else { DRAWN };
+    let shown = if order.len() <= MAX_SEPARATE_OPTIONS + 1 { order.len() } else { MAX_SEPARATE_OPTIONS };
     let (own, others) = order.split_at(shown);
     let own = own.iter().enumerate().map(|(at, option)| (at, *option, usize::from(*option)));
     let mut nodes: Vec<Node> =
@@ -105,19 +105,19 @@ impl<'a> Strip<'a> {
     fn new(nodes: &'a [Node], stages: &'a [Stage<'a>], first: usize, last: usize) -> Self {
         let column = |at: usize| nodes.iter().filter(|node| node.votes[at] > 0.0).count();
         let most = (first..=last).map(column).max().unwrap_or(0) as f64;
-        let height = (most * (LINE + GAP)).clamp(380.0, 680.0);
+        let height = (most * (LINE_HEIGHT + GAP)).clamp(380.0, 680.0);
         let total: f64 = nodes.iter().map(|node| node.votes[first]).sum();
         Self { nodes, stages, first, last, scale: (height - most * GAP) / total.max(f64::MIN_POSITIVE), height }
     }
 
     fn x(&self, at: usize) -> f64 {
         let columns = (self.last - self.first) as f64;
-        NAMES + (at - self.first) as f64 * (WIDTH - 2.0 * NAMES - BAR) / columns
+        LABEL_WIDTH + (at - self.first) as f64 * (WIDTH - 2.0 * LABEL_WIDTH - BAR_WIDTH) / columns
     }
 
     /// Tops of the bars of a column.
     fn tops(&self, at: usize) -> Vec<f64> {
-        let mut y = TOP;
+        let mut y = HEADING_HEIGHT;
         let top = |node: &Node| {
             let top = y;
             if node.votes[at] > 0.0 {
@@ -131,7 +131,7 @@ impl<'a> Strip<'a> {
     fn draw(&self) -> String {
         let mut svg = format!(
             "<svg class=\"flow\" viewBox=\"0 0 {WIDTH} {:.0}\" role=\"img\" aria-label=\"Votes from stage {} to stage {}\">\n",
-            TOP + self.height + 10.0,
+            HEADING_HEIGHT + self.height + 10.0,
             self.first + 1,
             self.last + 1
         );
@@ -140,8 +140,8 @@ impl<'a> Strip<'a> {
         }
         for at in self.first..=self.last {
             self.bars(&mut svg, at);
-            let x = self.x(at) + BAR / 2.0;
-            let step = words::step_short(&self.stages[at].round.step);
+            let x = self.x(at) + BAR_WIDTH / 2.0;
+            let step = phrases::step_short(&self.stages[at].round.step);
             let _ = writeln!(
                 svg,
                 "<text class=\"n\" x=\"{x:.1}\" y=\"16\">{}</text><text class=\"s\" x=\"{x:.1}\" y=\"31\">{}</text>",
@@ -149,8 +149,8 @@ impl<'a> Strip<'a> {
                 escape(step)
             );
         }
-        self.names(&mut svg, self.first, NAMES - 8.0, "l");
-        self.names(&mut svg, self.last, WIDTH - NAMES + 8.0, "r");
+        self.names(&mut svg, self.first, LABEL_WIDTH - 8.0, "l");
+        self.names(&mut svg, self.last, WIDTH - LABEL_WIDTH + 8.0, "r");
         svg.push_str("</svg>\n");
         svg
     }
@@ -187,10 +187,10 @@ impl<'a> Strip<'a> {
         (colour, class): (&str, &str),
         title: Option<&str>,
     ) {
-        if high < THINNEST {
+        if high < MIN_BAND_HEIGHT {
             return;
         }
-        let (x0, x1) = (self.x(at) + BAR, self.x(at + 1));
+        let (x0, x1) = (self.x(at) + BAR_WIDTH, self.x(at + 1));
         let middle = f64::midpoint(x0, x1);
         let (b0, b1) = (y0 + high, y1 + high);
         let _ = write!(
@@ -213,17 +213,17 @@ impl<'a> Strip<'a> {
             let title = format!("{}, stage {}: {}", node.name, at + 1, node.figures[at]);
             let _ = write!(
                 svg,
-                "<rect x=\"{x:.1}\" y=\"{y:.1}\" width=\"{BAR}\" height=\"{high:.1}\" fill=\"{}\"><title>{}</title></rect>",
+                "<rect x=\"{x:.1}\" y=\"{y:.1}\" width=\"{BAR_WIDTH}\" height=\"{high:.1}\" fill=\"{}\"><title>{}</title></rect>",
                 node.colour,
                 escape(&title)
             );
             if let (Some(quota), Some(_)) = (quota.filter(|quota| *quota <= node.votes[at]), node.option) {
                 let line = y + quota * self.scale;
-                let end = x + BAR;
+                let end = x + BAR_WIDTH;
                 let _ = write!(svg, "<path class=\"q\" d=\"M{x:.1} {line:.1}H{end:.1}\"/>");
             }
             if standing == Some(Standing::Elected(at)) {
-                let (x, y) = (x + BAR / 2.0, y + (high / 2.0).min(9.0) + 3.5);
+                let (x, y) = (x + BAR_WIDTH / 2.0, y + (high / 2.0).min(9.0) + 3.5);
                 let _ = write!(svg, "<text class=\"e\" x=\"{x:.1}\" y=\"{y:.1}\">✓</text>");
             }
             svg.push('\n');
@@ -237,12 +237,12 @@ impl<'a> Strip<'a> {
         let mut lines: Vec<(f64, &Node)> =
             middles.map(|(node, top)| (top + node.votes[at] * self.scale / 2.0 + 4.0, node)).collect();
         for index in 1..lines.len() {
-            lines[index].0 = lines[index].0.max(lines[index - 1].0 + LINE);
+            lines[index].0 = lines[index].0.max(lines[index - 1].0 + LINE_HEIGHT);
         }
-        let mut limit = TOP + self.height + 6.0;
+        let mut limit = HEADING_HEIGHT + self.height + 6.0;
         for line in lines.iter_mut().rev() {
             line.0 = line.0.min(limit);
-            limit = line.0 - LINE;
+            limit = line.0 - LINE_HEIGHT;
         }
         for (y, node) in lines {
             let figure = &node.figures[at];

@@ -7,18 +7,18 @@ use crate::formats::sheet::{Cell, Change, Stage, Standing, stages};
 
 use super::flow::{self, float};
 use super::markup::{colour, escape};
-use super::tabulate::Counted;
-use super::{command, words};
+use super::tabulate::FileCount;
+use super::{command, phrases};
 
 const STYLE: &str = include_str!("page.css");
 /// The content security policy: no name in the ballot file can load or run anything.
 const POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'";
 /// Most stages in one table, to fit the width of a page.
-const STAGES_WIDE: usize = 4;
+const STAGES_PER_TABLE: usize = 4;
 /// Most columns in one table of pairwise comparisons.
-const PAIRS_WIDE: usize = 14;
+const OPTIONS_PER_TABLE: usize = 14;
 
-pub(super) fn page(counted: &Counted) -> String {
+pub(super) fn page(counted: &FileCount) -> String {
     let stages = stages(&counted.outcome);
     let title = escape(&counted.title);
     let mut page = format!(
@@ -33,33 +33,33 @@ pub(super) fn page(counted: &Counted) -> String {
     if counted.has_transfers() {
         page.push_str(&rounds(counted, &stages));
     }
-    if counted.method.is_of_lists() {
+    if counted.method.is_list_method() {
         page.push_str(&seats(counted));
     }
     page.push_str(&pairs(counted));
     page.push_str(&ties(counted));
-    page.push_str(&proof(counted));
+    page.push_str(&reproduction(counted));
     page.push_str("</body>\n</html>\n");
     page
 }
 
 /// Renders the key figures.
-fn figures(counted: &Counted) -> String {
+fn figures(counted: &FileCount) -> String {
     let mut figures = vec![("seats", counted.seats.to_string())];
-    figures.extend(words::figures(counted.numbers));
+    figures.extend(phrases::figures(counted.numbers));
     figures.extend(counted.roll.map(|roll| ("on the roll", roll.to_string())));
-    figures.extend(words::fixed_quota(counted).map(|quota| (words::quota(counted.method), quota.to_string())));
+    figures.extend(phrases::fixed_quota(counted).map(|quota| (phrases::quota(counted.method), quota.to_string())));
     let shown = figures.iter().map(|(name, figure)| format!("<div><dt>{name}</dt><dd>{figure}</dd></div>")).collect::<String>();
     format!("<dl class=\"figures\">{shown}</dl>\n")
 }
 
-fn standing(counted: &Counted, stages: &[Stage<'_>], option: u16) -> Option<Standing> {
+fn standing(counted: &FileCount, stages: &[Stage<'_>], option: u16) -> Option<Standing> {
     let last = stages.last().filter(|_| counted.has_transfers())?;
     last.standing.get(usize::from(option)).copied()
 }
 
 /// Renders the list of winners.
-fn winners(counted: &Counted, stages: &[Stage<'_>]) -> String {
+fn winners(counted: &FileCount, stages: &[Stage<'_>]) -> String {
     let winners = counted.outcome.elected().enumerate().map(|(at, option)| {
         let place = counted.outcome.order.iter().position(|other| *other == option).unwrap_or(at);
         format!(
@@ -67,20 +67,20 @@ fn winners(counted: &Counted, stages: &[Stage<'_>]) -> String {
             colour(place),
             at + 1,
             escape(counted.name(option)),
-            escape(&words::fate(counted, option, standing(counted, stages, option)))
+            escape(&phrases::status(counted, option, standing(counted, stages, option)))
         )
     });
     let winners: String = winners.collect();
-    let said: String = words::verdict(counted).iter().map(|sentence| format!("<p>{}</p>\n", escape(sentence))).collect();
-    let body = match words::nobody(counted) {
+    let sentences: String = phrases::verdict(counted).iter().map(|sentence| format!("<p>{}</p>\n", escape(sentence))).collect();
+    let body = match phrases::failure(counted) {
         Some(why) => format!("<p>{why}</p>\n"),
         None => format!("<ol class=\"winners\">\n{winners}</ol>\n"),
     };
-    format!("<h2>Elected</h2>\n{body}{said}")
+    format!("<h2>Elected</h2>\n{body}{sentences}")
 }
 
 /// Renders the options, best first, with bars.
-fn result(counted: &Counted, stages: &[Stage<'_>]) -> String {
+fn result(counted: &FileCount, stages: &[Stage<'_>]) -> String {
     let total = |option: u16| counted.outcome.totals.get(usize::from(option)).map_or(0.0, |total| float(*total));
     let first =
         |option: u16| stages.first().and_then(|stage| stage.cells.get(usize::from(option))).map_or(0.0, |cell| float(cell.votes));
@@ -90,67 +90,67 @@ fn result(counted: &Counted, stages: &[Stage<'_>]) -> String {
     let options = counted.outcome.order.iter().chain(&counted.withdrawn).enumerate();
     let rows: String = options.map(|(at, option)| {
         let standing = standing(counted, stages, *option);
-        let fate = words::fate(counted, *option, standing);
+        let status = phrases::status(counted, *option, standing);
         let tag = if counted.won(*option) > 0 { "tag" } else { "tag off" };
-        let fate = if fate.is_empty() { fate } else { format!("<span class=\"{tag}\">{}</span>", escape(&fate)) };
+        let status = if status.is_empty() { status } else { format!("<span class=\"{tag}\">{}</span>", escape(&status)) };
         let beginning = stages.first().and_then(|stage| stage.cells.get(usize::from(*option))).map(|cell| cell.votes.to_string());
         let beginning = beginning.filter(|_| transfers).map(|votes| format!("<td>{votes}</td>")).unwrap_or_default();
         let share = counted.share(*option).map(|share| format!("{share} %")).unwrap_or_default();
         let share = counted.base.map(|_| format!("<td>{share}</td>")).unwrap_or_default();
         format!(
-            "<tr><td>{}</td><td class=\"wide\"><span class=\"bar\" style=\"--c:{};width:{:.2}%\"></span></td>{beginning}<td>{}</td>{share}<td class=\"left\">{fate}</td></tr>\n",
+            "<tr><td>{}</td><td class=\"wide\"><span class=\"bar\" style=\"--c:{};width:{:.2}%\"></span></td>{beginning}<td>{}</td>{share}<td class=\"left\">{status}</td></tr>\n",
             escape(counted.name(*option)),
             colour(at),
             100.0 * length(*option) / most,
-            words::decided(counted, *option, standing)
+            phrases::final_total(counted, *option, standing)
         )
     }).collect();
     let beginning = if transfers { "<th>first preferences</th>" } else { "" };
     let share = if counted.base.is_some() { "<th>share</th>" } else { "" };
     format!(
         "<h2>Result</h2>\n<div class=\"scroll\"><table class=\"bars\">\n<thead><tr><th>{}</th><th></th>{beginning}<th>{}</th>{share}<th></th></tr></thead>\n<tbody>\n{rows}</tbody>\n</table></div>\n",
-        words::option(counted.method),
+        phrases::option(counted.method),
         counted.method.decides_by()
     )
 }
 
 /// Renders the stages as a diagram, a list and tables.
-fn rounds(counted: &Counted, stages: &[Stage<'_>]) -> String {
+fn rounds(counted: &FileCount, stages: &[Stage<'_>]) -> String {
     let mut text = String::new();
     if stages.len() > 1 && counted.numbers.valid() > 0 {
         let _ = write!(
             text,
             "<section class=\"keep\">\n<h2>How the votes moved</h2>\n<p class=\"key\">A column per stage, from left to right; pale bands stay \
              where they are, stronger ones move. ✓ elected in this stage; the white line in a bar is the {}.</p>\n",
-            words::quota(counted.method)
+            phrases::quota(counted.method)
         );
         let pictures = flow::pictures(counted).into_iter().map(|picture| format!("<div class=\"scroll\">{picture}</div>\n"));
         text.push_str(&pictures.collect::<Vec<_>>().join("</section>\n<section class=\"keep\">\n"));
         text.push_str("</section>\n");
     }
     text.push_str("<h2>Stages</h2>\n<ol class=\"steps\">\n");
-    let varies = words::fixed_quota(counted).is_none();
+    let varies = phrases::fixed_quota(counted).is_none();
     for stage in stages {
-        let _ = write!(text, "<li>{}", escape(&words::step(counted, &stage.round.step)));
+        let _ = write!(text, "<li>{}", escape(&phrases::step(counted, &stage.round.step)));
         if let Some(quota) = stage.round.quota.filter(|_| varies) {
-            let _ = write!(text, "; {} {quota}", words::quota(counted.method));
+            let _ = write!(text, "; {} {quota}", phrases::quota(counted.method));
         }
         if !stage.round.elected.is_empty() {
-            let _ = write!(text, " <span class=\"tag\">elected</span> {}", escape(&words::names(counted, &stage.round.elected)));
+            let _ = write!(text, " <span class=\"tag\">elected</span> {}", escape(&phrases::names(counted, &stage.round.elected)));
         }
         text.push_str("</li>\n");
     }
     text.push_str("</ol>\n");
-    text.push_str(&kept(counted));
+    text.push_str(&keep_factors(counted));
     let numbered: Vec<_> = (1..).zip(stages).collect();
-    for some in numbered.chunks(STAGES_WIDE) {
+    for some in numbered.chunks(STAGES_PER_TABLE) {
         text.push_str(&sheet(counted, some));
     }
     text
 }
 
 /// Renders the share of each vote that the winners keep in Meek's method.
-fn kept(counted: &Counted) -> String {
+fn keep_factors(counted: &FileCount) -> String {
     let Some(round) = counted.last_round().filter(|round| !round.keep.is_empty()) else { return String::new() };
     let shares = counted.outcome.elected().filter_map(|option| {
         let share = round.keep.get(usize::from(option))?;
@@ -165,11 +165,11 @@ fn kept(counted: &Counted) -> String {
 }
 
 /// Renders some stages as one table.
-fn sheet(counted: &Counted, stages: &[(usize, &Stage<'_>)]) -> String {
+fn sheet(counted: &FileCount, stages: &[(usize, &Stage<'_>)]) -> String {
     let mut text = "<div class=\"scroll\"><table class=\"sheet\">\n<thead><tr><th>candidate</th>".to_owned();
     for (number, stage) in stages {
         let across = if *number > 1 { " colspan=\"2\"" } else { "" };
-        let _ = write!(text, "<th{across}>{number}. {}</th>", words::step_short(&stage.round.step));
+        let _ = write!(text, "<th{across}>{number}. {}</th>", phrases::step_short(&stage.round.step));
     }
     text.push_str("</tr></thead>\n<tbody>\n");
     for option in &counted.outcome.order {
@@ -215,14 +215,14 @@ fn cells(text: &mut String, number: usize, cell: Cell, class: &str) {
 }
 
 /// Renders the seats of lists, with the average that won each.
-fn seats(counted: &Counted) -> String {
+fn seats(counted: &FileCount) -> String {
     let rows: String = (1..)
         .zip(&counted.outcome.rounds)
         .filter_map(|(number, round): (u32, _)| match &round.step {
             Step::Seat { option, votes, divisor } => Some(format!(
                 "<tr><td>{number}</td><td class=\"left\">{}</td><td>{votes}</td><td>{divisor}</td><td>{}</td></tr>\n",
                 escape(counted.name(*option)),
-                words::quotient(*votes, *divisor)
+                phrases::quotient(*votes, *divisor)
             )),
             _ => None,
         })
@@ -237,7 +237,7 @@ fn seats(counted: &Counted) -> String {
 }
 
 /// Seats in a half circle, coloured by list.
-fn hemicycle(counted: &Counted) -> String {
+fn hemicycle(counted: &FileCount) -> String {
     let seats: Vec<&str> = counted
         .outcome
         .order
@@ -276,7 +276,7 @@ fn hemicycle(counted: &Counted) -> String {
 }
 
 /// Renders the pairwise comparisons, with a warm colour where the row's option loses.
-fn pairs(counted: &Counted) -> String {
+fn pairs(counted: &FileCount) -> String {
     let Some(pairs) = &counted.outcome.pairs else { return String::new() };
     let mut text = format!(
         "<h2>Comparisons in pairs</h2>\n{}",
@@ -311,13 +311,13 @@ fn pairs(counted: &Counted) -> String {
     text
 }
 
-fn matrix(counted: &Counted, title: &str, values: &[u64]) -> String {
+fn matrix(counted: &FileCount, title: &str, values: &[u64]) -> String {
     let (size, order) = (counted.names.len(), &counted.outcome.order);
     let value = |a: u16, b: u16| values.get(usize::from(a) * size + usize::from(b)).copied().unwrap_or(0);
     let most = values.iter().max().copied().unwrap_or(0).max(1) as f64;
     let numbered: Vec<(usize, u16)> = (1..).zip(order.iter().copied()).collect();
     let mut text = String::new();
-    for columns in numbered.chunks(PAIRS_WIDE) {
+    for columns in numbered.chunks(OPTIONS_PER_TABLE) {
         let heads: String = columns
             .iter()
             .map(|(number, option)| format!("<th title=\"{}\">{number}</th>", escape(counted.name(*option))))
@@ -348,22 +348,23 @@ fn matrix(counted: &Counted, title: &str, values: &[u64]) -> String {
     text
 }
 
-fn ties(counted: &Counted) -> String {
-    let ties: String = counted.outcome.ties.iter().map(|tie| format!("<li>{}</li>\n", escape(&words::tie(counted, tie)))).collect();
+fn ties(counted: &FileCount) -> String {
+    let ties: String =
+        counted.outcome.ties.iter().map(|tie| format!("<li>{}</li>\n", escape(&phrases::tie(counted, tie)))).collect();
     let body = if ties.is_empty() { "<p>There was none.</p>\n".to_owned() } else { format!("<ul>\n{ties}</ul>\n") };
     format!("<h2>Ties</h2>\n{body}")
 }
 
 /// Renders the instructions for repeating the count, and the lines for signatures.
-fn proof(counted: &Counted) -> String {
+fn reproduction(counted: &FileCount) -> String {
     let rows: String =
-        words::heading(counted).iter().map(|(name, value)| format!("<dt>{name}</dt><dd>{}</dd>\n", escape(value))).collect();
+        phrases::heading(counted).iter().map(|(name, value)| format!("<dt>{name}</dt><dd>{}</dd>\n", escape(value))).collect();
     format!(
         "<section class=\"proof\">\n<h2>Count it again</h2>\n<dl>\n{rows}</dl>\n<p>Whoever has a file with this hash gets this result, to the last digit:</p>\n<pre><code>{}</code></pre>\n</section>\n\
          <div class=\"sign\"><div>Returning officer</div><div>Witness</div><div>Date</div></div>\n\
          <footer>{}, counted by voting {}</footer>\n",
-        escape(&command::again(counted)),
-        words::cast(counted.numbers),
+        escape(&command::to_repeat(counted)),
+        phrases::ballots_cast(counted.numbers),
         env!("CARGO_PKG_VERSION")
     )
 }

@@ -6,7 +6,7 @@ use serde::Serialize;
 use serde_json::{Map, Value, json};
 
 use super::Seed;
-use super::tabulate::{Counted, File};
+use super::tabulate::{File, FileCount};
 use super::{CountError, Result, command};
 
 /// Changes when a field is renamed, removed, or means something else.
@@ -42,7 +42,7 @@ struct Report<'a> {
     /// In the order of the file.
     options: Vec<Line<'a>>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    verdict: Option<Judged>,
+    verdict: Option<VerdictJson>,
     outcome: &'a Outcome,
     command: String,
 }
@@ -74,7 +74,7 @@ struct Line<'a> {
 }
 
 #[derive(Serialize)]
-struct Judged {
+struct VerdictJson {
     majority: crate::count::Majority,
     quorum_percent: u8,
     quorum_of: QuorumOf,
@@ -84,14 +84,14 @@ struct Judged {
     quorate: bool,
 }
 
-pub(super) fn json(counted: &Counted) -> Result<String> {
+pub(super) fn json(counted: &FileCount) -> Result<String> {
     let numbers = counted.numbers;
     let lots = match &counted.seed {
         Seed::File => json!({ "seed": counted.lots, "from": "file" }),
         Seed::Given(_) => json!({ "seed": counted.lots, "from": "seed" }),
         Seed::Words(text) => json!({ "seed": counted.lots, "from": "text", "text": text }),
     };
-    let judged = |verdict: Verdict| Judged {
+    let judged = |verdict: Verdict| VerdictJson {
         majority: counted.thresholds.majority,
         quorum_percent: counted.thresholds.quorum_percent,
         quorum_of: counted.thresholds.quorum_of(),
@@ -135,7 +135,7 @@ pub(super) fn json(counted: &Counted) -> Result<String> {
         options: (0u16..).zip(&counted.names).map(|(option, _)| line(option)).collect(),
         verdict: counted.verdict.map(judged),
         outcome: &counted.outcome,
-        command: command::again(counted),
+        command: command::to_repeat(counted),
     };
     let text = serde_json::to_string_pretty(&report);
     text.map(|text| text + "\n")
@@ -143,7 +143,7 @@ pub(super) fn json(counted: &Counted) -> Result<String> {
 }
 
 /// Returns the settings with snake-case keys, and the tie order as a list of names.
-fn settings(counted: &Counted) -> Map<String, Value> {
+fn settings(counted: &FileCount) -> Map<String, Value> {
     let key = |setting: Setting| setting.name().replace('-', "_");
     let mut values: Map<String, Value> =
         Setting::ALL.into_iter().filter_map(|setting| Some((key(setting), counted.settings.get(setting)?.into()))).collect();

@@ -1,9 +1,9 @@
 //! Counts ballot files offline and renders the result.
 //!
 //! ```text
-//!  file ──formats::ballots──▶ Source ──tabulate──▶ Counted ──text──▶ what a returning officer signs
-//!                                                     ├───json──▶ for programs
-//!                                                     └───html──▶ a page, with ──flow──▶ a picture of the transfers
+//!  file ──formats::ballots──▶ Source ──tabulate──▶ FileCount ──text──▶ to print and sign
+//!                                                       ├───json──▶ for programs
+//!                                                       └───html──▶ a page, with ──flow──▶ a picture of the transfers
 //! ```
 
 mod columns;
@@ -15,13 +15,13 @@ mod html;
 mod json;
 mod markup;
 mod names;
+mod phrases;
 mod rounds;
 mod rules;
 mod settings;
 mod source;
 mod tabulate;
 mod text;
-mod words;
 
 pub use self::columns::fields;
 pub use self::command::command_for;
@@ -29,9 +29,9 @@ pub use self::error::CountError;
 use self::error::Result;
 pub use self::rules::{Rules, Seed};
 pub use self::source::Source;
-pub use self::tabulate::Counted;
+pub use self::tabulate::FileCount;
 
-impl Counted {
+impl FileCount {
     /// Renders the report as plain text.
     #[must_use]
     pub fn text(&self) -> String {
@@ -63,7 +63,7 @@ impl Counted {
     /// Returns the winners in one line.
     #[must_use]
     pub fn elected_line(&self) -> String {
-        words::elected_line(self)
+        phrases::elected_line(self)
     }
 
     /// Returns the winners' names in order of election.
@@ -78,3 +78,7 @@ impl Counted {
         &self.title
     }
 }
+
+/// The former name of [`FileCount`].
+#[deprecated(note = "renamed to `FileCount`")]
+pub type Counted = FileCount;

@@ -4,7 +4,7 @@ use super::{CountError, Result, Source};
 use crate::text::{distinct_part, tidied};
 
 /// Most candidates listed in the error for an unknown name.
-const NAMES_SHOWN: usize = 20;
+const MAX_NAMES_IN_ERROR: usize = 20;
 
 /// Returns the indices of the candidates that the file or `names` withdraws.
 pub(super) fn withdrawn(source: &Source, names: &[String]) -> Result<Vec<u16>> {
@@ -24,7 +24,7 @@ pub(super) fn withdrawn(source: &Source, names: &[String]) -> Result<Vec<u16>> {
 /// Parses a tie order, which must name every standing candidate. Each text is a name or a comma-separated list. `of` names the
 /// file or contest in errors.
 pub(super) fn order(of: &str, candidates: &[String], texts: &[String], withdrawn: &[u16]) -> Result<Vec<u16>> {
-    let (mut order, mut strange) = (Vec::new(), Vec::new());
+    let (mut order, mut unknown_names) = (Vec::new(), Vec::new());
     for text in texts {
         if let Some(place) = place(candidates, text)? {
             order.push(place);
@@ -33,12 +33,12 @@ pub(super) fn order(of: &str, candidates: &[String], texts: &[String], withdrawn
         for name in text.split(',').map(str::trim).filter(|name| !name.is_empty()) {
             match place(candidates, name)? {
                 Some(place) => order.push(place),
-                None => strange.push(name),
+                None => unknown_names.push(name),
             }
         }
     }
-    if !strange.is_empty() {
-        return Err(unknown(of, candidates, &strange));
+    if !unknown_names.is_empty() {
+        return Err(unknown(of, candidates, &unknown_names));
     }
     let name = |place: u16| candidates.get(usize::from(place)).map_or("?", String::as_str);
     if let Some((_, twice)) = order.iter().enumerate().find(|(at, place)| order[..*at].contains(place)) {
@@ -75,7 +75,7 @@ fn place(candidates: &[String], name: &str) -> Result<Option<u16>> {
 }
 
 fn unknown(of: &str, candidates: &[String], names: &[impl AsRef<str>]) -> CountError {
-    let known: Vec<_> = candidates.iter().take(NAMES_SHOWN).map(String::as_str).collect();
+    let known: Vec<_> = candidates.iter().take(MAX_NAMES_IN_ERROR).map(String::as_str).collect();
     let more = if candidates.len() > known.len() { ", …" } else { "" };
     let names: Vec<_> = names.iter().map(AsRef::as_ref).collect();
     CountError::new(

@@ -5,12 +5,12 @@
 
 use serde_json::{Map, Value, json};
 
-use super::tabulate::Counted;
+use super::tabulate::FileCount;
 use super::{CountError, Result};
 use crate::count::{Amount, Setting, Step};
 use crate::formats::sheet::{Change, Stage, Standing, stages};
 
-pub(super) fn rounds(counted: &Counted) -> Result<String> {
+pub(super) fn rounds(counted: &FileCount) -> Result<String> {
     if !Setting::EarlierStages.fits(counted.method) {
         let what = format!("{} has no rounds in which the votes of one candidate at a time go on", counted.method);
         return Err(CountError::new(what, "choose another --output, such as json"));
@@ -26,7 +26,7 @@ pub(super) fn rounds(counted: &Counted) -> Result<String> {
         json!({
             "round": at + 1,
             "tally": tally,
-            "tallyResults": happened(counted, stage, stages.get(at + 1..).unwrap_or_default(), &mut elected),
+            "tallyResults": events_after(counted, stage, stages.get(at + 1..).unwrap_or_default(), &mut elected),
             "inactiveBallots": {
                 "exhaustedChoices": text(stage.exhausted.votes), "overvotes": "0", "repeatedRankings": "0", "skippedRankings": "0",
             },
@@ -63,18 +63,18 @@ fn is_out(stage: &Stage<'_>, option: u16) -> bool {
 }
 
 /// Returns the events that follow a round, with their transfers.
-fn happened(counted: &Counted, stage: &Stage<'_>, later: &[Stage<'_>], told: &mut [bool]) -> Vec<Value> {
+fn events_after(counted: &FileCount, stage: &Stage<'_>, later: &[Stage<'_>], reported: &mut [bool]) -> Vec<Value> {
     let next = later.first();
     let step = next.map(|next| &next.round.step);
     let mut results = Vec::new();
     let moved = next.map(|next| transfers(counted, next)).unwrap_or_default();
     for (option, standing) in (0u16..).zip(&stage.standing) {
-        let Some(told) = told.get_mut(usize::from(option)).filter(|told| !**told) else { continue };
-        let goes_on = matches!(step, Some(Step::Surplus { option: other, .. }) if *other == option);
-        let is_due = matches!(standing, Standing::Elected(_)) && (goes_on || !waits(later, option));
+        let Some(reported) = reported.get_mut(usize::from(option)).filter(|reported| !**reported) else { continue };
+        let is_transferred_next = matches!(step, Some(Step::Surplus { option: other, .. }) if *other == option);
+        let is_due = matches!(standing, Standing::Elected(_)) && (is_transferred_next || !has_later_transfer(later, option));
         if is_due {
-            *told = true;
-            let transfers = if goes_on { moved.clone() } else { Map::new() };
+            *reported = true;
+            let transfers = if is_transferred_next { moved.clone() } else { Map::new() };
             results.push(json!({ "elected": counted.name(option), "transfers": transfers }));
         }
     }
@@ -85,12 +85,12 @@ fn happened(counted: &Counted, stage: &Stage<'_>, later: &[Stage<'_>], told: &mu
 }
 
 /// Whether an elected option has a surplus that a later round passes on.
-fn waits(later: &[Stage<'_>], option: u16) -> bool {
+fn has_later_transfer(later: &[Stage<'_>], option: u16) -> bool {
     later.iter().any(|stage| matches!(stage.round.step, Step::Surplus { option: other, .. } if other == option))
 }
 
 /// Returns the votes that each recipient gains in a round.
-fn transfers(counted: &Counted, stage: &Stage<'_>) -> Map<String, Value> {
+fn transfers(counted: &FileCount, stage: &Stage<'_>) -> Map<String, Value> {
     let gained = |change: Option<Change>| match change {
         Some(Change::Gain(amount)) => Some(text(amount)),
         _ => None,
@@ -111,12 +111,12 @@ mod tests {
     use super::*;
     use crate::Digest;
     use crate::election::CountMethodId;
-    use crate::formats::ballots::{self, Reading};
+    use crate::formats::ballots::{self, ReadOptions};
     use crate::report::{Rules, Source};
 
     fn rounds_of(blt: &str, method: CountMethodId) -> Result<Value> {
-        let file = ballots::read(&mut Cursor::new(blt.as_bytes()), &Reading::default()).unwrap();
-        let counted = Counted::of(Source { name: String::new(), digest: Digest::ZERO, file }, Rules::of(method))?;
+        let file = ballots::read(&mut Cursor::new(blt.as_bytes()), &ReadOptions::default()).unwrap();
+        let counted = FileCount::of(Source { name: String::new(), digest: Digest::ZERO, file }, Rules::of(method))?;
         Ok(serde_json::from_str(&counted.rounds()?).unwrap())
     }
 

@@ -21,7 +21,7 @@ pub struct Rules {
     pub withdrawn: Vec<String>,
     /// The required majority and turnout quorum.
     pub thresholds: Thresholds,
-    /// The rule for ties; defaults to [`CountMethodId::usual_ties`].
+    /// The rule for ties; defaults to [`CountMethodId::default_ties`].
     pub ties: Option<Ties>,
     /// Number of eligible voters.
     pub roll: Option<u64>,

@@ -32,12 +32,12 @@ impl Source {
     /// # Errors
     /// [`CountError`] if the rules do not fit the file.
     pub fn settings(&self, rules: &Rules) -> Result<(Settings, Ties)> {
-        settle(self, rules, &withdrawn(self, &rules.withdrawn)?, Lot { seed: self.digest, contest: 0 })
+        effective_settings(self, rules, &withdrawn(self, &rules.withdrawn)?, Lot { seed: self.digest, contest: 0 })
     }
 }
 
 /// See [`Source::settings`]. The lot completes a partial tie order from the file.
-pub(super) fn settle(source: &Source, rules: &Rules, withdrawn: &[u16], lot: Lot) -> Result<(Settings, Ties)> {
+pub(super) fn effective_settings(source: &Source, rules: &Rules, withdrawn: &[u16], lot: Lot) -> Result<(Settings, Ties)> {
     let (method, candidates) = (rules.method, &source.file.candidates);
     let mut settings = rules.settings()?;
     if !rules.tie_order.is_empty() {
@@ -66,7 +66,7 @@ pub(super) fn settle(source: &Source, rules: &Rules, withdrawn: &[u16], lot: Lot
 
 fn ties(rules: &Rules, has_order: bool, candidates: &[String]) -> Result<Ties> {
     match rules.ties {
-        Some(Ties::Fail) if rules.method.is_of_lists() => {
+        Some(Ties::Fail) if rules.method.is_list_method() => {
             let what = format!("{} gives out every seat, and needs a lot for ties", rules.method);
             Err(CountError::new(what, "leave --ties out"))
         }
@@ -75,7 +75,7 @@ fn ties(rules: &Rules, has_order: bool, candidates: &[String]) -> Result<Ties> {
         }
         Some(ties) => Ok(ties),
         None if has_order => Ok(Ties::Lot),
-        None => Ok(rules.method.usual_ties(candidates)),
+        None => Ok(rules.method.default_ties(candidates)),
     }
 }
 
@@ -86,7 +86,7 @@ fn explain(error: &SettingsError, rules: &Rules) -> CountError {
             let fitting = CountMethodId::ALL.iter().filter(|method| setting.fits(**method)).map(|method| method.as_str());
             let fitting = fitting.collect::<Vec<_>>().join(", ");
             let next = match rules.statute {
-                Some(Statute { name, .. }) if !rules.settings.said().any(|said| said == *setting) => {
+                Some(Statute { name, .. }) if !rules.settings.explicit().any(|other| other == *setting) => {
                     format!("the rules of {name} say it: leave out --method, or --rules")
                 }
                 _ => format!("leave it out, or choose --method {fitting}"),

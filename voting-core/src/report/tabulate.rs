@@ -11,14 +11,14 @@ use crate::tally::{Decision, Method, count_method};
 use serde::Serialize;
 
 use super::names::withdrawn;
-use super::settings::{settle, suitable_methods};
+use super::settings::{effective_settings, suitable_methods};
 use super::{CountError, Result, Rules, Seed, Source};
 use crate::formats::ballots::{Ballots, Format, Setting};
 use crate::text::count;
 
 /// The ballot totals of a count: numbers of ballots, or weights if the ballots are weighted.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub(super) struct Numbers {
+pub(super) struct Totals {
     /// Number of ballots, if they are weighted.
     pub(super) heads: Option<u64>,
     pub(super) ballots: u64,
@@ -28,7 +28,7 @@ pub(super) struct Numbers {
     pub(super) invalid: u64,
 }
 
-impl Numbers {
+impl Totals {
     pub(super) const fn valid(self) -> u64 {
         self.ballots - self.blank - self.invalid // parts of the whole
     }
@@ -36,18 +36,18 @@ impl Numbers {
 
 /// The count of a ballot file, with everything needed to repeat it.
 #[derive(Debug)]
-pub struct Counted {
+pub struct FileCount {
     pub(super) title: String,
     pub(super) file: File,
     /// The options that the user gave for reading the file.
-    pub(super) said: Vec<(Setting, String)>,
+    pub(super) read_options: Vec<(Setting, String)>,
     pub(super) method: CountMethodId,
     pub(super) statute: Option<&'static Statute>,
     pub(super) settings: Settings,
     pub(super) seats: u16,
     pub(super) names: Vec<String>,
     pub(super) withdrawn: Vec<u16>,
-    pub(super) numbers: Numbers,
+    pub(super) numbers: Totals,
     /// Set if options are scored.
     pub(super) max_score: Option<u16>,
     pub(super) thresholds: Thresholds,
@@ -72,13 +72,13 @@ pub(super) struct File {
     pub(super) taken_for: String,
 }
 
-impl Counted {
+impl FileCount {
     /// Counts a file.
     ///
     /// # Errors
     /// [`CountError`] if the rules do not fit the file.
     pub fn of(source: Source, rules: Rules) -> Result<Self> {
-        let source = source.settled(&rules)?;
+        let source = source.resolve_doubts(&rules)?;
         let Rules { method, roll, roll_weight, .. } = rules;
         let (options, seats) = (options(&source, method)?, seats(&source, &rules)?);
         let withdrawn = withdrawn(&source, &rules.withdrawn)?;
@@ -88,22 +88,22 @@ impl Counted {
             Seed::Words(words) => Digest::of_parts("voting/count-seed/v1", &[words.as_bytes()]),
         };
         let lot = Lot { seed: lots, contest: 0 };
-        let (settings, ties) = settle(&source, &rules, &withdrawn, lot)?;
+        let (settings, ties) = effective_settings(&source, &rules, &withdrawn, lot)?;
         let thresholds = rules.thresholds.with_ties(ties);
         let heads = rules.is_weighted.then_some(source.file.lines);
         let (mut max_score, mut base) = (None, None);
         let (numbers, outcome, verdict) = match (count_method(method), &source.file.ballots) {
             (Method::Ranked(counting), Ballots::Rankings(ballots)) => {
-                demands_nothing(method, thresholds)?;
+                check_no_thresholds(method, thresholds)?;
                 let rankings = ballots.iter().map(|ballot| (&ballot.ranking, ballot.count));
-                let profile = fitting(Profile::read(&settings, counting, options, &withdrawn, rankings))?;
+                let profile = checked_profile(Profile::read(&settings, counting, options, &withdrawn, rankings))?;
                 let mut outcome = counting.count_with(&settings, &profile, seats, lot);
                 thresholds.ties().settle(&mut outcome);
-                (Numbers { heads, ..numbers(&profile) }, outcome, None)
+                (Totals { heads, ..numbers(&profile) }, outcome, None)
             }
             (Method::Sums(counting), ballots) => {
-                if method.is_of_lists() {
-                    demands_nothing(method, thresholds)?;
+                if method.is_list_method() {
+                    check_no_thresholds(method, thresholds)?;
                 }
                 let (numbers, sums) = match ballots {
                     Ballots::Rankings(_) if method.form() == BallotForm::Scores => {
@@ -120,13 +120,13 @@ impl Counted {
                         scores(options, &withdrawn, highest, ballots)?
                     }
                 };
-                let numbers = Numbers { heads, ..numbers };
+                let numbers = Totals { heads, ..numbers };
                 let mut outcome = counting.count_with(&settings, &sums, seats, lot);
                 thresholds.ties().settle(&mut outcome);
-                let took_part = took_part(thresholds, roll, roll_weight, numbers)?;
+                let turnout = turnout(thresholds, roll, roll_weight, numbers)?;
                 let highest = max_score.unwrap_or(0);
-                base = thresholds.share_of(sums.attainable, took_part, roll_weight, highest);
-                let verdict = thresholds.judge(&mut outcome, &sums, took_part, roll_weight, highest);
+                base = thresholds.share_of(sums.attainable, turnout, roll_weight, highest);
+                let verdict = thresholds.judge(&mut outcome, &sums, turnout, roll_weight, highest);
                 (numbers, outcome, verdict)
             }
             (Method::Ranked(_), Ballots::Scores(_)) => {
@@ -136,8 +136,13 @@ impl Counted {
         let title = rules.title.filter(|title| !title.trim().is_empty()).unwrap_or_else(|| title(&source));
         Ok(Self {
             title,
-            file: File { name: source.name, sha256: source.digest, format: source.file.format, taken_for: source.file.taken_for() },
-            said: source.file.said,
+            file: File {
+                name: source.name,
+                sha256: source.digest,
+                format: source.file.format,
+                taken_for: source.file.describe_format(),
+            },
+            read_options: source.file.said,
             method,
             statute: rules.statute,
             settings,
@@ -183,7 +188,7 @@ impl Counted {
 
     /// Whether the rounds transfer votes between options.
     pub(super) fn has_transfers(&self) -> bool {
-        !self.outcome.rounds.is_empty() && !self.method.is_of_lists()
+        !self.outcome.rounds.is_empty() && !self.method.is_list_method()
     }
 
     /// The last round.
@@ -224,9 +229,9 @@ fn seats(source: &Source, rules: &Rules) -> Result<u16> {
             format!("leave --seats out, or choose {}", suitable_methods(transfers_for_several_seats)),
         ));
     }
-    let most = if method.is_of_lists() { MAX_OPTIONS } else { candidates };
+    let most = if method.is_list_method() { MAX_OPTIONS } else { candidates };
     if seats == 0 || usize::from(seats) > most {
-        let of = if method.is_of_lists() {
+        let of = if method.is_list_method() {
             String::new()
         } else {
             format!(" for {}", count(candidates as u64, "candidate", "candidates"))
@@ -239,7 +244,7 @@ fn seats(source: &Source, rules: &Rules) -> Result<u16> {
     Ok(seats)
 }
 
-fn demands_nothing(method: CountMethodId, thresholds: Thresholds) -> Result<()> {
+fn check_no_thresholds(method: CountMethodId, thresholds: Thresholds) -> Result<()> {
     if !thresholds.demands() {
         return Ok(());
     }
@@ -249,7 +254,7 @@ fn demands_nothing(method: CountMethodId, thresholds: Thresholds) -> Result<()> 
     ))
 }
 
-fn took_part(thresholds: Thresholds, roll: Option<u64>, roll_weight: Option<u64>, numbers: Numbers) -> Result<Participation> {
+fn turnout(thresholds: Thresholds, roll: Option<u64>, roll_weight: Option<u64>, numbers: Totals) -> Result<Participation> {
     let of_weight = thresholds.majority() == Majority::Absolute || thresholds.needs_roll_weight();
     let of_voters = thresholds.quorum_percent > 0 && !thresholds.needs_roll_weight();
     let (ballots, weight) = (numbers.heads.unwrap_or(numbers.ballots), numbers.ballots);
@@ -285,20 +290,20 @@ fn check_roll_weight(is_needed: bool, stated: Option<u64>, cast: u64) -> Result<
 }
 
 /// Turns an overflow of the profile into an error.
-fn fitting(read: Option<Profile>) -> Result<Profile> {
+fn checked_profile(read: Option<Profile>) -> Result<Profile> {
     read.ok_or_else(|| CountError::new("there are more preferences than can be counted", "count a part of the file"))
 }
 
-const fn numbers(profile: &Profile) -> Numbers {
-    Numbers { heads: None, ballots: profile.weight, blank: profile.blank, invalid: profile.overvotes }
+const fn numbers(profile: &Profile) -> Totals {
+    Totals { heads: None, ballots: profile.weight, blank: profile.blank, invalid: profile.overvotes }
 }
 
 /// Sums rankings as marks: the first preference, or every named option for approval.
-fn marks(method: CountMethodId, options: u16, withdrawn: &[u16], ballots: &[BltBallot]) -> Result<(Numbers, Sums)> {
+fn marks(method: CountMethodId, options: u16, withdrawn: &[u16], ballots: &[BltBallot]) -> Result<(Totals, Sums)> {
     let approval = method.counts_approvals();
     let equals = if approval { Equals::Keep } else { Equals::End };
     let rankings = ballots.iter().map(|ballot| (&ballot.ranking, ballot.count));
-    let profile = fitting(Profile::new(options, withdrawn, equals, Gaps::Close, rankings))?;
+    let profile = checked_profile(Profile::new(options, withdrawn, equals, Gaps::Close, rankings))?;
     let mut sums = vec![0u64; usize::from(options)];
     for (tiers, weight) in profile.tiers() {
         for option in tiers.take(if approval { usize::MAX } else { 1 }).flat_map(crate::ranking::Tier::options) {
@@ -313,9 +318,9 @@ fn highest(ballots: &[ScoreBallot]) -> u16 {
     ballots.iter().flat_map(|ballot| &ballot.scores).map(|(_, score)| *score).max().unwrap_or(0).max(1)
 }
 
-fn scores(options: u16, withdrawn: &[u16], highest: u16, ballots: &[ScoreBallot]) -> Result<(Numbers, Sums)> {
+fn scores(options: u16, withdrawn: &[u16], highest: u16, ballots: &[ScoreBallot]) -> Result<(Totals, Sums)> {
     let standing: Vec<u16> = (0..options).filter(|option| !withdrawn.contains(option)).collect();
-    let (mut numbers, mut sums) = (Numbers::default(), vec![0u64; usize::from(options)]);
+    let (mut numbers, mut sums) = (Totals::default(), vec![0u64; usize::from(options)]);
     for ScoreBallot { count, scores } in ballots {
         numbers.ballots += count; // the reader has checked for overflow
         let mut counted = scores.iter().filter(|(option, _)| !withdrawn.contains(option)).peekable();

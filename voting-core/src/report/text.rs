@@ -4,31 +4,31 @@ use crate::count::Step;
 use crate::formats::sheet::{Cell, Stage, Standing, stages};
 
 use super::columns::{fields, grid, table};
-use super::tabulate::Counted;
-use super::{command, words};
+use super::tabulate::FileCount;
+use super::{command, phrases};
 
 /// Most stages in one table, to fit the width of a page.
-const STAGES_WIDE: usize = 3;
+const STAGES_PER_TABLE: usize = 3;
 /// Most columns in one table of pairwise comparisons.
-const PAIRS_WIDE: usize = 12;
+const OPTIONS_PER_TABLE: usize = 12;
 
-pub(super) fn text(counted: &Counted) -> String {
+pub(super) fn text(counted: &FileCount) -> String {
     let stages = stages(&counted.outcome);
     let last = stages.last().map(|stage| stage.standing.as_slice());
     let mut text =
-        format!("{}\n{}\n\n{}", counted.title, "═".repeat(counted.title.chars().count()), fields(&words::heading(counted)));
+        format!("{}\n{}\n\n{}", counted.title, "═".repeat(counted.title.chars().count()), fields(&phrases::heading(counted)));
     section(&mut text, "Result", &result(counted, last));
     if counted.has_transfers() {
         section(&mut text, "Stages", &steps(counted));
         section(&mut text, "Votes", &sheet(counted, &stages));
     }
-    if counted.method.is_of_lists() {
+    if counted.method.is_list_method() {
         section(&mut text, "Seats", &seats(counted));
     }
     section(&mut text, "Comparisons in pairs", &pairs(counted));
-    let ties: Vec<String> = counted.outcome.ties.iter().map(|tie| words::tie(counted, tie)).collect();
+    let ties: Vec<String> = counted.outcome.ties.iter().map(|tie| phrases::tie(counted, tie)).collect();
     section(&mut text, "Ties", if ties.is_empty() { "None.".to_owned() } else { ties.join("\n") }.as_str());
-    section(&mut text, "Count it again", &command::again(counted));
+    section(&mut text, "Count it again", &command::to_repeat(counted));
     let line = "_".repeat(30);
     text.push_str(&format!(
         "\n\n{line}      {line}      ____________\nReturning officer                   Witness                             Date\n"
@@ -43,14 +43,14 @@ fn section(text: &mut String, title: &str, body: &str) {
 }
 
 /// The options, best first.
-fn result(counted: &Counted, standing: Option<&[Standing]>) -> String {
+fn result(counted: &FileCount, standing: Option<&[Standing]>) -> String {
     let line = |option: u16| {
         let standing = standing.filter(|_| counted.has_transfers()).and_then(|all| all.get(usize::from(option)).copied());
-        let mut columns = vec![words::decided(counted, option, standing)];
+        let mut columns = vec![phrases::final_total(counted, option, standing)];
         if counted.base.is_some() {
             columns.push(counted.share(option).map(|share| format!("{share} %")).unwrap_or_default());
         }
-        columns.push(words::fate(counted, option, standing));
+        columns.push(phrases::status(counted, option, standing));
         columns
     };
     let options = counted.outcome.order.iter().chain(&counted.withdrawn);
@@ -60,34 +60,34 @@ fn result(counted: &Counted, standing: Option<&[Standing]>) -> String {
         row.extend(line(*option));
         row
     });
-    let mut headings = vec![format!("     {}", words::option(counted.method)), counted.method.decides_by().to_owned()];
+    let mut headings = vec![format!("     {}", phrases::option(counted.method)), counted.method.decides_by().to_owned()];
     headings.extend(counted.base.map(|_| "share".to_owned()));
     headings.push(String::new());
     let mut text = grid(headings, rows);
     let filled: u64 = counted.outcome.seats.iter().map(|seats| u64::from(*seats)).sum();
     text.push('\n');
-    if let Some(why) = words::nobody(counted) {
+    if let Some(why) = phrases::failure(counted) {
         text.push_str(&format!("\n{why}"));
     } else if filled < u64::from(counted.seats) {
         text.push_str(&format!("\n{filled} of {} seats are filled.", counted.seats));
     }
-    for sentence in words::verdict(counted) {
+    for sentence in phrases::verdict(counted) {
         text.push_str(&format!("\n{sentence}"));
     }
     text
 }
 
 /// Describes each stage in one line.
-fn steps(counted: &Counted) -> String {
-    let varies = words::fixed_quota(counted).is_none();
+fn steps(counted: &FileCount) -> String {
+    let varies = phrases::fixed_quota(counted).is_none();
     let mut text = String::new();
     for (number, round) in (1..).zip(&counted.outcome.rounds) {
-        text.push_str(&format!("{number:>3}  {}", words::step(counted, &round.step)));
+        text.push_str(&format!("{number:>3}  {}", phrases::step(counted, &round.step)));
         if let Some(quota) = round.quota.filter(|_| varies) {
-            text.push_str(&format!("; {} {quota}", words::quota(counted.method)));
+            text.push_str(&format!("; {} {quota}", phrases::quota(counted.method)));
         }
         if !round.elected.is_empty() {
-            text.push_str(&format!("; elected: {}", words::names(counted, &round.elected)));
+            text.push_str(&format!("; elected: {}", phrases::names(counted, &round.elected)));
         }
         text.push('\n');
     }
@@ -102,18 +102,18 @@ fn steps(counted: &Counted) -> String {
 }
 
 /// Every option's votes, a column or two per stage.
-fn sheet(counted: &Counted, stages: &[Stage<'_>]) -> String {
+fn sheet(counted: &FileCount, stages: &[Stage<'_>]) -> String {
     let numbered: Vec<(usize, &Stage<'_>)> = (1..).zip(stages).collect();
-    let tables = numbered.chunks(STAGES_WIDE).map(|stages| {
+    let tables = numbered.chunks(STAGES_PER_TABLE).map(|stages| {
         let mut headings = vec!["candidate".to_owned()];
         for (number, stage) in stages {
             if *number > 1 {
                 headings.push("change".to_owned());
             }
-            headings.push(format!("{number}. {}", words::step_short(&stage.round.step)));
+            headings.push(format!("{number}. {}", phrases::step_short(&stage.round.step)));
         }
         headings.push(String::new());
-        let row = |name: &str, cell: &dyn Fn(&Stage<'_>) -> (Cell, bool), fate: String| {
+        let row = |name: &str, cell: &dyn Fn(&Stage<'_>) -> (Cell, bool), status: String| {
             let mut row = vec![name.to_owned()];
             for (number, stage) in stages {
                 let (cell, out) = cell(stage);
@@ -122,7 +122,7 @@ fn sheet(counted: &Counted, stages: &[Stage<'_>]) -> String {
                 }
                 row.push(if out && cell.votes.units == 0 { "–".to_owned() } else { cell.votes.to_string() });
             }
-            row.push(fate);
+            row.push(status);
             row
         };
         let (_, last) = stages[stages.len() - 1];
@@ -131,12 +131,12 @@ fn sheet(counted: &Counted, stages: &[Stage<'_>]) -> String {
             let at = usize::from(*option);
             let out = |stage: &Stage<'_>| matches!(stage.standing.get(at), Some(Standing::Excluded(_)));
             let cell = |stage: &Stage<'_>| (stage.cells[at], out(stage));
-            let fate = match last.standing.get(at) {
+            let status = match last.standing.get(at) {
                 Some(Standing::Elected(stage)) => format!("elected in {}", stage + 1),
                 Some(Standing::Excluded(stage)) => format!("excluded in {}", stage + 1),
                 _ => String::new(),
             };
-            rows.push(row(counted.name(*option), &cell, fate));
+            rows.push(row(counted.name(*option), &cell, status));
         }
         rows.push(row("exhausted", &|stage| (stage.exhausted, false), String::new()));
         if stages.iter().any(|(_, stage)| stage.lost.votes.units > 0) {
@@ -148,14 +148,14 @@ fn sheet(counted: &Counted, stages: &[Stage<'_>]) -> String {
 }
 
 /// Seat by seat, the quotients that won.
-fn seats(counted: &Counted) -> String {
+fn seats(counted: &FileCount) -> String {
     let rows = (1..).zip(&counted.outcome.rounds).filter_map(|(number, round): (u32, _)| match &round.step {
         Step::Seat { option, votes, divisor } => Some([
             number.to_string(),
             counted.name(*option).to_owned(),
             votes.to_string(),
             divisor.to_string(),
-            words::quotient(*votes, *divisor),
+            phrases::quotient(*votes, *divisor),
         ]),
         _ => None,
     });
@@ -163,7 +163,7 @@ fn seats(counted: &Counted) -> String {
 }
 
 /// Renders the pairwise comparisons.
-fn pairs(counted: &Counted) -> String {
+fn pairs(counted: &FileCount) -> String {
     let Some(pairs) = &counted.outcome.pairs else { return String::new() };
     let mut text = matrix(counted, "Ballots that prefer the one on the left to the one above:", &pairs.preferences);
     if !pairs.paths.is_empty() {
@@ -187,10 +187,10 @@ fn pairs(counted: &Counted) -> String {
     text
 }
 
-fn matrix(counted: &Counted, title: &str, cells: &[u64]) -> String {
+fn matrix(counted: &FileCount, title: &str, cells: &[u64]) -> String {
     let (size, order) = (counted.names.len(), &counted.outcome.order);
     let numbered: Vec<(usize, u16)> = (1..).zip(order.iter().copied()).collect();
-    let tables = numbered.chunks(PAIRS_WIDE).map(|columns| {
+    let tables = numbered.chunks(OPTIONS_PER_TABLE).map(|columns| {
         let headings =
             std::iter::once(String::new()).chain(columns.iter().map(|(number, _)| number.to_string())).chain([String::new()]);
         let rows = numbered.iter().map(|(number, row)| {

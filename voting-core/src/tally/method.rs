@@ -27,8 +27,8 @@ impl Method {
                 let sums = sums(contest, tally);
                 let mut outcome = method.count_with(&settings, &sums, contest.seats, lot);
                 ties.settle(&mut outcome);
-                let took_part = Participation { roll: roll.voters, ballots: tally.ballots, weight: tally.weight };
-                let verdict = contest.thresholds.judge(&mut outcome, &sums, took_part, roll.weight, contest.max_score);
+                let turnout = Participation { roll: roll.voters, ballots: tally.ballots, weight: tally.weight };
+                let verdict = contest.thresholds.judge(&mut outcome, &sums, turnout, roll.weight, contest.max_score);
                 (outcome, verdict)
             }
             Self::Ranked(method) => {
@@ -46,7 +46,7 @@ impl Method {
 
 /// Returns the weight of the ballots that name only withdrawn options. The sums reveal it only if a ballot has one mark.
 /// Otherwise this is 0, and such ballots remain valid.
-pub(super) fn emptied(contest: &Contest, votes: impl Fn(u16) -> Option<u64>) -> u64 {
+pub(super) fn weight_of_emptied_ballots(contest: &Contest, votes: impl Fn(u16) -> Option<u64>) -> u64 {
     let has_one_mark = contest.method.form() == BallotForm::Marks && contest.max == 1;
     contest.withdrawn.iter().filter(|_| has_one_mark).filter_map(|gone| votes(*gone)).sum()
 }
@@ -61,8 +61,10 @@ fn sums(contest: &Contest, tally: &ContestTally) -> Sums {
         }
     }
     // All of these are parts of the weight.
-    let valid =
-        tally.weight - tally.blank - tally.overvotes - emptied(contest, |option| tally.options.get(usize::from(option)).copied());
+    let valid = tally.weight
+        - tally.blank
+        - tally.overvotes
+        - weight_of_emptied_ballots(contest, |option| tally.options.get(usize::from(option)).copied());
     Sums {
         options,
         standing: (0..contest.options.len() as u16).filter(|option| !contest.withdrawn.contains(option)).collect(),

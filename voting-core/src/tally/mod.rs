@@ -18,7 +18,7 @@ use thiserror::Error;
 
 pub use method::{Method, count_method};
 pub use rankings::Rankings;
-pub use report::{ContestReport, Counts, Decision, ElectionReport, OptionResult};
+pub use report::{BallotTotals, ContestReport, Decision, ElectionReport, OptionResult};
 
 use crate::ballot::Selection;
 pub use crate::count::Lot;
@@ -214,3 +214,7 @@ impl ElectionTally {
         Ok(())
     }
 }
+
+/// The former name of [`BallotTotals`].
+#[deprecated(note = "renamed to `BallotTotals`")]
+pub type Counts = BallotTotals;

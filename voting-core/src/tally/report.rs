@@ -4,7 +4,7 @@ use borsh::{BorshDeserialize, BorshSerialize};
 use serde::{Deserialize, Serialize};
 
 use super::ContestTally;
-use super::method::emptied;
+use super::method::weight_of_emptied_ballots;
 use crate::codec::Canonical;
 use crate::count::{Amount, Outcome, Participation, Roll, TieBreak, TiePurpose, Ties, Verdict};
 use crate::election::{BallotForm, Contest, CountMethodId};
@@ -12,7 +12,7 @@ use crate::ids::{Digest, ElectionId};
 
 /// The ballot totals of a contest. Fields are sums of weights unless noted; see [`ContestTally`].
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
-pub struct Counts {
+pub struct BallotTotals {
     /// Number of ballots, whatever their weight.
     pub ballots: u64,
     /// All ballots.
@@ -27,7 +27,7 @@ pub struct Counts {
     pub rankings: u64,
 }
 
-impl From<&ContestTally> for Counts {
+impl From<&ContestTally> for BallotTotals {
     fn from(tally: &ContestTally) -> Self {
         Self {
             ballots: tally.ballots,
@@ -73,7 +73,7 @@ pub enum Decision {
     NoQuorum,
     /// No option has the required majority.
     NoMajority,
-    /// Those with the most votes are tied, and a tie fails.
+    /// The leading options are tied, and a tie fails.
     Tied,
     /// No option has a vote.
     NoVotes,
@@ -107,7 +107,7 @@ pub struct ContestReport {
     /// The options, best first as the method orders them, the withdrawn last.
     pub options: Vec<OptionResult>,
     /// The ballot totals.
-    pub counts: Counts,
+    pub counts: BallotTotals,
     /// Indices of the options between which a lot decided an election, an exclusion or the order of surpluses, ascending.
     pub decided_by_lot: Vec<u16>,
     /// The check of the thresholds; `None` if the contest has none.
@@ -139,7 +139,7 @@ impl ContestReport {
             method: contest.method,
             seats: contest.seats,
             options: outcome.order.iter().chain(&contest.withdrawn).filter_map(|option| line(*option)).collect(),
-            counts: Counts::from(tally),
+            counts: BallotTotals::from(tally),
             decided_by_lot,
             verdict,
         }
@@ -165,12 +165,12 @@ impl ContestReport {
         if contest.method.form() == BallotForm::Ranking {
             return None;
         }
-        let Counts { ballots, weight, blank, overvotes, .. } = self.counts;
+        let BallotTotals { ballots, weight, blank, overvotes, .. } = self.counts;
         let votes = |option| self.options.iter().find(|line| line.option == option).map(|line| line.votes);
-        let valid = weight.checked_sub(blank)?.checked_sub(overvotes)?.checked_sub(emptied(contest, votes))?;
+        let valid = weight.checked_sub(blank)?.checked_sub(overvotes)?.checked_sub(weight_of_emptied_ballots(contest, votes))?;
         let attainable = u128::from(valid) * u128::from(contest.max_score.max(1));
-        let took_part = Participation { roll: roll.voters, ballots, weight };
-        contest.thresholds.share_of(attainable, took_part, roll.weight, contest.max_score)
+        let turnout = Participation { roll: roll.voters, ballots, weight };
+        contest.thresholds.share_of(attainable, turnout, roll.weight, contest.max_score)
     }
 
     /// Builds an interim report for an election in progress: options sorted by their sums, and nobody elected.

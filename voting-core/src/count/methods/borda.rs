@@ -3,7 +3,7 @@
 //! With n standing options, a ballot's first preference gets n − 1 points, the next n − 2, and so on. Options that share a rank
 //! share their points equally, and so do the unranked ones, so every ballot gives the same total. Half points are exact.
 
-use crate::count::ties::{Draw, Highest, highest};
+use crate::count::ties::{Draw, Winners, highest};
 use crate::count::{Amount, Equals, Gaps, Lot, Outcome, Profile, RankedMethod, Settings};
 
 /// The Borda count: the most points win.
@@ -42,7 +42,7 @@ impl RankedMethod for Borda {
                 give(&unranked, above);
             }
         }
-        let Highest { order, seats, ties } = highest(&halves, &profile.standing, seats, Draw::new(settings, lot));
+        let Winners { order, seats, ties } = highest(&halves, &profile.standing, seats, Draw::new(settings, lot));
         let totals = halves.iter().map(|halves| Amount::new(halves * 5, 1)).collect();
         Outcome { totals, order, seats, ties, ..Outcome::default() }
     }

@@ -6,7 +6,7 @@
 //! at their current value. By default, the latest earlier round in which tied options differed breaks a tie, and then the lot.
 
 use crate::count::piles::Piles;
-use crate::count::ties::{Draw, Wanted, break_tie};
+use crate::count::ties::{Draw, Extreme, break_tie};
 use crate::count::{
     Amount, EarlierStages, Equals, Gaps, Lot, Outcome, Profile, RankedMethod, Round, Settings, Step, Tie, TiePurpose,
 };
@@ -150,7 +150,7 @@ impl<'a> Count<'a> {
     fn most(&mut self, options: &[u16], purpose: TiePurpose) -> Option<u16> {
         let most = options.iter().map(|option| self.piles.votes(*option)).max();
         let tied: Vec<u16> = options.iter().copied().filter(|option| Some(self.piles.votes(*option)) == most).collect();
-        break_tie(&tied, Wanted::Highest, purpose, &self.rounds, self.draw, &mut self.ties)
+        break_tie(&tied, Extreme::Highest, purpose, &self.rounds, self.draw, &mut self.ties)
     }
 
     /// Takes the option with the largest pending surplus.
@@ -169,7 +169,7 @@ impl<'a> Count<'a> {
         for parcel in self.piles.take(option) {
             // A value is at most one vote, the surplus less than the votes: the new value is no greater than the old one.
             let value = u128::from(parcel.value) * surplus / votes;
-            passed += self.piles.pass_on(parcel, value as u64);
+            passed += self.piles.transfer(parcel, value as u64);
         }
         self.piles.set_votes(option, self.quota);
         self.lost += surplus - passed;
@@ -179,12 +179,12 @@ impl<'a> Count<'a> {
     fn exclude_last(&mut self, left: &[u16]) {
         let least = left.iter().map(|option| self.piles.votes(*option)).min();
         let last: Vec<u16> = left.iter().copied().filter(|option| Some(self.piles.votes(*option)) == least).collect();
-        let out = break_tie(&last, Wanted::Lowest, TiePurpose::Exclusion, &self.rounds, self.draw, &mut self.ties);
+        let out = break_tie(&last, Extreme::Lowest, TiePurpose::Exclusion, &self.rounds, self.draw, &mut self.ties);
         let Some(out) = out else { return };
         self.piles.stop(out);
         self.excluded.push(out);
         for parcel in self.piles.take(out) {
-            self.piles.pass_on(parcel, parcel.value);
+            self.piles.transfer(parcel, parcel.value);
         }
         self.record(Step::Exclude { options: vec![out] });
     }

@@ -1,7 +1,7 @@
 //! Instant runoff: excludes the last option, one at a time, until one has more than half of the continuing votes.
 
 use crate::count::piles::Piles;
-use crate::count::ties::{Draw, Wanted, break_tie};
+use crate::count::ties::{Draw, Extreme, break_tie};
 use crate::count::{Amount, Equals, Gaps, Lot, Outcome, Profile, RankedMethod, Round, Settings, Step, TiePurpose};
 
 /// Instant runoff: a majority of the continuing votes wins.
@@ -41,10 +41,10 @@ impl RankedMethod for InstantRunoff {
             }
             let least = left.iter().map(|option| piles.votes(*option)).min();
             let last: Vec<u16> = left.iter().copied().filter(|option| Some(piles.votes(*option)) == least).collect();
-            let Some(out) = break_tie(&last, Wanted::Lowest, TiePurpose::Exclusion, &rounds, draw, &mut ties) else { break won };
+            let Some(out) = break_tie(&last, Extreme::Lowest, TiePurpose::Exclusion, &rounds, draw, &mut ties) else { break won };
             piles.stop(out);
             for parcel in piles.take(out) {
-                piles.pass_on(parcel, parcel.value);
+                piles.transfer(parcel, parcel.value);
             }
             excluded.push(out);
             step = Step::Exclude { options: vec![out] };

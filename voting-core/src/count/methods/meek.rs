@@ -3,7 +3,7 @@
 //! Every elected candidate keeps a share of each vote that reaches them, and passes the rest on at once; the shares are
 //! adjusted until nobody has a surplus. Nine decimals; shares of votes are rounded up, so that no vote is given twice.
 
-use crate::count::ties::{Draw, Wanted};
+use crate::count::ties::{Draw, Extreme};
 use crate::count::{Amount, Equals, Gaps, Lot, Outcome, Profile, RankedMethod, Round, Settings, Step, Tie, TiePurpose};
 
 /// One vote, or a whole share.
@@ -92,8 +92,8 @@ impl<'a> Count<'a> {
             }
             let flows = Flows::new(self.profile, &self.standing);
             let newly = match self.iterate(&flows, &hopeful) {
-                Iterated::Elected(newly) => newly,
-                Iterated::Settled(surplus) => {
+                IterationEnd::Elected(newly) => newly,
+                IterationEnd::Converged(surplus) => {
                     self.record(step, Vec::new());
                     let out = self.defeat_last(&hopeful, surplus);
                     step = Step::Exclude { options: out };
@@ -107,7 +107,7 @@ impl<'a> Count<'a> {
     }
 
     /// Distributes votes and adjusts shares until an option is elected or the surplus has converged.
-    fn iterate(&mut self, flows: &Flows, hopeful: &[u16]) -> Iterated {
+    fn iterate(&mut self, flows: &Flows, hopeful: &[u16]) -> IterationEnd {
         let mut before = None;
         loop {
             flows.distribute(&self.keep, &mut self.votes, &mut self.exhausted);
@@ -116,12 +116,12 @@ impl<'a> Count<'a> {
             let reached: Vec<u16> =
                 hopeful.iter().copied().filter(|option| self.votes[usize::from(*option)] >= self.quota).collect();
             if !reached.is_empty() {
-                return Iterated::Elected(self.elect(reached));
+                return IterationEnd::Elected(self.elect(reached));
             }
             let above = |option: &u16| self.votes[usize::from(*option)].saturating_sub(self.quota);
             let surplus: u128 = self.elected.iter().map(above).sum();
             if surplus < OMEGA || before.is_some_and(|before| surplus >= before) {
-                return Iterated::Settled(surplus);
+                return IterationEnd::Converged(surplus);
             }
             before = Some(surplus);
             for option in &self.elected {
@@ -160,7 +160,7 @@ impl<'a> Count<'a> {
         let votes = |option: &u16| self.votes[usize::from(*option)];
         let Some(least) = hopeful.iter().map(votes).min() else { return Vec::new() };
         let tied: Vec<u16> = hopeful.iter().copied().filter(|option| votes(option) <= least + surplus).collect();
-        let Some(out) = self.draw.pick(&tied, Wanted::Lowest) else { return Vec::new() };
+        let Some(out) = self.draw.pick(&tied, Extreme::Lowest) else { return Vec::new() };
         if tied.len() > 1 {
             let round = self.rounds.len().saturating_sub(1) as u32;
             let purpose = TiePurpose::Exclusion;
@@ -211,21 +211,21 @@ impl<'a> Count<'a> {
     }
 }
 
-enum Iterated {
+enum IterationEnd {
     Elected(Vec<u16>),
     /// Nobody was elected. Holds the remaining total surplus.
-    Settled(u128),
+    Converged(u128),
 }
 
 /// Ballots grouped into a prefix tree by the elected options that they pass before they reach a hopeful one. The tree is small,
 /// so an iteration need not visit every ballot.
 struct Flows {
-    ways: Vec<Way>,
+    nodes: Vec<Node>,
 }
 
-struct Way {
+struct Node {
     /// Index of the parent node; unused in the root.
-    before: usize,
+    parent: usize,
     option: u16,
     /// Weight of the ballots that pass through this node.
     weight: u64,
@@ -234,23 +234,23 @@ struct Way {
     /// Per hopeful option, the weight of the ballots that reach it from here.
     reaches: Vec<u64>,
     /// Per elected option, the index of the child node; 0 for none.
-    onward: Vec<usize>,
+    children: Vec<usize>,
 }
 
 impl Flows {
     fn new(profile: &Profile, standing: &[Standing]) -> Self {
-        let way = |before, option| Way {
-            before,
+        let node = |parent, option| Node {
+            parent,
             option,
             weight: 0,
             ends: 0,
             reaches: vec![0; standing.len()],
-            onward: vec![0; standing.len()],
+            children: vec![0; standing.len()],
         };
-        let mut ways = vec![way(0, 0)];
+        let mut nodes = vec![node(0, 0)];
         for (ranking, weight) in profile.iter() {
             let mut at = 0;
-            ways[0].weight += weight;
+            nodes[0].weight += weight;
             let mut hopeful = None;
             for option in ranking {
                 match standing[usize::from(*option)] {
@@ -260,23 +260,23 @@ impl Flows {
                         break;
                     }
                     Standing::Elected => {
-                        let mut next = ways[at].onward[usize::from(*option)];
+                        let mut next = nodes[at].children[usize::from(*option)];
                         if next == 0 {
-                            next = ways.len();
-                            ways[at].onward[usize::from(*option)] = next;
-                            ways.push(way(at, *option));
+                            next = nodes.len();
+                            nodes[at].children[usize::from(*option)] = next;
+                            nodes.push(node(at, *option));
                         }
-                        ways[next].weight += weight;
+                        nodes[next].weight += weight;
                         at = next;
                     }
                 }
             }
             match hopeful {
-                Some(option) => ways[at].reaches[option] += weight,
-                None => ways[at].ends += weight,
+                Some(option) => nodes[at].reaches[option] += weight,
+                None => nodes[at].ends += weight,
             }
         }
-        Self { ways }
+        Self { nodes }
     }
 
     /// Computes the votes per option and the exhausted votes.
@@ -284,18 +284,18 @@ impl Flows {
         votes.fill(0);
         *exhausted = 0;
         // The part of one vote that remains after each node. Parents come before their children.
-        let mut left = vec![ONE; self.ways.len()];
-        for (at, way) in self.ways.iter().enumerate() {
+        let mut left = vec![ONE; self.nodes.len()];
+        for (at, node) in self.nodes.iter().enumerate() {
             if at > 0 {
-                let came = left[way.before];
-                let kept = (came * keep[usize::from(way.option)]).div_ceil(ONE);
-                votes[usize::from(way.option)] += kept * u128::from(way.weight);
-                left[at] = came - kept;
+                let incoming = left[node.parent];
+                let kept = (incoming * keep[usize::from(node.option)]).div_ceil(ONE);
+                votes[usize::from(node.option)] += kept * u128::from(node.weight);
+                left[at] = incoming - kept;
             }
-            for (votes, weight) in votes.iter_mut().zip(&way.reaches) {
+            for (votes, weight) in votes.iter_mut().zip(&node.reaches) {
                 *votes += left[at] * u128::from(*weight); // a hopeful option keeps all of it
             }
-            *exhausted += left[at] * u128::from(way.ends);
+            *exhausted += left[at] * u128::from(node.ends);
         }
     }
 }

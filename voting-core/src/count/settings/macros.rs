@@ -37,7 +37,7 @@ macro_rules! settings {
 
             /// Whether it concerns marks that only paper ballots can have, so that election definitions do not store it.
             #[must_use]
-            pub const fn is_of_paper(self) -> bool {
+            pub const fn is_paper_only(self) -> bool {
                 match self { $(Self::$variant => $paper_only),+ }
             }
 

@@ -10,14 +10,15 @@ impl Contest {
     /// Returns the settings of the contest's count method.
     #[must_use]
     pub fn settings(&self) -> Settings {
-        let says = |rule| self.thresholds.says(rule);
-        let tie_order = if says(TIES_AS_LISTED) { (0..).zip(&self.options).map(|(place, _)| place).collect() } else { Vec::new() };
-        let earlier_stages = match (says(EARLIER_STAGES_IGNORED), tie_order.is_empty()) {
+        let has_flag = |flag| self.thresholds.has_flag(flag);
+        let tie_order =
+            if has_flag(TIES_AS_LISTED) { (0..).zip(&self.options).map(|(place, _)| place).collect() } else { Vec::new() };
+        let earlier_stages = match (has_flag(EARLIER_STAGES_IGNORED), tie_order.is_empty()) {
             (true, _) => Some(EarlierStages::Ignore),
             (false, false) if Setting::EarlierStages.fits(self.method) => Some(EarlierStages::Decide),
             _ => None,
         };
-        Settings { unranked: says(NO_OPINION).then_some(Unranked::NoOpinion), earlier_stages, tie_order, ..Settings::default() }
+        Settings { unranked: has_flag(NO_OPINION).then_some(Unranked::NoOpinion), earlier_stages, tie_order, ..Settings::default() }
     }
 
     /// Applies `settings`. A tie order also reorders the options, with those that it omits last; [`Contest::with_order`] can
@@ -29,23 +30,23 @@ impl Contest {
         settings.check(self.method)?;
         let Settings { overvote: _, skipped_ranks: _, unranked, earlier_stages, tie_order } = settings;
         let earlier_stages = earlier_stages.or(self.method.default_earlier_stages(!tie_order.is_empty()));
-        Ok(self.listed_by(tie_order).with_rules(*unranked, earlier_stages, !tie_order.is_empty()))
+        Ok(self.reordered(tie_order).with_flags(*unranked, earlier_stages, !tie_order.is_empty()))
     }
 
     /// Sets the flags that store the settings.
-    pub(super) fn with_rules(
+    pub(super) fn with_flags(
         self,
         unranked: Option<Unranked>,
         earlier_stages: Option<EarlierStages>,
         ties_as_listed: bool,
     ) -> Self {
-        let thresholds = self.thresholds.with(NO_OPINION, unranked == Some(Unranked::NoOpinion));
-        let thresholds = thresholds.with(EARLIER_STAGES_IGNORED, earlier_stages == Some(EarlierStages::Ignore));
-        Self { thresholds: thresholds.with(TIES_AS_LISTED, ties_as_listed), ..self }
+        let thresholds = self.thresholds.with_flag(NO_OPINION, unranked == Some(Unranked::NoOpinion));
+        let thresholds = thresholds.with_flag(EARLIER_STAGES_IGNORED, earlier_stages == Some(EarlierStages::Ignore));
+        Self { thresholds: thresholds.with_flag(TIES_AS_LISTED, ties_as_listed), ..self }
     }
 
     /// Reorders the options.
-    fn listed_by(self, order: &[u16]) -> Self {
+    fn reordered(self, order: &[u16]) -> Self {
         let mut options: Vec<(u16, ContestOption)> = (0..).zip(self.options).collect();
         // The sort is stable: options missing from `order` come last and keep their relative order.
         options.sort_by_key(|(place, _)| order.iter().position(|other| other == place).unwrap_or(usize::MAX));

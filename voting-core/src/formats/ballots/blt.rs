@@ -2,21 +2,21 @@
 
 use std::io::BufRead;
 
-use super::collected::Collected;
-use super::standing::standing;
-use super::{BallotFile, BallotFileError, Ballots, Format, Note, Reading, Reason, Setting, preflib};
+use super::candidate_list::apply_candidate_list;
+use super::collector::RankingCollector;
+use super::{BallotFile, BallotFileError, Ballots, Format, Note, ReadOptions, Reason, Setting, preflib};
 use crate::election::MAX_OPTIONS;
 use crate::formats::blt::{self, BltError, BltReason, Fault};
 
 /// Whether the text starts like BLT: the numbers of candidates and seats, then a ballot, a withdrawal or an option.
-pub(super) fn is(head: &str) -> bool {
+pub(super) fn detect(head: &str) -> bool {
     let is_separator = |c: char| c.is_whitespace() || c == ',' || c == ';';
     let lines = head.lines().map(|line| line.split('#').next().unwrap_or_default().trim_matches(is_separator));
     let mut lines = lines.filter(|line| !line.is_empty());
     let Some(first) = lines.next() else { return false };
     // Two numbers on the first line are enough, so that a broken BLT file gets a BLT error.
     if first.split_whitespace().map(|word| word.bytes().all(|byte| byte.is_ascii_digit())).eq([true, true]) {
-        return !preflib::is(head);
+        return !preflib::detect(head);
     }
     let second = lines.next().unwrap_or_default();
     let mut words = [first, second].into_iter().flat_map(|line| line.split(is_separator)).filter(|word| !word.is_empty());
@@ -31,14 +31,14 @@ pub(super) fn is(head: &str) -> bool {
         !first.contains(char::is_whitespace) && first.contains(is_separator) && second.rsplit(is_separator).next() != Some("0");
     // In the old PrefLib format, a candidate's number and name follow.
     let is_list = !first.contains(is_separator) && second.contains(',');
-    words.next().is_none_or(is_number) && !is_table && !is_list && !preflib::is(head)
+    words.next().is_none_or(is_number) && !is_table && !is_list && !preflib::detect(head)
 }
 
 /// Reads a file.
-pub(super) fn read(text: &mut dyn BufRead, reading: &Reading) -> Result<BallotFile, BallotFileError> {
-    let (mut collected, mut refused) = (Collected::new(reading.one_by_one), None);
-    let parsed = blt::read(text, &reading.candidates, &mut |count, ranking| {
-        collected.add(count, ranking).map_err(|error| {
+pub(super) fn read(text: &mut dyn BufRead, options: &ReadOptions) -> Result<BallotFile, BallotFileError> {
+    let (mut collector, mut refused) = (RankingCollector::new(options.one_by_one), None);
+    let parsed = blt::read(text, &options.candidates, &mut |count, ranking| {
+        collector.add(count, ranking).map_err(|error| {
             refused = Some(error);
             BltReason::TooManyBallots
         })
@@ -46,9 +46,9 @@ pub(super) fn read(text: &mut dyn BufRead, reading: &Reading) -> Result<BallotFi
     let parsed = parsed.map_err(|fault| match (fault, refused) {
         (Fault::Io(error), _) => error.into(),
         (Fault::Rule(error), Some(refused)) => refused.at(error.line as u64),
-        (Fault::Rule(error), None) => said(&error),
+        (Fault::Rule(error), None) => convert_error(&error),
     })?;
-    let lines = collected.lines();
+    let lines = collector.lines();
     let candidates = without_parties(parsed.candidates);
     let file = BallotFile {
         title: parsed.title,
@@ -56,13 +56,13 @@ pub(super) fn read(text: &mut dyn BufRead, reading: &Reading) -> Result<BallotFi
         withdrawn: parsed.withdrawn,
         tie_order: parsed.tie_order,
         notes: parsed.notes.into_iter().map(Note).collect(),
-        ..BallotFile::new(Format::Blt, candidates, Ballots::Rankings(collected.ballots()), lines)
+        ..BallotFile::new(Format::Blt, candidates, Ballots::Rankings(collector.ballots()), lines)
     };
-    standing(file, &reading.candidates)
+    apply_candidate_list(file, &options.candidates)
 }
 
 /// Converts a parser error.
-fn said(error: &BltError) -> BallotFileError {
+fn convert_error(error: &BltError) -> BallotFileError {
     let BltError { line, column, reason } = error;
     let what = format_args!("{reason} (column {column})");
     let error = match reason {

@@ -60,11 +60,18 @@ impl BallotFileError {
 
     /// Sets the choices, unless they are already set.
     #[must_use]
-    pub fn among(mut self, choices: &[String]) -> Self {
+    pub fn with_choices(mut self, choices: &[String]) -> Self {
         if self.choices.is_empty() {
             self.choices = choices.to_vec();
         }
         self
+    }
+
+    /// The former name of [`Self::with_choices`].
+    #[deprecated(note = "renamed to `with_choices`")]
+    #[must_use]
+    pub fn among(self, choices: &[String]) -> Self {
+        self.with_choices(choices)
     }
 
     /// Sets the line.
@@ -75,8 +82,15 @@ impl BallotFileError {
 
     /// Sets the format, unless it is already set.
     #[must_use]
-    pub fn taken_for(self, format: Format) -> Self {
+    pub fn with_format(self, format: Format) -> Self {
         Self { format: self.format.or(Some(format)), ..self }
+    }
+
+    /// The former name of [`Self::with_format`].
+    #[deprecated(note = "renamed to `with_format`")]
+    #[must_use]
+    pub fn taken_for(self, format: Format) -> Self {
+        self.with_format(format)
     }
 }
 

@@ -80,11 +80,18 @@ impl BallotFile {
 
     /// Describes the detected format in a few words.
     #[must_use]
-    pub fn taken_for(&self) -> String {
+    pub fn describe_format(&self) -> String {
         match self.format.describe().strip_prefix("CSV, ") {
             Some(columns) if self.is_workbook => format!("workbook, {columns}"),
             _ => self.format.describe().to_owned(),
         }
+    }
+
+    /// The former name of [`Self::describe_format`].
+    #[deprecated(note = "renamed to `describe_format`")]
+    #[must_use]
+    pub fn taken_for(&self) -> String {
+        self.describe_format()
     }
 
     /// Removes these candidates. Later preferences move up.

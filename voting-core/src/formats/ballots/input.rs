@@ -5,10 +5,10 @@ use std::io::{self, BufRead, Read, Seek, SeekFrom};
 use encoding_rs::{Decoder, Encoding, UTF_8};
 
 use super::{BallotFileError, Reason};
-use crate::formats::table::{Scan, TableError, XML, is_packed};
+use crate::formats::table::{EncodingDetector, TableError, XML, is_packed};
 
 /// Size of the read buffer.
-const PIECE: usize = 64 * 1024;
+const CHUNK_BYTES: usize = 64 * 1024;
 /// Longest line in line-based formats.
 const MAX_LINE_BYTES: usize = 1024 * 1024;
 
@@ -31,14 +31,14 @@ impl<'a> Input<'a> {
     /// Scans a file to detect its encoding.
     pub(super) fn open(file: &'a mut dyn File) -> Result<Self, BallotFileError> {
         file.seek(SeekFrom::Start(0))?;
-        let (mut scan, mut begin, mut piece) = (Scan::default(), Vec::new(), vec![0; PIECE]);
+        let (mut scan, mut begin, mut piece) = (EncodingDetector::default(), Vec::new(), vec![0; CHUNK_BYTES]);
         loop {
             let length = file.read(&mut piece)?;
             let read = piece.get(..length).unwrap_or_default();
             if read.is_empty() {
                 break;
             }
-            if begin.len() < PIECE {
+            if begin.len() < CHUNK_BYTES {
                 begin.extend_from_slice(read);
             }
             if is_packed(&begin) {
@@ -76,16 +76,16 @@ impl<'a> Input<'a> {
 }
 
 /// Returns the encoding, and its name if it had to be guessed.
-pub(super) fn encoding(scan: Scan) -> Result<(&'static Encoding, Option<&'static str>), BallotFileError> {
-    match scan.is_other_than_table() {
+pub(super) fn encoding(scan: EncodingDetector) -> Result<(&'static Encoding, Option<&'static str>), BallotFileError> {
+    match scan.other_file_type() {
         // Cast vote records can be XML.
-        Some(what) if what != XML => Err(not_text(TableError::OtherFile(what))),
-        _ => scan.encoding(None).map_err(not_text),
+        Some(what) if what != XML => Err(decode_error(TableError::OtherFile(what))),
+        _ => scan.encoding(None).map_err(decode_error),
     }
 }
 
 /// Converts a decoding error.
-pub(super) fn not_text(error: TableError) -> BallotFileError {
+pub(super) fn decode_error(error: TableError) -> BallotFileError {
     let next = "save the ballots as CSV in UTF-8, or as BLT";
     match error {
         TableError::Encoding { line } => BallotFileError::new(
@@ -118,9 +118,9 @@ pub(super) struct Text<'a> {
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum State {
-    Begins,
+    Start,
     /// After any character except CR.
-    Within,
+    InText,
     /// After a CR, which became an LF. An LF that follows is dropped.
     AfterReturn,
     Ended,
@@ -130,7 +130,7 @@ impl<'a> Text<'a> {
     /// `file` must be positioned at its start.
     pub(super) fn new(file: &'a mut dyn Read, encoding: &'static Encoding) -> Self {
         let decoder = (encoding != UTF_8).then(|| encoding.new_decoder_with_bom_removal());
-        Self { file, decoder, raw: vec![0; PIECE], clean: Vec::new(), at: 0, line: 1, state: State::Begins }
+        Self { file, decoder, raw: vec![0; CHUNK_BYTES], clean: Vec::new(), at: 0, line: 1, state: State::Start }
     }
 
     /// Reads until a chunk yields text or the file ends.
@@ -139,9 +139,9 @@ impl<'a> Text<'a> {
         self.clean.clear();
         while self.clean.is_empty() && self.state != State::Ended {
             let length = self.file.read(&mut self.raw)?;
-            let begins = self.state == State::Begins;
+            let begins = self.state == State::Start;
             if begins {
-                self.state = State::Within;
+                self.state = State::InText;
             }
             let raw = self.raw.get(..length).unwrap_or_default();
             match &mut self.decoder {
@@ -150,16 +150,16 @@ impl<'a> Text<'a> {
                     self.clean.extend_from_slice(raw);
                 }
                 Some(decoder) => {
-                    let room = decoder.max_utf8_buffer_length(length).unwrap_or(4 * PIECE);
+                    let room = decoder.max_utf8_buffer_length(length).unwrap_or(4 * CHUNK_BYTES);
                     let mut text = String::with_capacity(room);
                     let (_, _, is_damaged) = decoder.decode_to_string(raw, &mut text, length == 0);
                     if is_damaged {
-                        return Err(io::Error::other(not_text(TableError::Encoding { line: self.line })));
+                        return Err(io::Error::other(decode_error(TableError::Encoding { line: self.line })));
                     }
                     self.clean.extend_from_slice(text.as_bytes());
                 }
             }
-            self.tidy()?;
+            self.normalize()?;
             if length == 0 {
                 self.clean.push(b'\n');
                 self.state = State::Ended;
@@ -169,7 +169,7 @@ impl<'a> Text<'a> {
     }
 
     /// Normalizes line endings and rejects control characters.
-    fn tidy(&mut self) -> io::Result<()> {
+    fn normalize(&mut self) -> io::Result<()> {
         let is_plain = |byte: &u8| *byte >= b' ' || matches!(*byte, b'\n' | b'\t');
         if self.state != State::AfterReturn && self.clean.iter().all(is_plain) {
             self.line += self.clean.iter().filter(|byte| **byte == b'\n').count() as u64;
@@ -179,7 +179,7 @@ impl<'a> Text<'a> {
         for at in 0..self.clean.len() {
             let byte = self.clean[at];
             let feeds_again = byte == b'\n' && state == State::AfterReturn;
-            state = if byte == b'\r' { State::AfterReturn } else { State::Within };
+            state = if byte == b'\r' { State::AfterReturn } else { State::InText };
             if feeds_again {
                 continue;
             }
@@ -187,7 +187,7 @@ impl<'a> Text<'a> {
                 b'\r' => b'\n',
                 0x0b | 0x0c => b' ',
                 other if is_plain(&other) => other,
-                _ => return Err(io::Error::other(not_text(TableError::NotText).at(self.line))),
+                _ => return Err(io::Error::other(decode_error(TableError::NotText).at(self.line))),
             };
             self.line += u64::from(byte == b'\n');
             self.clean[kept] = byte;
@@ -245,7 +245,7 @@ impl<'a> Lines<'a> {
             return Err(BallotFileError::new(Reason::TooLarge, what, "check that it is the right file").at(self.number));
         }
         let text = std::str::from_utf8(&self.read);
-        let text = text.map_err(|_| not_text(TableError::Encoding { line: self.number }))?;
+        let text = text.map_err(|_| decode_error(TableError::Encoding { line: self.number }))?;
         Ok(Some((self.number, text.trim())))
     }
 }

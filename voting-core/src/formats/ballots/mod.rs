@@ -8,18 +8,18 @@
 //! they skip or assume as a [`Note`]. An ambiguous file is refused with the [`Setting`] that resolves it. docs/formats.md
 //! describes the formats.
 
+mod abif;
 mod blt;
-mod collected;
+mod candidate_list;
+mod collector;
 mod error;
 mod file;
 mod input;
 mod names;
 mod numbered_csv;
-mod orders;
+mod options;
 mod preflib;
-mod reading;
 mod records;
-mod standing;
 mod table;
 mod write;
 
@@ -27,43 +27,47 @@ use std::io::{BufRead, Read, Seek};
 
 pub use error::{BallotFileError, Reason};
 pub use file::{BallotFile, Ballots, Doubt, Format, Note};
-pub use reading::{Reading, Setting};
+pub use options::{ReadOptions, Setting};
 pub use records::{Files, read_files};
 
 use input::Input;
 
 /// A text format's detector and reader.
-type TextFormat = (fn(&str) -> bool, fn(&mut dyn BufRead, &Reading) -> Result<BallotFile, BallotFileError>);
+type TextFormat = (fn(&str) -> bool, fn(&mut dyn BufRead, &ReadOptions) -> Result<BallotFile, BallotFileError>);
 
 /// The text formats. At most one detector matches a file; if none does, the file is read as a table.
-const TEXTS: [TextFormat; 4] =
-    [(blt::is, blt::read), (numbered_csv::is, numbered_csv::read), (preflib::is, preflib::read), (orders::is, orders::read)];
+const TEXT_FORMATS: [TextFormat; 4] = [
+    (blt::detect, blt::read),
+    (numbered_csv::detect, numbered_csv::read),
+    (preflib::detect, preflib::read),
+    (abif::detect, abif::read),
+];
 
 /// Reads a file of any known format.
 ///
 /// # Errors
-/// [`BallotFileError`] says where and what is wrong, and what to do about it.
-pub fn read(file: &mut (impl Read + Seek), reading: &Reading) -> Result<BallotFile, BallotFileError> {
+/// [`BallotFileError`] with the position, the problem and a remedy.
+pub fn read(file: &mut (impl Read + Seek), options: &ReadOptions) -> Result<BallotFile, BallotFileError> {
     let mut input = Input::open(file)?;
-    let mut file = read_as_found(&mut input, reading)?;
+    let mut file = detect_and_read(&mut input, options)?;
     if let Some(encoding) = input.assumed {
         file.notes.push(Note(format!("read as {encoding}; if names look wrong, save the file in UTF-8")));
     }
-    Ok(BallotFile { said: reading.said(), ..file })
+    Ok(BallotFile { said: options.to_arguments(), ..file })
 }
 
-fn read_as_found(input: &mut Input<'_>, reading: &Reading) -> Result<BallotFile, BallotFileError> {
-    if let Some(records) = records::read(input, reading)? {
+fn detect_and_read(input: &mut Input<'_>, options: &ReadOptions) -> Result<BallotFile, BallotFileError> {
+    if let Some(records) = records::read(input, options)? {
         return Ok(records);
     }
     if input.is_packed() {
         let mut bytes = Vec::new();
         input.bytes()?.read_to_end(&mut bytes)?;
-        return table::read_workbook(&bytes, reading);
+        return table::read_workbook(&bytes, options);
     }
     let head = input.head()?;
-    match TEXTS.iter().find(|(is, _)| is(&head)) {
-        Some((_, read)) => read(&mut input.text()?, reading),
+    match TEXT_FORMATS.iter().find(|(detect, _)| detect(&head)) {
+        Some((_, read)) => read(&mut input.text()?, options),
         None if head.trim_start().starts_with(['{', '[']) => {
             let what = "this is JSON, and in no format of ballots that is known";
             Err(BallotFileError::new(
@@ -72,16 +76,20 @@ fn read_as_found(input: &mut Input<'_>, reading: &Reading) -> Result<BallotFile,
                 "save the ballots as CSV or BLT, or as cast vote records in the Common Data Format",
             ))
         }
-        None if is_json_behind_remarks(&head) => {
+        None if is_json_after_comments(&head) => {
             Err(BallotFileError::new(Reason::Unknown, "this is JSON with other text before it", "delete the lines around the JSON"))
         }
-        None => table::read_text(input, reading),
+        None => table::read_text(input, options),
     }
 }
 
 /// Detects JSON after comments or a code fence. Read as a table, its lines would become candidates.
-fn is_json_behind_remarks(head: &str) -> bool {
+fn is_json_after_comments(head: &str) -> bool {
     let is_remark = |line: &&str| line.is_empty() || ["//", "/*", "*", "#", "```"].iter().any(|mark| line.starts_with(mark));
     let mut signs = head.lines().map(str::trim).skip_while(is_remark).flat_map(str::chars).filter(|sign| !sign.is_whitespace());
     matches!((signs.next(), signs.next()), (Some('{'), Some('"')) | (Some('['), Some('{' | '[')))
 }
+
+/// The former name of [`ReadOptions`].
+#[deprecated(note = "renamed to `ReadOptions`")]
+pub type Reading = ReadOptions;

@@ -13,9 +13,9 @@ use crate::text::{distinct_part, text_of_cell, tidied};
 /// Most spellings stored for one file.
 const MAX_SPELLINGS: usize = 50 * MAX_OPTIONS;
 /// Shorter names that differ by one letter are assumed to be distinct: `A1` and `A2`.
-const SHORTEST_ALIKE: usize = 4;
+const MIN_TYPO_LENGTH: usize = 4;
 /// Most names reported individually.
-const REPORTED: usize = 10;
+const MAX_NOTES: usize = 10;
 
 /// The candidates found so far.
 pub(super) struct Names {
@@ -86,7 +86,7 @@ impl Names {
         }
         let key = key(&name);
         let exact = self.by_key.get(&key).copied();
-        let guessed = if exact.is_none() && self.is_fixed { self.only_one_like(&key) } else { None };
+        let guessed = if exact.is_none() && self.is_fixed { self.unique_near_match(&key) } else { None };
         let place = match exact.or(guessed) {
             None if !self.is_fixed => {
                 let place = u16::try_from(self.by_key.len()).ok().filter(|place| usize::from(*place) < MAX_OPTIONS);
@@ -115,16 +115,16 @@ impl Names {
     }
 
     /// Returns the listed candidate whose name differs by one letter, if there is exactly one.
-    fn only_one_like(&self, key: &str) -> Option<u16> {
-        let mut alike = self.by_key.iter().filter(|(other, _)| are_alike(key, other)).map(|(_, place)| *place);
+    fn unique_near_match(&self, key: &str) -> Option<u16> {
+        let mut alike = self.by_key.iter().filter(|(other, _)| differ_by_one_letter(key, other)).map(|(_, place)| *place);
         alike.next().filter(|_| alike.next().is_none())
     }
 
     /// Returns the listed candidates, then the others sorted by name, so that no index depends on the order of the ballots. Each
     /// has the listed spelling, or else the most frequent one.
     pub(super) fn finish(self) -> Candidates {
-        let shown = self.shown();
-        let mut order: Vec<(&Shown, usize)> = shown.iter().zip(0..).collect();
+        let display_names = self.display_names();
+        let mut order: Vec<(&DisplayName, usize)> = display_names.iter().zip(0..).collect();
         if let Some(others) = order.get_mut(self.first..) {
             others.sort_unstable_by(|(one, _), (other, _)| one.name.cmp(&other.name));
         }
@@ -132,13 +132,13 @@ impl Names {
         for (place, (_, before)) in (0u16..).zip(&order) {
             places[*before] = place;
         }
-        let names = order.into_iter().map(|(shown, _)| shown.name.clone()).collect();
-        let notes = if self.is_fixed { self.not_listed(&shown) } else { self.alike(&shown) };
+        let names = order.into_iter().map(|(display_names, _)| display_names.name.clone()).collect();
+        let notes = if self.is_fixed { self.unlisted_notes(&display_names) } else { self.alike(&display_names) };
         Candidates { names, places, notes }
     }
 
     /// Returns each candidate's display name, by provisional index.
-    fn shown(&self) -> Vec<Shown> {
+    fn display_names(&self) -> Vec<DisplayName> {
         let mut written = HashMap::<(u16, Cow<'_, str>), (u64, u64)>::new();
         for (text, Spelling { place, ballots, line, is_guessed }) in &self.by_spelling {
             if let Some(place) = place.filter(|_| !is_guessed) {
@@ -152,47 +152,47 @@ impl Names {
             (one, Reverse(*line == 0), Reverse(times), name).cmp(&(other, Reverse(*after == 0), Reverse(again), second))
         });
         written.dedup_by_key(|((place, _), _)| *place);
-        written.into_iter().map(|((_, name), (_, line))| Shown { name: name.into_owned(), line }).collect()
+        written.into_iter().map(|((_, name), (_, line))| DisplayName { name: name.into_owned(), line }).collect()
     }
 
     /// Returns notes on the names that are not on the list.
-    fn not_listed(&self, listed: &[Shown]) -> Vec<Note> {
+    fn unlisted_notes(&self, listed: &[DisplayName]) -> Vec<Note> {
         let mut others: Vec<_> =
             self.by_spelling.iter().filter(|(_, spelling)| spelling.place.is_none() || spelling.is_guessed).collect();
         others.sort_unstable_by_key(|(text, spelling)| (spelling.line, *text));
-        let told = others.iter().take(REPORTED).map(|(text, Spelling { place, line, ballots, .. })| {
+        let notes = others.iter().take(MAX_NOTES).map(|(text, Spelling { place, line, ballots, .. })| {
             Note(match place.and_then(|place| listed.get(usize::from(place))) {
-                Some(Shown { name, .. }) => {
+                Some(DisplayName { name, .. }) => {
                     format!("line {line}: `{text}` is a letter away from `{name}`, and counts for them ({ballots})")
                 }
                 None => format!("line {line}: `{text}` is not on the list of candidates, and counts for nobody ({ballots})"),
             })
         });
-        let more = others.len().checked_sub(REPORTED + 1).map(|more| Note(format!("{} more names are not on the list", more + 1)));
-        told.chain(more).collect()
+        let more = others.len().checked_sub(MAX_NOTES + 1).map(|more| Note(format!("{} more names are not on the list", more + 1)));
+        notes.chain(more).collect()
     }
 
     /// Returns notes on similar names that may be one candidate.
-    fn alike(&self, shown: &[Shown]) -> Vec<Note> {
+    fn alike(&self, display_names: &[DisplayName]) -> Vec<Note> {
         let mut keys: Vec<(&String, u16)> = self.by_key.iter().map(|(key, place)| (key, *place)).collect();
         keys.sort_unstable();
         let pairs = keys.iter().enumerate().flat_map(|(at, one)| keys.iter().skip(at + 1).map(move |other| (one, other)));
-        let alike = pairs.filter(|((one, _), (other, _))| are_alike(one, other)).filter_map(|((_, one), (_, other))| {
-            let [one, other] = [one, other].map(|place| shown.get(usize::from(*place)));
+        let alike = pairs.filter(|((one, _), (other, _))| differ_by_one_letter(one, other)).filter_map(|((_, one), (_, other))| {
+            let [one, other] = [one, other].map(|place| display_names.get(usize::from(*place)));
             let (one, other) = (one?, other?);
             if one.line == 0 && other.line == 0 {
                 return None; // the file lists both itself
             }
             let [one, other] = [one, other]
-                .map(|Shown { name, line }| if *line == 0 { format!("`{name}`") } else { format!("`{name}` (line {line})") });
+                .map(|DisplayName { name, line }| if *line == 0 { format!("`{name}`") } else { format!("`{name}` (line {line})") });
             Some(Note(format!("{one} and {other} are nearly the same name; if they are one, say who stands with --candidates")))
         });
-        alike.take(REPORTED).collect()
+        alike.take(MAX_NOTES).collect()
     }
 }
 
 /// The spelling that the result uses for a candidate.
-struct Shown {
+struct DisplayName {
     name: String,
     /// The first line with this spelling; 0 for a listed name.
     line: u64,
@@ -205,12 +205,12 @@ fn key(tidied: &str) -> String {
 }
 
 /// Whether two keys differ by one substituted, missing or transposed letter.
-fn are_alike(one: &str, other: &str) -> bool {
+fn differ_by_one_letter(one: &str, other: &str) -> bool {
     if one.len().abs_diff(other.len()) > char::MAX.len_utf8() {
         return false;
     }
     let (one, other): (Vec<char>, Vec<char>) = (one.chars().collect(), other.chars().collect());
-    if one.len().min(other.len()) < SHORTEST_ALIKE {
+    if one.len().min(other.len()) < MIN_TYPO_LENGTH {
         return false;
     }
     let same = one.iter().zip(&other).take_while(|(a, b)| a == b).count();

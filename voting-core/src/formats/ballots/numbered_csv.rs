@@ -12,10 +12,10 @@ use std::io::BufRead;
 
 use csv::StringRecord;
 
-use super::collected::Collected;
+use super::candidate_list::apply_candidate_list;
+use super::collector::RankingCollector;
 use super::input::Lines;
-use super::standing::standing;
-use super::{BallotFile, BallotFileError, Ballots, Format, Reading, Reason};
+use super::{BallotFile, BallotFileError, Ballots, Format, ReadOptions, Reason};
 use crate::election::{MAX_OPTIONS, MAX_TITLE_BYTES};
 use crate::formats::blt::clip;
 use crate::formats::preferences::Preferences;
@@ -45,7 +45,7 @@ fn candidate(line: &str) -> Option<usize> {
 }
 
 /// Whether the text starts like this format: no ballot contains a 0, and candidate 1 follows the ballots.
-pub(super) fn is(head: &str) -> bool {
+pub(super) fn detect(head: &str) -> bool {
     let is_whole = head.ends_with('\n');
     let mut lines: Vec<&str> = head.lines().map(str::trim).filter(|line| !line.is_empty()).collect();
     if !is_whole {
@@ -64,12 +64,12 @@ pub(super) fn is(head: &str) -> bool {
 }
 
 /// Reads a file.
-pub(super) fn read(text: &mut dyn BufRead, reading: &Reading) -> Result<BallotFile, BallotFileError> {
+pub(super) fn read(text: &mut dyn BufRead, options: &ReadOptions) -> Result<BallotFile, BallotFileError> {
     let mut lines = Lines::new(text);
     let number = |text: &str, line| {
         text.parse::<u64>().map_err(|_| BallotFileError::wrong(line, format_args!("`{}` is not a number", clip(text))))
     };
-    let mut collected = Collected::new(reading.one_by_one);
+    let mut collector = RankingCollector::new(options.one_by_one);
     let (mut size, mut names, mut title) = (None, Vec::new(), String::new());
     while let Some((line, text)) = lines.next()? {
         if text.is_empty() {
@@ -95,7 +95,7 @@ pub(super) fn read(text: &mut dyn BufRead, reading: &Reading) -> Result<BallotFi
             for candidate in numbers {
                 preferences.next(number(candidate, line)?).map_err(|reason| BallotFileError::wrong(line, reason))?;
             }
-            collected.add(count, preferences.ranking()).map_err(|error| error.at(line))?;
+            collector.add(count, preferences.ranking()).map_err(|error| error.at(line))?;
         } else if names.len() < candidates.0 {
             let expected = names.len() + 1;
             let fields = fields(text);
@@ -114,7 +114,7 @@ pub(super) fn read(text: &mut dyn BufRead, reading: &Reading) -> Result<BallotFi
     if names.len() < candidates {
         return Err(missing("the file ends before all candidates have a name"));
     }
-    let (lines, ballots) = (collected.lines(), Ballots::Rankings(collected.ballots()));
+    let (lines, ballots) = (collector.lines(), Ballots::Rankings(collector.ballots()));
     let file = BallotFile { title, seats: Some(seats), ..BallotFile::new(Format::NumberedCsv, names, ballots, lines) };
-    standing(file, &reading.candidates)
+    apply_candidate_list(file, &options.candidates)
 }

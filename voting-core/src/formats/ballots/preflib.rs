@@ -12,20 +12,20 @@
 use std::collections::HashMap;
 use std::io::BufRead;
 
-use super::collected::Collected;
+use super::candidate_list::apply_candidate_list;
+use super::collector::RankingCollector;
 use super::input::Lines;
-use super::standing::standing;
-use super::{BallotFile, BallotFileError, Ballots, Format, Note, Reading, Reason};
+use super::{BallotFile, BallotFileError, Ballots, Format, Note, ReadOptions, Reason};
 use crate::election::{CountMethodId, MAX_OPTIONS};
 use crate::formats::blt::{clip, numbered_name};
 use crate::formats::preferences::Preferences;
 use crate::text::tidied;
 
 /// The remedy for an unsupported data type.
-const NEXT: &str = "take a file that ends with .soc, .soi, .toc, .toi or .cat";
+const DATA_TYPE_HINT: &str = "take a file that ends with .soc, .soi, .toc, .toi or .cat";
 
 /// Whether the text starts like a current or an old PrefLib file.
-pub(super) fn is(head: &str) -> bool {
+pub(super) fn detect(head: &str) -> bool {
     let mut lines = head.lines().map(str::trim).filter(|line| !line.is_empty());
     let Some(first) = lines.next() else { return false };
     if first.starts_with('#') {
@@ -58,7 +58,7 @@ impl Head {
     /// Parses a header line such as `# TITLE: Spring vote`.
     fn take(&mut self, remark: &str, line: u64) -> Result<(), BallotFileError> {
         if let Some((number, name)) = numbered_name(remark) {
-            self.stand(number as u64, line)?;
+            self.ensure_candidates(number as u64, line)?;
             self.names.insert(number, name);
             return Ok(());
         }
@@ -67,11 +67,16 @@ impl Head {
         match tidied(key).as_ref() {
             "TITLE" => self.title = tidied(value).into_owned(),
             "DATA TYPE" => {
-                let other =
-                    || BallotFileError::new(Reason::Unknown, format_args!("files of type `{}` have no ballots", clip(value)), NEXT);
+                let other = || {
+                    BallotFileError::new(
+                        Reason::Unknown,
+                        format_args!("files of type `{}` have no ballots", clip(value)),
+                        DATA_TYPE_HINT,
+                    )
+                };
                 self.format = Some(format(value).ok_or_else(|| other().at(line))?);
             }
-            "NUMBER ALTERNATIVES" => self.stand(number(value, "a number of candidates", line)?, line)?,
+            "NUMBER ALTERNATIVES" => self.ensure_candidates(number(value, "a number of candidates", line)?, line)?,
             "NUMBER VOTERS" => self.voters = value.parse().ok(),
             "NUMBER CATEGORIES" => self.categories = value.parse().ok(),
             _ => {}
@@ -80,7 +85,7 @@ impl Head {
     }
 
     /// Raises the number of candidates to at least `candidates`.
-    fn stand(&mut self, candidates: u64, line: u64) -> Result<(), BallotFileError> {
+    fn ensure_candidates(&mut self, candidates: u64, line: u64) -> Result<(), BallotFileError> {
         if candidates == 0 || candidates > MAX_OPTIONS as u64 {
             let what = format_args!("{candidates} candidates; there must be between 1 and {MAX_OPTIONS}");
             return Err(BallotFileError::new(Reason::TooLarge, what, "check that it is the right file").at(line));
@@ -107,10 +112,10 @@ fn number(text: &str, what: &str, line: u64) -> Result<u64, BallotFileError> {
 }
 
 /// Reads a file.
-pub(super) fn read(text: &mut dyn BufRead, reading: &Reading) -> Result<BallotFile, BallotFileError> {
+pub(super) fn read(text: &mut dyn BufRead, options: &ReadOptions) -> Result<BallotFile, BallotFileError> {
     let (mut lines, mut head) = (Lines::new(text), Head::default());
     let (mut orders, mut total) = (None, 0_u64);
-    let mut collected = Collected::new(reading.one_by_one);
+    let mut collector = RankingCollector::new(options.one_by_one);
     // Whether any ballot has a shared rank, and whether any omits a candidate.
     let (mut has_ties, mut has_gaps) = (false, false);
     while let Some((line, text)) = lines.next()? {
@@ -122,7 +127,7 @@ pub(super) fn read(text: &mut dyn BufRead, reading: &Reading) -> Result<BallotFi
             continue;
         }
         if head.candidates == 0 {
-            head.stand(number(text, "a number of candidates", line)?, line)?;
+            head.ensure_candidates(number(text, "a number of candidates", line)?, line)?;
             old_head(&mut lines, &mut head)?;
             continue;
         }
@@ -132,7 +137,7 @@ pub(super) fn read(text: &mut dyn BufRead, reading: &Reading) -> Result<BallotFi
         let mut ranks = ranks(order, line)?;
         if head.format == Some(Format::PreflibCat) {
             // The first category is the best. The last is equivalent to being unranked.
-            if reading.method.is_some_and(CountMethodId::counts_approvals) {
+            if options.method.is_some_and(CountMethodId::counts_approvals) {
                 ranks.truncate(1);
             } else if head.categories.is_some_and(|categories| categories > 1 && categories == ranks.len()) {
                 ranks.pop();
@@ -155,7 +160,7 @@ pub(super) fn read(text: &mut dyn BufRead, reading: &Reading) -> Result<BallotFi
             has_ties |= rank.len() > 1;
         }
         has_gaps |= ranked < head.candidates;
-        collected.add(count, orders.ranking()).map_err(|error| error.at(line))?;
+        collector.add(count, orders.ranking()).map_err(|error| error.at(line))?;
         total += count; // `add` has checked for overflow
     }
     if head.candidates == 0 {
@@ -169,13 +174,13 @@ pub(super) fn read(text: &mut dyn BufRead, reading: &Reading) -> Result<BallotFi
     };
     let candidates =
         (1..=head.candidates).map(|number| head.names.remove(&number).unwrap_or_else(|| format!("Candidate {number}")));
-    let (candidates, lines) = (candidates.collect(), collected.lines());
-    let ballots = Ballots::Rankings(collected.ballots());
+    let (candidates, lines) = (candidates.collect(), collector.lines());
+    let ballots = Ballots::Rankings(collector.ballots());
     let mut file = BallotFile { title: head.title, ..BallotFile::new(head.format.unwrap_or(seen), candidates, ballots, lines) };
     if let Some(voters) = head.voters.filter(|voters| *voters != total) {
         file.notes.push(Note(format!("the head of the file says {voters} voters, and its lines have {total}")));
     }
-    standing(file, &reading.candidates)
+    apply_candidate_list(file, &options.candidates)
 }
 
 /// Parses the header used before 2021, starting after the number of candidates.

@@ -2,7 +2,7 @@
 
 use csv::WriterBuilder;
 
-use super::collected::{Collected, Scored};
+use super::collector::{RankingCollector, ScoreCollector};
 use super::{BallotFile, BallotFileError, Ballots, Format, Reason};
 use crate::ballot::Selection;
 use crate::election::{BallotForm, Contest};
@@ -21,7 +21,7 @@ impl BallotFile {
         ballots: impl IntoIterator<Item = (&'a Selection, u64)>,
         is_weighted: bool,
     ) -> Result<Self, BallotFileError> {
-        let (mut rankings, mut scored) = (Collected::new(is_weighted), Scored::new(is_weighted));
+        let (mut rankings, mut scored) = (RankingCollector::new(is_weighted), ScoreCollector::new(is_weighted));
         let mut ranking = RankingWriter::default();
         for (selection, weight) in ballots {
             ranking.clear();
@@ -126,12 +126,12 @@ mod tests {
 
     use super::*;
     use crate::election::CountMethodId;
-    use crate::formats::ballots::{Reading, read};
+    use crate::formats::ballots::{ReadOptions, read};
     use crate::ranking::Ranking;
 
     fn again(text: &str, method: CountMethodId) -> BallotFile {
-        let reading = Reading { method: Some(method), ..Reading::default() };
-        read(&mut Cursor::new(text.as_bytes()), &reading).unwrap()
+        let options = ReadOptions { method: Some(method), ..ReadOptions::default() };
+        read(&mut Cursor::new(text.as_bytes()), &options).unwrap()
     }
 
     #[test]

@@ -6,7 +6,7 @@
 use super::scan::{is_blank, number};
 
 /// With this many single-ballot lines for each other line, a file has one ballot per line.
-const USUAL: usize = 10;
+const REGULAR_LINE_RATIO: usize = 10;
 
 /// The terminator of a ballot.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -21,7 +21,7 @@ pub(super) enum Layout {
 
 /// Statistics of the first ballot lines.
 #[derive(Default)]
-struct Kinds {
+struct LineStats {
     /// Lines whose only 0 is at the end.
     whole: usize,
     /// Lines with a 0 at the end and others before it.
@@ -44,7 +44,7 @@ pub(super) fn layout(piece: &[u8], candidates: usize) -> Result<(Layout, Option<
     if lines.next().is_none_or(|rest| !rest.is_empty()) {
         return Ok((Layout::Free, None));
     }
-    let (mut kinds, mut ended) = (Kinds::default(), false);
+    let (mut stats, mut ended) = (LineStats::default(), false);
     for (at, line) in lines.enumerate() {
         match line.as_slice() {
             [] => {}
@@ -56,17 +56,17 @@ pub(super) fn layout(piece: &[u8], candidates: usize) -> Result<(Layout, Option<
                 break;
             }
             ["0"] => ended = true,
-            [first, ..] if first.starts_with(['-', '[']) && kinds.odd.is_none() && kinds.whole == 0 => {}
-            [first, preferences @ ..] if number(first).is_some() => kinds.add(at + 1, preferences, candidates),
+            [first, ..] if first.starts_with(['-', '[']) && stats.odd.is_none() && stats.whole == 0 => {}
+            [first, preferences @ ..] if number(first).is_some() => stats.add(at + 1, preferences, candidates),
             [first, ..] if first.starts_with(['"', '\'']) => break,
             // This line continues a ballot.
             _ => return Ok((Layout::Free, None)),
         }
     }
-    kinds.layout()
+    stats.layout()
 }
 
-impl Kinds {
+impl LineStats {
     fn add(&mut self, line: usize, preferences: &[&str], candidates: usize) {
         let (closed, before) = match preferences.split_last() {
             Some((&"0", before)) => (true, before),
@@ -101,7 +101,7 @@ impl Kinds {
         if self.open > 0 {
             return Ok(if self.whole + self.with_zeros == 0 && !self.open_with_zeros {
                 (Layout::Bare, None)
-            } else if self.whole >= USUAL * odd {
+            } else if self.whole >= REGULAR_LINE_RATIO * odd {
                 (Layout::Lines, None)
             } else {
                 (Layout::Free, (self.whole > self.open).then_some(line))
@@ -110,7 +110,7 @@ impl Kinds {
         match (self.not_one, self.not_several) {
             (true, false) => Ok((Layout::Free, None)),
             (_, true) => Ok((Layout::Lines, None)),
-            _ if self.whole >= USUAL * odd => Ok((Layout::Lines, None)),
+            _ if self.whole >= REGULAR_LINE_RATIO * odd => Ok((Layout::Lines, None)),
             _ if self.whole == 0 => Ok((Layout::Free, None)),
             _ => Err(line),
         }

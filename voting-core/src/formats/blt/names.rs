@@ -10,10 +10,10 @@ use crate::election::MAX_TITLE_BYTES;
 use crate::text::{is_same_name, tidied};
 
 /// Most texts after the title: a source and a remark.
-const REMARKS: usize = 2;
+const MAX_REMARKS: usize = 2;
 
 /// The names and the title.
-pub(super) struct Who {
+pub(super) struct Trailer {
     pub(super) names: Vec<String>,
     pub(super) title: String,
     pub(super) note: Option<String>,
@@ -45,13 +45,13 @@ impl Item {
 
 /// One interpretation of the texts: the indices of the names and of the title.
 #[derive(PartialEq, Eq)]
-struct Way {
+struct Interpretation {
     names: Vec<usize>,
     title: usize,
 }
 
 /// Parses the text after the ballots, which starts at the line and column `begin`.
-pub(super) fn who(text: &str, begin: (usize, usize), candidates: usize, listed: &[String]) -> Result<Who, BltError> {
+pub(super) fn parse_trailer(text: &str, begin: (usize, usize), candidates: usize, listed: &[String]) -> Result<Trailer, BltError> {
     let (mut items, mut numbered) = items(text, begin)?;
     let is_number = |item: &&Item| item.line == begin.0 && !item.is_quoted && item.text.starts_with(|c: char| c.is_ascii_digit());
     if let Some(number) = items.first().filter(is_number) {
@@ -60,7 +60,7 @@ pub(super) fn who(text: &str, begin: (usize, usize), candidates: usize, listed: 
     let named: Vec<String> = (1..=candidates).map_while(|number| numbered.remove(&number)).collect();
     if named.len() == candidates {
         let title = items.first().map_or(Ok(String::new()), Item::name)?;
-        return Ok(Who { names: named, title, note: None });
+        return Ok(Trailer { names: named, title, note: None });
     }
     if items.len() < candidates && items.iter().all(|item| !item.is_quoted) {
         // Names of one word need no quotes.
@@ -76,18 +76,18 @@ pub(super) fn who(text: &str, begin: (usize, usize), candidates: usize, listed: 
             reason: BltReason::Ends("the name of a candidate"),
         });
     }
-    let way = way(&items, candidates, listed)?;
-    let names = way.names.iter().filter_map(|at| items.get(*at)).map(Item::name).collect::<Result<_, _>>()?;
-    let title = items.get(way.title).filter(|title| !title.text.is_empty()).map_or(Ok(String::new()), Item::name)?;
-    let behind = items.get(way.title + 1).filter(|_| way.title + 1 > candidates);
+    let interpretation = interpret(&items, candidates, listed)?;
+    let names = interpretation.names.iter().filter_map(|at| items.get(*at)).map(Item::name).collect::<Result<_, _>>()?;
+    let title = items.get(interpretation.title).filter(|title| !title.text.is_empty()).map_or(Ok(String::new()), Item::name)?;
+    let behind = items.get(interpretation.title + 1).filter(|_| interpretation.title + 1 > candidates);
     let note = behind.map(|item| format!("line {}: what stands behind the title is read over: `{}`", item.line, clip(&item.text)));
-    Ok(Who { names, title, note })
+    Ok(Trailer { names, title, note })
 }
 
 /// Decides which texts are names.
-fn way(items: &[Item], candidates: usize, listed: &[String]) -> Result<Way, BltError> {
+fn interpret(items: &[Item], candidates: usize, listed: &[String]) -> Result<Interpretation, BltError> {
     let total = items.len();
-    let one_after_the_other = || Way { names: (0..candidates).collect(), title: candidates };
+    let one_after_the_other = || Interpretation { names: (0..candidates).collect(), title: candidates };
     if total <= candidates + 1 {
         return Ok(one_after_the_other());
     }
@@ -96,54 +96,62 @@ fn way(items: &[Item], candidates: usize, listed: &[String]) -> Result<Way, BltE
     let all_alone = rows.len() == total || rows.len() == 1;
     // Unquoted text after quoted text is the title or a remark of any length.
     let quoted = items.iter().take_while(|item| item.is_quoted == items[0].is_quoted).count();
-    let may_be_remarks = quoted <= candidates + 1 + REMARKS || !items[0].is_quoted;
-    let are_pairs =
-        [quoted, total].iter().any(|texts| *texts == 2 * candidates + 1 || *texts == 2 * candidates && candidates > REMARKS + 1);
+    let may_be_remarks = quoted <= candidates + 1 + MAX_REMARKS || !items[0].is_quoted;
+    let are_pairs = [quoted, total]
+        .iter()
+        .any(|texts| *texts == 2 * candidates + 1 || *texts == 2 * candidates && candidates > MAX_REMARKS + 1);
 
-    let mut ways = Vec::new();
+    let mut interpretations = Vec::new();
     if may_be_remarks && (rows.len() == 1 || alone(candidates)) {
-        ways.push(one_after_the_other());
+        interpretations.push(one_after_the_other());
     }
     let (stand, behind) = rows.split_at(candidates.min(rows.len()));
     let are_lines = stand.len() == candidates && behind.first().is_none_or(|(_, texts)| *texts == 1);
     if are_lines && stand.iter().all(|(_, texts)| *texts <= 2) && stand.iter().any(|(_, texts)| *texts == 2) {
-        ways.push(Way { names: stand.iter().map(|(at, _)| *at).collect(), title: behind.first().map_or(total, |(at, _)| *at) });
+        interpretations.push(Interpretation {
+            names: stand.iter().map(|(at, _)| *at).collect(),
+            title: behind.first().map_or(total, |(at, _)| *at),
+        });
     }
     if are_pairs && all_alone {
-        ways.push(in_pairs(candidates));
+        interpretations.push(in_pairs(candidates));
     }
     // All names in a line, and all parties in the next.
     if candidates > 2 && rows.iter().take(2).filter(|(_, texts)| *texts == candidates).count() == 2 {
-        ways.push(Way { names: (0..candidates).collect(), title: 2 * candidates });
+        interpretations.push(Interpretation { names: (0..candidates).collect(), title: 2 * candidates });
     }
-    if ways.is_empty() {
+    if interpretations.is_empty() {
         // The line breaks give no hint, so the number of texts decides.
-        ways.extend(may_be_remarks.then(one_after_the_other));
-        ways.extend(are_pairs.then(|| in_pairs(candidates)));
+        interpretations.extend(may_be_remarks.then(one_after_the_other));
+        interpretations.extend(are_pairs.then(|| in_pairs(candidates)));
     }
-    let names = |way: &Way| way.names.iter().filter_map(|at| items.get(*at)).map(|item| tidied(&item.text)).collect::<Vec<_>>();
-    if ways.len() > 1 {
+    let names = |interpretation: &Interpretation| {
+        interpretation.names.iter().filter_map(|at| items.get(*at)).map(|item| tidied(&item.text)).collect::<Vec<_>>()
+    };
+    if interpretations.len() > 1 {
         // Names must be non-empty and distinct.
-        ways.retain(|way| {
-            let names = names(way);
+        interpretations.retain(|interpretation| {
+            let names = names(interpretation);
             let distinct: HashSet<_> = names.iter().filter(|name| !name.is_empty()).collect();
             distinct.len() == candidates
         });
     }
-    if ways.len() > 1 && !listed.is_empty() {
-        ways.retain(|way| names(way).iter().all(|name| listed.iter().any(|listed| is_same_name(&tidied(listed), name))));
+    if interpretations.len() > 1 && !listed.is_empty() {
+        interpretations.retain(|interpretation| {
+            names(interpretation).iter().all(|name| listed.iter().any(|listed| is_same_name(&tidied(listed), name)))
+        });
     }
-    let is_clear = ways.windows(2).all(|pair| pair[0].names == pair[1].names);
-    match ways.into_iter().next() {
-        Some(way) if is_clear => Ok(way),
+    let is_clear = interpretations.windows(2).all(|pair| pair[0].names == pair[1].names);
+    match interpretations.into_iter().next() {
+        Some(interpretation) if is_clear => Ok(interpretation),
         Some(_) => Err(items[1].error(BltReason::Parties)),
         None => Err(items[candidates + 1].error(BltReason::Trailing(clip(&items[candidates + 1].text)))),
     }
 }
 
-/// Each name with a party behind it.
-fn in_pairs(candidates: usize) -> Way {
-    Way { names: (0..candidates).map(|at| 2 * at).collect(), title: 2 * candidates }
+/// Interprets the texts as alternating names and parties.
+fn in_pairs(candidates: usize) -> Interpretation {
+    Interpretation { names: (0..candidates).map(|at| 2 * at).collect(), title: 2 * candidates }
 }
 
 /// The lines: where each begins, and how many texts it has.

@@ -6,7 +6,7 @@ use std::collections::HashMap;
 use std::io::{BufRead, Read as _};
 
 use super::layout::{Layout, layout};
-use super::names::{Who, who};
+use super::names::{Trailer, parse_trailer};
 use super::scan::{Fault, Scanner, Word, number};
 use super::{BltError, BltReason, clip};
 use crate::election::MAX_OPTIONS;
@@ -14,12 +14,12 @@ use crate::formats::preferences::Preferences;
 use crate::ranking::RankingWriter;
 
 /// Bytes examined to detect the layout.
-const SHOWN: usize = 64 * 1024;
+const SAMPLE_BYTES: usize = 64 * 1024;
 /// Most bytes after the ballots: enough for the names and parties of [`MAX_OPTIONS`] candidates.
 const MAX_NAMES_BYTES: usize = 2 * 1024 * 1024;
 
 /// A callback that receives a multiplicity and a ranking.
-pub(in crate::formats) type Add<'a> = dyn FnMut(u64, &RankingWriter) -> Result<(), BltReason> + 'a;
+pub(in crate::formats) type OnBallot<'a> = dyn FnMut(u64, &RankingWriter) -> Result<(), BltReason> + 'a;
 
 /// The content of a file other than its ballots.
 #[derive(Default)]
@@ -35,7 +35,7 @@ pub(in crate::formats) struct Parsed {
 }
 
 /// Parses a file. `listed` holds the user's candidates, if any, which help to distinguish names from parties.
-pub(in crate::formats) fn parse(text: &mut dyn BufRead, listed: &[String], add: &mut Add<'_>) -> Result<Parsed, Fault> {
+pub(in crate::formats) fn parse(text: &mut dyn BufRead, listed: &[String], add: &mut OnBallot<'_>) -> Result<Parsed, Fault> {
     let mut scanner = Scanner { text, line: 1, column: 1 };
     let mut word = Word::default();
     let (candidates, seats, first) = head(&mut scanner, &mut word)?;
@@ -50,7 +50,7 @@ pub(in crate::formats) fn parse(text: &mut dyn BufRead, listed: &[String], add: 
         skipped: None,
         parsed: Parsed { seats, ..Parsed::default() },
     };
-    parser.lay_out()?;
+    parser.detect_layout()?;
     parser.ballots(add)?;
     parser.names(listed)
 }
@@ -92,32 +92,32 @@ struct Parser<'a> {
 
 impl Parser<'_> {
     /// Detects how the file ends its ballots.
-    fn lay_out(&mut self) -> Result<(), Fault> {
+    fn detect_layout(&mut self) -> Result<(), Fault> {
         if self.word.line != self.first {
             return Ok(()); // the numbers of candidates and seats are on different lines
         }
         let piece = self.scanner.text.fill_buf()?;
-        match layout(piece.get(..SHOWN).unwrap_or(piece), self.candidates) {
+        match layout(piece.get(..SAMPLE_BYTES).unwrap_or(piece), self.candidates) {
             Ok((layout, wrapped)) => {
                 self.layout = layout;
-                if let Some(behind) = wrapped {
-                    let line = self.scanner.line + behind;
+                if let Some(offset) = wrapped {
+                    let line = self.scanner.line + offset;
                     self.parsed
                         .notes
                         .push(format!("line {line}: there is no 0 at its end, so the ballot goes on in the next line"));
                 }
                 Ok(())
             }
-            Err(behind) => Err(BltError { line: self.scanner.line + behind, column: 1, reason: BltReason::Zeros }.into()),
+            Err(offset) => Err(BltError { line: self.scanner.line + offset, column: 1, reason: BltReason::Zeros }.into()),
         }
     }
 
-    fn ballots(&mut self, add: &mut Add<'_>) -> Result<(), Fault> {
+    fn ballots(&mut self, add: &mut OnBallot<'_>) -> Result<(), Fault> {
         let mut begun = false;
-        self.scanner.blanks(false)?;
+        self.scanner.skip_blanks(false)?;
         loop {
             let (line, column) = (self.scanner.line, self.scanner.column);
-            let count = match self.plain()? {
+            let count = match self.plain_ballot()? {
                 Some(count) => count,
                 None => {
                     if !self.scanner.read(&mut self.word, false)? {
@@ -127,17 +127,17 @@ impl Parser<'_> {
                         [b'-', ..] if !begun => {
                             let place = self.withdrawn_number()?;
                             self.parsed.withdrawn.push(place);
-                            self.scanner.blanks(false)?;
+                            self.scanner.skip_blanks(false)?;
                             continue;
                         }
                         [b'[', ..] if !begun => {
                             self.option()?;
-                            self.scanner.blanks(false)?;
+                            self.scanner.skip_blanks(false)?;
                             continue;
                         }
                         _ => match self.ballot()? {
                             Some(count) => {
-                                self.scanner.blanks(false)?;
+                                self.scanner.skip_blanks(false)?;
                                 count
                             }
                             None => break,
@@ -158,7 +158,7 @@ impl Parser<'_> {
 
     /// The fast path for a ballot of plain numbers: `5 1 3 0`. Returns `None` without consuming input for anything else,
     /// including a ballot that crosses the end of the buffer.
-    fn plain(&mut self) -> Result<Option<u64>, Fault> {
+    fn plain_ballot(&mut self) -> Result<Option<u64>, Fault> {
         let is_free = self.layout == Layout::Free;
         let piece = self.scanner.text.fill_buf()?;
         self.preferences.begin();
@@ -197,16 +197,16 @@ impl Parser<'_> {
         self.place(text.strip_prefix('-').unwrap_or(text), 1)
     }
 
-    /// Returns a candidate's index by number or nickname. `behind` is the position of `text` in the current word.
-    fn place(&self, text: &str, behind: usize) -> Result<u16, BltError> {
+    /// Returns a candidate's index by number or nickname. `offset` is the position of `text` in the current word.
+    fn place(&self, text: &str, offset: usize) -> Result<u16, BltError> {
         let candidates = self.candidates;
         match number(text) {
             Some(actual) if actual == 0 || actual > candidates as u64 => {
-                Err(self.word.error(behind, BltReason::UnknownCandidate { actual, candidates }))
+                Err(self.word.error(offset, BltReason::UnknownCandidate { actual, candidates }))
             }
             Some(actual) => Ok((actual - 1) as u16),
             None => {
-                let unknown = || self.word.error(behind, BltReason::NotANumber(clip(text), "a candidate's number"));
+                let unknown = || self.word.error(offset, BltReason::NotANumber(clip(text), "a candidate's number"));
                 self.nicknames.get(text).copied().ok_or_else(unknown)
             }
         }
@@ -222,24 +222,24 @@ impl Parser<'_> {
             }
             words.push(self.word.clone());
         }
-        let mut said = begin.text()?.to_owned();
+        let mut arguments = begin.text()?.to_owned();
         for word in &words {
-            said.push(' ');
-            said.push_str(word.text()?);
+            arguments.push(' ');
+            arguments.push_str(word.text()?);
         }
-        let mut said = said.trim_matches(['[', ']', ' ']).split(' ').filter(|word| !word.is_empty());
-        let name = said.next().unwrap_or_default().to_lowercase();
-        let said: Vec<&str> = said.collect();
+        let mut arguments = arguments.trim_matches(['[', ']', ' ']).split(' ').filter(|word| !word.is_empty());
+        let name = arguments.next().unwrap_or_default().to_lowercase();
+        let arguments: Vec<&str> = arguments.collect();
         match name.as_str() {
             "nick" => {
-                self.nicknames = said.iter().zip(0..).map(|(nickname, place)| ((*nickname).to_owned(), place)).collect();
-                if said.len() != self.candidates || self.nicknames.len() != self.candidates {
+                self.nicknames = arguments.iter().zip(0..).map(|(nickname, place)| ((*nickname).to_owned(), place)).collect();
+                if arguments.len() != self.candidates || self.nicknames.len() != self.candidates {
                     return Err(begin.error(0, BltReason::Nicknames(self.candidates)).into());
                 }
             }
             "withdrawn" | "tie" => {
                 self.word = begin;
-                let places = said.iter().map(|text| self.place(text, 0)).collect::<Result<Vec<u16>, _>>()?;
+                let places = arguments.iter().map(|text| self.place(text, 0)).collect::<Result<Vec<u16>, _>>()?;
                 let mut once = places.clone();
                 once.sort_unstable();
                 if let Some(pair) = once.windows(2).find(|pair| pair[0] == pair[1]) {
@@ -290,14 +290,14 @@ impl Parser<'_> {
                         self.preferences.end_rank();
                     }
                     is_equal = text.ends_with('=');
-                    let mut behind = 0;
+                    let mut offset = 0;
                     for part in text.trim_end_matches('=').split('=') {
-                        if !part.is_empty() || behind > 0 {
-                            let place = self.place(part, behind)?;
+                        if !part.is_empty() || offset > 0 {
+                            let place = self.place(part, offset)?;
                             let added = self.preferences.add(u64::from(place) + 1);
-                            added.map_err(|reason| self.word.error(behind, reason))?;
+                            added.map_err(|reason| self.word.error(offset, reason))?;
                         }
-                        behind += part.len() + 1;
+                        offset += part.len() + 1;
                     }
                 }
             }
@@ -316,7 +316,7 @@ impl Parser<'_> {
                 self.word.cut(end + 1);
                 return Ok(());
             }
-            None if !self.scanner.pass(b')')? => return Err(self.word.error(0, BltReason::OpenId).into()),
+            None if !self.scanner.skip_past(b')')? => return Err(self.word.error(0, BltReason::OpenId).into()),
             _ => {}
         }
         if self.scanner.read(&mut self.word, false)? { Ok(()) } else { Err(self.scanner.ends("a number of ballots").into()) }
@@ -339,7 +339,7 @@ impl Parser<'_> {
                 reason: BltReason::NotUtf8,
             }
         })?;
-        let Who { names, title, note } = who(rest, (line, column), self.candidates, listed)?;
+        let Trailer { names, title, note } = parse_trailer(rest, (line, column), self.candidates, listed)?;
         (self.parsed.candidates, self.parsed.title) = (names, title);
         self.parsed.notes.extend(note);
         Ok(self.parsed)

@@ -41,9 +41,9 @@ impl Word {
         std::str::from_utf8(&self.bytes).map_err(|error| self.error(error.valid_up_to(), BltReason::NotUtf8))
     }
 
-    /// Creates an error `behind` bytes into the word.
-    pub(super) fn error(&self, behind: usize, reason: BltReason) -> BltError {
-        BltError { line: self.line, column: self.column + behind, reason }
+    /// Creates an error `offset` bytes into the word.
+    pub(super) fn error(&self, offset: usize, reason: BltReason) -> BltError {
+        BltError { line: self.line, column: self.column + offset, reason }
     }
 
     /// Removes the first `length` bytes.
@@ -102,7 +102,7 @@ impl Scanner<'_> {
 
     fn read_any(&mut self, word: &mut Word, in_line: bool) -> Result<bool, Fault> {
         word.bytes.clear();
-        if !self.blanks(in_line)? {
+        if !self.skip_blanks(in_line)? {
             return Ok(false);
         }
         (word.line, word.column) = (self.line, self.column);
@@ -123,7 +123,7 @@ impl Scanner<'_> {
     }
 
     /// Skips to the next word. Returns `false` if there is none.
-    pub(super) fn blanks(&mut self, in_line: bool) -> io::Result<bool> {
+    pub(super) fn skip_blanks(&mut self, in_line: bool) -> io::Result<bool> {
         let mut in_comment = false;
         loop {
             let piece = self.text.fill_buf()?;
@@ -157,7 +157,7 @@ impl Scanner<'_> {
     }
 
     /// Skips past the next `end` byte. Returns `false` if this line has none.
-    pub(super) fn pass(&mut self, end: u8) -> Result<bool, Fault> {
+    pub(super) fn skip_past(&mut self, end: u8) -> Result<bool, Fault> {
         let begin = self.column;
         loop {
             let piece = self.text.fill_buf()?;

@@ -7,11 +7,11 @@ use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
 use super::TableError;
 
 /// Bytes examined to detect UTF-16.
-const LOOKED_AT: usize = 4_096;
+const SAMPLE_BYTES: usize = 4_096;
 /// The description of an XML file in errors.
 pub(in crate::formats) const XML: &str = "an XML file";
 /// Signatures of file types that people mistake for tables.
-const OTHERS: [(&[u8], &str); 6] = [
+const OTHER_SIGNATURES: [(&[u8], &str); 6] = [
     (b"%PDF", "a PDF"),
     (b"{\\rtf", "a text document"),
     (b"<!doctype", "a web page"),
@@ -27,9 +27,9 @@ pub(super) struct Text<'a> {
 }
 
 pub(super) fn decode<'a>(bytes: &'a [u8], declared: Option<&str>) -> Result<Text<'a>, TableError> {
-    let mut scan = Scan::default();
+    let mut scan = EncodingDetector::default();
     scan.take(bytes);
-    if let Some(what) = scan.is_other_than_table() {
+    if let Some(what) = scan.other_file_type() {
         return Err(TableError::OtherFile(what));
     }
     let (encoding, assumed) = scan.encoding(declared)?;
@@ -48,7 +48,7 @@ pub(super) fn decode<'a>(bytes: &'a [u8], declared: Option<&str>) -> Result<Text
 
 /// Detects a file's encoding, chunk by chunk.
 #[derive(Debug, Clone, Default)]
-pub(in crate::formats) struct Scan {
+pub(in crate::formats) struct EncodingDetector {
     /// The first bytes.
     begin: Vec<u8>,
     length: u64,
@@ -62,21 +62,21 @@ pub(in crate::formats) struct Scan {
     returns: usize,
 }
 
-impl Scan {
+impl EncodingDetector {
     /// Scans the next chunk.
     pub(in crate::formats) fn take(&mut self, piece: &[u8]) {
-        let missing = LOOKED_AT.saturating_sub(self.begin.len());
+        let missing = SAMPLE_BYTES.saturating_sub(self.begin.len());
         self.begin.extend(piece.iter().take(missing));
         self.length += piece.len() as u64;
         if self.rest.is_empty() {
-            self.look_at(piece);
+            self.scan_utf_8(piece);
         } else {
             let joined = [self.rest.as_slice(), piece].concat();
-            self.look_at(&joined);
+            self.scan_utf_8(&joined);
         }
     }
 
-    fn look_at(&mut self, mut bytes: &[u8]) {
+    fn scan_utf_8(&mut self, mut bytes: &[u8]) {
         self.rest.clear();
         loop {
             let (valid, behind) = match std::str::from_utf8(bytes) {
@@ -103,9 +103,9 @@ impl Scan {
     }
 
     /// Describes the file's type if it is one that people mistake for a table.
-    pub(in crate::formats) fn is_other_than_table(&self) -> Option<&'static str> {
+    pub(in crate::formats) fn other_file_type(&self) -> Option<&'static str> {
         let begin = self.begin.get(..64).unwrap_or(&self.begin).trim_ascii_start().to_ascii_lowercase();
-        OTHERS.iter().find(|(mark, _)| begin.starts_with(&mark.to_ascii_lowercase())).map(|(_, what)| *what)
+        OTHER_SIGNATURES.iter().find(|(mark, _)| begin.starts_with(&mark.to_ascii_lowercase())).map(|(_, what)| *what)
     }
 
     /// Returns the encoding, and its name if it had to be guessed. `declared` is the sender's label.

@@ -17,7 +17,7 @@ use std::borrow::Cow;
 
 use thiserror::Error;
 
-pub(in crate::formats) use decode::{Scan, XML};
+pub(in crate::formats) use decode::{EncodingDetector, XML};
 pub(in crate::formats) use stream::{RowError, Rows, separator, stated_separator};
 
 /// Most bytes that a workbook may unpack to: a hundred thousand rows with dozens of columns are well below.
@@ -32,14 +32,14 @@ pub struct Table {
     text: String,
     /// Where each cell ends in the text.
     ends: Vec<u32>,
-    rows: Vec<Place>,
+    rows: Vec<RowStart>,
     assumed: Option<&'static str>,
     is_text: bool,
 }
 
 /// A row's line number and the index of its first cell.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-struct Place {
+struct RowStart {
     line: u32,
     first: u32,
 }
@@ -162,7 +162,7 @@ impl Table {
     /// Begins a row; its cells follow.
     fn begin(&mut self, line: usize) -> Result<(), TableError> {
         let [line, first] = [line, self.ends.len()].map(u32::try_from);
-        self.rows.push(Place { line: line.map_err(|_| TableError::Cells)?, first: first.map_err(|_| TableError::Cells)? });
+        self.rows.push(RowStart { line: line.map_err(|_| TableError::Cells)?, first: first.map_err(|_| TableError::Cells)? });
         Ok(())
     }
 

@@ -9,15 +9,15 @@ use super::TableError;
 
 pub(super) const SEPARATORS: [u8; 3] = [b'\t', b';', b','];
 /// Number of rows examined to detect the separator.
-const LOOKED_AT: usize = 50;
+const SAMPLE_ROWS: usize = 50;
 /// A sentinel row appended to the text. An unclosed quote absorbs it into a cell.
-const GUARD: &str = "\u{1}";
+const SENTINEL: &str = "\u{1}";
 /// Longest row: three times one that names a thousand candidates in full. Bounds the effect of an unclosed quote.
 const MAX_ROW_BYTES: u64 = 1024 * 1024;
 
 /// The rows of a text with LF line endings.
 pub(in crate::formats) struct Rows<R> {
-    reader: csv::Reader<Bounded<Chain<R, &'static [u8]>>>,
+    reader: csv::Reader<LimitedReader<Chain<R, &'static [u8]>>>,
     /// Lines before the text.
     skipped: u64,
     line: u64,
@@ -26,7 +26,7 @@ pub(in crate::formats) struct Rows<R> {
 impl<R: Read> Rows<R> {
     /// `skipped` is the number of lines before `text`.
     pub(in crate::formats) fn new(text: R, separator: u8, skipped: u64) -> Self {
-        let text = Bounded { text: text.chain(b"\n\x01".as_slice()), passed: 0, bound: Cell::new(0) };
+        let text = LimitedReader { text: text.chain(b"\n\x01".as_slice()), passed: 0, bound: Cell::new(0) };
         let reader = csv::ReaderBuilder::new().has_headers(false).flexible(true).delimiter(separator).from_reader(text);
         Self { reader, skipped, line: skipped + 1 }
     }
@@ -48,12 +48,12 @@ impl<R: Read> Rows<R> {
                 });
             }
         }
-        if row.len() == 1 && row.get(0) == Some(GUARD) {
+        if row.len() == 1 && row.get(0) == Some(SENTINEL) {
             return Ok(None);
         }
         let within = row.as_slice().bytes().filter(|byte| *byte == b'\n').count() as u64;
         let begins = (self.reader.position().line() + self.skipped).saturating_sub(within);
-        if row.iter().next_back().is_some_and(|cell| cell.ends_with(GUARD)) {
+        if row.iter().next_back().is_some_and(|cell| cell.ends_with(SENTINEL)) {
             return Err(open(begins)); // the text ends within the row
         }
         self.line = begins.saturating_sub(1);
@@ -68,13 +68,13 @@ pub(in crate::formats) enum RowError {
 }
 
 /// A reader that fails when the current row exceeds its size limit.
-struct Bounded<R> {
+struct LimitedReader<R> {
     text: R,
     passed: u64,
     bound: Cell<u64>,
 }
 
-impl<R: Read> Read for Bounded<R> {
+impl<R: Read> Read for LimitedReader<R> {
     fn read(&mut self, into: &mut [u8]) -> io::Result<usize> {
         if self.passed > self.bound.get() {
             return Err(io::ErrorKind::FileTooLarge.into());
@@ -115,7 +115,7 @@ fn widths_between_quotes(text: &str, separator: u8) -> Option<Vec<usize>> {
                 if !is_empty {
                     widths.push(width);
                 }
-                if widths.len() == LOOKED_AT {
+                if widths.len() == SAMPLE_ROWS {
                     return Some(widths);
                 }
                 (width, is_empty) = (1, true);
@@ -134,5 +134,5 @@ fn widths_between_quotes(text: &str, separator: u8) -> Option<Vec<usize>> {
 
 fn widths_as_read(text: &str, separator: u8) -> Vec<usize> {
     let mut reader = csv::ReaderBuilder::new().has_headers(false).flexible(true).delimiter(separator).from_reader(text.as_bytes());
-    reader.records().take(LOOKED_AT).map_while(Result::ok).map(|record| record.len()).collect()
+    reader.records().take(SAMPLE_ROWS).map_while(Result::ok).map(|record| record.len()).collect()
 }

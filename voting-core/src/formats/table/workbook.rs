@@ -50,7 +50,7 @@ pub(super) fn sheets(bytes: &[u8], kind: Kind, wanted: usize) -> Result<Sheets, 
         let mut book = Xlsb::new(file).map_err(damaged)?;
         return first(names(&book, wanted), wanted, |name| {
             let mut cells = book.worksheet_cells_reader(name).map_err(damaged)?;
-            fill(|| Ok(cells.next_cell().map_err(damaged)?.map(|cell| (cell.get_position(), shown_ref(cell.get_value())))))
+            fill(|| Ok(cells.next_cell().map_err(damaged)?.map(|cell| (cell.get_position(), display_ref(cell.get_value())))))
         });
     }
     if archive.file_names().flatten().any(|name| name.starts_with("xl/")) {
@@ -60,7 +60,7 @@ pub(super) fn sheets(bytes: &[u8], kind: Kind, wanted: usize) -> Result<Sheets, 
                 Err(calamine::XlsxError::NotAWorksheet(_)) => return Ok(Table::default()), // a diagram
                 cells => cells.map_err(damaged)?,
             };
-            fill(|| Ok(cells.next_cell().map_err(damaged)?.map(|cell| (cell.get_position(), shown_ref(cell.get_value())))))
+            fill(|| Ok(cells.next_cell().map_err(damaged)?.map(|cell| (cell.get_position(), display_ref(cell.get_value())))))
         });
     }
     if !has("content.xml") || !has("mimetype") {
@@ -113,7 +113,9 @@ where
         let range = book.worksheet_range(name).map_err(damaged)?;
         let (first_row, first_column) = range.start().unwrap_or_default();
         let mut cells = range.used_cells();
-        fill(|| Ok(cells.next().map(|(row, column, value)| ((first_row + row as u32, first_column + column as u32), shown(value)))))
+        fill(|| {
+            Ok(cells.next().map(|(row, column, value)| ((first_row + row as u32, first_column + column as u32), display(value))))
+        })
     })
 }
 
@@ -143,15 +145,15 @@ fn fill(mut next: impl FnMut() -> Result<Option<((u32, u32), String)>, TableErro
     Ok(table)
 }
 
-fn shown_ref(value: &DataRef<'_>) -> String {
+fn display_ref(value: &DataRef<'_>) -> String {
     match value {
         DataRef::SharedString(text) => (*text).to_owned(),
-        other => shown(&Data::from(other.clone())),
+        other => display(&Data::from(other.clone())),
     }
 }
 
 /// Formats a value as a spreadsheet displays it: 17 instead of `17.0`, and dates as dates.
-fn shown(value: &Data) -> String {
+fn display(value: &Data) -> String {
     match value {
         Data::Empty => String::new(),
         Data::Error(error) => error.to_string(),

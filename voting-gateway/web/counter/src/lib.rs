@@ -8,8 +8,8 @@
 //! Requests and responses are JSON. Unknown fields are ignored and missing ones take their defaults, so either side can be
 //! upgraded first.
 
-mod asked;
-mod told;
+mod request;
+mod response;
 
 use std::io::Cursor;
 
@@ -17,12 +17,12 @@ use serde::Serialize;
 use sha2::{Digest as _, Sha256};
 use voting_core::Digest;
 use voting_core::election::{BallotForm, CountMethodId};
-use voting_core::formats::ballots::{self, BallotFile, Ballots, Format, Reading};
-use voting_core::report::{Counted, Rules, Source};
+use voting_core::formats::ballots::{self, BallotFile, Ballots, Format, ReadOptions};
+use voting_core::report::{FileCount, Rules, Source};
 use wasm_bindgen::prelude::wasm_bindgen;
 
-use asked::Asked;
-use told::{Refusal, Report, Told};
+use request::Request;
+use response::{Preview, Refusal, Report};
 
 /// A ballot file that the user has opened.
 #[wasm_bindgen]
@@ -31,7 +31,7 @@ pub struct Opened {
     digest: Digest,
     bytes: Vec<u8>,
     /// Caches the last parse, because a count follows a preview with the same options.
-    last: Option<(Reading, BallotFile)>,
+    last: Option<(ReadOptions, BallotFile)>,
 }
 
 type Result<T, E = Refusal> = std::result::Result<T, E>;
@@ -46,48 +46,50 @@ impl Opened {
     }
 
     /// Parses the file and returns a preview.
-    pub fn read(&mut self, asked: &str) -> String {
-        answer(Asked::parse(asked).and_then(|asked| {
-            let (method, file) = self.read_for(&asked)?;
-            Ok(Told::of(method, file))
+    pub fn read(&mut self, request: &str) -> String {
+        respond(Request::parse(request).and_then(|request| {
+            let (method, file) = self.read_for(&request)?;
+            Ok(Preview::of(method, file))
         }))
     }
 
     /// Counts the file and returns the reports.
-    pub fn count(&mut self, asked: &str) -> String {
-        answer(Asked::parse(asked).and_then(|asked| self.counted(asked)))
+    pub fn count(&mut self, request: &str) -> String {
+        respond(Request::parse(request).and_then(|request| self.report(request)))
     }
 }
 
 impl Opened {
-    fn read_as(&self, reading: &Reading) -> Result<BallotFile> {
-        Ok(ballots::read(&mut Cursor::new(self.bytes.as_slice()), reading)?)
+    fn read_as(&self, options: &ReadOptions) -> Result<BallotFile> {
+        Ok(ballots::read(&mut Cursor::new(self.bytes.as_slice()), options)?)
     }
 
     /// Parses the file for the requested method, or guesses one.
-    fn read_for(&mut self, asked: &Asked) -> Result<(CountMethodId, &BallotFile)> {
-        let reading = asked.reading();
-        let last = self.last.take().filter(|(last, _)| *last == reading);
-        let (method, file) = match (reading.method, last) {
+    fn read_for(&mut self, request: &Request) -> Result<(CountMethodId, &BallotFile)> {
+        let options = request.read_options();
+        let last = self.last.take().filter(|(last, _)| *last == options);
+        let (method, file) = match (options.method, last) {
             (Some(method), Some((_, file))) => (method, file),
-            (Some(method), None) => (method, self.read_as(&reading)?),
-            (None, _) => self.read_as_fits(&reading, asked.seats)?,
+            (Some(method), None) => (method, self.read_as(&options)?),
+            (None, _) => self.read_and_guess_method(&options, request.seats)?,
         };
-        let (_, file) = self.last.insert((Reading { method: Some(method), ..reading }, file));
+        let (_, file) = self.last.insert((ReadOptions { method: Some(method), ..options }, file));
         Ok((method, file))
     }
 
     /// Guesses the method from the content, and parses the file for it.
-    fn read_as_fits(&self, reading: &Reading, seats: Option<u16>) -> Result<(CountMethodId, BallotFile)> {
-        let file = self.read_as(reading)?;
+    fn read_and_guess_method(&self, options: &ReadOptions, seats: Option<u16>) -> Result<(CountMethodId, BallotFile)> {
+        let file = self.read_as(options)?;
         let seats = seats.or(file.seats).unwrap_or(1);
-        let by = |method| Reading { method: Some(method), ..reading.clone() };
+        let by = |method| ReadOptions { method: Some(method), ..options.clone() };
         let method = match form(&file) {
             BallotForm::Scores => CountMethodId::Score,
-            BallotForm::Ranking => ranked(seats),
+            BallotForm::Ranking => default_ranked_method(seats),
             BallotForm::Marks if !has_several(&file) => CountMethodId::Plurality,
             // Several names in a cell are a ranking, unless all cells list them in the same order.
-            BallotForm::Marks if file.format == Format::CsvAnswers && self.read_as(&by(ranked(seats))).is_ok() => ranked(seats),
+            BallotForm::Marks if file.format == Format::CsvAnswers && self.read_as(&by(default_ranked_method(seats))).is_ok() => {
+                default_ranked_method(seats)
+            }
             BallotForm::Marks => CountMethodId::Approval,
         };
         // These formats parse the same way for every method.
@@ -95,32 +97,32 @@ impl Opened {
         Ok((method, if is_sure { file } else { self.read_as(&by(method))? }))
     }
 
-    fn counted(&mut self, asked: Asked) -> Result<Report> {
-        let (method, file) = self.read_for(&asked)?;
+    fn report(&mut self, request: Request) -> Result<Report> {
+        let (method, file) = self.read_for(&request)?;
         let file = file.clone();
-        let rules = asked.rules(method)?;
-        let source = settled(Source { name: self.name.clone(), digest: self.digest, file }, &rules)?;
+        let rules = request.rules(method)?;
+        let source = resolve_doubts(Source { name: self.name.clone(), digest: self.digest, file }, &rules)?;
         let notes = source.file.notes.iter().map(ToString::to_string).collect();
-        let counted = Counted::of(source, rules)?;
+        let counted = FileCount::of(source, rules)?;
         Ok(Report { notes, text: counted.text(), page: counted.page(), json: counted.json()? })
     }
 }
 
 /// Resolves doubtful candidates, or asks the user about them.
-fn settled(source: Source, rules: &Rules) -> Result<Source> {
+fn resolve_doubts(source: Source, rules: &Rules) -> Result<Source> {
     if source.file.doubts.is_empty() {
         return Ok(source);
     }
-    source.clone().settled(rules).map_err(|error| {
+    source.clone().resolve_doubts(rules).map_err(|error| {
         // If the count succeeds with all candidates, only the doubt caused the error.
         let sure = BallotFile { doubts: Vec::new(), ..source.file.clone() };
-        let is_doubt = Counted::of(Source { file: sure, ..source.clone() }, rules.clone()).is_ok();
+        let is_doubt = FileCount::of(Source { file: sure, ..source.clone() }, rules.clone()).is_ok();
         if is_doubt { Refusal::doubt(error, &source.file) } else { error.into() }
     })
 }
 
 /// Returns the default method for rankings.
-const fn ranked(seats: u16) -> CountMethodId {
+const fn default_ranked_method(seats: u16) -> CountMethodId {
     if seats > 1 { CountMethodId::ScottishStv } else { CountMethodId::InstantRunoff }
 }
 
@@ -139,17 +141,17 @@ fn has_several(file: &BallotFile) -> bool {
 }
 
 /// Serializes a response: `{"ok": …}` or `{"refused": …}`.
-fn answer<T: Serialize>(result: Result<T>) -> String {
+fn respond<T: Serialize>(result: Result<T>) -> String {
     #[derive(Serialize)]
     #[serde(rename_all = "lowercase")]
-    enum Answer<T> {
+    enum Response<T> {
         Ok(T),
         Refused(Refusal),
     }
-    let answer = match result {
-        Ok(told) => Answer::Ok(told),
-        Err(refusal) => Answer::Refused(refusal),
+    let response = match result {
+        Ok(value) => Response::Ok(value),
+        Err(refusal) => Response::Refused(refusal),
     };
     // Serializing strings and numbers cannot fail.
-    serde_json::to_string(&answer).unwrap_or_default()
+    serde_json::to_string(&response).unwrap_or_default()
 }

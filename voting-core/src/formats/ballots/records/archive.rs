@@ -10,16 +10,16 @@ use super::super::{BallotFileError, Reason};
 use super::Files;
 
 /// Cast vote records compress about a hundredfold, zip bombs about a thousandfold.
-const MOST_TIMES_ITS_SIZE: u64 = 300;
+const MAX_COMPRESSION_RATIO: u64 = 300;
 /// Any archive may unpack to this size, whatever its ratio.
-const ALWAYS_FINE: u64 = 64 * 1024 * 1024;
+const MIN_UNPACK_LIMIT: u64 = 64 * 1024 * 1024;
 /// No archive may unpack to more.
 const MAX_UNPACKED_BYTES: u64 = 32 * 1024 * 1024 * 1024;
 /// Most passes over an export: for its contests, those on a ballot, the candidates and the ballots.
-const TIMES_READ: u64 = 5;
+const MAX_PASSES: u64 = 5;
 
 /// Whether the input is a zip archive other than a workbook.
-pub(super) fn is(input: &mut Input<'_>) -> bool {
+pub(super) fn detect(input: &mut Input<'_>) -> bool {
     let is_zip = input.begin.starts_with(b"PK");
     let Some(archive) = input.bytes().ok().filter(|_| is_zip).and_then(|file| ZipArchive::new(file).ok()) else { return false };
     !["[Content_Types].xml", "content.xml"].iter().any(|part| archive.index_for_name(part).is_some())
@@ -36,11 +36,11 @@ impl<R: Read + Seek> Archive<R> {
     pub(super) fn new(mut file: R) -> Result<Self, BallotFileError> {
         let size = file.seek(SeekFrom::End(0))?;
         let zip = ZipArchive::new(file).map_err(unreadable)?;
-        let most = size.saturating_mul(MOST_TIMES_ITS_SIZE).clamp(ALWAYS_FINE, MAX_UNPACKED_BYTES);
+        let most = size.saturating_mul(MAX_COMPRESSION_RATIO).clamp(MIN_UNPACK_LIMIT, MAX_UNPACKED_BYTES);
         if zip.decompressed_size().is_some_and(|size| size > u128::from(most)) {
             return Err(too_large());
         }
-        Ok(Self { zip, left: most * TIMES_READ })
+        Ok(Self { zip, left: most * MAX_PASSES })
     }
 }
 
@@ -73,17 +73,17 @@ impl<R: Read + Seek> Files for Archive<R> {
 
     fn open(&mut self, name: &str) -> io::Result<Box<dyn Read + '_>> {
         let file = self.zip.by_name(name).map_err(|error| io::Error::other(unreadable(error)))?;
-        Ok(Box::new(Unpacked { file, left: &mut self.left }))
+        Ok(Box::new(LimitedReader { file, left: &mut self.left }))
     }
 }
 
 /// A member of an archive, whose reads draw on the budget.
-struct Unpacked<'a, R> {
+struct LimitedReader<'a, R> {
     file: R,
     left: &'a mut u64,
 }
 
-impl<R: Read> Read for Unpacked<'_, R> {
+impl<R: Read> Read for LimitedReader<'_, R> {
     fn read(&mut self, into: &mut [u8]) -> io::Result<usize> {
         let length = self.file.read(into)?;
         *self.left = self.left.checked_sub(length as u64).ok_or_else(|| io::Error::other(too_large()))?;

@@ -9,8 +9,8 @@
 use std::collections::{HashMap, HashSet};
 use std::rc::Rc;
 
-use super::super::{BallotFile, BallotFileError, Format, Reading, Setting};
-use super::contest::{Contests, Poll, WRITE_IN, plain, tell_apart, written_in};
+use super::super::{BallotFile, BallotFileError, Format, ReadOptions, Setting};
+use super::contest::{Contests, MarkCollector, WRITE_IN, make_unique, name_key, written_in};
 use super::stream::records;
 use super::tree::Part;
 use super::{Texts, head};
@@ -19,7 +19,7 @@ use crate::election::{BallotForm, CountMethodId};
 const FORMAT: Format = Format::CommonData;
 
 /// Whether the text starts like this format.
-pub(super) fn is(head: &str) -> bool {
+pub(super) fn detect(head: &str) -> bool {
     let head = head.trim_start();
     let has = |marks: &[&str]| marks.iter().all(|mark| head.contains(mark));
     match head.as_bytes().first() {
@@ -35,10 +35,10 @@ pub(super) fn is(head: &str) -> bool {
 }
 
 /// Reads all files of this format.
-pub(super) fn read(texts: &mut dyn Texts, reading: &Reading) -> Result<BallotFile, BallotFileError> {
+pub(super) fn read(texts: &mut dyn Texts, options: &ReadOptions) -> Result<BallotFile, BallotFileError> {
     let mut reports = Vec::<Rc<Report>>::new();
     each_report(texts, &mut |_, text| {
-        let mut read = Read::default();
+        let mut read = ReportBuilder::default();
         records(text, &["Election", "Party", "ReportType"], &mut |part| {
             read.take(part);
             Ok(())
@@ -52,9 +52,9 @@ pub(super) fn read(texts: &mut dyn Texts, reading: &Reading) -> Result<BallotFil
 
     let mut contests = Contests::default();
     reports.iter().flat_map(|report| &report.contests).for_each(|contest| contests.add(&contest.name, &contest.id));
-    let key = contests.choose(reading, || voted(texts, &reports))?;
+    let key = contests.choose(options, || contests_on_ballots(texts, &reports))?;
     let chosen: Vec<Option<&Contest>> =
-        reports.iter().map(|report| report.contests.iter().find(|contest| plain(&contest.name) == key)).collect();
+        reports.iter().map(|report| report.contests.iter().find(|contest| name_key(&contest.name) == key)).collect();
 
     let mut listed = Vec::<&str>::new();
     for selection in chosen.iter().flatten().flat_map(|contest| &contest.listed) {
@@ -62,16 +62,16 @@ pub(super) fn read(texts: &mut dyn Texts, reading: &Reading) -> Result<BallotFil
             listed.push(selection);
         }
     }
-    let mut poll = Poll::new(reading, listed)?;
+    let mut collector = MarkCollector::new(options, listed)?;
     let mut is_ranked = false;
     each_report(texts, &mut |at, text| {
         let (Some(report), Some(Some(contest))) = (reports.get(at), chosen.get(at)) else { return Ok(()) };
         records(text, &["CVR"], &mut |record| {
             let snapshot = current(record, report.is_of_rounds);
             snapshot.all("CVRContest").filter(|part| part.text("ContestId") == contest.id).try_for_each(|part| {
-                let ballot = Ballot::read(part, contest, reading, &mut poll)?;
+                let ballot = Ballot::read(part, contest, options, &mut collector)?;
                 is_ranked |= ballot.is_ranked;
-                ballot.cast(contest, reading, &mut poll)
+                ballot.cast(contest, options, &mut collector)
             })
         })
     })?;
@@ -81,7 +81,7 @@ pub(super) fn read(texts: &mut dyn Texts, reading: &Reading) -> Result<BallotFil
         (None, Kind::Marks | Kind::Unknown) if !is_ranked => contest.allowed,
         _ => None,
     });
-    Ok(poll.finish(FORMAT, contests.title(&key), seats.and_then(|seats| u16::try_from(seats).ok())))
+    Ok(collector.finish(FORMAT, contests.title(&key), seats.and_then(|seats| u16::try_from(seats).ok())))
 }
 
 /// Calls `take` with each text in this format and its index.
@@ -91,7 +91,7 @@ fn each_report(
 ) -> Result<(), BallotFileError> {
     let mut at = 0;
     texts.each(&|_| true, &mut |_, text| {
-        if !is(&head(text)?) {
+        if !detect(&head(text)?) {
             return Ok(());
         }
         at += 1;
@@ -100,7 +100,7 @@ fn each_report(
 }
 
 /// The contests that are on any ballot.
-fn voted(texts: &mut dyn Texts, reports: &[Rc<Report>]) -> Result<HashSet<String>, BallotFileError> {
+fn contests_on_ballots(texts: &mut dyn Texts, reports: &[Rc<Report>]) -> Result<HashSet<String>, BallotFileError> {
     let mut voted = HashSet::new();
     each_report(texts, &mut |at, text| {
         let mut ids = HashSet::<String>::new();
@@ -113,7 +113,7 @@ fn voted(texts: &mut dyn Texts, reports: &[Rc<Report>]) -> Result<HashSet<String
             Ok(())
         })?;
         let contests = reports.get(at).into_iter().flat_map(|report| &report.contests);
-        voted.extend(contests.filter(|contest| ids.contains(&contest.id)).map(|contest| plain(&contest.name)));
+        voted.extend(contests.filter(|contest| ids.contains(&contest.id)).map(|contest| name_key(&contest.name)));
         Ok(())
     })?;
     Ok(voted)
@@ -177,7 +177,7 @@ enum Kind {
 
 /// Collects a file's contests until all names can be resolved.
 #[derive(Default)]
-struct Read {
+struct ReportBuilder {
     /// Names of candidates and parties by their ids.
     names: HashMap<String, String>,
     contests: Vec<(Contest, Vec<Selection>)>,
@@ -194,7 +194,7 @@ struct Selection {
     is_write_in: bool,
 }
 
-impl Read {
+impl ReportBuilder {
     fn take(&mut self, part: Part<'_>) {
         match part.name() {
             "ReportType" => self.is_of_rounds |= part.value() == "rcv-round",
@@ -247,7 +247,7 @@ impl Read {
                         (selection, shown)
                     })
                     .collect();
-                tell_apart(
+                make_unique(
                     shown.iter_mut().filter(|(selection, name)| !name.is_empty() && !selection.is_write_in).map(|(_, name)| name),
                 );
                 let listed = shown.iter().filter(|(selection, _)| !selection.is_write_in).map(|(_, name)| name.clone()).collect();
@@ -256,7 +256,7 @@ impl Read {
                 Contest { selections, listed, ..contest }
             })
             .collect();
-        tell_apart(contests.iter_mut().map(|contest| &mut contest.name));
+        make_unique(contests.iter_mut().map(|contest| &mut contest.name));
         Ok(Report { contests, is_of_rounds: self.is_of_rounds })
     }
 }
@@ -268,7 +268,7 @@ fn read_contest(part: Part<'_>) -> Result<(Contest, Vec<Selection>), BallotFileE
             id: id_of(selection).to_owned(),
             ids: ids.map(|ids| ids.value().to_owned()).collect(),
             answer: selection.text("Selection").to_owned(),
-            is_write_in: selection.says_yes("IsWriteIn"),
+            is_write_in: selection.is_true("IsWriteIn"),
         }
     });
     let kind = match part.text("VoteVariation") {
@@ -310,7 +310,12 @@ struct Mark<'a> {
 }
 
 impl<'a> Ballot<'a> {
-    fn read(part: Part<'a>, contest: &'a Contest, reading: &Reading, poll: &mut Poll) -> Result<Self, BallotFileError> {
+    fn read(
+        part: Part<'a>,
+        contest: &'a Contest,
+        options: &ReadOptions,
+        collector: &mut MarkCollector,
+    ) -> Result<Self, BallotFileError> {
         let mut ballot = Self { marks: Vec::new(), is_ranked: false, line: part.line() };
         for selection in part.all("CVRContestSelection") {
             let id = selection.text("ContestSelectionId");
@@ -334,11 +339,11 @@ impl<'a> Ballot<'a> {
                 match (position.text("HasIndication"), is_allocable) {
                     ("no", _) => continue,
                     ("unknown", allocable) if allocable != "yes" => {
-                        poll.note("marks that may be none, on which nobody has decided; they count for nobody");
+                        collector.note("marks that may be none, on which nobody has decided; they count for nobody");
                         continue;
                     }
                     _ if is_undecided && is_allocable != "yes" => {
-                        poll.note("marks on which somebody has still to decide; they count for nobody");
+                        collector.note("marks on which somebody has still to decide; they count for nobody");
                         continue;
                     }
                     _ => {}
@@ -353,19 +358,19 @@ impl<'a> Ballot<'a> {
                 });
             }
         }
-        let form = reading.method.map(CountMethodId::form);
+        let form = options.method.map(CountMethodId::form);
         ballot.is_ranked = ballot.marks.iter().any(|mark| mark.rank.is_some())
             || contest.kind == Kind::Ranks
             || contest.kind == Kind::Unknown && form == Some(BallotForm::Ranking);
         Ok(ballot)
     }
 
-    fn cast(self, contest: &Contest, reading: &Reading, poll: &mut Poll) -> Result<(), BallotFileError> {
+    fn cast(self, contest: &Contest, options: &ReadOptions, collector: &mut MarkCollector) -> Result<(), BallotFileError> {
         let line = self.line;
-        let form = reading.method.map(CountMethodId::form);
+        let form = options.method.map(CountMethodId::form);
         if contest.kind == Kind::Scores || form == Some(BallotForm::Scores) && !self.is_ranked {
             let votes: Vec<_> = self.marks.iter().filter(|mark| !mark.is_void).map(|mark| (mark.name, mark.votes)).collect();
-            return poll.cast_scores(&votes, line);
+            return collector.cast_scores(&votes, line);
         }
         for mark in self.marks.iter().filter(|mark| mark.votes > 0) {
             if mark.votes > 1 {
@@ -376,8 +381,12 @@ impl<'a> Ballot<'a> {
             }
             // The column is the rank, unless the file says otherwise.
             let rank = mark.rank.or(mark.position.filter(|_| self.is_ranked)).unwrap_or(1);
-            if mark.is_void { poll.void(rank, line)? } else { poll.mark(rank, mark.name, line)? }
+            if mark.is_void { collector.void(rank, line)? } else { collector.mark(rank, mark.name, line)? }
         }
-        if self.is_ranked { poll.cast_ranks() } else { poll.cast_marks(contest.allowed.filter(|_| contest.kind != Kind::Approval)) }
+        if self.is_ranked {
+            collector.cast_ranks()
+        } else {
+            collector.cast_marks(contest.allowed.filter(|_| contest.kind != Kind::Approval))
+        }
     }
 }

@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, HashSet};
 
 use indexmap::IndexMap;
 
-use super::super::collected::{Collected, Scored};
+use super::super::collector::{RankingCollector, ScoreCollector};
 use super::super::names::{Candidates, Names};
-use super::super::{BallotFile, BallotFileError, Ballots, Format, Note, Reading, Reason, Setting};
+use super::super::{BallotFile, BallotFileError, Ballots, Format, Note, ReadOptions, Reason, Setting};
 use crate::election::{MAX_OPTIONS, MAX_SCORE};
 use crate::ranking::RankingWriter;
 use crate::text::tidied;
@@ -14,10 +14,10 @@ use crate::text::tidied;
 /// The name for write-ins that exist only as an image.
 pub(super) const WRITE_IN: &str = "Write-in";
 /// Most contests listed in an error.
-const NAMED: usize = 30;
+const MAX_CONTESTS_IN_ERROR: usize = 30;
 
 /// Returns a name's comparison key, which ignores case and spaces.
-pub(super) fn plain(name: &str) -> String {
+pub(super) fn name_key(name: &str) -> String {
     tidied(name).chars().filter(|c| !c.is_whitespace()).flat_map(char::to_lowercase).collect()
 }
 
@@ -30,9 +30,9 @@ pub(super) fn written_in(text: &str) -> Option<&str> {
 
 /// The contests of an export, by comparison key.
 #[derive(Default)]
-pub(super) struct Contests(IndexMap<String, Listed>);
+pub(super) struct Contests(IndexMap<String, ContestEntry>);
 
-struct Listed {
+struct ContestEntry {
     name: String,
     ids: Vec<String>,
 }
@@ -40,8 +40,8 @@ struct Listed {
 impl Contests {
     /// Adds a contest, merging duplicates from other files of the export.
     pub(super) fn add(&mut self, name: &str, id: &str) {
-        let listed = || Listed { name: tidied(name).into_owned(), ids: Vec::new() };
-        let ids = &mut self.0.entry(plain(name)).or_insert_with(listed).ids;
+        let listed = || ContestEntry { name: tidied(name).into_owned(), ids: Vec::new() };
+        let ids = &mut self.0.entry(name_key(name)).or_insert_with(listed).ids;
         if !id.is_empty() && !ids.iter().any(|known| known == id) {
             ids.push(id.to_owned());
         }
@@ -51,12 +51,12 @@ impl Contests {
     /// contests.
     pub(super) fn choose(
         &self,
-        reading: &Reading,
+        options: &ReadOptions,
         voted: impl FnOnce() -> Result<HashSet<String>, BallotFileError>,
     ) -> Result<String, BallotFileError> {
         let next = "choose one with --contest";
-        if let Some(wanted) = &reading.contest {
-            let key = plain(wanted);
+        if let Some(wanted) = &options.contest {
+            let key = name_key(wanted);
             let by_id = || self.0.iter().find(|(_, listed)| listed.ids.iter().any(|id| id == wanted.trim()));
             let found = self.0.get_key_value(&key).or_else(by_id);
             let what = || format!("no contest is called `{wanted}`; there are {}", self.names(|_| true));
@@ -88,8 +88,8 @@ impl Contests {
 
     fn names(&self, which: impl Fn(&str) -> bool) -> String {
         let names: Vec<_> = self.0.iter().filter(|(key, _)| which(key)).map(|(_, listed)| format!("`{}`", listed.name)).collect();
-        let more = names.len().saturating_sub(NAMED);
-        let shown = names.iter().take(NAMED).map(String::as_str).collect::<Vec<_>>().join(", ");
+        let more = names.len().saturating_sub(MAX_CONTESTS_IN_ERROR);
+        let shown = names.iter().take(MAX_CONTESTS_IN_ERROR).map(String::as_str).collect::<Vec<_>>().join(", ");
         if more == 0 { shown } else { format!("{shown} and {more} more") }
     }
 
@@ -100,12 +100,12 @@ impl Contests {
 }
 
 /// Makes duplicate names unique by appending a number.
-pub(super) fn tell_apart<'a>(names: impl IntoIterator<Item = &'a mut String>) {
+pub(super) fn make_unique<'a>(names: impl IntoIterator<Item = &'a mut String>) {
     let mut known = HashSet::new();
     for name in names {
         let alone = name.clone();
         for number in 2.. {
-            if known.insert(plain(name)) {
+            if known.insert(name_key(name)) {
                 break;
             }
             *name = format!("{alone} ({number})");
@@ -115,35 +115,35 @@ pub(super) fn tell_apart<'a>(names: impl IntoIterator<Item = &'a mut String>) {
 
 /// The target of a mark.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Who {
+enum Target {
     /// The candidate with this index.
     Candidate(u16),
     /// A name that is not on the list of candidates. The mark is ignored.
-    Struck,
+    Unlisted,
     /// The mark does not count.
     Void,
 }
 
 /// Collects the ballots of one contest, mark by mark.
-pub(super) struct Poll {
+pub(super) struct MarkCollector {
     names: Names,
-    marks: Vec<(u16, Who)>,
+    marks: Vec<(u16, Target)>,
     written: RankingWriter,
-    ballots: Collected,
-    scores: Scored,
+    ballots: RankingCollector,
+    scores: ScoreCollector,
     /// Reasons for skipping something, with their frequencies.
     notes: BTreeMap<&'static str, u64>,
 }
 
-impl Poll {
+impl MarkCollector {
     /// `listed` holds the export's candidates in its order.
-    pub(super) fn new<'a>(reading: &Reading, listed: impl IntoIterator<Item = &'a str>) -> Result<Self, BallotFileError> {
+    pub(super) fn new<'a>(options: &ReadOptions, listed: impl IntoIterator<Item = &'a str>) -> Result<Self, BallotFileError> {
         Ok(Self {
-            names: Names::of_file(&reading.candidates, listed)?,
+            names: Names::of_file(&options.candidates, listed)?,
             marks: Vec::new(),
             written: RankingWriter::default(),
-            ballots: Collected::new(reading.one_by_one),
-            scores: Scored::new(reading.one_by_one),
+            ballots: RankingCollector::new(options.one_by_one),
+            scores: ScoreCollector::new(options.one_by_one),
             notes: BTreeMap::new(),
         })
     }
@@ -151,14 +151,14 @@ impl Poll {
     /// Adds a mark for a candidate at a rank, from 1.
     pub(super) fn mark(&mut self, rank: u64, name: &str, line: u64) -> Result<(), BallotFileError> {
         let rank = checked(rank, line)?;
-        let who = self.names.place(name, line, 1)?.map_or(Who::Struck, Who::Candidate);
-        self.marks.push((rank, who));
+        let target = self.names.place(name, line, 1)?.map_or(Target::Unlisted, Target::Candidate);
+        self.marks.push((rank, target));
         Ok(())
     }
 
     /// Adds a mark that does not count. Two at one rank are an overvote.
     pub(super) fn void(&mut self, rank: u64, line: u64) -> Result<(), BallotFileError> {
-        self.marks.push((checked(rank, line)?, Who::Void));
+        self.marks.push((checked(rank, line)?, Target::Void));
         Ok(())
     }
 
@@ -166,7 +166,7 @@ impl Poll {
     pub(super) fn cast_ranks(&mut self) -> Result<(), BallotFileError> {
         self.written.clear();
         self.marks.sort_unstable();
-        self.marks.dedup_by(|one, other| one == other && one.1 != Who::Void);
+        self.marks.dedup_by(|one, other| one == other && one.1 != Target::Void);
         let (mut named, mut here) = (Vec::<u16>::new(), Vec::new());
         let mut next = 1;
         for marks in self.marks.chunk_by(|one, other| one.0 == other.0) {
@@ -174,8 +174,10 @@ impl Poll {
             (next..*rank).for_each(|_| self.written.rank([]));
             next = rank + 1;
             here.clear();
-            here.extend(marks.iter().filter_map(|(_, who)| if let Who::Candidate(place) = who { Some(*place) } else { None }));
-            let void = marks.iter().filter(|(_, who)| *who == Who::Void).count();
+            here.extend(
+                marks.iter().filter_map(|(_, target)| if let Target::Candidate(place) = target { Some(*place) } else { None }),
+            );
+            let void = marks.iter().filter(|(_, target)| *target == Target::Void).count();
             let marked = here.len();
             // A candidate keeps only their best rank.
             here.retain(|place| !named.contains(place));

@@ -8,9 +8,9 @@
 
 use std::collections::{HashMap, HashSet};
 
-use super::super::{BallotFile, BallotFileError, Format, Reading, Reason};
+use super::super::{BallotFile, BallotFileError, Format, ReadOptions, Reason};
 use super::Texts;
-use super::contest::{Contests, Poll, WRITE_IN, plain, tell_apart};
+use super::contest::{Contests, MarkCollector, WRITE_IN, make_unique, name_key};
 use super::stream::records;
 use super::tree::Part;
 
@@ -19,23 +19,23 @@ const FORMAT: Format = Format::DominionExport;
 const INVALID_CONTEST: &str = "7";
 
 /// Whether the text starts like the ballot file of an export.
-pub(super) fn is(head: &str) -> bool {
+pub(super) fn detect(head: &str) -> bool {
     head.trim_start().starts_with('{') && head.contains("\"Sessions\"") && head.contains("\"TabulatorId\"")
 }
 
 /// The error for ballots without their manifests.
-fn alone() -> BallotFileError {
+fn missing_manifests() -> BallotFileError {
     let what = "the names of contests and candidates stand in ContestManifest.json and CandidateManifest.json, which are not here";
     BallotFileError::new(Reason::Wrong, what, "give the whole folder of the export, or a zip archive of it")
 }
 
 /// Whether a file with this name has ballots.
 pub(super) fn has_ballots(name: &str) -> bool {
-    let name = last(name);
+    let name = base_name(name);
     name.starts_with("cvrexport") && name.ends_with(".json")
 }
 
-fn last(name: &str) -> String {
+fn base_name(name: &str) -> String {
     name.rsplit('/').next().unwrap_or_default().to_lowercase()
 }
 
@@ -47,10 +47,10 @@ struct Contest {
 }
 
 /// Reads the files of an export.
-pub(super) fn read(texts: &mut dyn Texts, reading: &Reading) -> Result<BallotFile, BallotFileError> {
+pub(super) fn read(texts: &mut dyn Texts, options: &ReadOptions) -> Result<BallotFile, BallotFileError> {
     let mut listed = Vec::new();
     each(texts, "contestmanifest.json", "List", &mut |part| {
-        if !part.says_yes("Disabled") {
+        if !part.is_true("Disabled") {
             listed.push(Contest {
                 id: part.text("Id").to_owned(),
                 name: part.text("Description").to_owned(),
@@ -61,39 +61,44 @@ pub(super) fn read(texts: &mut dyn Texts, reading: &Reading) -> Result<BallotFil
         Ok(())
     })?;
     if listed.is_empty() {
-        return Err(alone());
+        return Err(missing_manifests());
     }
-    tell_apart(listed.iter_mut().map(|contest| &mut contest.name));
+    make_unique(listed.iter_mut().map(|contest| &mut contest.name));
     let mut contests = Contests::default();
     listed.iter().for_each(|contest| contests.add(&contest.name, &contest.id));
-    let key = contests.choose(reading, || voted(texts, &listed))?;
-    let Some(contest) = listed.iter().find(|contest| plain(&contest.name) == key) else { return Err(alone()) };
+    let key = contests.choose(options, || contests_on_ballots(texts, &listed))?;
+    let Some(contest) = listed.iter().find(|contest| name_key(&contest.name) == key) else { return Err(missing_manifests()) };
 
     let candidates = candidates(texts, contest)?;
     // A write-in line becomes a candidate only when a voter uses it.
-    let named = candidates.iter().filter(|candidate| !candidate.is_line).map(|candidate| candidate.name.as_str());
-    let mut poll = Poll::new(reading, named)?;
+    let named = candidates.iter().filter(|candidate| !candidate.is_write_in).map(|candidate| candidate.name.as_str());
+    let mut collector = MarkCollector::new(options, named)?;
     let names: HashMap<&str, &str> = candidates.iter().map(|candidate| (candidate.id.as_str(), candidate.name.as_str())).collect();
     each_ballot(texts, &mut |card| {
         for part in card.all("Contests").filter(|part| part.text("Id") == contest.id) {
             if part.all("OutstackConditionIds").any(|condition| condition.value() == INVALID_CONTEST) {
-                poll.note("ballots on which the contest is invalid, left out");
+                collector.note("ballots on which the contest is invalid, left out");
                 continue;
             }
-            cast(part, contest, &names, &mut poll)?;
+            cast(part, contest, &names, &mut collector)?;
         }
         Ok(())
     })?;
     let seats = contest.allowed.and_then(|allowed| u16::try_from(allowed).ok()).filter(|seats| *seats > 0);
-    Ok(poll.finish(FORMAT, contests.title(&key), seats))
+    Ok(collector.finish(FORMAT, contests.title(&key), seats))
 }
 
-fn cast(part: Part<'_>, contest: &Contest, names: &HashMap<&str, &str>, poll: &mut Poll) -> Result<(), BallotFileError> {
+fn cast(
+    part: Part<'_>,
+    contest: &Contest,
+    names: &HashMap<&str, &str>,
+    collector: &mut MarkCollector,
+) -> Result<(), BallotFileError> {
     let line = part.line();
     let (mut votes, mut others) = (0, 0);
     for mark in part.all("Marks") {
-        if mark.says_yes("IsAmbiguous") {
-            poll.note("marks that may be none, on which nobody has decided; they count for nobody");
+        if mark.is_true("IsAmbiguous") {
+            collector.note("marks that may be none, on which nobody has decided; they count for nobody");
             continue;
         }
         // In ranked contests, older machines set `IsVote` only for the first rank.
@@ -105,14 +110,14 @@ fn cast(part: Part<'_>, contest: &Contest, names: &HashMap<&str, &str>, poll: &m
         let id = mark.text("CandidateId");
         let unknown = || BallotFileError::wrong(line, format_args!("a ballot has candidate {id} marked, whom no manifest lists"));
         let name = names.get(id).ok_or_else(unknown)?;
-        poll.mark(mark.number("Rank")?.unwrap_or(1), name, line)?;
+        collector.mark(mark.number("Rank")?.unwrap_or(1), name, line)?;
     }
     if contest.is_ranked {
-        poll.cast_ranks()
+        collector.cast_ranks()
     } else if votes == 0 && others > contest.allowed.unwrap_or(1) {
-        poll.cast_invalid()
+        collector.cast_invalid()
     } else {
-        poll.cast_marks(contest.allowed)
+        collector.cast_marks(contest.allowed)
     }
 }
 
@@ -120,7 +125,7 @@ struct Candidate {
     id: String,
     name: String,
     /// Whether this is a write-in line.
-    is_line: bool,
+    is_write_in: bool,
 }
 
 /// The candidates of a contest in the order of the export.
@@ -132,7 +137,7 @@ fn candidates(texts: &mut dyn Texts, contest: &Contest) -> Result<Vec<Candidate>
             candidates.push(Candidate {
                 id: part.text("Id").to_owned(),
                 name: if name.is_empty() { WRITE_IN } else { name }.to_owned(),
-                is_line: part.text("Type").eq_ignore_ascii_case("WriteIn"),
+                is_write_in: part.text("Type").eq_ignore_ascii_case("WriteIn"),
             });
         }
         Ok(())
@@ -141,7 +146,7 @@ fn candidates(texts: &mut dyn Texts, contest: &Contest) -> Result<Vec<Candidate>
         let what = format_args!("CandidateManifest.json has nobody who stands in `{}`", contest.name);
         return Err(BallotFileError::new(Reason::Wrong, what, "give the whole folder of the export, or a zip archive of it"));
     }
-    tell_apart(candidates.iter_mut().filter(|candidate| !candidate.is_line).map(|candidate| &mut candidate.name));
+    make_unique(candidates.iter_mut().filter(|candidate| !candidate.is_write_in).map(|candidate| &mut candidate.name));
     Ok(candidates)
 }
 
@@ -152,7 +157,7 @@ fn each(
     list: &str,
     take: &mut dyn FnMut(Part<'_>) -> Result<(), BallotFileError>,
 ) -> Result<(), BallotFileError> {
-    texts.each(&|name| last(name) == file, &mut |_, text| records(text, &[list], take))
+    texts.each(&|name| base_name(name) == file, &mut |_, text| records(text, &[list], take))
 }
 
 /// Calls `take` with each card of each ballot's current version, or with the version itself if it has no cards.
@@ -174,7 +179,7 @@ fn each_ballot(
 }
 
 /// The contests that are on any ballot.
-fn voted(texts: &mut dyn Texts, listed: &[Contest]) -> Result<HashSet<String>, BallotFileError> {
+fn contests_on_ballots(texts: &mut dyn Texts, listed: &[Contest]) -> Result<HashSet<String>, BallotFileError> {
     let mut ids = HashSet::<String>::new();
     each_ballot(texts, &mut |card| {
         for contest in card.all("Contests") {
@@ -184,5 +189,5 @@ fn voted(texts: &mut dyn Texts, listed: &[Contest]) -> Result<HashSet<String>, B
         }
         Ok(())
     })?;
-    Ok(listed.iter().filter(|contest| ids.contains(&contest.id)).map(|contest| plain(&contest.name)).collect())
+    Ok(listed.iter().filter(|contest| ids.contains(&contest.id)).map(|contest| name_key(&contest.name)).collect())
 }

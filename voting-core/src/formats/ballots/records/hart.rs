@@ -6,8 +6,8 @@
 //!
 //! Where a machine has no contests with ranks, each rank is a contest of its own: `Mayor 1st choice`, `Mayor 2nd choice (if any)`.
 
-use super::super::{BallotFile, BallotFileError, Format, Reading};
-use super::contest::{Contests, Poll, WRITE_IN, plain, written_in};
+use super::super::{BallotFile, BallotFileError, Format, ReadOptions};
+use super::contest::{Contests, MarkCollector, WRITE_IN, name_key, written_in};
 use super::stream::records;
 use super::tree::Part;
 use super::{Texts, head};
@@ -16,7 +16,7 @@ const FORMAT: Format = Format::HartVerity;
 const ORDINALS: [&str; 10] = ["first", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth", "ninth", "tenth"];
 
 /// Whether the text starts like this format.
-pub(super) fn is(head: &str) -> bool {
+pub(super) fn detect(head: &str) -> bool {
     let head = head.trim_start();
     head.starts_with('<')
         && ["<Cvr>", "<Cvr ", ":Cvr>", ":Cvr "].iter().any(|root| head.contains(root))
@@ -24,7 +24,7 @@ pub(super) fn is(head: &str) -> bool {
 }
 
 /// Reads all files of this format; each has one ballot.
-pub(super) fn read(texts: &mut dyn Texts, reading: &Reading) -> Result<BallotFile, BallotFileError> {
+pub(super) fn read(texts: &mut dyn Texts, options: &ReadOptions) -> Result<BallotFile, BallotFileError> {
     let mut contests = Contests::default();
     each_ballot(texts, &mut |ballot| {
         for contest in ballot.all("Contest") {
@@ -34,36 +34,36 @@ pub(super) fn read(texts: &mut dyn Texts, reading: &Reading) -> Result<BallotFil
         Ok(())
     })?;
     // The contests were collected from the ballots, so all of them are in use.
-    let key = contests.choose(reading, || Ok(contests.keys()))?;
+    let key = contests.choose(options, || Ok(contests.keys()))?;
 
-    let mut poll = Poll::new(reading, [])?;
-    each_ballot(texts, &mut |ballot| cast(ballot, &key, &mut poll))?;
-    Ok(poll.finish(FORMAT, contests.title(&key), None))
+    let mut collector = MarkCollector::new(options, [])?;
+    each_ballot(texts, &mut |ballot| cast(ballot, &key, &mut collector))?;
+    Ok(collector.finish(FORMAT, contests.title(&key), None))
 }
 
 fn each_ballot(
     texts: &mut dyn Texts,
     take: &mut dyn FnMut(Part<'_>) -> Result<(), BallotFileError>,
 ) -> Result<(), BallotFileError> {
-    texts.each(&|_| true, &mut |_, text| if is(&head(text)?) { records(text, &["Contests"], take) } else { Ok(()) })
+    texts.each(&|_| true, &mut |_, text| if detect(&head(text)?) { records(text, &["Contests"], take) } else { Ok(()) })
 }
 
-fn cast(ballot: Part<'_>, key: &str, poll: &mut Poll) -> Result<(), BallotFileError> {
+fn cast(ballot: Part<'_>, key: &str, collector: &mut MarkCollector) -> Result<(), BallotFileError> {
     let line = ballot.line();
     let (mut is_there, mut is_ranked, mut is_invalid) = (false, false, false);
     for contest in ballot.all("Contest") {
         let (name, by_name) = name_and_rank(contest.text("Name"));
-        if plain(&name) != key {
+        if name_key(&name) != key {
             continue;
         }
         is_there = true;
         is_ranked |= by_name.is_some();
         // Only unranked ballots use these flags; the ranks themselves show an overvote.
         is_invalid |= contest.one("Overvoted").is_some() || contest.one("InvalidVote").is_some();
-        for option in contest.all("Options").flat_map(|options| options.all("Option")) {
+        for option in contest.all("Options").flat_map(|list| list.all("Option")) {
             let written = option.one("WriteInData");
             if written.is_some_and(|written| written.text("WriteInDataStatus") == "Rejected") {
-                poll.note("write-ins that were rejected; they count for nobody");
+                collector.note("write-ins that were rejected; they count for nobody");
                 continue;
             }
             let names = [option.text("Name"), written.map_or("", |written| written.text("Text"))];
@@ -74,15 +74,15 @@ fn cast(ballot: Part<'_>, key: &str, poll: &mut Poll) -> Result<(), BallotFileEr
             }
             is_ranked |= value.len() > 1;
             for (rank, _) in (1..).zip(value.bytes()).filter(|(_, byte)| *byte == b'1') {
-                poll.mark(by_name.unwrap_or(rank), name, line)?;
+                collector.mark(by_name.unwrap_or(rank), name, line)?;
             }
         }
     }
     match (is_there, is_ranked, is_invalid) {
         (false, ..) => Ok(()),
-        (true, false, true) => poll.cast_invalid(),
-        (true, true, _) => poll.cast_ranks(),
-        (true, false, false) => poll.cast_marks(None),
+        (true, false, true) => collector.cast_invalid(),
+        (true, true, _) => collector.cast_ranks(),
+        (true, false, false) => collector.cast_marks(None),
     }
 }
 

@@ -4,21 +4,21 @@ use std::cell::Cell;
 use std::io::{BufRead, Cursor, Read};
 
 use super::super::input::{Text, encoding};
-use super::super::{BallotFile, BallotFileError, Reading, Reason};
+use super::super::{BallotFile, BallotFileError, ReadOptions, Reason};
 use super::archive::Archive;
-use super::{Files, TakeText, Texts, format_of, head, read_texts};
-use crate::formats::table::Scan;
+use super::{Files, OnText, Texts, format_of, head, read_texts};
+use crate::formats::table::EncodingDetector;
 
 /// Bytes examined to detect a file's encoding.
-const PIECE: usize = 64 * 1024;
+const CHUNK_BYTES: usize = 64 * 1024;
 /// Largest archive within a folder or another archive.
 const MAX_INNER_ARCHIVE: u64 = 256 * 1024 * 1024;
 
 /// Reads the cast vote records of an export that consists of several files.
 ///
 /// # Errors
-/// [`BallotFileError`] says where and what is wrong, and what to do about it.
-pub fn read_files(files: &mut dyn Files, reading: &Reading) -> Result<BallotFile, BallotFileError> {
+/// [`BallotFileError`] with the position, the problem and a remedy.
+pub fn read_files(files: &mut dyn Files, options: &ReadOptions) -> Result<BallotFile, BallotFileError> {
     let mut texts = Members::new(files)?;
     let found = Cell::new(None);
     texts.each(&|_| found.get().is_none(), &mut |name, text| {
@@ -29,7 +29,7 @@ pub fn read_files(files: &mut dyn Files, reading: &Reading) -> Result<BallotFile
         let what = "none of these files has cast vote records in a format that is known";
         return Err(BallotFileError::new(Reason::Unknown, what, "give the file with the ballots itself"));
     };
-    read_texts(&mut texts, format, reading)
+    read_texts(&mut texts, format, options)
 }
 
 /// The texts of a set of files.
@@ -48,7 +48,7 @@ impl<'a> Members<'a> {
     }
 
     /// Reads the wanted files. Opens nested archives only at the outermost level.
-    fn visit(&mut self, is_outermost: bool, is_wanted: &dyn Fn(&str) -> bool, take: TakeText<'_>) -> Result<(), BallotFileError> {
+    fn visit(&mut self, is_outermost: bool, is_wanted: &dyn Fn(&str) -> bool, take: OnText<'_>) -> Result<(), BallotFileError> {
         for name in &self.names {
             let of_file = |error: BallotFileError| {
                 let line = error.line.map(|line| format!(", line {line}")).unwrap_or_default();
@@ -56,7 +56,7 @@ impl<'a> Members<'a> {
             };
             if ends_with(name, ".zip") {
                 if is_outermost {
-                    let packed = whole(&mut *self.files.open(name)?).map_err(of_file)?;
+                    let packed = read_inner_archive(&mut *self.files.open(name)?).map_err(of_file)?;
                     let mut archive = Archive::new(Cursor::new(packed)).map_err(of_file)?;
                     Members::new(&mut archive)?.visit(false, is_wanted, take).map_err(of_file)?;
                 }
@@ -69,7 +69,7 @@ impl<'a> Members<'a> {
 }
 
 impl Texts for Members<'_> {
-    fn each(&mut self, is_wanted: &dyn Fn(&str) -> bool, take: TakeText<'_>) -> Result<(), BallotFileError> {
+    fn each(&mut self, is_wanted: &dyn Fn(&str) -> bool, take: OnText<'_>) -> Result<(), BallotFileError> {
         self.visit(true, is_wanted, take)
     }
 }
@@ -84,7 +84,7 @@ fn ends_with(name: &str, end: &str) -> bool {
     name.len().checked_sub(end.len()).and_then(|at| name.get(at..)).is_some_and(|last| last.eq_ignore_ascii_case(end))
 }
 
-fn whole(file: &mut dyn Read) -> Result<Vec<u8>, BallotFileError> {
+fn read_inner_archive(file: &mut dyn Read) -> Result<Vec<u8>, BallotFileError> {
     let mut bytes = Vec::new();
     if file.take(MAX_INNER_ARCHIVE + 1).read_to_end(&mut bytes)? as u64 > MAX_INNER_ARCHIVE {
         let what = format_args!("the archive has more than {} MiB", MAX_INNER_ARCHIVE >> 20);
@@ -99,10 +99,10 @@ fn read_text(
     take: &mut dyn FnMut(&mut dyn BufRead) -> Result<(), BallotFileError>,
 ) -> Result<(), BallotFileError> {
     let mut begin = Vec::new();
-    Read::take(&mut *file, PIECE as u64).read_to_end(&mut begin)?;
+    Read::take(&mut *file, CHUNK_BYTES as u64).read_to_end(&mut begin)?;
     // The chunk may end inside a character, which must not be mistaken for invalid UTF-8.
-    let letters = if begin.len() < PIECE { begin.len() } else { begin.iter().rposition(|byte| *byte < 0x80).unwrap_or(0) };
-    let mut scan = Scan::default();
+    let letters = if begin.len() < CHUNK_BYTES { begin.len() } else { begin.iter().rposition(|byte| *byte < 0x80).unwrap_or(0) };
+    let mut scan = EncodingDetector::default();
     scan.take(begin.get(..letters).unwrap_or_default());
     let (encoding, _) = encoding(scan)?;
     let mut file = Cursor::new(begin).chain(file);

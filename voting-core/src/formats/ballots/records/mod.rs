@@ -3,7 +3,7 @@
 //! ```text
 //!  a file ───────────┐                        ┌─ the contests ─▶ select one ──────┐
 //!  a folder ─ Files ─┴─ Texts ─ stream.rs ────┤                                   ▼
-//!  an archive ─┘        (can be read again)   └─ the ballots, record by record ─▶ Poll ─▶ BallotFile
+//!  an archive ─┘        (can be read again)   └─ the ballots, record by record ─▶ MarkCollector ─▶ BallotFile
 //!                        with the layout in cdf.rs, dominion.rs or hart.rs
 //! ```
 //!
@@ -27,48 +27,48 @@ pub use members::read_files;
 
 use self::archive::Archive;
 use super::input::Input;
-use super::{BallotFile, BallotFileError, Format, Reading};
+use super::{BallotFile, BallotFileError, Format, ReadOptions};
 
 /// Reads a file if it has cast vote records, or is an archive of files.
-pub(super) fn read(input: &mut Input<'_>, reading: &Reading) -> Result<Option<BallotFile>, BallotFileError> {
+pub(super) fn read(input: &mut Input<'_>, options: &ReadOptions) -> Result<Option<BallotFile>, BallotFileError> {
     if input.is_packed() {
-        return if archive::is(input) { read_files(&mut Archive::new(input.bytes()?)?, reading).map(Some) } else { Ok(None) };
+        return if archive::detect(input) { read_files(&mut Archive::new(input.bytes()?)?, options).map(Some) } else { Ok(None) };
     }
     let Some(format) = format_of("", &input.head()?) else { return Ok(None) };
-    read_texts(input, format, reading).map(Some)
+    read_texts(input, format, options).map(Some)
 }
 
 /// Detects a text's format from its file name and its start.
 fn format_of(name: &str, head: &str) -> Option<Format> {
     match () {
-        () if dominion::has_ballots(name) || dominion::is(head) => Some(Format::DominionExport),
-        () if cdf::is(head) => Some(Format::CommonData),
-        () if hart::is(head) => Some(Format::HartVerity),
+        () if dominion::has_ballots(name) || dominion::detect(head) => Some(Format::DominionExport),
+        () if cdf::detect(head) => Some(Format::CommonData),
+        () if hart::detect(head) => Some(Format::HartVerity),
         () => None,
     }
 }
 
-fn read_texts(texts: &mut dyn Texts, format: Format, reading: &Reading) -> Result<BallotFile, BallotFileError> {
+fn read_texts(texts: &mut dyn Texts, format: Format, options: &ReadOptions) -> Result<BallotFile, BallotFileError> {
     let read = match format {
         Format::DominionExport => dominion::read,
         Format::HartVerity => hart::read,
         _ => cdf::read,
     };
-    read(texts, reading).map_err(|error| error.taken_for(format))
+    read(texts, options).map_err(|error| error.with_format(format))
 }
 
 /// A callback that receives a file's name and text.
-type TakeText<'a> = &'a mut dyn FnMut(&str, &mut dyn BufRead) -> Result<(), BallotFileError>;
+type OnText<'a> = &'a mut dyn FnMut(&str, &mut dyn BufRead) -> Result<(), BallotFileError>;
 
 /// The texts of an export, which can be read several times.
 trait Texts {
     /// Calls `take` with each text whose name is wanted.
-    fn each(&mut self, is_wanted: &dyn Fn(&str) -> bool, take: TakeText<'_>) -> Result<(), BallotFileError>;
+    fn each(&mut self, is_wanted: &dyn Fn(&str) -> bool, take: OnText<'_>) -> Result<(), BallotFileError>;
 }
 
 /// A file on its own, whose name does not matter.
 impl Texts for Input<'_> {
-    fn each(&mut self, _: &dyn Fn(&str) -> bool, take: TakeText<'_>) -> Result<(), BallotFileError> {
+    fn each(&mut self, _: &dyn Fn(&str) -> bool, take: OnText<'_>) -> Result<(), BallotFileError> {
         take("", &mut self.text()?)
     }
 }

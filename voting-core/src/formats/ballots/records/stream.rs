@@ -18,12 +18,12 @@ const MAX_RECORD_BYTES: usize = 32 * 1024 * 1024;
 const MAX_DEPTH: usize = 64;
 
 /// A callback that receives a record.
-pub(super) type Take<'a> = &'a mut dyn FnMut(Part<'_>) -> Result<(), BallotFileError>;
+pub(super) type OnRecord<'a> = &'a mut dyn FnMut(Part<'_>) -> Result<(), BallotFileError>;
 
 /// Parses JSON or XML and calls `take` with each record that has one of `names`.
-pub(super) fn records(text: &mut dyn BufRead, names: &[&str], take: Take<'_>) -> Result<(), BallotFileError> {
-    let reached = Reached { line: Cell::new(1), left: Cell::new(MAX_RECORD_BYTES) };
-    let mut source = Source { text, piece: Vec::new(), at: 0, reached: &reached };
+pub(super) fn records(text: &mut dyn BufRead, names: &[&str], take: OnRecord<'_>) -> Result<(), BallotFileError> {
+    let progress = Progress { line: Cell::new(1), left: Cell::new(MAX_RECORD_BYTES) };
+    let mut source = Source { text, piece: Vec::new(), at: 0, progress: &progress };
     let is_xml = source.fill_buf()?.trim_ascii_start().starts_with(b"<");
     if is_xml { from_xml(source, names, take) } else { from_json(source, names, take) }
 }
@@ -33,7 +33,7 @@ fn cut_off(line: u64) -> BallotFileError {
 }
 
 /// The reader's position and budget.
-struct Reached {
+struct Progress {
     line: Cell<u64>,
     /// Bytes that the current record may still use.
     left: Cell<usize>,
@@ -44,7 +44,7 @@ struct Source<'a> {
     text: &'a mut dyn BufRead,
     piece: Vec<u8>,
     at: usize,
-    reached: &'a Reached,
+    progress: &'a Progress,
 }
 
 impl Source<'_> {
@@ -56,12 +56,12 @@ impl Source<'_> {
         self.piece.extend_from_slice(next);
         self.text.consume(length);
         self.at = 0;
-        let left = self.reached.left.get().checked_sub(length).ok_or_else(|| {
+        let left = self.progress.left.get().checked_sub(length).ok_or_else(|| {
             let what = format_args!("a record has more than {} MiB", MAX_RECORD_BYTES >> 20);
             let error = BallotFileError::new(Reason::TooLarge, what, "check that it is the right file");
-            io::Error::other(error.at(self.reached.line.get()))
+            io::Error::other(error.at(self.progress.line.get()))
         })?;
-        self.reached.left.set(left);
+        self.progress.left.set(left);
         Ok(())
     }
 }
@@ -77,7 +77,7 @@ impl BufRead for Source<'_> {
     fn consume(&mut self, length: usize) {
         let read = self.piece.get(self.at..self.at + length).unwrap_or_default();
         let lines = read.iter().filter(|byte| **byte == b'\n').count() as u64;
-        self.reached.line.set(self.reached.line.get() + lines);
+        self.progress.line.set(self.progress.line.get() + lines);
         self.at += length;
     }
 }
@@ -89,7 +89,7 @@ impl Read for Source<'_> {
         if let ([into], Some(byte)) = (&mut *into, self.piece.get(self.at)) {
             (*into, self.at) = (*byte, self.at + 1);
             if *byte == b'\n' {
-                self.reached.line.set(self.reached.line.get() + 1);
+                self.progress.line.set(self.progress.line.get() + 1);
             }
             return Ok(1);
         }
@@ -99,8 +99,8 @@ impl Read for Source<'_> {
     }
 }
 
-fn from_xml(source: Source<'_>, names: &[&str], take: Take<'_>) -> Result<(), BallotFileError> {
-    let reached = source.reached;
+fn from_xml(source: Source<'_>, names: &[&str], take: OnRecord<'_>) -> Result<(), BallotFileError> {
+    let progress = source.progress;
     let mut reader = Reader::from_reader(source);
     reader.config_mut().expand_empty_elements = true;
     let (mut buffer, mut tree) = (Vec::new(), Tree::default());
@@ -109,9 +109,9 @@ fn from_xml(source: Source<'_>, names: &[&str], take: Take<'_>) -> Result<(), Ba
     loop {
         buffer.clear();
         if open.is_empty() {
-            reached.left.set(MAX_RECORD_BYTES);
+            progress.left.set(MAX_RECORD_BYTES);
         }
-        let line = reached.line.get();
+        let line = progress.line.get();
         let wrong = |what: &dyn Display| BallotFileError::wrong(line, format_args!("this is no XML that can be read: {what}"));
         match reader.read_event_into(&mut buffer).map_err(|error| xml_error(&error, line))? {
             Event::Start(tag) => {
@@ -120,12 +120,12 @@ fn from_xml(source: Source<'_>, names: &[&str], take: Take<'_>) -> Result<(), Ba
                     if open.is_empty() {
                         tree.begin(line);
                     }
-                    let name = tree.keep(name.as_ref());
+                    let name = tree.store(name.as_ref());
                     open.push(tree.open(name));
                     for attribute in tag.attributes() {
                         let attribute = attribute.map_err(|error| wrong(&error))?;
                         let value = unescape(&attribute.value).map_err(|error| wrong(&error))?;
-                        let name = tree.keep(attribute.key.local_name().as_ref());
+                        let name = tree.store(attribute.key.local_name().as_ref());
                         tree.leaf(name, &value);
                     }
                 }
@@ -141,7 +141,7 @@ fn from_xml(source: Source<'_>, names: &[&str], take: Take<'_>) -> Result<(), Ba
                 }
                 if depth == 1 && open.is_empty() {
                     // Skipped elements leave the tree empty.
-                    if let Some(part) = tree.whole() {
+                    if let Some(part) = tree.root() {
                         take(part)?;
                     }
                     tree.begin(0);
@@ -150,13 +150,13 @@ fn from_xml(source: Source<'_>, names: &[&str], take: Take<'_>) -> Result<(), Ba
                     return Ok(());
                 }
             }
-            Event::Text(text) => say(&mut tree, &open, &text.xml10_content()),
-            Event::CData(text) => say(&mut tree, &open, &text.xml10_content()),
+            Event::Text(text) => append_text(&mut tree, &open, &text.xml10_content()),
+            Event::CData(text) => append_text(&mut tree, &open, &text.xml10_content()),
             Event::GeneralRef(name) => {
                 let letter = name.resolve_char_ref().map_err(|error| wrong(&error))?;
                 match (letter, resolve_predefined_entity(&name.xml10_content())) {
-                    (Some(letter), _) => say(&mut tree, &open, letter.encode_utf8(&mut [0; 4])),
-                    (None, Some(text)) => say(&mut tree, &open, text),
+                    (Some(letter), _) => append_text(&mut tree, &open, letter.encode_utf8(&mut [0; 4])),
+                    (None, Some(text)) => append_text(&mut tree, &open, text),
                     (None, None) => return Err(wrong(&format_args!("`&{};` stands for nothing", name.xml10_content()))),
                 }
             }
@@ -166,9 +166,9 @@ fn from_xml(source: Source<'_>, names: &[&str], take: Take<'_>) -> Result<(), Ba
     }
 }
 
-fn say(tree: &mut Tree, open: &[usize], text: &str) {
+fn append_text(tree: &mut Tree, open: &[usize], text: &str) {
     if let Some(at) = open.last() {
-        tree.say(*at, text);
+        tree.append_text(*at, text);
     }
 }
 
@@ -184,8 +184,8 @@ fn xml_error(error: &quick_xml::Error, line: u64) -> BallotFileError {
     }
 }
 
-fn from_json(source: Source<'_>, names: &[&str], take: Take<'_>) -> Result<(), BallotFileError> {
-    let mut json = Json { reached: source.reached, names, take, tree: Tree::default(), refused: None };
+fn from_json(source: Source<'_>, names: &[&str], take: OnRecord<'_>) -> Result<(), BallotFileError> {
+    let mut json = Json { progress: source.progress, names, take, tree: Tree::default(), refused: None };
     let mut reader = serde_json::Deserializer::from_reader(source);
     let read = reader.deserialize_map(&mut json).and_then(|()| reader.end());
     match (json.refused, read) {
@@ -203,9 +203,9 @@ fn from_json(source: Source<'_>, names: &[&str], take: Take<'_>) -> Result<(), B
 
 /// A visitor for the root object.
 struct Json<'a> {
-    reached: &'a Reached,
+    progress: &'a Progress,
     names: &'a [&'a str],
-    take: Take<'a>,
+    take: OnRecord<'a>,
     tree: Tree,
     /// The callback's error, stored here because serde errors carry only text.
     refused: Option<BallotFileError>,
@@ -213,12 +213,12 @@ struct Json<'a> {
 
 impl Json<'_> {
     /// Parses a record with `read` and passes it to the callback.
-    fn record<E: serde::de::Error>(&mut self, name: &str, read: impl FnOnce(Within<'_>) -> Result<(), E>) -> Result<(), E> {
-        self.reached.left.set(MAX_RECORD_BYTES);
-        self.tree.begin(self.reached.line.get());
-        let name = self.tree.keep(name);
-        read(Within { tree: &mut self.tree, name })?;
-        match self.tree.whole().map_or(Ok(()), &mut *self.take) {
+    fn record<E: serde::de::Error>(&mut self, name: &str, read: impl FnOnce(ValueVisitor<'_>) -> Result<(), E>) -> Result<(), E> {
+        self.progress.left.set(MAX_RECORD_BYTES);
+        self.tree.begin(self.progress.line.get());
+        let name = self.tree.store(name);
+        read(ValueVisitor { tree: &mut self.tree, name })?;
+        match self.tree.root().map_or(Ok(()), &mut *self.take) {
             Ok(()) => Ok(()),
             Err(error) => {
                 self.refused = Some(error);
@@ -241,10 +241,10 @@ impl<'de> Visitor<'de> for &mut Json<'_> {
                 map.next_value_seed(Records { json: self, name: &name })?;
             } else {
                 // Skipped values use no memory, so they need no limit.
-                self.reached.left.set(usize::MAX);
+                self.progress.left.set(usize::MAX);
                 map.next_value::<IgnoredAny>()?;
             }
-            self.reached.left.set(MAX_RECORD_BYTES);
+            self.progress.left.set(MAX_RECORD_BYTES);
         }
         Ok(())
     }
@@ -304,12 +304,12 @@ impl<'de> DeserializeSeed<'de> for OneRecord<'_, '_> {
 }
 
 /// A visitor for a named value inside a record.
-struct Within<'a> {
+struct ValueVisitor<'a> {
     tree: &'a mut Tree,
     name: Span,
 }
 
-impl<'de> DeserializeSeed<'de> for Within<'_> {
+impl<'de> DeserializeSeed<'de> for ValueVisitor<'_> {
     type Value = ();
 
     fn deserialize<D: Deserializer<'de>>(self, from: D) -> Result<(), D::Error> {
@@ -317,7 +317,7 @@ impl<'de> DeserializeSeed<'de> for Within<'_> {
     }
 }
 
-impl<'de> Visitor<'de> for Within<'_> {
+impl<'de> Visitor<'de> for ValueVisitor<'_> {
     type Value = ();
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -327,14 +327,14 @@ impl<'de> Visitor<'de> for Within<'_> {
     fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<(), A::Error> {
         let at = self.tree.open(self.name);
         while let Some(name) = map.next_key_seed(Key(&mut *self.tree))? {
-            map.next_value_seed(Within { tree: &mut *self.tree, name })?;
+            map.next_value_seed(ValueVisitor { tree: &mut *self.tree, name })?;
         }
         self.tree.close(at);
         Ok(())
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut list: A) -> Result<(), A::Error> {
-        while list.next_element_seed(Within { tree: &mut *self.tree, name: self.name })?.is_some() {}
+        while list.next_element_seed(ValueVisitor { tree: &mut *self.tree, name: self.name })?.is_some() {}
         Ok(())
     }
 
@@ -387,6 +387,6 @@ impl Visitor<'_> for Key<'_> {
     }
 
     fn visit_str<E>(self, name: &str) -> Result<Span, E> {
-        Ok(self.0.keep(name.strip_prefix('@').unwrap_or(name)))
+        Ok(self.0.store(name.strip_prefix('@').unwrap_or(name)))
     }
 }

@@ -24,7 +24,7 @@ struct Node {
     name: Span,
     value: Span,
     /// Index of the first node after this subtree.
-    behind: usize,
+    subtree_end: usize,
 }
 
 /// The current record, with its nodes in pre-order.
@@ -44,7 +44,7 @@ impl Tree {
     }
 
     /// Copies a text into the buffer.
-    pub(super) fn keep(&mut self, text: &str) -> Span {
+    pub(super) fn store(&mut self, text: &str) -> Span {
         let start = self.text.len();
         self.text.push_str(text);
         Span { start, end: self.text.len() }
@@ -52,12 +52,12 @@ impl Tree {
 
     /// Opens a child of the current node and returns its index.
     pub(super) fn open(&mut self, name: Span) -> usize {
-        self.nodes.push(Node { name, value: Span::default(), behind: 0 });
+        self.nodes.push(Node { name, value: Span::default(), subtree_end: 0 });
         self.nodes.len() - 1
     }
 
     /// Appends to a node's value. XML delivers text in pieces, and has white space between elements.
-    pub(super) fn say(&mut self, at: usize, piece: &str) {
+    pub(super) fn append_text(&mut self, at: usize, piece: &str) {
         let end = self.text.len();
         let Some(node) = self.nodes.get_mut(at) else { return };
         let begins = node.value == Span::default();
@@ -69,16 +69,16 @@ impl Tree {
     }
 
     pub(super) fn close(&mut self, at: usize) {
-        let behind = self.nodes.len();
+        let subtree_end = self.nodes.len();
         if let Some(node) = self.nodes.get_mut(at) {
-            node.behind = behind;
+            node.subtree_end = subtree_end;
         }
     }
 
     /// Adds a leaf with a text.
     pub(super) fn leaf(&mut self, name: Span, value: &str) {
         let at = self.open(name);
-        self.say(at, value);
+        self.append_text(at, value);
         self.close(at);
     }
 
@@ -94,7 +94,7 @@ impl Tree {
     }
 
     /// Returns the root, unless the tree is empty.
-    pub(super) fn whole(&self) -> Option<Part<'_>> {
+    pub(super) fn root(&self) -> Option<Part<'_>> {
         (!self.nodes.is_empty()).then_some(Part { tree: self, at: 0 })
     }
 }
@@ -128,12 +128,12 @@ impl<'a> Part<'a> {
 
     /// Returns the children with this name.
     pub(super) fn all(self, name: &str) -> impl Iterator<Item = Self> {
-        let end = self.tree.nodes.get(self.at).map_or(0, |node| node.behind);
+        let end = self.tree.nodes.get(self.at).map_or(0, |node| node.subtree_end);
         let mut at = self.at + 1;
         std::iter::from_fn(move || {
             let part = Self { at, ..self };
             let node = self.tree.nodes.get(at).filter(|_| at < end)?;
-            at = node.behind;
+            at = node.subtree_end;
             Some(part)
         })
         .filter(move |part| part.name() == name)
@@ -150,7 +150,7 @@ impl<'a> Part<'a> {
     }
 
     /// Whether the child with this name is `true`, `yes` or `1`.
-    pub(super) fn says_yes(self, name: &str) -> bool {
+    pub(super) fn is_true(self, name: &str) -> bool {
         matches!(self.text(name), "true" | "yes" | "1")
     }
 

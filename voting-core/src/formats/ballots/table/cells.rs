@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use unicode_normalization::UnicodeNormalization as _;
 
-use super::words::{Answer, answer, is_invisible, rank_in_words};
+use super::vocabulary::{Answer, answer, is_invisible, rank_in_words};
 
 /// The value of a cell in a candidate's column.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

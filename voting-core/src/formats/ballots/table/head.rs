@@ -4,12 +4,12 @@ use std::collections::HashSet;
 
 use super::cells::whole;
 use super::sheet::Row;
-use super::words::{Heading, folded, in_brackets};
+use super::vocabulary::{Heading, folded, in_brackets};
 use crate::formats::ballots::{BallotFileError, Setting};
 use crate::text::{text_of_cell, tidied};
 
 /// Number of rows searched for headings.
-const WITHIN: usize = 30;
+const MAX_HEADING_ROWS: usize = 30;
 
 /// The headings of a table.
 #[derive(Debug, Clone)]
@@ -43,20 +43,21 @@ pub(super) struct Mark {
 
 impl Head {
     pub(super) fn of(rows: &[Row]) -> Result<Self, BallotFileError> {
-        let rows = rows.get(..WITHIN).unwrap_or(rows);
+        let rows = rows.get(..MAX_HEADING_ROWS).unwrap_or(rows);
         if let Some(head) = dominion(rows).or_else(|| clear_ballot(rows)).or_else(|| qualtrics(rows)) {
             return Ok(head);
         }
         let widest = rows.iter().map(Row::filled).max().unwrap_or(0);
         let names_columns = |row: &Row| row.filled() + 1 >= widest && (row.filled() > 1 || widest == 1);
         let is_known = |cell: &str| {
-            !matches!(Heading::of(cell), Heading::Other | Heading::Perhaps | Heading::Lone(_)) || in_brackets(cell).is_some()
+            !matches!(Heading::of(cell), Heading::Other | Heading::MaybeMetadata | Heading::BareNumber(_))
+                || in_brackets(cell).is_some()
         };
         if let Some(row) = rows.iter().find(|row| names_columns(row) && row.cells().any(|cell| !cell.is_empty() && is_known(cell)))
         {
             return Ok(Self::usual(row));
         }
-        if let Some(head) = without(rows) {
+        if let Some(head) = headless(rows) {
             return Ok(head);
         }
         let are_texts = |row: &Row| row.cells().all(|cell| whole(cell).is_none());
@@ -90,7 +91,7 @@ impl Head {
 }
 
 /// Detects a table without headings: names with their totals, or a first row whose names recur below.
-fn without(rows: &[Row]) -> Option<Head> {
+fn headless(rows: &[Row]) -> Option<Head> {
     let (first, below) = rows.split_first()?;
     let names: HashSet<&str> = rows.iter().map(|row| row.cell(0)).collect();
     let has_votes = |row: &Row| row.width() == 2 && row.cell(0).contains(char::is_alphabetic) && whole(row.cell(1)).is_some();
@@ -165,7 +166,7 @@ fn qualtrics(rows: &[Row]) -> Option<Head> {
     let (codes, questions) = (rows.get(at.checked_sub(2)?)?, rows.get(at - 1)?);
     let name = |column: usize| {
         let (code, question) = (codes.cell(column), questions.cell(column));
-        let says_all = question.is_empty() || matches!(Heading::of(code), Heading::Voter | Heading::Beside);
+        let says_all = question.is_empty() || matches!(Heading::of(code), Heading::Voter | Heading::Metadata);
         tidied(if says_all { code } else { question }).into_owned()
     };
     let names = (0..codes.width().max(questions.width())).map(name).collect();

@@ -2,13 +2,13 @@
 
 use indexmap::IndexMap;
 
-use super::super::collected::{Collected, Scored};
+use super::super::collector::{RankingCollector, ScoreCollector};
 use super::super::names::Names;
 use super::cells::{Mark, identity, mark};
-use super::words::answer;
+use super::vocabulary::answer;
 use super::{Row, Rows};
 use crate::election::{MAX_OPTIONS, MAX_SCORE};
-use crate::formats::ballots::{BallotFile, BallotFileError, Ballots as Said, Format, Reading, Reason};
+use crate::formats::ballots::{BallotFile, BallotFileError, Ballots, Format, ReadOptions, Reason};
 use crate::formats::blt::clip;
 use crate::ranking::RankingWriter;
 
@@ -16,9 +16,9 @@ use crate::ranking::RankingWriter;
 const MAX_LINES: usize = 4 * MAX_OPTIONS;
 
 /// The ballots completed so far.
-struct Ballots {
-    ranked: Collected,
-    scored: Scored,
+struct Collectors {
+    ranked: RankingCollector,
+    scored: ScoreCollector,
     ranking: RankingWriter,
     has_scores: bool,
 }
@@ -26,7 +26,7 @@ struct Ballots {
 /// A ballot's multiplicity, and its marks as (rank or score, candidate).
 type Ballot = (u64, Vec<(u64, u16)>);
 
-impl Ballots {
+impl Collectors {
     fn add(&mut self, (count, mut marks): Ballot) -> Result<(), BallotFileError> {
         if self.has_scores {
             let mut scores: Vec<(u16, u16)> = marks.into_iter().map(|(score, place)| (place, score as u16)).collect(); // range checked
@@ -43,11 +43,11 @@ impl Ballots {
 pub(super) fn lines(
     rows: &mut Rows<'_, '_, '_>,
     (voter, rank, candidate, score): (Option<usize>, Option<usize>, usize, Option<usize>),
-    reading: &Reading,
+    options: &ReadOptions,
 ) -> Result<BallotFile, BallotFileError> {
-    let mut names = Names::new(&reading.candidates)?;
-    let (ranked, scored) = (Collected::new(reading.one_by_one), Scored::new(reading.one_by_one));
-    let mut ballots = Ballots { ranked, scored, ranking: RankingWriter::default(), has_scores: score.is_some() };
+    let mut names = Names::new(&options.candidates)?;
+    let (ranked, scored) = (RankingCollector::new(options.one_by_one), ScoreCollector::new(options.one_by_one));
+    let mut ballots = Collectors { ranked, scored, ranking: RankingWriter::default(), has_scores: score.is_some() };
     // A ballot's rows may be scattered. If they are adjacent, only one ballot needs to stay open.
     let is_scattered = rows.survey.is_scattered;
     let mut open: IndexMap<String, Ballot> = IndexMap::new();
@@ -55,7 +55,7 @@ pub(super) fn lines(
     rows.each(&mut |row, count| {
         let name = row.cell(candidate);
         let place = if answer(name).is_some() { None } else { names.place(name, row.line, count)? };
-        let said = number.map_or(Ok(Some(1)), |column| mark_of(row, column, rank.is_some()))?;
+        let value = number.map_or(Ok(Some(1)), |column| mark_of(row, column, rank.is_some()))?;
         let voter: &str = &identity(voter.map_or("", |column| row.cell(column)));
         if !is_scattered && !open.contains_key(voter) {
             open.drain(..).try_for_each(|(_, ballot)| ballots.add(ballot))?;
@@ -68,17 +68,17 @@ pub(super) fn lines(
             let what = format_args!("the ballot has more than {MAX_LINES} lines");
             return Err(BallotFileError::new(Reason::TooLarge, what, "give every ballot a number of its own").at(row.line));
         }
-        ballot.1.extend(said.zip(place));
+        ballot.1.extend(value.zip(place));
         Ok(())
     })?;
     open.into_values().try_for_each(|ballot| ballots.add(ballot))?;
     let candidates = names.finish();
     let file = if ballots.has_scores {
         let lines = ballots.scored.lines();
-        BallotFile::new(Format::CsvLines, candidates.names, Said::Scores(ballots.scored.renumbered(&candidates.places)), lines)
+        BallotFile::new(Format::CsvLines, candidates.names, Ballots::Scores(ballots.scored.renumbered(&candidates.places)), lines)
     } else {
         let lines = ballots.ranked.lines();
-        BallotFile::new(Format::CsvLines, candidates.names, Said::Rankings(ballots.ranked.renumbered(&candidates.places)), lines)
+        BallotFile::new(Format::CsvLines, candidates.names, Ballots::Rankings(ballots.ranked.renumbered(&candidates.places)), lines)
     };
     Ok(BallotFile { notes: candidates.notes, ..file })
 }

@@ -2,20 +2,20 @@
 
 use std::collections::HashMap;
 
-use super::super::collected::{Collected, Scored};
+use super::super::collector::{RankingCollector, ScoreCollector};
 use super::cells::{Mark, mark};
 use super::head;
 use super::plan::{Column, listed};
 use super::survey::Cells;
 use super::{Row, Rows};
 use crate::election::{CountMethodId, MAX_OPTIONS, MAX_SCORE, MAX_TITLE_BYTES};
-use crate::formats::ballots::{BallotFile, BallotFileError, Ballots, Doubt, Format, Note, Reading, Reason, Setting};
+use crate::formats::ballots::{BallotFile, BallotFileError, Ballots, Doubt, Format, Note, ReadOptions, Reason, Setting};
 use crate::formats::blt::clip;
 use crate::ranking::RankingWriter;
 use crate::text::{is_same_name, tidied};
 
 /// The columns accepted as candidates.
-struct Standing {
+struct CandidateColumns {
     columns: Vec<usize>,
     names: Vec<String>,
     doubts: Vec<Doubt>,
@@ -26,15 +26,15 @@ struct Standing {
 pub(super) fn candidates(
     rows: &mut Rows<'_, '_, '_>,
     columns: &[Column],
-    reading: &Reading,
+    options: &ReadOptions,
 ) -> Result<BallotFile, BallotFileError> {
     let line = rows.plan.head_line.max(1);
-    let cells = rows.survey.cells(reading, line)?;
-    let standing = standing(rows, columns, reading, matches!(cells, Cells::Ranks | Cells::RanksOrZero))?;
+    let cells = rows.survey.cells(options, line)?;
+    let standing = select_candidates(rows, columns, options, matches!(cells, Cells::Ranks | Cells::RanksOrZero))?;
     let are_ticks = rows.survey.has_ticks && !rows.survey.has_numbers;
     let places = &standing.columns;
     let file = if cells == Cells::Scores {
-        let mut scored = Scored::new(reading.one_by_one);
+        let mut scored = ScoreCollector::new(options.one_by_one);
         let mut scores = Vec::new();
         rows.each(&mut |row, count| {
             scores.clear();
@@ -57,7 +57,7 @@ pub(super) fn candidates(
         let lines = scored.lines();
         BallotFile::new(Format::CsvScores, standing.names, Ballots::Scores(scored.ballots()), lines)
     } else {
-        let (mut ballots, mut ranking) = (Collected::new(reading.one_by_one), RankingWriter::default());
+        let (mut ballots, mut ranking) = (RankingCollector::new(options.one_by_one), RankingWriter::default());
         let (mut ranks, mut has_no_opinions, mut has_gaps) = (Vec::new(), false, false);
         rows.each(&mut |row, count| {
             ranks.clear();
@@ -82,7 +82,7 @@ pub(super) fn candidates(
         let lines = ballots.lines();
         let file = BallotFile::new(Format::CsvCandidates, standing.names, Ballots::Rankings(ballots.ballots()), lines);
         let mut file = BallotFile { has_no_opinions, ..file };
-        let compares = reading.method.is_some_and(CountMethodId::takes_no_opinion);
+        let compares = options.method.is_some_and(CountMethodId::takes_no_opinion);
         if compares && has_gaps && !has_no_opinions {
             let text =
                 "who has no rank is taken to be last on that ballot; --unranked no-opinion leaves them out of its comparisons";
@@ -113,22 +113,27 @@ pub(super) fn write(ranking: &mut RankingWriter, ranks: &mut [(u64, u16)]) {
 }
 
 /// Selects the candidates: the user's list, or else every plausible column. Only ranks can show that a column does not belong.
-fn standing(rows: &Rows<'_, '_, '_>, columns: &[Column], reading: &Reading, are_ranks: bool) -> Result<Standing, BallotFileError> {
-    let mut standing = Standing { columns: Vec::new(), names: Vec::new(), doubts: Vec::new(), notes: Vec::new() };
+fn select_candidates(
+    rows: &Rows<'_, '_, '_>,
+    columns: &[Column],
+    options: &ReadOptions,
+    are_ranks: bool,
+) -> Result<CandidateColumns, BallotFileError> {
+    let mut standing = CandidateColumns { columns: Vec::new(), names: Vec::new(), doubts: Vec::new(), notes: Vec::new() };
     let line = rows.plan.head_line.max(1);
-    if !reading.candidates.is_empty() {
-        return listed_only(standing, columns, &reading.candidates, line);
+    if !options.candidates.is_empty() {
+        return listed_only(standing, columns, &options.candidates, line);
     }
     let (survey, mut left_out) = (rows.survey, Vec::new());
     for (place, column) in columns.iter().enumerate() {
-        let is_too_much = are_ranks && survey.is_too_much == Some(place);
-        let is_known = column.is_doubtful && !(are_ranks && survey.is_whole_with);
-        if is_known && (is_too_much || (are_ranks && survey.is_whole_without)) {
+        let is_extra = are_ranks && survey.extra_column == Some(place);
+        let is_known = column.is_doubtful && !(are_ranks && survey.is_consecutive_with_doubtful);
+        if is_known && (is_extra || (are_ranks && survey.is_consecutive_without_doubtful)) {
             left_out.push(column.name.clone());
             continue;
         }
         let option = standing.names.len() as u16; // there are at most MAX_OPTIONS, as is checked below
-        if is_known || (is_too_much && !survey.is_whole_with) {
+        if is_known || (is_extra && !survey.is_consecutive_with_doubtful) {
             standing.doubts.push(Doubt { option, stands_usually: !column.is_doubtful });
         }
         standing.push(column, line)?;
@@ -146,7 +151,7 @@ fn standing(rows: &Rows<'_, '_, '_>, columns: &[Column], reading: &Reading, are_
     Ok(standing)
 }
 
-impl Standing {
+impl CandidateColumns {
     fn push(&mut self, column: &Column, line: u64) -> Result<(), BallotFileError> {
         let name = tidied(&column.name).into_owned();
         if name.len() > MAX_TITLE_BYTES {
@@ -164,14 +169,19 @@ impl Standing {
     }
 }
 
-fn listed_only(mut standing: Standing, columns: &[Column], listed: &[String], line: u64) -> Result<Standing, BallotFileError> {
-    let key = |name: &str| super::words::folded(&tidied(name));
+fn listed_only(
+    mut standing: CandidateColumns,
+    columns: &[Column],
+    listed: &[String],
+    line: u64,
+) -> Result<CandidateColumns, BallotFileError> {
+    let key = |name: &str| super::vocabulary::folded(&tidied(name));
     for name in listed {
         let column = columns.iter().find(|column| key(&column.name) == key(name)).ok_or_else(|| {
             let what = format!("no column is called `{name}`, who is on the list of candidates");
             let names: Vec<String> = columns.iter().map(|column| column.name.clone()).collect();
             BallotFileError::ambiguous(Setting::Candidates, what, format_args!("the columns are {}", super::listed(&names)))
-                .among(&names)
+                .with_choices(&names)
         })?;
         standing.push(&Column { name: name.clone(), ..column.clone() }, line)?;
     }
@@ -188,7 +198,7 @@ pub(super) fn grid(
     rows: &mut Rows<'_, '_, '_>,
     columns: &[(usize, head::Mark)],
     contest: &str,
-    reading: &Reading,
+    options: &ReadOptions,
 ) -> Result<BallotFile, BallotFileError> {
     let mut names: Vec<String> = Vec::new();
     let mut places = HashMap::<&str, u16>::new();
@@ -205,7 +215,7 @@ pub(super) fn grid(
         return Err(BallotFileError::new(Reason::TooLarge, what, "choose another question with --contest").at(rows.plan.head_line));
     }
     let (mut ballots, mut ranking, mut ranks, mut elsewhere) =
-        (Collected::new(reading.one_by_one), RankingWriter::default(), Vec::new(), 0_u64);
+        (RankingCollector::new(options.one_by_one), RankingWriter::default(), Vec::new(), 0_u64);
     rows.each(&mut |row, count| {
         ranks.clear();
         // A voter who is not eligible in this contest has empty cells instead of zeros.

@@ -15,7 +15,7 @@ mod named;
 mod plan;
 mod sheet;
 mod survey;
-mod words;
+mod vocabulary;
 
 use std::collections::HashMap;
 use std::hash::BuildHasher as _;
@@ -23,40 +23,39 @@ use std::hash::BuildHasher as _;
 use self::plan::{Layout, Plan, listed, plan};
 use self::sheet::{Row, Sheet};
 use self::survey::{Survey, voter};
-use super::input::{Input, not_text};
-use super::{BallotFile, BallotFileError, Format, Note, Reading, Reason, Setting};
+use super::input::{Input, decode_error};
+use super::{BallotFile, BallotFileError, Format, Note, ReadOptions, Reason, Setting};
 use crate::formats::table::Table;
 
 /// Number of rows examined to classify the columns.
-const LOOKED_AT: usize = 300;
+const SAMPLE_ROWS: usize = 300;
 /// Most voters or lines listed in a note.
-const NAMED: usize = 5;
+const MAX_ITEMS_IN_NOTE: usize = 5;
 
 /// Reads delimited text.
-pub(super) fn read_text(input: &mut Input<'_>, reading: &Reading) -> Result<BallotFile, BallotFileError> {
-    read(&mut Sheet::of_text(input)?, reading)
+pub(super) fn read_text(input: &mut Input<'_>, options: &ReadOptions) -> Result<BallotFile, BallotFileError> {
+    read(&mut Sheet::of_text(input)?, options)
 }
 
 /// Reads the sheet of a workbook that has ballots.
-pub(super) fn read_workbook(bytes: &[u8], reading: &Reading) -> Result<BallotFile, BallotFileError> {
-    let mut sheets = Table::sheets(bytes).map_err(not_text)?;
-    if let Some(wanted) = &reading.sheet {
+pub(super) fn read_workbook(bytes: &[u8], options: &ReadOptions) -> Result<BallotFile, BallotFileError> {
+    let mut sheets = Table::sheets(bytes).map_err(decode_error)?;
+    if let Some(wanted) = &options.sheet {
         let number = wanted.trim().parse::<usize>().ok().and_then(|number| number.checked_sub(1));
-        let named = sheets.iter().position(|(name, _)| words::folded(name) == words::folded(wanted));
+        let named = sheets.iter().position(|(name, _)| vocabulary::folded(name) == vocabulary::folded(wanted));
         let Some(at) = named.or(number).filter(|at| *at < sheets.len()) else {
             let names: Vec<String> = sheets.into_iter().map(|(name, _)| name).collect();
             let next = format!("choose one with --sheet: {}", listed(&names));
-            return Err(
-                BallotFileError::ambiguous(Setting::Sheet, format_args!("no sheet is called `{wanted}`"), next).among(&names)
-            );
+            return Err(BallotFileError::ambiguous(Setting::Sheet, format_args!("no sheet is called `{wanted}`"), next)
+                .with_choices(&names));
         };
         let (_, table) = sheets.swap_remove(at);
-        return read(&mut Sheet::Workbook(table), reading).map(in_workbook);
+        return read(&mut Sheet::Workbook(table), options).map(in_workbook);
     }
     let names: Vec<String> = sheets.iter().map(|(name, _)| name.clone()).collect();
     let (mut found, mut refused) = (Vec::new(), None);
     for (name, table) in sheets {
-        match read(&mut Sheet::Workbook(table), reading) {
+        match read(&mut Sheet::Workbook(table), options) {
             Ok(file) => found.push((name, file)),
             Err(error) => refused = refused.or(Some(error)),
         }
@@ -77,7 +76,7 @@ pub(super) fn read_workbook(bytes: &[u8], reading: &Reading) -> Result<BallotFil
             let names: Vec<String> = found.into_iter().map(|(name, _)| name).collect();
             let what = format!("{} sheets have ballots", names.len());
             Err(BallotFileError::ambiguous(Setting::Sheet, what, format_args!("choose one with --sheet: {}", listed(&names)))
-                .among(&names))
+                .with_choices(&names))
         }
     }
 }
@@ -86,43 +85,43 @@ fn in_workbook(file: BallotFile) -> BallotFile {
     BallotFile { is_workbook: true, ..file }
 }
 
-fn read(sheet: &mut Sheet<'_, '_>, reading: &Reading) -> Result<BallotFile, BallotFileError> {
-    let mut first = Vec::with_capacity(LOOKED_AT);
+fn read(sheet: &mut Sheet<'_, '_>, options: &ReadOptions) -> Result<BallotFile, BallotFileError> {
+    let mut first = Vec::with_capacity(SAMPLE_ROWS);
     sheet.rows(&mut |row| {
         first.push(row.clone());
-        Ok(first.len() < LOOKED_AT)
+        Ok(first.len() < SAMPLE_ROWS)
     })?;
     if first.is_empty() {
         return Err(BallotFileError::new(Reason::Unknown, "the file is empty", "check that it is the right file"));
     }
-    let plan = plan(&first, reading).map_err(|error| error.taken_for(Format::CsvCandidates))?;
-    let format = plan.format(reading);
-    read_by(sheet, &plan, reading).map_err(|error| error.taken_for(format))
+    let plan = plan(&first, options).map_err(|error| error.with_format(Format::CsvCandidates))?;
+    let format = plan.format(options);
+    read_by(sheet, &plan, options).map_err(|error| error.with_format(format))
 }
 
-fn read_by(sheet: &mut Sheet<'_, '_>, plan: &Plan, reading: &Reading) -> Result<BallotFile, BallotFileError> {
-    let survey = Survey::of(sheet, plan, reading)?;
-    let mut ballots = Rows { sheet, plan, survey: &survey, again: vec![HashMap::new(); plan.voters.len()] };
+fn read_by(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOptions) -> Result<BallotFile, BallotFileError> {
+    let survey = Survey::of(sheet, plan, options)?;
+    let mut ballots = Rows { sheet, plan, survey: &survey, duplicates: vec![HashMap::new(); plan.voters.len()] };
     let mut file = match &plan.layout {
-        Layout::Ranks(columns) => named::ranks(&mut ballots, columns, reading)?,
-        Layout::OneCell(column) => named::one_cell(&mut ballots, *column, reading)?,
-        Layout::Candidates(columns) => marks::candidates(&mut ballots, columns, reading)?,
-        Layout::Grid { columns, contest } => marks::grid(&mut ballots, columns, contest, reading)?,
+        Layout::Ranks(columns) => named::ranks(&mut ballots, columns, options)?,
+        Layout::OneCell(column) => named::one_cell(&mut ballots, *column, options)?,
+        Layout::Candidates(columns) => marks::candidates(&mut ballots, columns, options)?,
+        Layout::Grid { columns, contest } => marks::grid(&mut ballots, columns, contest, options)?,
         Layout::Lines { voter, rank, candidate, score } => {
-            lines::lines(&mut ballots, (*voter, *rank, *candidate, *score), reading)?
+            lines::lines(&mut ballots, (*voter, *rank, *candidate, *score), options)?
         }
     };
-    let twice = ballots.twice();
+    let duplicate_notes = ballots.duplicate_notes();
     let unread: Vec<String> = plan.unread().collect();
     if !unread.is_empty() {
         file.notes.insert(0, Note(format!("columns that are not read: {}", unread.join(", "))));
     }
-    file.notes.extend(twice);
-    if !survey.others.is_empty() {
-        let mut lines: Vec<u64> = survey.others.iter().copied().collect();
+    file.notes.extend(duplicate_notes);
+    if !survey.non_ballot_lines.is_empty() {
+        let mut lines: Vec<u64> = survey.non_ballot_lines.iter().copied().collect();
         lines.sort_unstable();
-        let shown: Vec<String> = lines.iter().take(NAMED).map(u64::to_string).collect();
-        let more = if lines.len() > NAMED { " and more" } else { "" };
+        let shown: Vec<String> = lines.iter().take(MAX_ITEMS_IN_NOTE).map(u64::to_string).collect();
+        let more = if lines.len() > MAX_ITEMS_IN_NOTE { " and more" } else { "" };
         file.notes.push(Note(format!("rows with sums or headings are no ballots: line {}{more}", shown.join(", "))));
     }
     file.seats = file.seats.or(plan.seats);
@@ -131,10 +130,10 @@ fn read_by(sheet: &mut Sheet<'_, '_>, plan: &Plan, reading: &Reading) -> Result<
 
 impl Plan {
     /// Returns the format to report.
-    fn format(&self, reading: &Reading) -> Format {
+    fn format(&self, options: &ReadOptions) -> Format {
         match self.layout {
             Layout::Ranks(_) => Format::CsvRanks,
-            Layout::Candidates(_) if reading.expects_scores() => Format::CsvScores,
+            Layout::Candidates(_) if options.expects_scores() => Format::CsvScores,
             Layout::Candidates(_) => Format::CsvCandidates,
             Layout::Grid { .. } => Format::CsvGrid,
             Layout::OneCell(_) => Format::CsvAnswers,
@@ -158,16 +157,16 @@ struct Rows<'a, 's, 'f> {
     plan: &'a Plan,
     survey: &'a Survey,
     /// Per id column, the lines of each duplicate voter.
-    again: Vec<HashMap<String, Vec<u64>>>,
+    duplicates: Vec<HashMap<String, Vec<u64>>>,
 }
 
 impl Rows<'_, '_, '_> {
-    /// Calls `see` with each row and its number of ballots.
-    fn each(&mut self, see: &mut dyn FnMut(&Row, u64) -> Result<(), BallotFileError>) -> Result<(), BallotFileError> {
-        let Self { sheet, plan, survey, again } = self;
+    /// Calls `visit` with each row and its number of ballots.
+    fn each(&mut self, visit: &mut dyn FnMut(&Row, u64) -> Result<(), BallotFileError>) -> Result<(), BallotFileError> {
+        let Self { sheet, plan, survey, duplicates } = self;
         let width = plan.headings.len();
         sheet.rows(&mut |row| {
-            if row.line <= plan.head_line || survey.others.contains(&row.line) {
+            if row.line <= plan.head_line || survey.non_ballot_lines.contains(&row.line) {
                 return Ok(true);
             }
             if row.width() > width {
@@ -176,36 +175,36 @@ impl Rows<'_, '_, '_> {
                     BallotFileError::new(Reason::Wrong, what, "put names with commas in them into quotation marks").at(row.line)
                 );
             }
-            for ((hashes, column), again) in survey.again.iter().zip(&plan.voters).zip(again.iter_mut()) {
+            for ((hashes, column), duplicates) in survey.duplicates.iter().zip(&plan.voters).zip(duplicates.iter_mut()) {
                 if let Some(voter) =
                     voter(row.cell(*column)).filter(|voter| !hashes.is_empty() && hashes.contains(&survey.hashes.hash_one(voter)))
                 {
-                    again.entry(voter.into_owned()).or_default().push(row.line);
+                    duplicates.entry(voter.into_owned()).or_default().push(row.line);
                 }
             }
             let count = plan.weight.map_or(Ok(1), |column| weight(row, column, &plan.headings))?;
-            see(row, count)?;
+            visit(row, count)?;
             Ok(true)
         })
     }
 
     /// Returns notes on duplicate voters. All their ballots count: only the organiser knows whether one replaces another.
-    fn twice(&self) -> Vec<Note> {
+    fn duplicate_notes(&self) -> Vec<Note> {
         let mut notes = Vec::new();
-        for (voters, column) in self.again.iter().zip(&self.plan.voters) {
+        for (voters, column) in self.duplicates.iter().zip(&self.plan.voters) {
             let mut voters: Vec<_> = voters.iter().filter(|(_, lines)| lines.len() > 1).collect();
             voters.sort_unstable_by_key(|(_, lines)| lines.first());
             let heading = &self.plan.headings[*column];
-            notes.extend(voters.iter().take(NAMED).map(|(voter, lines)| {
-                let shown: Vec<String> = lines.iter().take(NAMED).map(u64::to_string).collect();
-                let more = if lines.len() > NAMED { " …" } else { "" };
+            notes.extend(voters.iter().take(MAX_ITEMS_IN_NOTE).map(|(voter, lines)| {
+                let shown: Vec<String> = lines.iter().take(MAX_ITEMS_IN_NOTE).map(u64::to_string).collect();
+                let more = if lines.len() > MAX_ITEMS_IN_NOTE { " …" } else { "" };
                 Note(format!(
                     "{heading} {voter} is there more than once, and counts {} times: lines {}{more}",
                     lines.len(),
                     shown.join(", ")
                 ))
             }));
-            if let Some(more) = voters.len().checked_sub(NAMED).filter(|more| *more > 0) {
+            if let Some(more) = voters.len().checked_sub(MAX_ITEMS_IN_NOTE).filter(|more| *more > 0) {
                 notes.push(Note(format!("{heading}: {more} more are there more than once")));
             }
         }
@@ -225,7 +224,7 @@ fn weight(row: &Row, column: usize, headings: &[String]) -> Result<u64, BallotFi
                 what,
                 format_args!("correct it, or say which column has it, if not `{}`", headings[column]),
             )
-            .among(headings)
+            .with_choices(headings)
             .at(row.line))
         }
         Err(()) => {

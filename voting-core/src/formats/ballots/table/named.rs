@@ -2,20 +2,20 @@
 
 use std::collections::{HashMap, HashSet};
 
-use super::super::collected::Collected;
+use super::super::collector::RankingCollector;
 use super::super::names::Names;
-use super::words::{Answer, answer};
+use super::vocabulary::{Answer, answer};
 use super::{Rows, Survey};
 use crate::election::BallotForm;
-use crate::formats::ballots::{BallotFile, BallotFileError, Ballots, Format, Reading, Setting};
+use crate::formats::ballots::{BallotFile, BallotFileError, Ballots, Format, ReadOptions, Setting};
 use crate::ranking::RankingWriter;
 
 /// Separators between names in one cell, the least ambiguous first.
-const BETWEEN: [char; 6] = ['\n', '|', ';', ',', '/', '&'];
+const SEPARATORS: [char; 6] = ['\n', '|', ';', ',', '/', '&'];
 
 /// The meaning of a cell.
 #[derive(Debug, Clone, PartialEq, Eq)]
-enum Said {
+enum CellValue {
     One(u16),
     Several(Vec<u16>),
     /// No candidate.
@@ -23,61 +23,62 @@ enum Said {
     /// Several unknown candidates.
     Overvote,
     /// A name that is not on the list of candidates.
-    Stranger,
+    Unlisted,
 }
 
 /// The meaning of every distinct cell, and the candidates that the cells name.
-struct Known<'a> {
-    cells: HashMap<&'a str, Said>,
+struct CellIndex<'a> {
+    cells: HashMap<&'a str, CellValue>,
     names: Names,
 }
 
-impl<'a> Known<'a> {
-    /// `between` is the separator between names, if known.
-    fn of(survey: &'a Survey, reading: &Reading, between: Option<char>) -> Result<Self, BallotFileError> {
-        let mut names = Names::new(&reading.candidates)?;
+impl<'a> CellIndex<'a> {
+    /// `separator` is the separator between names, if known.
+    fn of(survey: &'a Survey, options: &ReadOptions, separator: Option<char>) -> Result<Self, BallotFileError> {
+        let mut names = Names::new(&options.candidates)?;
         let mut cells = HashMap::with_capacity(survey.texts.len());
         let mut texts: Vec<(&str, u64, u64)> =
             survey.texts.iter().map(|(text, (rows, line))| (text.as_ref(), *rows, *line)).collect();
         texts.sort_unstable_by_key(|(text, _, line)| (*line, *text));
         let alone: HashSet<&str> = texts.iter().map(|(text, ..)| *text).collect();
         for (text, rows, line) in texts {
-            let is_listed = !reading.candidates.is_empty() && names.knows(text);
-            let said = match answer(text).filter(|_| !is_listed) {
-                Some(Answer::Overvote) => Said::Overvote,
-                Some(_) => Said::Skipped,
+            let is_listed = !options.candidates.is_empty() && names.knows(text);
+            let value = match answer(text).filter(|_| !is_listed) {
+                Some(Answer::Overvote) => CellValue::Overvote,
+                Some(_) => CellValue::Skipped,
                 None => {
-                    let parts = if is_listed { vec![text] } else { parts(text, between, &alone, &names) };
+                    let parts = if is_listed { vec![text] } else { parts(text, separator, &alone, &names) };
                     let mut named = Vec::with_capacity(parts.len());
                     for part in &parts {
                         named.extend(names.place(part, line, rows)?);
                     }
                     match named.as_slice() {
-                        [] => Said::Stranger,
-                        [only] => Said::One(*only),
-                        _ => Said::Several(named),
+                        [] => CellValue::Unlisted,
+                        [only] => CellValue::One(*only),
+                        _ => CellValue::Several(named),
                     }
                 }
             };
-            cells.insert(text, said);
+            cells.insert(text, value);
         }
         Ok(Self { cells, names })
     }
 
-    fn get(&self, cell: &str) -> &Said {
-        self.cells.get(cell).unwrap_or(&Said::Skipped)
+    fn get(&self, cell: &str) -> &CellValue {
+        self.cells.get(cell).unwrap_or(&CellValue::Skipped)
     }
 }
 
 /// Splits a cell into names.
-fn parts<'t>(text: &'t str, between: Option<char>, alone: &HashSet<&str>, names: &Names) -> Vec<&'t str> {
-    let split = |between: char| -> Vec<&'t str> { text.split(between).map(str::trim).filter(|part| !part.is_empty()).collect() };
-    if let Some(between) = between {
-        return split(between);
+fn parts<'t>(text: &'t str, separator: Option<char>, alone: &HashSet<&str>, names: &Names) -> Vec<&'t str> {
+    let split =
+        |separator: char| -> Vec<&'t str> { text.split(separator).map(str::trim).filter(|part| !part.is_empty()).collect() };
+    if let Some(separator) = separator {
+        return split(separator);
     }
-    for between in BETWEEN.into_iter().filter(|between| text.contains(*between)) {
-        let parts = split(between);
-        let is_sure = matches!(between, '\n' | '|');
+    for separator in SEPARATORS.into_iter().filter(|separator| text.contains(*separator)) {
+        let parts = split(separator);
+        let is_sure = matches!(separator, '\n' | '|');
         if parts.len() > 1 && (is_sure || parts.iter().all(|part| alone.contains(part) || names.knows(part))) {
             return parts;
         }
@@ -86,29 +87,29 @@ fn parts<'t>(text: &'t str, between: Option<char>, alone: &HashSet<&str>, names:
 }
 
 /// Reads a table with one column per rank.
-pub(super) fn ranks(rows: &mut Rows<'_, '_, '_>, columns: &[usize], reading: &Reading) -> Result<BallotFile, BallotFileError> {
-    let known = Known::of(rows.survey, reading, None)?;
-    let (mut ballots, mut ranking) = (Collected::new(reading.one_by_one), RankingWriter::default());
+pub(super) fn ranks(rows: &mut Rows<'_, '_, '_>, columns: &[usize], options: &ReadOptions) -> Result<BallotFile, BallotFileError> {
+    let index = CellIndex::of(rows.survey, options, None)?;
+    let (mut ballots, mut ranking) = (RankingCollector::new(options.one_by_one), RankingWriter::default());
     let mut named: Vec<u16> = Vec::new();
     rows.each(&mut |row, count| {
         ranking.clear();
         named.clear();
         for column in columns {
             let before = named.len();
-            match known.get(row.cell(*column)) {
-                Said::Overvote => {
+            match index.get(row.cell(*column)) {
+                CellValue::Overvote => {
                     ranking.overvote();
                     continue;
                 }
-                Said::Stranger => continue,
-                Said::Skipped => {}
-                Said::One(place) if !named.contains(place) => named.push(*place),
+                CellValue::Unlisted => continue,
+                CellValue::Skipped => {}
+                CellValue::One(place) if !named.contains(place) => named.push(*place),
                 // A candidate keeps only their best rank.
-                Said::One(_) => {
+                CellValue::One(_) => {
                     ranking.repeat();
                     continue;
                 }
-                Said::Several(places) => {
+                CellValue::Several(places) => {
                     for place in places {
                         if !named.contains(place) {
                             named.push(*place);
@@ -120,58 +121,58 @@ pub(super) fn ranks(rows: &mut Rows<'_, '_, '_>, columns: &[usize], reading: &Re
         }
         ballots.add(count, &ranking)
     })?;
-    finished(Format::CsvRanks, known.names, ballots, reading)
+    finish(Format::CsvRanks, index.names, ballots, options)
 }
 
 /// Reads a single column whose cells hold a name, a ranking or a list of ticked names.
-pub(super) fn one_cell(rows: &mut Rows<'_, '_, '_>, column: usize, reading: &Reading) -> Result<BallotFile, BallotFileError> {
-    let between = between(rows.survey, reading)?;
-    let known = Known::of(rows.survey, reading, between)?;
+pub(super) fn one_cell(rows: &mut Rows<'_, '_, '_>, column: usize, options: &ReadOptions) -> Result<BallotFile, BallotFileError> {
+    let separator = separator(rows.survey, options)?;
+    let index = CellIndex::of(rows.survey, options, separator)?;
     // Votes repeat. Text without repetition may be a letter or a list of people.
-    let is_any_again =
-        rows.survey.texts.values().any(|(rows, _)| *rows > 1) || known.cells.values().any(|said| matches!(said, Said::Several(_)));
+    let has_repetition = rows.survey.texts.values().any(|(rows, _)| *rows > 1)
+        || index.cells.values().any(|value| matches!(value, CellValue::Several(_)));
     if !rows.plan.has_known_heading
-        && !is_any_again
-        && reading.candidates.is_empty()
-        && reading.rank_columns.is_empty()
+        && !has_repetition
+        && options.candidates.is_empty()
+        && options.rank_columns.is_empty()
         && rows.plan.head_line > 0
     {
         let what = "nothing says that these lines are votes";
         return Err(BallotFileError::ambiguous(Setting::RankColumns, what, "if they are, say so with --rank-columns 1"));
     }
-    let is_ranked = reading.method.is_some_and(|method| method.form() == BallotForm::Ranking);
-    if let Some(line) = is_ranked.then(|| unordered(&known, rows.survey)).flatten() {
+    let is_ranked = options.method.is_some_and(|method| method.form() == BallotForm::Ranking);
+    if let Some(line) = is_ranked.then(|| unordered(&index, rows.survey)).flatten() {
         let what = "the cells have several names, always in the same order: boxes that were ticked, and no ranking";
         return Err(BallotFileError::ambiguous(Setting::Method, what, "count them with --method approval").at(line));
     }
-    let (mut ballots, mut ranking) = (Collected::new(reading.one_by_one), RankingWriter::default());
+    let (mut ballots, mut ranking) = (RankingCollector::new(options.one_by_one), RankingWriter::default());
     rows.each(&mut |row, count| {
         ranking.clear();
-        match known.get(row.cell(column)) {
-            Said::Overvote => ranking.overvote(),
-            Said::Skipped | Said::Stranger => {}
-            Said::One(place) => ranking.rank([*place]),
-            Said::Several(places) if is_ranked => places.iter().for_each(|place| ranking.rank([*place])),
-            Said::Several(places) => ranking.rank(places.iter().copied()),
+        match index.get(row.cell(column)) {
+            CellValue::Overvote => ranking.overvote(),
+            CellValue::Skipped | CellValue::Unlisted => {}
+            CellValue::One(place) => ranking.rank([*place]),
+            CellValue::Several(places) if is_ranked => places.iter().for_each(|place| ranking.rank([*place])),
+            CellValue::Several(places) => ranking.rank(places.iter().copied()),
         }
         ballots.add(count, &ranking)
     })?;
-    finished(Format::CsvAnswers, known.names, ballots, reading)
+    finish(Format::CsvAnswers, index.names, ballots, options)
 }
 
 /// Detects the separator between names in a cell, if any. A comma can also be part of a name: `Lark, Ada`.
-fn between(survey: &Survey, reading: &Reading) -> Result<Option<char>, BallotFileError> {
+fn separator(survey: &Survey, options: &ReadOptions) -> Result<Option<char>, BallotFileError> {
     let texts = || survey.texts.keys().map(AsRef::as_ref).filter(|text: &&str| answer(text).is_none());
-    for between in ['\n', '|', ';'] {
-        if texts().any(|text| text.trim_end_matches(between).contains(between) || text.ends_with(between)) {
-            return Ok(Some(between));
+    for separator in ['\n', '|', ';'] {
+        if texts().any(|text| text.trim_end_matches(separator).contains(separator) || text.ends_with(separator)) {
+            return Ok(Some(separator));
         }
     }
     if !texts().any(|text| text.contains(',')) {
         return Ok(None);
     }
-    let listed = |part: &str| reading.candidates.iter().any(|name| name.trim() == part);
-    if !reading.candidates.is_empty() {
+    let listed = |part: &str| options.candidates.iter().any(|name| name.trim() == part);
+    if !options.candidates.is_empty() {
         let has_lists = texts().any(|text| !listed(text) && text.split(',').all(|part| listed(part.trim())));
         return Ok(has_lists.then_some(','));
     }
@@ -196,12 +197,12 @@ fn between(survey: &Survey, reading: &Reading) -> Result<Option<char>, BallotFil
 }
 
 /// Detects checkbox answers: lists that all have the same order, some of them incomplete. Returns the line of the first.
-fn unordered(known: &Known<'_>, survey: &Survey) -> Option<u64> {
-    let lists: Vec<(&Vec<u16>, u64)> = known
+fn unordered(index: &CellIndex<'_>, survey: &Survey) -> Option<u64> {
+    let lists: Vec<(&Vec<u16>, u64)> = index
         .cells
         .iter()
-        .filter_map(|(text, said)| match said {
-            Said::Several(places) => Some((places, survey.texts.get(*text).map_or(0, |(_, line)| *line))),
+        .filter_map(|(text, value)| match value {
+            CellValue::Several(places) => Some((places, survey.texts.get(*text).map_or(0, |(_, line)| *line))),
             _ => None,
         })
         .collect();
@@ -212,15 +213,15 @@ fn unordered(known: &Known<'_>, survey: &Survey) -> Option<u64> {
         }
     }
     let is_one_order = before.iter().all(|(one, other)| !before.contains(&(*other, *one)));
-    let is_any_short = lists.iter().any(|(places, _)| places.len() < known.names.len());
+    let is_any_short = lists.iter().any(|(places, _)| places.len() < index.names.len());
     (lists.len() > 1 && is_one_order && is_any_short).then(|| lists.iter().map(|(_, line)| *line).min()).flatten()
 }
 
-fn finished(format: Format, names: Names, ballots: Collected, reading: &Reading) -> Result<BallotFile, BallotFileError> {
+fn finish(format: Format, names: Names, ballots: RankingCollector, options: &ReadOptions) -> Result<BallotFile, BallotFileError> {
     if names.len() == 0 {
         return Err(BallotFileError::wrong(1, "the ballots name nobody"));
     }
-    if reading.expects_scores() {
+    if options.expects_scores() {
         let what = "the cells name candidates, and give no scores";
         return Err(BallotFileError::ambiguous(
             Setting::Method,

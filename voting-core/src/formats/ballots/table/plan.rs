@@ -5,15 +5,15 @@ use indexmap::IndexSet;
 use super::cells::{Mark, mark, whole};
 use super::head::{self, Head, Kind};
 use super::sheet::Row;
-use super::words::{Heading, answer, folded, in_brackets, is_of_all};
+use super::vocabulary::{Heading, answer, folded, in_brackets, is_summary_label};
 use crate::election::MAX_OPTIONS;
-use crate::formats::ballots::{BallotFileError, Reading, Reason, Setting};
+use crate::formats::ballots::{BallotFileError, ReadOptions, Reason, Setting};
 use crate::text::tidied;
 
 /// Most columns: enough for a grid of every candidate with several ranks, and metadata.
 const MAX_COLUMNS: usize = 16 * MAX_OPTIONS;
 /// Most names listed in a message.
-const LISTED: usize = 8;
+const MAX_NAMES_IN_MESSAGE: usize = 8;
 
 /// The role of each column of a table.
 #[derive(Debug, Clone)]
@@ -57,11 +57,11 @@ pub(super) struct Column {
 
 /// Statistics of a column's first rows.
 #[derive(Debug, Clone, Copy, Default)]
-struct Look {
+struct ColumnStats {
     numbers: usize,
     texts: usize,
     /// Short texts that start with a digit: probably mistyped numbers.
-    slips: usize,
+    typos: usize,
     /// Dashes and answers such as `No opinion`.
     answers: usize,
     /// Whether each number is one more than that above it.
@@ -70,31 +70,31 @@ struct Look {
     least: u64,
 }
 
-impl Look {
+impl ColumnStats {
     fn at(rows: &[&Row], column: usize) -> Self {
-        let mut look = Self { counts_up: true, least: u64::MAX, ..Self::default() };
+        let mut stats = Self { counts_up: true, least: u64::MAX, ..Self::default() };
         for cell in rows.iter().map(|row| row.cell(column)).filter(|cell| !cell.is_empty()) {
             match mark(cell) {
                 Mark::Number(number) => {
-                    look.numbers += 1;
-                    look.counts_up &= whole(cell).is_some() && look.last.is_none_or(|last| last + 1 == number);
-                    look.last = Some(number);
-                    look.least = look.least.min(number);
+                    stats.numbers += 1;
+                    stats.counts_up &= whole(cell).is_some() && stats.last.is_none_or(|last| last + 1 == number);
+                    stats.last = Some(number);
+                    stats.least = stats.least.min(number);
                 }
-                Mark::Tick => look.numbers += 1,
-                Mark::Nothing | Mark::NoOpinion => look.answers += 1,
-                Mark::Other if answer(cell).is_some() => look.answers += 1,
+                Mark::Tick => stats.numbers += 1,
+                Mark::Nothing | Mark::NoOpinion => stats.answers += 1,
+                Mark::Other if answer(cell).is_some() => stats.answers += 1,
                 Mark::Other => {
-                    look.texts += 1;
-                    look.slips += usize::from(cell.starts_with(|c: char| c.is_ascii_digit()) && cell.len() < 8);
+                    stats.texts += 1;
+                    stats.typos += usize::from(cell.starts_with(|c: char| c.is_ascii_digit()) && cell.len() < 8);
                 }
             }
         }
-        look
+        stats
     }
 
     const fn has_numbers(self) -> bool {
-        self.numbers + self.slips > 0 && self.numbers + 2 * self.slips >= self.texts
+        self.numbers + self.typos > 0 && self.numbers + 2 * self.typos >= self.texts
     }
 
     const fn has_texts(self) -> bool {
@@ -106,16 +106,16 @@ impl Look {
 struct Table<'a> {
     head: &'a Head,
     kinds: Vec<Heading>,
-    looks: Vec<Look>,
+    column_stats: Vec<ColumnStats>,
     rows: Vec<&'a Row>,
-    reading: &'a Reading,
+    options: &'a ReadOptions,
 }
 
-pub(super) fn plan(rows: &[Row], reading: &Reading) -> Result<Plan, BallotFileError> {
+pub(super) fn plan(rows: &[Row], options: &ReadOptions) -> Result<Plan, BallotFileError> {
     let head = Head::of(rows)?;
     let below: Vec<&Row> = rows
         .iter()
-        .filter(|row| row.line > head.line && !row.cells().find(|cell| !cell.is_empty()).is_some_and(is_of_all))
+        .filter(|row| row.line > head.line && !row.cells().find(|cell| !cell.is_empty()).is_some_and(is_summary_label))
         .collect();
     let columns = head.names.len().max(below.iter().map(|row| row.width()).max().unwrap_or(0));
     if columns > MAX_COLUMNS {
@@ -126,17 +126,17 @@ pub(super) fn plan(rows: &[Row], reading: &Reading) -> Result<Plan, BallotFileEr
         ));
     }
     let kinds = head.names.iter().map(|name| Heading::of(name)).collect();
-    let looks = (0..head.names.len()).map(|column| Look::at(&below, column)).collect();
-    let table = Table { head: &head, kinds, looks, rows: below, reading };
+    let column_stats = (0..head.names.len()).map(|column| ColumnStats::at(&below, column)).collect();
+    let table = Table { head: &head, kinds, column_stats, rows: below, options };
     let found = table.layout().and_then(|layout| Ok((table.weight(&layout)?, layout)));
-    let (weight, layout) = found.map_err(|error| error.among(&head.names))?;
+    let (weight, layout) = found.map_err(|error| error.with_choices(&head.names))?;
     let used = |column: usize| weight == Some(column) || layout.uses(column);
-    let voters = table.are(&Heading::Voter).filter(|column| !used(*column)).collect();
+    let voters = table.columns_of(&Heading::Voter).filter(|column| !used(*column)).collect();
     let seats = match &layout {
         Layout::Grid { columns, .. } => columns.first().and_then(|(_, mark)| mark.seats),
         _ => None,
     };
-    let has_known_heading = table.kinds.iter().any(|kind| !matches!(kind, Heading::Other | Heading::Perhaps));
+    let has_known_heading = table.kinds.iter().any(|kind| !matches!(kind, Heading::Other | Heading::MaybeMetadata));
     Ok(Plan { head_line: head.line, layout, weight, voters, seats, has_known_heading, headings: head.names })
 }
 
@@ -159,7 +159,7 @@ fn distinct<'a>(texts: impl Iterator<Item = &'a str>) -> Vec<&'a str> {
 }
 
 impl Table<'_> {
-    fn are<'a>(&'a self, kind: &'a Heading) -> impl Iterator<Item = usize> + 'a {
+    fn columns_of<'a>(&'a self, kind: &'a Heading) -> impl Iterator<Item = usize> + 'a {
         self.kinds.iter().enumerate().filter(move |(_, other)| *other == kind).map(|(column, _)| column)
     }
 
@@ -167,8 +167,8 @@ impl Table<'_> {
         self.head.names.get(column).map_or("", String::as_str)
     }
 
-    fn look(&self, column: usize) -> Look {
-        self.looks.get(column).copied().unwrap_or_default()
+    fn stats(&self, column: usize) -> ColumnStats {
+        self.column_stats.get(column).copied().unwrap_or_default()
     }
 
     /// Finds a column by heading, or by number from 1.
@@ -188,23 +188,23 @@ impl Table<'_> {
     }
 
     /// Formats columns for [`Table::find`]: by heading, or by number if the heading is ambiguous.
-    fn said(&self, columns: &[usize]) -> String {
-        let said = columns.iter().map(|column| {
+    fn to_argument(&self, columns: &[usize]) -> String {
+        let labels = columns.iter().map(|column| {
             let name = self.name(*column);
             let is_only = self.head.names.iter().filter(|other| *other == name).count() == 1;
             if is_only && !name.contains([',', '\'']) { name.to_owned() } else { (column + 1).to_string() }
         });
-        said.collect::<Vec<_>>().join(",")
+        labels.collect::<Vec<_>>().join(",")
     }
 
     fn layout(&self) -> Result<Layout, BallotFileError> {
         let found =
             |columns: &[String], setting| columns.iter().map(|name| self.find(name, setting)).collect::<Result<Vec<_>, _>>();
-        if !self.reading.rank_columns.is_empty() {
-            return Ok(Layout::Ranks(found(&self.reading.rank_columns, Setting::RankColumns)?));
+        if !self.options.rank_columns.is_empty() {
+            return Ok(Layout::Ranks(found(&self.options.rank_columns, Setting::RankColumns)?));
         }
-        if !self.reading.candidate_columns.is_empty() {
-            let columns = found(&self.reading.candidate_columns, Setting::CandidateColumns)?;
+        if !self.options.candidate_columns.is_empty() {
+            let columns = found(&self.options.candidate_columns, Setting::CandidateColumns)?;
             return Ok(Layout::Candidates(columns.into_iter().map(|at| self.column(at, false)).collect()));
         }
         match &self.head.kind {
@@ -230,10 +230,10 @@ impl Table<'_> {
 
     /// Detects the layout with one row per ballot and candidate.
     fn lines(&self) -> Option<Layout> {
-        let first = |kind| self.are(&kind).next();
+        let first = |kind| self.columns_of(&kind).next();
         let (voter, rank, score) = (first(Heading::Voter), first(Heading::RankOfLine), first(Heading::ScoreOfLine));
         let candidate = first(Heading::CandidateOfLine)?;
-        let takes_several = self.reading.expects_scores() || rank.is_some();
+        let takes_several = self.options.expects_scores() || rank.is_some();
         (voter.is_some() && takes_several && (rank.is_some() || score.is_some())).then_some(Layout::Lines {
             voter,
             rank,
@@ -255,20 +255,20 @@ impl Table<'_> {
             .collect();
         if named.is_empty() {
             let lone = self.kinds.iter().enumerate().filter_map(|(column, kind)| match kind {
-                Heading::Lone(rank) if !self.look(column).has_numbers() => Some((*rank, column, "")),
+                Heading::BareNumber(rank) if !self.stats(column).has_numbers() => Some((*rank, column, "")),
                 _ => None,
             });
             let lone: Vec<_> = lone.collect();
-            let has_names = lone.iter().any(|(_, column, _)| self.look(*column).has_texts());
+            let has_names = lone.iter().any(|(_, column, _)| self.stats(*column).has_texts());
             return Ok(in_order(&lone).filter(|_| has_names));
         }
         if let Some(columns) = in_order(&named) {
-            return self.not_choices(columns).map(Some);
+            return self.check_not_ambiguous(columns).map(Some);
         }
         let question = self.contest(&distinct(named.iter().map(|(_, _, question)| *question)))?;
         let mut of_it: Vec<_> = named.into_iter().filter(|(_, _, other)| *other == question).collect();
         if let Some(columns) = in_order(&of_it) {
-            return self.not_choices(columns).map(Some);
+            return self.check_not_ambiguous(columns).map(Some);
         }
         of_it.sort_unstable();
         let missing = (1..).zip(&of_it).find(|(expected, (rank, ..))| expected != rank).map_or(1, |(expected, _)| expected);
@@ -278,9 +278,9 @@ impl Table<'_> {
     }
 
     /// Rejects headings like `Choice 1` above numbers, which could be ranks or candidate numbers.
-    fn not_choices(&self, columns: Vec<usize>) -> Result<Vec<usize>, BallotFileError> {
+    fn check_not_ambiguous(&self, columns: Vec<usize>) -> Result<Vec<usize>, BallotFileError> {
         let is_choice = |column: &usize| matches!(folded(self.name(*column)).split([' ', '1']).next(), Some("choice" | "vote"));
-        let is_either = columns.len() > 1 && columns.iter().all(|column| is_choice(column) && self.look(*column).has_numbers());
+        let is_either = columns.len() > 1 && columns.iter().all(|column| is_choice(column) && self.stats(*column).has_numbers());
         if !is_either {
             return Ok(columns);
         }
@@ -288,48 +288,53 @@ impl Table<'_> {
             "columns such as `{}` have numbers below them: ranks of these choices, or the numbers of those who were chosen",
             columns.first().map_or("", |column| self.name(*column))
         );
-        let next = format!("say which: --candidate-columns '{0}', or --rank-columns '{0}'", self.said(&columns));
+        let next = format!("say which: --candidate-columns '{0}', or --rank-columns '{0}'", self.to_argument(&columns));
         Err(BallotFileError::ambiguous(Setting::RankColumns, what, next))
     }
 
     /// Selects the requested contest, or the only one.
     fn contest<'a>(&self, questions: &[&'a str]) -> Result<&'a str, BallotFileError> {
-        if let ([only], None) = (questions, &self.reading.contest) {
+        if let ([only], None) = (questions, &self.options.contest) {
             return Ok(only);
         }
-        let wanted = self.reading.contest.as_deref().map(folded);
+        let wanted = self.options.contest.as_deref().map(folded);
         let exact = questions.iter().find(|question| wanted.as_ref().is_some_and(|wanted| *wanted == folded(question)));
         let mut within =
             questions.iter().filter(|question| wanted.as_ref().is_some_and(|wanted| folded(question).contains(wanted.as_str())));
         let found = exact.or_else(|| within.next().filter(|_| within.next().is_none()));
         found.copied().ok_or_else(|| {
             let names: Vec<String> = questions.iter().map(|question| (*question).to_owned()).collect();
-            let what = match &self.reading.contest {
+            let what = match &self.options.contest {
                 Some(wanted) => format!("no question of the file is called `{wanted}`"),
                 None => format!("the file has votes on {} questions", questions.len()),
             };
             BallotFileError::ambiguous(Setting::Contest, what, format_args!("choose one with --contest: {}", listed(&names)))
-                .among(&names)
+                .with_choices(&names)
         })
     }
 
     /// Detects a table of totals, and returns its column of names.
     fn totals(&self) -> Option<usize> {
-        let has_weight =
-            self.are(&Heading::Weight).chain(self.are(&Heading::Number)).chain(self.are(&Heading::Sum)).next().is_some()
-                || self.reading.weight_column.is_some();
-        let named = self.are(&Heading::CandidateOfLine).find(|column| self.look(*column).has_texts());
+        let has_weight = self
+            .columns_of(&Heading::Weight)
+            .chain(self.columns_of(&Heading::Number))
+            .chain(self.columns_of(&Heading::Sum))
+            .next()
+            .is_some()
+            || self.options.weight_column.is_some();
+        let named = self.columns_of(&Heading::CandidateOfLine).find(|column| self.stats(*column).has_texts());
         let texts = || {
             let is_one = |column: &usize| {
                 let is_name = folded(self.name(*column)) == "name"
-                    || matches!(self.kinds.get(*column), Some(Heading::Other | Heading::Perhaps));
-                is_name && self.look(*column).has_texts()
+                    || matches!(self.kinds.get(*column), Some(Heading::Other | Heading::MaybeMetadata));
+                is_name && self.stats(*column).has_texts()
             };
             let mut texts = (0..self.kinds.len()).filter(is_one);
             texts.next().filter(|_| texts.next().is_none())
         };
-        let has_marks = (0..self.kinds.len())
-            .any(|column| matches!(self.kinds[column], Heading::Other | Heading::Lone(_)) && self.look(column).has_numbers());
+        let has_marks = (0..self.kinds.len()).any(|column| {
+            matches!(self.kinds[column], Heading::Other | Heading::BareNumber(_)) && self.stats(column).has_numbers()
+        });
         if has_weight && !has_marks { named.or_else(texts) } else { None }
     }
 
@@ -337,23 +342,24 @@ impl Table<'_> {
     fn candidates(&self) -> Result<Option<Vec<Column>>, BallotFileError> {
         let most = self.rows.len().max(1);
         let is_one = |column: usize| {
-            let look = self.look(column);
-            let has_marks = look.has_numbers() || (look.texts == 0 && look.numbers + look.answers < most);
+            let stats = self.stats(column);
+            let has_marks = stats.has_numbers() || (stats.texts == 0 && stats.numbers + stats.answers < most);
             !self.name(column).is_empty()
                 && match self.kinds.get(column) {
-                    Some(Heading::Other | Heading::Lone(_)) => has_marks,
-                    Some(Heading::Perhaps) => look.has_numbers(),
+                    Some(Heading::Other | Heading::BareNumber(_)) => has_marks,
+                    Some(Heading::MaybeMetadata) => stats.has_numbers(),
                     _ => false,
                 }
         };
         let columns: Vec<usize> = (0..self.kinds.len()).filter(|column| is_one(*column)).collect();
-        let is_sure = |column: &usize| self.look(*column).has_numbers() && self.kinds.get(*column) != Some(&Heading::Perhaps);
+        let is_sure =
+            |column: &usize| self.stats(*column).has_numbers() && self.kinds.get(*column) != Some(&Heading::MaybeMetadata);
         if !columns.iter().any(is_sure) {
             return Ok(None);
         }
         let questions = distinct(columns.iter().filter_map(|column| Some(in_brackets(self.name(*column))?.0)));
         if questions.is_empty() {
-            let of_both = self.shared_beginning(&columns);
+            let of_both = self.common_prefix_len(&columns);
             return Ok(Some(columns.into_iter().map(|column| self.column(column, true).without(of_both)).collect()));
         }
         let question = self.contest(&questions)?;
@@ -365,7 +371,7 @@ impl Table<'_> {
     }
 
     /// Returns the length of a question that prefixes every heading: `Rank the candidates - Ada`.
-    fn shared_beginning(&self, columns: &[usize]) -> usize {
+    fn common_prefix_len(&self, columns: &[usize]) -> usize {
         let Some((first, others)) = columns.split_first() else { return 0 };
         let name = self.name(*first);
         let length = name.rfind(" - ").map_or(0, |at| at + " - ".len());
@@ -374,10 +380,10 @@ impl Table<'_> {
     }
 
     fn column(&self, at: usize, may_be_doubtful: bool) -> Column {
-        let look = self.look(at);
-        let is_known = self.kinds.get(at).is_some_and(|kind| *kind == Heading::Perhaps);
+        let stats = self.stats(at);
+        let is_known = self.kinds.get(at).is_some_and(|kind| *kind == Heading::MaybeMetadata);
         // No rank is higher than the number of candidates, but years and ages are.
-        let is_too_high = look.numbers > 0 && look.least > self.kinds.len() as u64 && !self.reading.expects_scores();
+        let is_too_high = stats.numbers > 0 && stats.least > self.kinds.len() as u64 && !self.options.expects_scores();
         let name = self.name(at);
         let name = in_brackets(name).map_or(name, |(_, part)| part).to_owned();
         Column { at, name, is_doubtful: may_be_doubtful && (is_known || is_too_high) }
@@ -393,11 +399,11 @@ impl Table<'_> {
     /// Detects a single column of answers, each with one name or several.
     fn answers(&self) -> Result<Layout, BallotFileError> {
         let is_one = |column: &usize| {
-            let look = self.look(*column);
+            let stats = self.stats(*column);
             !self.name(*column).is_empty()
                 && match self.kinds.get(*column) {
-                    Some(Heading::Other | Heading::Perhaps) => look.has_texts(),
-                    Some(Heading::CandidateOfLine) => look.texts + look.numbers > 0,
+                    Some(Heading::Other | Heading::MaybeMetadata) => stats.has_texts(),
+                    Some(Heading::CandidateOfLine) => stats.texts + stats.numbers > 0,
                     _ => false,
                 }
         };
@@ -412,8 +418,10 @@ impl Table<'_> {
             several => {
                 let names: Vec<String> = several.iter().map(|column| self.name(*column).to_owned()).collect();
                 let what = format!("{} have names in them, and nothing says which is the first choice", listed(&names));
-                let next =
-                    format!("name the columns in their order, the first choice first: --rank-columns '{}'", self.said(several));
+                let next = format!(
+                    "name the columns in their order, the first choice first: --rank-columns '{}'",
+                    self.to_argument(several)
+                );
                 Err(BallotFileError::ambiguous(Setting::RankColumns, what, next).at(self.head.line))
             }
         }
@@ -421,20 +429,20 @@ impl Table<'_> {
 
     /// Finds the column with each row's number of ballots.
     fn weight(&self, layout: &Layout) -> Result<Option<usize>, BallotFileError> {
-        if let Some(name) = &self.reading.weight_column {
+        if let Some(name) = &self.options.weight_column {
             return self.find(name, Setting::WeightColumn).map(Some);
         }
         let is_free = |column: &usize| !layout.uses(*column);
-        let mut found: Vec<usize> = self.are(&Heading::Weight).filter(is_free).collect();
+        let mut found: Vec<usize> = self.columns_of(&Heading::Weight).filter(is_free).collect();
         if found.is_empty() {
             found = self
-                .are(&Heading::Number)
+                .columns_of(&Heading::Number)
                 .filter(is_free)
-                .filter(|column| !self.look(*column).counts_up || self.rows.len() < 2)
+                .filter(|column| !self.stats(*column).counts_up || self.rows.len() < 2)
                 .collect();
         }
         if found.is_empty() {
-            found = self.are(&Heading::Sum).filter(is_free).filter(|column| !self.adds_up(*column, layout)).collect();
+            found = self.columns_of(&Heading::Sum).filter(is_free).filter(|column| !self.adds_up(*column, layout)).collect();
         }
         match found.as_slice() {
             [] => Ok(None),
@@ -476,7 +484,8 @@ fn in_order(named: &[(usize, usize, &str)]) -> Option<Vec<usize>> {
 
 /// Formats the first few names for a message.
 pub(super) fn listed(names: &[String]) -> String {
-    let more = if names.len() > LISTED { ", …" } else { "" };
-    let names: Vec<String> = names.iter().filter(|name| !name.is_empty()).take(LISTED).map(|name| format!("`{name}`")).collect();
+    let more = if names.len() > MAX_NAMES_IN_MESSAGE { ", …" } else { "" };
+    let names: Vec<String> =
+        names.iter().filter(|name| !name.is_empty()).take(MAX_NAMES_IN_MESSAGE).map(|name| format!("`{name}`")).collect();
     names.join(", ") + more
 }

@@ -5,7 +5,7 @@ use std::collections::HashSet;
 use csv::StringRecord;
 
 use super::cells::trimmed;
-use crate::formats::ballots::input::{Input, not_text};
+use crate::formats::ballots::input::{Input, decode_error};
 use crate::formats::ballots::{BallotFileError, Reason};
 use crate::formats::table::{RowError, Rows, Table, TableError, separator, stated_separator};
 
@@ -68,8 +68,8 @@ impl<'a, 'f> Sheet<'a, 'f> {
         Ok(Self::Text { input, separator, begins, is_tally })
     }
 
-    /// Calls `see` with each non-empty row until it returns `false`.
-    pub(super) fn rows(&mut self, see: &mut dyn FnMut(&Row) -> Result<bool, BallotFileError>) -> Result<(), BallotFileError> {
+    /// Calls `visit` with each non-empty row until it returns `false`.
+    pub(super) fn rows(&mut self, visit: &mut dyn FnMut(&Row) -> Result<bool, BallotFileError>) -> Result<(), BallotFileError> {
         let mut row = Row::default();
         match self {
             Self::Text { input, separator, begins, is_tally } => {
@@ -81,7 +81,7 @@ impl<'a, 'f> Sheet<'a, 'f> {
                     if let Some((name, number)) = name_and_number(row.cell(0)).filter(|_| *is_tally) {
                         row.cells = StringRecord::from(vec![name, number]);
                     }
-                    if !row.is_empty() && !see(&row)? {
+                    if !row.is_empty() && !visit(&row)? {
                         break;
                     }
                 }
@@ -91,7 +91,7 @@ impl<'a, 'f> Sheet<'a, 'f> {
                     row.line = kept.line();
                     row.cells.clear();
                     kept.cells().for_each(|cell| row.cells.push_field(cell));
-                    if !see(&row)? {
+                    if !visit(&row)? {
                         break;
                     }
                 }
@@ -117,6 +117,6 @@ fn wrong(error: RowError) -> BallotFileError {
             BallotFileError::new(Reason::Wrong, "a quotation mark opens a cell, and none closes it", "close it, or leave it out")
                 .at(line)
         }
-        RowError::Table(error) => not_text(error),
+        RowError::Table(error) => decode_error(error),
     }
 }

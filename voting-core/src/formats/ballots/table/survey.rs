@@ -8,9 +8,9 @@ use std::hash::{BuildHasher as _, RandomState};
 use super::cells::{Mark, identity, mark, whole};
 use super::plan::{Column, Layout, Plan};
 use super::sheet::{Row, Sheet};
-use super::words::is_of_all;
+use super::vocabulary::is_summary_label;
 use crate::election::{BallotForm, MAX_OPTIONS};
-use crate::formats::ballots::{BallotFileError, Reading, Reason, Setting};
+use crate::formats::ballots::{BallotFileError, ReadOptions, Reason, Setting};
 
 /// Most distinct texts in cells that name candidates.
 const MAX_TEXTS: usize = 50 * MAX_OPTIONS;
@@ -21,9 +21,9 @@ pub(super) struct Survey {
     /// For each distinct cell that names candidates, its frequency and its first line.
     pub(super) texts: HashMap<Box<str>, (u64, u64)>,
     /// Lines that are not ballots: totals and repeated headings.
-    pub(super) others: HashSet<u64>,
+    pub(super) non_ballot_lines: HashSet<u64>,
     /// Per id column, the hashes of duplicate voters.
-    pub(super) again: Vec<HashSet<u64>>,
+    pub(super) duplicates: Vec<HashSet<u64>>,
     pub(super) hashes: RandomState,
     /// For [`Layout::Lines`], whether any ballot's rows are not adjacent.
     pub(super) is_scattered: bool,
@@ -38,15 +38,15 @@ pub(super) struct Survey {
     /// The highest number in the columns of candidates.
     pub(super) highest: u64,
     /// Whether every row has consecutive ranks from 1: without the doubtful columns, and with them.
-    pub(super) is_whole_without: bool,
-    pub(super) is_whole_with: bool,
+    pub(super) is_consecutive_without_doubtful: bool,
+    pub(super) is_consecutive_with_doubtful: bool,
     /// The only column whose removal makes the ranks of every row consecutive, if they are not already.
-    pub(super) is_too_much: Option<usize>,
+    pub(super) extra_column: Option<usize>,
 }
 
 impl Survey {
-    pub(super) fn of(sheet: &mut Sheet<'_, '_>, plan: &Plan, reading: &Reading) -> Result<Self, BallotFileError> {
-        let mut survey = Self { is_whole_with: true, is_whole_without: true, ..Self::default() };
+    pub(super) fn of(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOptions) -> Result<Self, BallotFileError> {
+        let mut survey = Self { is_consecutive_with_doubtful: true, is_consecutive_without_doubtful: true, ..Self::default() };
         let mut voters: Vec<Vec<u64>> = vec![Vec::new(); plan.voters.len()];
         let (mut sums, mut ranks) = (Sums::new(plan), Ranks::default());
         // For `Layout::Lines`, the voter's hash for each run of adjacent rows.
@@ -55,8 +55,8 @@ impl Survey {
             if row.line <= plan.head_line {
                 return Ok(true);
             }
-            if survey.is_other(row, plan, reading) {
-                survey.others.insert(row.line);
+            if survey.is_non_ballot(row, plan, options) {
+                survey.non_ballot_lines.insert(row.line);
                 return Ok(true);
             }
             for (hashes, column) in voters.iter_mut().zip(&plan.voters) {
@@ -70,23 +70,23 @@ impl Survey {
                     begins.push(voter);
                 }
             }
-            survey.see(row, &plan.layout, &mut ranks)?;
+            survey.visit(row, &plan.layout, &mut ranks)?;
             sums.add(row);
             Ok(true)
         })?;
         if let Some(line) = sums.last_is_sum() {
-            survey.others.insert(line);
+            survey.non_ballot_lines.insert(line);
         }
         survey.is_scattered = !repeated(begins).is_empty();
-        survey.again = voters.into_iter().map(repeated).collect();
-        survey.is_too_much = ranks.too_much();
+        survey.duplicates = voters.into_iter().map(repeated).collect();
+        survey.extra_column = ranks.extra_column();
         Ok(survey)
     }
 
     /// Whether a row holds totals or repeats the headings.
-    fn is_other(&self, row: &Row, plan: &Plan, reading: &Reading) -> bool {
+    fn is_non_ballot(&self, row: &Row, plan: &Plan, options: &ReadOptions) -> bool {
         let first = row.cells().find(|cell| !cell.is_empty()).unwrap_or_default();
-        if is_of_all(first) && !reading.candidates.iter().any(|name| name == first) {
+        if is_summary_label(first) && !options.candidates.iter().any(|name| name == first) {
             return true;
         }
         plan.head_line > 0
@@ -94,7 +94,7 @@ impl Survey {
             && row.cells().len() >= plan.headings.len()
     }
 
-    fn see(&mut self, row: &Row, layout: &Layout, ranks: &mut Ranks) -> Result<(), BallotFileError> {
+    fn visit(&mut self, row: &Row, layout: &Layout, ranks: &mut Ranks) -> Result<(), BallotFileError> {
         match layout {
             Layout::Ranks(columns) => columns.iter().try_for_each(|column| self.text(row.cell(*column), row.line)),
             Layout::OneCell(column) => self.text(row.cell(*column), row.line),
@@ -140,9 +140,9 @@ impl Survey {
         self.rows_of_zeros += u64::from(zeros > 1);
         ranks.numbers.sort_unstable();
         self.rows_without_first += u64::from(ranks.numbers.first().is_some_and(|(number, ..)| *number > 1));
-        self.is_whole_with &= ranks.are_whole(|_| true);
-        self.is_whole_without &= ranks.are_whole(|is_doubtful| !is_doubtful);
-        ranks.see(columns.len());
+        self.is_consecutive_with_doubtful &= ranks.are_consecutive(|_| true);
+        self.is_consecutive_without_doubtful &= ranks.are_consecutive(|is_doubtful| !is_doubtful);
+        ranks.visit(columns.len());
     }
 }
 
@@ -168,13 +168,13 @@ struct Ranks {
 }
 
 impl Ranks {
-    fn are_whole(&self, counts: impl Fn(bool) -> bool) -> bool {
+    fn are_consecutive(&self, counts: impl Fn(bool) -> bool) -> bool {
         let numbers = self.numbers.iter().filter(|(.., is_doubtful)| counts(*is_doubtful));
         (1..).zip(numbers).all(|(expected, (number, ..))| expected == *number)
     }
 
     /// Updates the state from the current row's sorted numbers.
-    fn see(&mut self, columns: usize) {
+    fn visit(&mut self, columns: usize) {
         if self.dispensable.as_ref().is_some_and(Vec::is_empty) {
             return;
         }
@@ -196,7 +196,7 @@ impl Ranks {
     }
 
     /// Returns the column that breaks the sequence, if there is exactly one.
-    fn too_much(self) -> Option<usize> {
+    fn extra_column(self) -> Option<usize> {
         match self.dispensable.as_deref() {
             Some([only]) if self.is_any_broken => Some(*only),
             _ => None,
@@ -258,11 +258,11 @@ pub(super) enum Cells {
 
 impl Survey {
     /// Infers the meaning of the numbers from their values and the method.
-    pub(super) fn cells(&self, reading: &Reading, line: u64) -> Result<Cells, BallotFileError> {
-        let form = reading.method.map(crate::election::CountMethodId::form);
+    pub(super) fn cells(&self, options: &ReadOptions, line: u64) -> Result<Cells, BallotFileError> {
+        let form = options.method.map(crate::election::CountMethodId::form);
         Ok(match form {
             Some(BallotForm::Scores) => Cells::Scores,
-            None if self.zeros > 0 && self.highest > 1 && !self.is_whole_with => Cells::Scores,
+            None if self.zeros > 0 && self.highest > 1 && !self.is_consecutive_with_doubtful => Cells::Scores,
             _ if self.highest <= 1 => Cells::Ticks,
             _ if self.zeros == 0 => Cells::Ranks,
             _ if self.rows_without_first > 0 => {

@@ -9,7 +9,7 @@ use crate::formats::sheet::Standing;
 use crate::tally::Decision;
 
 use super::Seed;
-use super::tabulate::{Counted, Numbers};
+use super::tabulate::{FileCount, Totals};
 use crate::text::count;
 
 /// Returns the name of the winning threshold: "majority" for a single-seat method, otherwise "quota".
@@ -19,17 +19,17 @@ pub(super) const fn quota(method: CountMethodId) -> &'static str {
 
 /// Returns the plural noun for the options.
 pub(super) const fn options(method: CountMethodId) -> &'static str {
-    if method.is_of_lists() { "lists" } else { "candidates" }
+    if method.is_list_method() { "lists" } else { "candidates" }
 }
 
 /// Returns the singular noun for an option.
 pub(super) const fn option(method: CountMethodId) -> &'static str {
-    if method.is_of_lists() { "list" } else { "candidate" }
+    if method.is_list_method() { "list" } else { "candidate" }
 }
 
 /// Returns the rows of a report's heading.
-pub(super) fn heading(counted: &Counted) -> Vec<(&'static str, String)> {
-    let Counted { file, numbers, .. } = counted;
+pub(super) fn heading(counted: &FileCount) -> Vec<(&'static str, String)> {
+    let FileCount { file, numbers, .. } = counted;
     let standing = counted.names.len() - counted.withdrawn.len();
     let seed = match &counted.seed {
         Seed::File => "the SHA-256 of the file".to_owned(),
@@ -65,8 +65,8 @@ pub(super) fn heading(counted: &Counted) -> Vec<(&'static str, String)> {
 }
 
 /// Returns the rows of ballot totals. The labels show which totals are weights.
-pub(super) fn figures(numbers: Numbers) -> Vec<(&'static str, String)> {
-    let Numbers { heads, ballots, blank, invalid } = numbers;
+pub(super) fn figures(numbers: Totals) -> Vec<(&'static str, String)> {
+    let Totals { heads, ballots, blank, invalid } = numbers;
     let [mut rows, weights] = match heads {
         None => [vec![("ballots", ballots)], vec![("blank", blank), ("invalid", invalid), ("valid", numbers.valid())]],
         Some(heads) => [
@@ -79,7 +79,7 @@ pub(super) fn figures(numbers: Numbers) -> Vec<(&'static str, String)> {
 }
 
 /// Describes the number of ballots, and their weight if they are weighted.
-pub(super) fn cast(numbers: Numbers) -> String {
+pub(super) fn ballots_cast(numbers: Totals) -> String {
     match numbers.heads {
         None => count(numbers.ballots, "ballot", "ballots"),
         Some(heads) => format!("{} weighing {}", count(heads, "ballot", "ballots"), numbers.ballots),
@@ -87,7 +87,7 @@ pub(super) fn cast(numbers: Numbers) -> String {
 }
 
 /// Explains why nobody is elected or the motion failed. Returns `None` if there is a winner.
-pub(super) fn nobody(counted: &Counted) -> Option<String> {
+pub(super) fn failure(counted: &FileCount) -> Option<String> {
     let decision = counted.decision();
     let why = match decision {
         Decision::Elected => return None,
@@ -105,20 +105,20 @@ pub(super) fn nobody(counted: &Counted) -> Option<String> {
 }
 
 /// The quota, if it is the same in every round.
-pub(super) fn fixed_quota(counted: &Counted) -> Option<Amount> {
+pub(super) fn fixed_quota(counted: &FileCount) -> Option<Amount> {
     let mut rounds = counted.outcome.rounds.iter().map(|round| round.quota);
     let first = rounds.next().flatten()?;
     rounds.all(|quota| quota == Some(first)).then_some(first).filter(|_| counted.outcome.rounds.len() > 1 || counted.seats > 1)
 }
 
-pub(super) fn names(counted: &Counted, options: &[u16]) -> String {
+pub(super) fn names(counted: &FileCount, options: &[u16]) -> String {
     options.iter().map(|option| counted.name(*option)).collect::<Vec<_>>().join(", ")
 }
 
 /// Returns the winners in one line.
-pub(super) fn elected_line(counted: &Counted) -> String {
+pub(super) fn elected_line(counted: &FileCount) -> String {
     let won = |option: u16| match counted.won(option) {
-        seats if counted.method.is_of_lists() => format!("{} ({})", counted.name(option), count(seats, "seat", "seats")),
+        seats if counted.method.is_list_method() => format!("{} ({})", counted.name(option), count(seats, "seat", "seats")),
         _ => counted.name(option).to_owned(),
     };
     let elected: Vec<_> = counted.outcome.elected().map(won).collect();
@@ -126,7 +126,7 @@ pub(super) fn elected_line(counted: &Counted) -> String {
 }
 
 /// Describes the step of a round.
-pub(super) fn step(counted: &Counted, step: &Step) -> String {
+pub(super) fn step(counted: &FileCount, step: &Step) -> String {
     match step {
         Step::First => "First preferences".to_owned(),
         Step::Surplus { option, value } => format!("Surplus of {}: each vote goes on with {value}", counted.name(*option)),
@@ -151,8 +151,8 @@ pub(super) const fn step_short(step: &Step) -> &'static str {
 }
 
 /// Describes a tie and how it was broken.
-pub(super) fn tie(counted: &Counted, tie: &Tie) -> String {
-    let place = match (counted.has_transfers(), counted.method.is_of_lists()) {
+pub(super) fn tie(counted: &FileCount, tie: &Tie) -> String {
+    let place = match (counted.has_transfers(), counted.method.is_list_method()) {
         (true, _) => format!("Stage {}: ", tie.round + 1),
         (_, true) => format!("Seat {}: ", tie.round + 1),
         _ => String::new(),
@@ -175,7 +175,7 @@ pub(super) fn tie(counted: &Counted, tie: &Tie) -> String {
 }
 
 /// Formats an option's final total: a dash if it was excluded, nothing if it withdrew.
-pub(super) fn decided(counted: &Counted, option: u16, standing: Option<Standing>) -> String {
+pub(super) fn final_total(counted: &FileCount, option: u16, standing: Option<Standing>) -> String {
     match counted.outcome.totals.get(usize::from(option)) {
         Some(total) if total.units == 0 && matches!(standing, Some(Standing::Excluded(_))) => "–".to_owned(),
         Some(total) if !counted.withdrawn.contains(&option) => total.to_string(),
@@ -184,27 +184,27 @@ pub(super) fn decided(counted: &Counted, option: u16, standing: Option<Standing>
 }
 
 /// Returns an option's final status, such as "elected, stage 3".
-pub(super) fn fate(counted: &Counted, option: u16, standing: Option<Standing>) -> String {
+pub(super) fn status(counted: &FileCount, option: u16, standing: Option<Standing>) -> String {
     if counted.withdrawn.contains(&option) {
         return "withdrawn".to_owned();
     }
     match (counted.won(option), standing) {
         (0, Some(Standing::Excluded(stage))) => format!("excluded, stage {}", stage + 1),
         (0, _) => String::new(),
-        (seats, _) if counted.method.is_of_lists() => count(seats, "seat", "seats"),
+        (seats, _) if counted.method.is_list_method() => count(seats, "seat", "seats"),
         (_, Some(Standing::Elected(stage))) => format!("elected, stage {}", stage + 1),
         _ => "elected".to_owned(),
     }
 }
 
 /// Describes the quorum and the majority, in one sentence each.
-pub(super) fn verdict(counted: &Counted) -> Vec<String> {
+pub(super) fn verdict(counted: &FileCount) -> Vec<String> {
     let Some(verdict) = counted.verdict else { return Vec::new() };
-    let mut said = Vec::new();
+    let mut sentences = Vec::new();
     if counted.thresholds.quorum_percent > 0 {
         let reached = if verdict.is_quorate() { "reached" } else { "missed: nobody is elected" };
         let (percent, cast) = (counted.thresholds.quorum_percent, verdict.ballots);
-        said.push(match counted.thresholds.quorum_of() {
+        sentences.push(match counted.thresholds.quorum_of() {
             QuorumOf::Voters => {
                 let needed = count(verdict.quorum, "ballot", "ballots");
                 format!("Quorum of {percent} %: {needed} needed, {cast} cast. It is {reached}.")
@@ -216,16 +216,16 @@ pub(super) fn verdict(counted: &Counted) -> Vec<String> {
         });
     }
     let rule = match counted.thresholds.majority() {
-        Majority::MostVotes | Majority::With(_) => return said,
+        Majority::MostVotes | Majority::With(_) => return sentences,
         Majority::Simple => "Simple majority",
         Majority::TwoThirds => "Majority of two thirds",
         Majority::Absolute => "Absolute majority",
     };
     match verdict.needed {
-        Some(needed) => said.push(format!("{rule}: {needed} {} needed to be elected.", counted.method.decides_by())),
-        None => said.push(format!("{rule}: voters weigh differently, so nobody can reach it.")),
+        Some(needed) => sentences.push(format!("{rule}: {needed} {} needed to be elected.", counted.method.decides_by())),
+        None => sentences.push(format!("{rule}: voters weigh differently, so nobody can reach it.")),
     }
-    said
+    sentences
 }
 
 /// Formats `votes / divisor`, truncated to three decimals.
@@ -235,7 +235,7 @@ pub(super) fn quotient(votes: u64, divisor: u64) -> String {
 }
 
 /// Returns the heading's rows for the statute and the settings.
-fn settings_rows(counted: &Counted) -> Vec<(&'static str, String)> {
+fn settings_rows(counted: &FileCount) -> Vec<(&'static str, String)> {
     let Settings { overvote, skipped_ranks, unranked, earlier_stages, tie_order } = &counted.settings;
     let mut rows = Vec::new();
     if let Some(statute) = counted.statute {

@@ -19,7 +19,7 @@ pub(super) enum Heading {
         question: String,
     },
     /// A bare number: a rank if the cells hold names.
-    Lone(usize),
+    BareNumber(usize),
     /// The row's number of ballots.
     Weight,
     /// The number of ballots, unless it numbers the rows.
@@ -29,9 +29,9 @@ pub(super) enum Heading {
     /// The id of a voter or ballot.
     Voter,
     /// Data that the count ignores.
-    Beside,
+    Metadata,
     /// Either metadata or a candidate's name.
-    Perhaps,
+    MaybeMetadata,
     /// The rank, candidate and score in a table with one row per ballot and candidate.
     RankOfLine,
     CandidateOfLine,
@@ -199,7 +199,7 @@ const VOTERS: &[&str] = &[
     "uuid",
 ];
 /// Words that mark a heading as metadata. They rarely occur in names.
-const BESIDE: &[&str] = &[
+const METADATA_WORDS: &[&str] = &[
     "precinct",
     "precinctid",
     "precinctname",
@@ -276,7 +276,7 @@ const BESIDE: &[&str] = &[
     "sprache",
 ];
 /// Headings that are metadata only if they match in full.
-const BESIDE_WHOLE: &[&str] = &[
+const METADATA_HEADINGS: &[&str] = &[
     "start time",
     "completion time",
     "last modified time",
@@ -315,7 +315,7 @@ const BESIDE_WHOLE: &[&str] = &[
     "contest",
 ];
 /// Headings of metadata that can also be a surname or an option.
-const PERHAPS: &[&str] = &[
+const AMBIGUOUS_HEADINGS: &[&str] = &[
     "table",
     "ward",
     "region",
@@ -533,7 +533,7 @@ impl Heading {
     pub(super) fn of(heading: &str) -> Self {
         if let Some((question, part)) = in_brackets(heading) {
             return match Self::of(part) {
-                Self::Rank { rank, .. } | Self::Lone(rank) => Self::Rank { rank, question: folded(question) },
+                Self::Rank { rank, .. } | Self::BareNumber(rank) => Self::Rank { rank, question: folded(question) },
                 _ => Self::Other,
             };
         }
@@ -547,20 +547,20 @@ impl Heading {
             (NUMBERS, Self::Number),
             (SUMS, Self::Sum),
             (VOTERS, Self::Voter),
-            (BESIDE_WHOLE, Self::Beside),
-            (PERHAPS, Self::Perhaps),
-            (BESIDE, Self::Beside),
+            (METADATA_HEADINGS, Self::Metadata),
+            (AMBIGUOUS_HEADINGS, Self::MaybeMetadata),
+            (METADATA_WORDS, Self::Metadata),
         ];
         if let Some((_, kind)) = kinds.into_iter().find(|(words, _)| is(words)) {
             return kind;
         }
         if matches!(heading.trim(), "#" | "№") {
-            return Self::Beside;
+            return Self::Metadata;
         }
         if let Some(rank) = rank_of(&without_remarks(heading)) {
             return rank;
         }
-        if whole.split(' ').any(|word| BESIDE.contains(&word)) { Self::Beside } else { Self::Other }
+        if whole.split(' ').any(|word| METADATA_WORDS.contains(&word)) { Self::Metadata } else { Self::Other }
     }
 }
 
@@ -568,7 +568,7 @@ impl Heading {
 fn rank_of(heading: &str) -> Option<Heading> {
     let mut tokens = tokens(heading);
     if let [Token::Number(rank) | Token::Ordinal(rank)] = tokens.as_slice() {
-        return Some(Heading::Lone(*rank));
+        return Some(Heading::BareNumber(*rank));
     }
     let at = tokens.iter().position(|token| matches!(token, Token::Word(word) if RANKS.contains(&word.as_str())))?;
     let before = at.checked_sub(1);
@@ -601,7 +601,7 @@ pub(super) fn answer(cell: &str) -> Option<Answer> {
 }
 
 /// Whether a cell labels a summary row, such as `Total`.
-pub(super) fn is_of_all(cell: &str) -> bool {
+pub(super) fn is_summary_label(cell: &str) -> bool {
     if cell.starts_with(|c: char| c.is_ascii_digit()) {
         return false; // fast path: most rows start with a digit, and no label does
     }
@@ -612,7 +612,7 @@ pub(super) fn is_of_all(cell: &str) -> bool {
 /// A rank in words: `1st`, `First choice`, `Rank 2`.
 pub(super) fn rank_in_words(cell: &str) -> Option<u64> {
     match rank_of(cell)? {
-        Heading::Lone(rank) => Some(rank as u64),
+        Heading::BareNumber(rank) => Some(rank as u64),
         Heading::Rank { rank, question } if question.is_empty() => Some(rank as u64),
         _ => None,
     }
@@ -641,7 +641,7 @@ mod tests {
         ] {
             assert_eq!(Heading::of(heading), Heading::Rank { rank, question: question.to_owned() }, "{heading}");
         }
-        assert_eq!([Heading::of("1"), Heading::of("2nd"), Heading::of("#3")], [1, 2, 3].map(Heading::Lone));
+        assert_eq!([Heading::of("1"), Heading::of("2nd"), Heading::of("#3")], [1, 2, 3].map(Heading::BareNumber));
     }
 
     #[test]
@@ -651,9 +651,9 @@ mod tests {
             ("Ballot #", Heading::Voter),
             ("COUNT", Heading::Weight),
             ("Number of votes", Heading::Weight),
-            ("Precinct Name", Heading::Beside),
-            ("Timestamp", Heading::Beside),
-            ("ward", Heading::Perhaps),
+            ("Precinct Name", Heading::Metadata),
+            ("Timestamp", Heading::Metadata),
+            ("ward", Heading::MaybeMetadata),
             ("Ada Ward", Heading::Other),
             ("Rank the candidates [Ada]", Heading::Other),
             ("Rank", Heading::RankOfLine),
@@ -681,6 +681,6 @@ mod tests {
             ["1st", "First choice", "3.", "Rank 2", "Ada", "2 Ada"].map(rank_in_words),
             [Some(1), Some(1), Some(3), Some(2), None, None]
         );
-        assert!(is_of_all("TOTAL:") && !is_of_all("Total Eclipse"));
+        assert!(is_summary_label("TOTAL:") && !is_summary_label("Total Eclipse"));
     }
 }

@@ -13,10 +13,10 @@
 use std::collections::HashMap;
 use std::io::BufRead;
 
-use super::collected::{Collected, Scored};
+use super::collector::{RankingCollector, ScoreCollector};
 use super::input::Lines;
 use super::names::Names;
-use super::{BallotFile, BallotFileError, Ballots, Format, Note, Reading, Reason, preflib};
+use super::{BallotFile, BallotFileError, Ballots, Format, Note, ReadOptions, Reason, preflib};
 use crate::election::MAX_SCORE;
 use crate::formats::blt::clip;
 use crate::ranking::RankingWriter;
@@ -25,15 +25,15 @@ use crate::text::tidied;
 /// A blank ballot in the Condorcet Election Format.
 const BLANK: &str = "/EMPTY_RANKING/";
 /// Number of lines examined to detect the format.
-const SHOWN: usize = 100;
+const SAMPLE_LINES: usize = 100;
 
 /// Whether the text has a Condorcet parameter, or most of its lines are such rankings.
-pub(super) fn is(head: &str) -> bool {
-    if preflib::is(head) {
+pub(super) fn detect(head: &str) -> bool {
+    if preflib::detect(head) {
         return false;
     }
     let (mut ballots, mut others) = (0, 0);
-    for line in head.lines().map(str::trim).filter(|line| !line.is_empty()).take(SHOWN) {
+    for line in head.lines().map(str::trim).filter(|line| !line.is_empty()).take(SAMPLE_LINES) {
         let is_ballot = match line.as_bytes() {
             [b'#', b'/', ..] if parameter(line).is_some() => return true,
             [b'#', ..] | [b'{', .., b'}'] | [b'=', ..] => continue,
@@ -52,20 +52,20 @@ pub(super) fn is(head: &str) -> bool {
 fn is_order(line: &str) -> bool {
     let line = line.trim_start_matches(['>', ' ']);
     // `4:Ada` and `Ada * 4`; a table can begin with a time of day.
-    let is_counted = count(line, false).is_some_and(|(_, order)| !order.contains(',') || order.contains('/'));
+    let is_counted = split_multiplicity(line, false).is_some_and(|(_, order)| !order.contains(',') || order.contains('/'));
     let name = line.trim_end_matches(|c: char| c.is_ascii_digit()).trim_end();
     let is_multiplied = name.len() < line.len() && name.ends_with('*');
     // Markup and source code also contain `>`.
     let is_page = ["](", "->", "=>", "/>", "<", "`"].iter().any(|sign| line.contains(sign));
-    !is_page && (is_counted || is_multiplied || line == BLANK || line.contains(MORE) || line.contains("||"))
+    !is_page && (is_counted || is_multiplied || line == BLANK || line.contains(PREFERENCE_SIGNS) || line.contains("||"))
 }
 
 /// The signs for "is preferred to".
-const MORE: [char; 3] = ['>', '≻', '＞'];
+const PREFERENCE_SIGNS: [char; 3] = ['>', '≻', '＞'];
 
 /// The metadata and ballots parsed so far.
-struct File<'a> {
-    reading: &'a Reading,
+struct Parser<'a> {
+    options: &'a ReadOptions,
     title: String,
     seats: Option<u16>,
     /// Whether this is the Condorcet Election Format, which has no commas between equals and no leading multiplicity.
@@ -78,8 +78,8 @@ struct File<'a> {
     short: HashMap<String, String>,
     /// Created at the first ballot, when the declarations are complete.
     names: Option<Names>,
-    collected: Collected,
-    scores: Scored,
+    collector: RankingCollector,
+    scores: ScoreCollector,
     has_scores: bool,
     /// Per candidate, the number of the last ballot that named it. Detects duplicates.
     seen: Vec<u64>,
@@ -88,10 +88,10 @@ struct File<'a> {
 }
 
 /// Reads a file.
-pub(super) fn read(text: &mut dyn BufRead, reading: &Reading) -> Result<BallotFile, BallotFileError> {
+pub(super) fn read(text: &mut dyn BufRead, options: &ReadOptions) -> Result<BallotFile, BallotFileError> {
     let mut lines = Lines::new(text);
-    let mut file = File {
-        reading,
+    let mut file = Parser {
+        options,
         title: String::new(),
         seats: None,
         is_condorcet: false,
@@ -100,8 +100,8 @@ pub(super) fn read(text: &mut dyn BufRead, reading: &Reading) -> Result<BallotFi
         listed: Vec::new(),
         short: HashMap::new(),
         names: None,
-        collected: Collected::new(reading.one_by_one),
-        scores: Scored::new(reading.one_by_one),
+        collector: RankingCollector::new(options.one_by_one),
+        scores: ScoreCollector::new(options.one_by_one),
         has_scores: false,
         seen: Vec::new(),
         ballots: 0,
@@ -113,15 +113,15 @@ pub(super) fn read(text: &mut dyn BufRead, reading: &Reading) -> Result<BallotFi
     file.finish()
 }
 
-impl File<'_> {
+impl Parser<'_> {
     fn line(&mut self, text: &str, line: u64) -> Result<(), BallotFileError> {
         if let Some((key, value)) = parameter(text).filter(|_| self.names.is_none()) {
             return self.parameter(&key, value, line);
         }
         let text = uncommented(text);
-        if let Some(said) = text.strip_prefix('{').and_then(|text| text.strip_suffix('}')) {
+        if let Some(given) = text.strip_prefix('{').and_then(|text| text.strip_suffix('}')) {
             let bare = |text: &str| tidied(text.trim().trim_matches(['"', '\''])).into_owned();
-            if let Some((_, value)) = said.split_once(':').filter(|(key, _)| bare(key) == "title") {
+            if let Some((_, value)) = given.split_once(':').filter(|(key, _)| bare(key) == "title") {
                 self.title = bare(value);
             }
             return Ok(());
@@ -175,8 +175,8 @@ impl File<'_> {
 
     /// Returns the user's candidates, or else the file's. ABIF ballots may also name undeclared ones.
     fn names(&self) -> Result<Names, BallotFileError> {
-        let said = &self.reading.candidates;
-        if said.is_empty() && self.is_condorcet { Names::new(&self.listed) } else { Names::of_file(said, &self.listed) }
+        let given = &self.options.candidates;
+        if given.is_empty() && self.is_condorcet { Names::new(&self.listed) } else { Names::of_file(given, &self.listed) }
     }
 
     fn ballot(&mut self, text: &str, line: u64) -> Result<(), BallotFileError> {
@@ -208,7 +208,7 @@ impl File<'_> {
                 )));
             }
         }
-        if let Some((count, rest)) = count(order, self.is_condorcet) {
+        if let Some((count, rest)) = split_multiplicity(order, self.is_condorcet) {
             times = count.map_err(|error| error.at(line))?;
             order = rest;
         }
@@ -221,7 +221,7 @@ impl File<'_> {
         let (mut ranking, mut scores) = (RankingWriter::default(), Vec::new());
         for rank in ranks(if order == BLANK { "" } else { order }, self.is_condorcet) {
             let mut tier: Vec<(Option<u64>, u16)> = Vec::new();
-            for Named { text, score } in &rank.names {
+            for ScoredName { text, score } in &rank.names {
                 let name = self.short.get(tidied(text).as_ref()).map_or(*text, String::as_str);
                 let Some(place) = names.place(name, line, times)? else { continue };
                 if usize::from(place) >= self.seen.len() {
@@ -245,8 +245,8 @@ impl File<'_> {
             }
         }
         self.names = Some(names);
-        self.collected.add(times, &ranking).map_err(|error| error.at(line))?;
-        if self.reading.expects_scores() && times > 0 {
+        self.collector.add(times, &ranking).map_err(|error| error.at(line))?;
+        if self.options.expects_scores() && times > 0 {
             self.has_scores |= !scores.is_empty();
             scores.sort_unstable();
             let within = |(place, score): (u16, u64)| {
@@ -268,11 +268,11 @@ impl File<'_> {
         if candidates.names.is_empty() {
             return Err(BallotFileError::new(Reason::Wrong, "no ballot names anybody", "say who stands with --candidates"));
         }
-        let lines = self.collected.lines();
+        let lines = self.collector.lines();
         let ballots = if self.has_scores {
             Ballots::Scores(self.scores.renumbered(&candidates.places))
         } else {
-            Ballots::Rankings(self.collected.renumbered(&candidates.places))
+            Ballots::Rankings(self.collector.renumbered(&candidates.places))
         };
         let format = if self.is_condorcet { Format::Condorcet } else { Format::Abif };
         let mut file = BallotFile {
@@ -314,7 +314,7 @@ fn uncommented(line: &str) -> &str {
 }
 
 /// Splits a line into multiplicity and ranking: `4: Ada > Bob`, `4 voters: Ada > Bob` or `4 Ada > Bob`, also in a quoted mail.
-fn count(text: &str, is_condorcet: bool) -> Option<(Result<u64, BallotFileError>, &str)> {
+fn split_multiplicity(text: &str, is_condorcet: bool) -> Option<(Result<u64, BallotFileError>, &str)> {
     let text = text.trim_start_matches(['>', ' ', '•']);
     let behind = text.trim_start_matches(|c: char| c.is_ascii_digit());
     let digits = &text[..text.len() - behind.len()];
@@ -337,7 +337,7 @@ fn count(text: &str, is_condorcet: bool) -> Option<(Result<u64, BallotFileError>
 }
 
 /// A name on a ballot.
-struct Named<'a> {
+struct ScoredName<'a> {
     text: &'a str,
     score: Option<u64>,
 }
@@ -345,7 +345,7 @@ struct Named<'a> {
 /// The names that share a rank.
 #[derive(Default)]
 struct Rank<'a> {
-    names: Vec<Named<'a>>,
+    names: Vec<ScoredName<'a>>,
     /// Whether commas separate the names. Their scores, if any, then order them.
     is_by_score: bool,
 }
@@ -353,7 +353,7 @@ struct Rank<'a> {
 /// The ranks of `Ada/5 > "Bob" = [Cyd, the third]`.
 fn ranks(order: &str, is_condorcet: bool) -> Vec<Rank<'_>> {
     let is_equal = |c: char| matches!(c, '=' | '＝') || (c == ',' && !is_condorcet);
-    let is_sign = |c: char| is_equal(c) || MORE.contains(&c);
+    let is_sign = |c: char| is_equal(c) || PREFERENCE_SIGNS.contains(&c);
     let mut ranks = vec![Rank::default()];
     let mut rest = order.trim_start();
     while let Some(first) = rest.chars().next() {
@@ -382,7 +382,7 @@ fn ranks(order: &str, is_condorcet: bool) -> Vec<Rank<'_>> {
             (text, score, end)
         });
         if let Some(rank) = ranks.last_mut().filter(|_| !text.trim().is_empty()) {
-            rank.names.push(Named { text: text.trim(), score });
+            rank.names.push(ScoredName { text: text.trim(), score });
         }
         rest = rest[end..].trim_start();
     }

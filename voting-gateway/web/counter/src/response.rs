@@ -7,11 +7,11 @@ use voting_core::ranking::Tier;
 use voting_core::report::CountError;
 
 /// Number of ballots in a preview, with which the user checks how the file was parsed.
-const SHOWN: usize = 5;
+const PREVIEW_BALLOTS: usize = 5;
 
 /// A summary of a parsed file.
 #[derive(Debug, Serialize)]
-pub(crate) struct Told {
+pub(crate) struct Preview {
     /// The requested or guessed count method.
     method: CountMethodId,
     taken_for: String,
@@ -33,12 +33,12 @@ pub(crate) struct Told {
 #[derive(Debug, Serialize)]
 struct Ballot {
     count: String,
-    says: Said,
+    says: Choices,
 }
 
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "lowercase")]
-enum Said {
+enum Choices {
     /// Names by rank: empty for a skipped rank, `null` for an overvote between unknown candidates.
     Ranks(Vec<Option<Vec<String>>>),
     Scores(Vec<(String, u16)>),
@@ -69,7 +69,7 @@ pub(crate) struct Refusal {
     next: String,
 }
 
-impl Told {
+impl Preview {
     pub(crate) fn of(method: CountMethodId, file: &BallotFile) -> Self {
         let name = |option: u16| file.candidates.get(usize::from(option)).cloned().unwrap_or_default();
         let tier = |tier: Tier<'_>| (!tier.is_overvoted()).then(|| tier.options().map(name).collect());
@@ -78,24 +78,27 @@ impl Told {
                 ballots.iter().map(|ballot| ballot.count).sum::<u64>(),
                 ballots
                     .iter()
-                    .take(SHOWN)
-                    .map(|ballot| (ballot.count, Said::Ranks(ballot.ranking.tiers().map(tier).collect())))
+                    .take(PREVIEW_BALLOTS)
+                    .map(|ballot| (ballot.count, Choices::Ranks(ballot.ranking.tiers().map(tier).collect())))
                     .collect::<Vec<_>>(),
             ),
             Ballots::Scores(ballots) => (
                 ballots.iter().map(|ballot| ballot.count).sum(),
                 ballots
                     .iter()
-                    .take(SHOWN)
+                    .take(PREVIEW_BALLOTS)
                     .map(|ballot| {
-                        (ballot.count, Said::Scores(ballot.scores.iter().map(|(option, score)| (name(*option), *score)).collect()))
+                        (
+                            ballot.count,
+                            Choices::Scores(ballot.scores.iter().map(|(option, score)| (name(*option), *score)).collect()),
+                        )
                     })
                     .collect(),
             ),
         };
         Self {
             method,
-            taken_for: file.taken_for(),
+            taken_for: file.describe_format(),
             format: file.format,
             is_workbook: file.is_workbook,
             title: file.title.clone(),

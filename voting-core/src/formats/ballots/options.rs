@@ -6,7 +6,7 @@ use crate::election::{BallotForm, CountMethodId};
 
 /// Options for reading a ballot file. The reader infers those left unset.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Reading {
+pub struct ReadOptions {
     /// The count method, which determines whether a table's cells are ranks, scores or approvals.
     pub method: Option<CountMethodId>,
     /// The names of all candidates. Other names in the file are reported and not counted.
@@ -25,14 +25,14 @@ pub struct Reading {
     pub one_by_one: bool,
 }
 
-impl Reading {
+impl ReadOptions {
     /// Whether the count method needs scores.
     pub(super) fn expects_scores(&self) -> bool {
         self.method.is_some_and(|method| method.form() == BallotForm::Scores)
     }
 
     /// Returns the options, except the method, as command-line values. Lists are comma-separated unless a name contains a comma.
-    pub(super) fn said(&self) -> Vec<(Setting, String)> {
+    pub(super) fn to_arguments(&self) -> Vec<(Setting, String)> {
         let lists = [
             (Setting::Candidates, &self.candidates),
             (Setting::CandidateColumns, &self.candidate_columns),
@@ -51,23 +51,23 @@ impl Reading {
     }
 }
 
-/// The field of [`Reading`] that resolves an ambiguity.
+/// The field of [`ReadOptions`] that resolves an ambiguity.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub enum Setting {
-    /// [`Reading::method`].
+    /// [`ReadOptions::method`].
     Method,
-    /// [`Reading::candidates`].
+    /// [`ReadOptions::candidates`].
     Candidates,
-    /// [`Reading::candidate_columns`].
+    /// [`ReadOptions::candidate_columns`].
     CandidateColumns,
-    /// [`Reading::rank_columns`].
+    /// [`ReadOptions::rank_columns`].
     RankColumns,
-    /// [`Reading::weight_column`].
+    /// [`ReadOptions::weight_column`].
     WeightColumn,
-    /// [`Reading::sheet`].
+    /// [`ReadOptions::sheet`].
     Sheet,
-    /// [`Reading::contest`].
+    /// [`ReadOptions::contest`].
     Contest,
 }
 

@@ -6,7 +6,7 @@ use crate::election::MAX_OPTIONS;
 use crate::text::tidied;
 
 /// Reorders the candidates to match `listed`. The file's other candidates follow, marked as withdrawn.
-pub(super) fn standing(file: BallotFile, listed: &[String]) -> Result<BallotFile, BallotFileError> {
+pub(super) fn apply_candidate_list(file: BallotFile, listed: &[String]) -> Result<BallotFile, BallotFileError> {
     if listed.is_empty() {
         return Ok(file);
     }

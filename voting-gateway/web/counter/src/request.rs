@@ -5,16 +5,16 @@ use std::collections::BTreeMap;
 use serde::Deserialize;
 use voting_core::count::{Majority, QuorumOf, Setting, Settings, Statute, Thresholds, Ties};
 use voting_core::election::CountMethodId;
-use voting_core::formats::ballots::Reading;
+use voting_core::formats::ballots::ReadOptions;
 use voting_core::report::{Rules, Seed};
 
 use crate::Result;
-use crate::told::Refusal;
+use crate::response::Refusal;
 
 /// Options for reading and counting a file. Missing fields take their defaults.
 #[derive(Debug, Default, Deserialize)]
 #[serde(default)]
-pub(crate) struct Asked {
+pub(crate) struct Request {
     method: Option<CountMethodId>,
     candidates: Vec<String>,
     candidate_columns: Vec<String>,
@@ -42,13 +42,13 @@ pub(crate) struct Asked {
     tie_order: Option<String>,
 }
 
-impl Asked {
+impl Request {
     pub(crate) fn parse(json: &str) -> Result<Self> {
         serde_json::from_str(json).map_err(|error| Refusal::wrong(format!("the page asks for something unknown: {error}")))
     }
 
-    pub(crate) fn reading(&self) -> Reading {
-        Reading {
+    pub(crate) fn read_options(&self) -> ReadOptions {
+        ReadOptions {
             method: self.method,
             candidates: self.candidates.clone(),
             candidate_columns: self.candidate_columns.clone(),
@@ -56,7 +56,7 @@ impl Asked {
             weight_column: self.weight_column.clone(),
             sheet: self.sheet.clone(),
             contest: self.contest.clone(),
-            ..Reading::default()
+            ..ReadOptions::default()
         }
     }
 

@@ -13,26 +13,26 @@ use crate::ranking::{Ranking, RankingWriter};
 const MAX_DISTINCT: usize = 10_000_000;
 
 /// Rankings read so far.
-pub(super) struct Collected {
-    kept: Kept<Ranking>,
-    sum: Sum,
+pub(super) struct RankingCollector {
+    groups: Groups<Ranking>,
+    totals: Totals,
 }
 
 /// Ballots with their multiplicities.
-enum Kept<T> {
+enum Groups<T> {
     /// Identical ballots merged, in order of first occurrence.
-    Together(IndexMap<T, u64>),
-    OneByOne(Vec<(T, u64)>),
+    Merged(IndexMap<T, u64>),
+    Separate(Vec<(T, u64)>),
 }
 
 /// The numbers of ballots and lines so far.
 #[derive(Default)]
-struct Sum {
+struct Totals {
     ballots: u64,
     lines: u64,
 }
 
-impl Sum {
+impl Totals {
     /// Adds a line of `count` ballots. Returns whether `count` is positive.
     fn add(&mut self, count: u64) -> Result<bool, BallotFileError> {
         self.ballots = self.ballots.checked_add(count).ok_or_else(|| too_many("there are more than 2^64 − 1 ballots"))?;
@@ -45,27 +45,27 @@ fn too_many(what: &str) -> BallotFileError {
     BallotFileError::new(Reason::TooLarge, what, "correct the numbers of ballots, or count a part of them")
 }
 
-impl<T: Hash + Eq> Kept<T> {
+impl<T: Hash + Eq> Groups<T> {
     fn new(one_by_one: bool) -> Self {
-        if one_by_one { Self::OneByOne(Vec::new()) } else { Self::Together(IndexMap::new()) }
+        if one_by_one { Self::Separate(Vec::new()) } else { Self::Merged(IndexMap::new()) }
     }
 
     fn add<Q: Hash + Equivalent<T> + ?Sized>(
         &mut self,
         count: u64,
-        said: &Q,
-        own: impl FnOnce() -> T,
+        key: &Q,
+        to_owned: impl FnOnce() -> T,
     ) -> Result<(), BallotFileError> {
         let distinct = match self {
-            Self::OneByOne(ballots) => {
-                ballots.push((own(), count));
+            Self::Separate(ballots) => {
+                ballots.push((to_owned(), count));
                 ballots.len()
             }
-            Self::Together(ballots) => {
-                match ballots.get_mut(said) {
+            Self::Merged(ballots) => {
+                match ballots.get_mut(key) {
                     Some(times) => *times += count, // a part of the sum
                     None => {
-                        ballots.insert(own(), count);
+                        ballots.insert(to_owned(), count);
                     }
                 }
                 ballots.len()
@@ -76,63 +76,63 @@ impl<T: Hash + Eq> Kept<T> {
 
     fn into_ballots<B>(self, ballot: impl Fn((T, u64)) -> B) -> Vec<B> {
         match self {
-            Self::OneByOne(ballots) => ballots.into_iter().map(ballot).collect(),
-            Self::Together(ballots) => ballots.into_iter().map(ballot).collect(),
+            Self::Separate(ballots) => ballots.into_iter().map(ballot).collect(),
+            Self::Merged(ballots) => ballots.into_iter().map(ballot).collect(),
         }
     }
 }
 
-impl Collected {
+impl RankingCollector {
     pub(super) fn new(one_by_one: bool) -> Self {
-        Self { kept: Kept::new(one_by_one), sum: Sum::default() }
+        Self { groups: Groups::new(one_by_one), totals: Totals::default() }
     }
 
     /// Adds `count` ballots with this ranking.
     pub(super) fn add(&mut self, count: u64, ranking: &RankingWriter) -> Result<(), BallotFileError> {
-        if self.sum.add(count)? { self.kept.add(count, ranking.entries(), || ranking.ranking()) } else { Ok(()) }
+        if self.totals.add(count)? { self.groups.add(count, ranking.entries(), || ranking.ranking()) } else { Ok(()) }
     }
 
     /// Number of lines with at least one ballot.
     pub(super) const fn lines(&self) -> u64 {
-        self.sum.lines
+        self.totals.lines
     }
 
     pub(super) fn ballots(self) -> Vec<BltBallot> {
-        self.kept.into_ballots(|(ranking, count)| BltBallot { count, ranking })
+        self.groups.into_ballots(|(ranking, count)| BltBallot { count, ranking })
     }
 
     /// Returns the ballots with each candidate mapped to its index in `places`.
     pub(super) fn renumbered(self, places: &[u16]) -> Vec<BltBallot> {
         let places: Vec<Option<u16>> = places.iter().copied().map(Some).collect();
-        self.kept.into_ballots(|(ranking, count)| BltBallot { count, ranking: ranking.renumbered(&places) })
+        self.groups.into_ballots(|(ranking, count)| BltBallot { count, ranking: ranking.renumbered(&places) })
     }
 }
 
 /// Scores read so far.
-pub(super) struct Scored {
-    kept: Kept<Box<[(u16, u16)]>>,
-    sum: Sum,
+pub(super) struct ScoreCollector {
+    groups: Groups<Box<[(u16, u16)]>>,
+    totals: Totals,
 }
 
-impl Scored {
+impl ScoreCollector {
     pub(super) fn new(one_by_one: bool) -> Self {
-        Self { kept: Kept::new(one_by_one), sum: Sum::default() }
+        Self { groups: Groups::new(one_by_one), totals: Totals::default() }
     }
 
     /// Adds `count` ballots with these scores, which are sorted by candidate index.
     pub(super) fn add(&mut self, count: u64, scores: &[(u16, u16)]) -> Result<(), BallotFileError> {
-        if self.sum.add(count)? { self.kept.add(count, scores, || scores.into()) } else { Ok(()) }
+        if self.totals.add(count)? { self.groups.add(count, scores, || scores.into()) } else { Ok(()) }
     }
 
     /// Number of lines with at least one ballot.
     pub(super) const fn lines(&self) -> u64 {
-        self.sum.lines
+        self.totals.lines
     }
 
     /// Returns the ballots with each candidate mapped to its index in `places`.
     pub(super) fn renumbered(self, places: &[u16]) -> Vec<ScoreBallot> {
         let placed = |(place, score): &(u16, u16)| (places.get(usize::from(*place)).copied().unwrap_or(*place), *score);
-        self.kept.into_ballots(|(scores, count)| {
+        self.groups.into_ballots(|(scores, count)| {
             let mut scores: Box<[(u16, u16)]> = scores.iter().map(placed).collect();
             scores.sort_unstable();
             ScoreBallot { count, scores }
@@ -140,6 +140,6 @@ impl Scored {
     }
 
     pub(super) fn ballots(self) -> Vec<ScoreBallot> {
-        self.kept.into_ballots(|(scores, count)| ScoreBallot { count, scores })
+        self.groups.into_ballots(|(scores, count)| ScoreBallot { count, scores })
     }
 }
