@@ -1,4 +1,4 @@
-//! Blocks: a header that commits to everything, and the entries it commits to.
+//! Blocks, their headers, and the proof that a block is final.
 
 use std::fmt;
 use std::io;
@@ -35,7 +35,7 @@ impl Parent {
     pub const GENESIS: Self = Self { view: View(0), hash: BlockHash::GENESIS };
 }
 
-/// Commits to a block's place, entries and consequences.
+/// Commits to a block's position in the chain, its entries and the resulting state.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 pub struct BlockHeader {
     /// The chain this block belongs to.
@@ -56,10 +56,10 @@ pub struct BlockHeader {
     pub state_root: Digest,
     /// Later than its parent's.
     pub timestamp: Timestamp,
-    /// Who should lead the views above this block; only under the elected leader policy.
+    /// The preferred leader of later views. Only used under the elected leader policy.
     pub preference: Option<Preference>,
-    /// Digest of the epoch that follows: this block ends its epoch, or is one of the empty blocks above that one which
-    /// only make it final. See [`crate::epoch::change`].
+    /// Digest of the next epoch. Set in the last block of an epoch and in the empty blocks of its tail; see
+    /// [`crate::epoch::change`].
     pub successor: Option<Digest>,
 }
 
@@ -75,9 +75,10 @@ impl BlockHeader {
         BlockHash(self.digest().0)
     }
 
-    /// Whether this is the header of a child of `parent`: names it, one higher, of a later view and time, of
-    /// the same epoch or, where that ended with the parent, of the next, and with the same preference or the next one,
-    /// asked for in this very block.
+    /// Whether this is a valid child of `parent`.
+    ///
+    /// A child names its parent, has the next height, and has a later view and time. It belongs to the same epoch, or to the next
+    /// one if the parent ended its epoch. It has the parent's leader preference or introduces the next one.
     #[must_use]
     pub fn follows(&self, parent: &Self) -> bool {
         self.parent == Parent { view: parent.view, hash: parent.hash() }
@@ -91,12 +92,12 @@ impl BlockHeader {
             }
     }
 
-    /// The last block of an epoch has an entry, the change itself; what stands above it in its own epoch has none.
+    /// The next epoch builds on the block with the change entry, never on an empty block of its tail.
     fn begins_epoch_after(&self, parent: &Self) -> bool {
         parent.epoch.checked_add(1) == Some(self.epoch) && parent.entries > 0
     }
 
-    /// Whether this block above the last one of an epoch changes nothing: it only makes that one final.
+    /// Whether this block changes nothing, as required in the tail of an epoch.
     #[must_use]
     pub fn is_tail_of(&self, parent: &Self) -> bool {
         self.epoch == parent.epoch
@@ -114,12 +115,12 @@ impl BlockHeader {
     }
 }
 
-/// An entry's canonical bytes, shared and not yet understood; see [`crate::entry::Entry`].
+/// The undecoded canonical bytes of an [`Entry`]. Cheap to clone.
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub struct EntryBytes(Arc<[u8]>);
 
 impl EntryBytes {
-    /// Wraps bytes; whether they are an entry is checked where they are decoded.
+    /// Wraps bytes without validating them.
     #[must_use]
     pub fn new(bytes: impl Into<Arc<[u8]>>) -> Self {
         Self(bytes.into())
@@ -165,7 +166,7 @@ impl BorshDeserialize for EntryBytes {
     }
 }
 
-/// Root over entry hashes, as it stands in a header.
+/// Computes [`BlockHeader::payload_root`] from the hashes of a block's entries.
 #[must_use]
 pub fn payload_root(hashes: &[EntryHash]) -> Digest {
     let leaves: Vec<_> = hashes.iter().map(|hash| leaf_hash(&hash.0)).collect();
@@ -175,7 +176,7 @@ pub fn payload_root(hashes: &[EntryHash]) -> Digest {
 /// A header with its entries.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
 pub struct Block {
-    /// Commits to the rest.
+    /// The header, which commits to the entries.
     pub header: BlockHeader,
     /// Canonical bytes of the entries, in the order they are applied.
     pub entries: Vec<EntryBytes>,
@@ -190,7 +191,7 @@ impl Canonical for Block {
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum BlockError {
-    /// Too many entries, or a count other than the header's.
+    /// The number of entries exceeds the limit or differs from the header's.
     #[error("the block has {actual} entries, its header says {header}, at most {MAX_BLOCK_ENTRIES} are allowed")]
     EntryCount {
         /// Entries present.
@@ -228,7 +229,7 @@ impl Block {
     /// Checks that the entries are those the header commits to, and returns their hashes.
     ///
     /// # Errors
-    /// [`BlockError`] on a wrong count, too many bytes, or another payload root.
+    /// [`BlockError`] if their number, total size or root is wrong.
     pub fn check_payload(&self) -> Result<Vec<EntryHash>, BlockError> {
         let actual = self.entries.len();
         if actual > MAX_BLOCK_ENTRIES || actual != self.header.entries as usize {
@@ -251,23 +252,22 @@ impl Block {
 pub struct FinalizedBlock {
     /// The block.
     pub block: Block,
-    /// Its own Finalize certificate; absent where only a descendant has one, which then vouches
-    /// for this block through the chain of parent hashes. The last block of an epoch always has one.
+    /// The block's Finalize certificate. `None` if only a descendant has one, which covers this block through the parent hashes.
+    /// The last block of an epoch always has one.
     pub certificate: Option<Certificate>,
-    /// Headers above the last block of an epoch, up to the one that the certificate is of; mostly none, and always
-    /// none above any other block.
+    /// For the last block of an epoch, the headers that follow it up to the certified one. Usually empty, and always empty for
+    /// other blocks.
     pub tail: Vec<BlockHeader>,
 }
 
-/// Empty blocks above the last one of an epoch: each is a view whose block a quorum notarized and did not finalize.
+/// Maximum number of empty blocks after the last block of an epoch. Each is a view that was notarized but not finalized.
 pub const MAX_TAIL: usize = 128;
 
 impl FinalizedBlock {
     /// Pairs a block with its own certificate, if it has one.
     ///
     /// # Errors
-    /// [`BlockError::Certificate`] if the certificate speaks of another block or is not a Finalize.
-    /// Signatures are the caller's to check.
+    /// [`BlockError::Certificate`] unless the certificate is a Finalize for this block. The caller must verify the signatures.
     pub fn new(block: Block, certificate: Option<Certificate>) -> Result<Self, BlockError> {
         let finalized = Self { block, certificate, tail: Vec::new() };
         match &finalized.certificate {
@@ -276,16 +276,14 @@ impl FinalizedBlock {
         }
     }
 
-    /// The certificate, if there is one that finalizes this block by itself or by its tail. Signatures are the caller's to
-    /// check.
+    /// Returns the certificate if it finalizes this block, directly or through its tail. The caller must verify the signatures.
     #[must_use]
     pub fn proof(&self) -> Option<&Certificate> {
         self.certificate.as_ref().filter(|certificate| finalizes(certificate, &self.block.header, &self.tail))
     }
 }
 
-/// Whether a certificate is a Finalize of this block or, through its tail, of the last block of an epoch. Signatures are the
-/// caller's to check.
+/// Whether `certificate` finalizes `header`, directly or through the `tail` of an epoch. The caller must verify the signatures.
 #[must_use]
 pub fn finalizes(certificate: &Certificate, header: &BlockHeader, tail: &[BlockHeader]) -> bool {
     let ends = header.successor.is_some() || tail.is_empty();

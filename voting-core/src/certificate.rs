@@ -1,4 +1,4 @@
-//! Votes of authorities and the certificates made of them: what anyone can check offline.
+//! Consensus votes and certificates, which anyone can verify offline.
 //!
 //! A vote is an authority's signature under one [`Statement`] in one chain and epoch. A certificate
 //! is a quorum of valid votes by distinct authorities for the same statement.
@@ -12,11 +12,11 @@ use crate::crypto::{PublicKey, Signature, SigningKey};
 use crate::epoch::{Epoch, MAX_AUTHORITIES};
 use crate::ids::{AuthorityIndex, BlockHash, ChainId, View};
 
-/// What an authority says about a view.
+/// The content of a consensus vote.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "lowercase")]
 pub enum Statement {
-    /// This block is the valid proposal of the view's leader. The leader's own is its proposal.
+    /// This block is the valid proposal of the view's leader. The leader's own Notarize vote is its proposal.
     Notarize {
         /// The view.
         view: View,
@@ -28,7 +28,7 @@ pub enum Statement {
         /// The view.
         view: View,
     },
-    /// The block is notarized, and I did not skip its view.
+    /// The block is notarized, and the signer did not vote to skip its view.
     Finalize {
         /// The view.
         view: View,
@@ -38,7 +38,7 @@ pub enum Statement {
 }
 
 impl Statement {
-    /// The view spoken of.
+    /// The view that the statement refers to.
     #[must_use]
     pub const fn view(&self) -> View {
         match self {
@@ -46,7 +46,7 @@ impl Statement {
         }
     }
 
-    /// The block spoken of, if any.
+    /// The block that the statement refers to, if any.
     #[must_use]
     pub const fn block(&self) -> Option<BlockHash> {
         match self {
@@ -56,7 +56,7 @@ impl Statement {
     }
 }
 
-/// Where a statement is made: the same words in another chain or epoch are another statement.
+/// A statement bound to a chain and an epoch, so that its signature cannot be replayed elsewhere.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
 struct SignedStatement {
     chain: ChainId,
@@ -76,9 +76,9 @@ fn signed_bytes(chain: ChainId, epoch: u32, statement: Statement) -> Vec<u8> {
 /// One authority's signed statement.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 pub struct Vote {
-    /// What is said.
+    /// The signed statement.
     pub statement: Statement,
-    /// Who says it.
+    /// The signer.
     pub authority: AuthorityIndex,
     /// Signature over chain, epoch number and statement.
     pub signature: Signature,
@@ -104,7 +104,7 @@ impl Vote {
         }
     }
 
-    /// Whether it is signed under a key, for an epoch given by its number.
+    /// Whether `key` signed this vote for the given chain and epoch number.
     #[must_use]
     pub fn is_signed_by(&self, chain: ChainId, epoch: u32, key: &PublicKey) -> bool {
         key.verify(&signed_bytes(chain, epoch, self.statement), &self.signature)
@@ -114,7 +114,7 @@ impl Vote {
 /// A quorum of votes for one statement, ordered by authority.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 pub struct Certificate {
-    /// What the quorum says.
+    /// The signed statement.
     pub statement: Statement,
     /// Distinct authorities in ascending order, with their signatures.
     pub signatures: Vec<(AuthorityIndex, Signature)>,
@@ -129,8 +129,8 @@ impl Certificate {
     /// Assembles votes for one statement; the caller has verified each vote.
     ///
     /// # Errors
-    /// [`CertificateError::TooFew`] below the quorum, [`CertificateError::Order`] if an authority
-    /// appears twice, [`CertificateError::Mixed`] if the votes speak of different things.
+    /// [`CertificateError::TooFew`] below the quorum, [`CertificateError::Order`] if an authority appears twice,
+    /// [`CertificateError::Mixed`] if the statements differ.
     pub fn from_votes(mut votes: Vec<Vote>, epoch: &Epoch) -> Result<Self, CertificateError> {
         votes.sort_by_key(|vote| vote.authority);
         let statement = votes.first().ok_or(CertificateError::TooFew { actual: 0, quorum: epoch.quorum })?.statement;
@@ -142,18 +142,18 @@ impl Certificate {
         Ok(certificate)
     }
 
-    /// Checks that a quorum of distinct authorities of the epoch signed this, every signature included.
+    /// Checks that a quorum of distinct authorities of the epoch signed, and that every signature is valid.
     ///
     /// # Errors
-    /// [`CertificateError`] naming the first thing wrong.
+    /// The first [`CertificateError`] found.
     pub fn verify(&self, chain: ChainId, epoch: &Epoch) -> Result<(), CertificateError> {
         self.verify_with(epoch, |vote| vote.verify(chain, epoch))
     }
 
-    /// The same with another way to verify a vote, such as one that remembers.
+    /// Like [`Certificate::verify`], with a custom check for each vote, such as one that caches results.
     ///
     /// # Errors
-    /// [`CertificateError`] naming the first thing wrong.
+    /// The first [`CertificateError`] found.
     pub fn verify_with(
         &self,
         epoch: &Epoch,
@@ -163,7 +163,7 @@ impl Certificate {
         self.votes().try_for_each(verify)
     }
 
-    /// The single votes.
+    /// The individual votes.
     pub fn votes(&self) -> impl Iterator<Item = Vote> + '_ {
         self.signatures.iter().map(|(authority, signature)| Vote {
             statement: self.statement,
@@ -183,7 +183,7 @@ impl Certificate {
     }
 }
 
-/// Why a vote or certificate proves nothing.
+/// Why a vote or certificate is invalid.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum CertificateError {
@@ -196,7 +196,7 @@ pub enum CertificateError {
     /// The signature does not verify.
     #[error("the signature of authority {authority} is not valid")]
     BadSignature {
-        /// Whose signature.
+        /// The signer.
         authority: AuthorityIndex,
     },
     /// Fewer signatures than the quorum.

@@ -17,7 +17,7 @@ use thiserror::Error;
 
 use crate::ids::Digest;
 
-/// Why bytes from outside were refused.
+/// Why bytes could not be decoded.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum DecodeError {
@@ -36,10 +36,10 @@ pub enum DecodeError {
     Malformed {
         /// The type's domain tag.
         what: &'static str,
-        /// What the decoder stumbled over.
+        /// The decoder's error message.
         reason: String,
     },
-    /// Decodes, but is not the one encoding of its value.
+    /// The bytes decode, but are not the canonical encoding of the value.
     #[error("{what} is not in canonical form")]
     NotCanonical {
         /// The type's domain tag.
@@ -59,7 +59,7 @@ pub trait Canonical: BorshSerialize + BorshDeserialize + Sized {
         encode(self)
     }
 
-    /// The only way in: strict decoding.
+    /// Decodes strictly: accepts only the bytes that [`Canonical::to_canonical`] produces.
     ///
     /// # Errors
     /// [`DecodeError`] when the bytes are too long, malformed, followed by anything, or not canonical.
@@ -75,7 +75,7 @@ pub trait Canonical: BorshSerialize + BorshDeserialize + Sized {
         Ok(value)
     }
 
-    /// What is signed: the tag, then the canonical bytes.
+    /// Returns the bytes to sign: the tag, then the canonical bytes.
     fn to_tagged(&self) -> Vec<u8> {
         let mut bytes = tag_prefix(Self::TAG);
         encode_into(self, &mut bytes);

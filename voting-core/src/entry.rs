@@ -1,19 +1,19 @@
-//! What a ledger contains: a list of entries, each signed by who has the power to make it.
+//! Ledger entries and the verification of their signatures.
 //!
-//! | entry | signed by | what it does |
+//! | entry | signed by | effect |
 //! |---|---|---|
-//! | [`Entry::Act`] | an officer of the genesis | defines, schedules, opens, closes, cancels, counts, publishes, says how many may vote |
-//! | [`Entry::Certify`] | the election's registrar | ties voters' keys to pseudonyms, once each |
-//! | [`Entry::Replace`] | the election's registrar | gives a voter who goes on on another device another key |
+//! | [`Entry::Act`] | an officer of the genesis | defines an election, sets its roll, or changes its phase |
+//! | [`Entry::Certify`] | the election's registrar | binds voters' keys to pseudonyms, once each |
+//! | [`Entry::Replace`] | the election's registrar | replaces the key of a voter who changes devices |
 //! | [`Entry::Cast`] | the voter's certified key | casts a ballot |
 //! | [`Entry::Challenge`] | the voter's certified key | opens a sealed ballot instead of casting it, which voids it |
 //! | [`Entry::Trustee`] | a trustee of the election | takes a step of the key ceremony, or decrypts the sums |
-//! | [`Entry::Prefer`] | an authority | asks to lead, under the elected leader policy |
+//! | [`Entry::Prefer`] | an authority | requests leadership, under the elected leader policy |
 //! | [`Entry::Change`] | a quorum of the authorities | hands over to another set of authorities |
-//! | [`Entry::Accuse`] | the accused, twice | proves that an authority contradicted itself |
+//! | [`Entry::Accuse`] | the accused, twice | proves that an authority signed conflicting votes |
 //!
-//! Signatures are checked without any state, in [`VerifiedEntry::verify`]; whether the signer may do
-//! this now is for [`crate::state::LedgerState`] to decide.
+//! [`VerifiedEntry::verify`] checks signatures and needs no state. [`crate::state::LedgerState`] then decides whether the signer
+//! may make this entry now.
 
 use std::sync::OnceLock;
 
@@ -37,7 +37,7 @@ use crate::time::Timestamp;
 
 /// Largest entry in canonical bytes; entries of the public board are limited to 65,535.
 pub const MAX_ENTRY_BYTES: usize = 65_535;
-/// Voters in one certification: some 72 kB would not fit an entry, 800 do.
+/// Maximum number of voters in one certification. At 72 bytes each, they fit one entry.
 pub const MAX_CERTIFIED_PER_ENTRY: usize = 800;
 /// Longest reason for a cancellation, an extension of the roll or a withdrawal, in bytes of UTF-8.
 pub const MAX_REASON_BYTES: usize = 1_000;
@@ -45,14 +45,16 @@ pub const MAX_REASON_BYTES: usize = 1_000;
 const _: () = assert!(MAX_BALLOT_BYTES + 64 < MAX_ENTRY_BYTES, "every ballot fits an entry");
 const _: () = assert!(MAX_CERTIFIED_PER_ENTRY * 72 + 256 < MAX_ENTRY_BYTES, "every certification fits an entry");
 
-/// What an officer does to an election.
+/// An operation that an officer performs on an election.
+///
+/// The order of the variants is part of the canonical encoding: add new ones at the end.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Act {
-    /// Writes the definition, or replaces it while it is a draft or ready. Back to draft.
+    /// Creates the election, or replaces its definition in the draft or ready phase. The election is then a draft.
     Define(ElectionDefinition),
-    /// States how many voters are entitled; the registrar certifies no more. Before the opening. What they weigh stays unknown:
-    /// [`Act::WeighRoll`] states that too.
+    /// Sets the size of the roll, which limits how many voters the registrar can certify. Only before voting opens.
+    /// [`Act::WeighRoll`] also sets the total weight.
     SetRoll {
         /// Number of entitled voters.
         size: u64,
@@ -62,49 +64,49 @@ pub enum Act {
         /// The phase to enter.
         to: Phase,
     },
-    /// States the digest of the report; authorities accept it only if their own count gives the same.
+    /// Certifies the report. Authorities accept this act only if their own count gives the same digest.
     Tally {
         /// Digest of the [`crate::tally::ElectionReport`].
         report: Digest,
     },
     /// Ends the election without a result.
     Cancel {
-        /// Why, for everyone to read.
+        /// The public reason.
         reason: String,
     },
-    /// Ends the phase that the key ceremony is in: trustees who have not done their part are left out.
+    /// Ends the current phase of the key ceremony and excludes the trustees who have not completed it.
     CloseCeremonyPhase,
-    /// Ends certifying: those certified are all who may vote. Before the opening; there is no way back.
+    /// Permanently limits the roll to the voters certified so far. Only before voting opens.
     FreezeRoll,
-    /// States how many voters are entitled, and what the votes of all of them weigh together. Before the opening.
+    /// Sets the size and the total weight of the roll. Only before voting opens.
     WeighRoll {
         /// Number of entitled voters.
         size: u64,
-        /// Sum of their weights: what an absolute majority and a quorum of the weight are parts of.
+        /// Their total weight: the base for absolute majorities and weighted turnout quorums.
         weight: u64,
     },
-    /// Entitles voters who were forgotten, from the publication to the close, for everybody to see. Nobody is taken off a roll then.
+    /// Publicly adds forgotten voters to the roll of a scheduled or open election. Never removes any.
     ExtendRoll {
-        /// How many. With none nothing changes: whoever wants another act back that has not been taken yet, uses up its number.
+        /// Number of voters to add. Zero changes nothing but uses up the sequence number, which cancels a pending act.
         voters: u64,
-        /// What their votes weigh together.
+        /// Their total weight.
         weight: u64,
-        /// Why they were not on the roll, for everyone to read. It does not say who they are.
+        /// The public reason why they were missing. It must not identify them.
         reason: String,
     },
-    /// Lets voting go on for longer than was announced. Once the election is published, until it ends.
+    /// Postpones the close of a scheduled or open election.
     Prolong {
-        /// When it closes instead.
+        /// The new closing time.
         until: Timestamp,
     },
-    /// Leaves out of the count who has withdrawn or died since the election was published, for everybody to see. Until the count is
-    /// certified; there is no way back.
+    /// Publicly and permanently excludes an option from the count, such as a candidate who withdrew or died. Allowed from the
+    /// scheduled phase until the report is certified.
     Withdraw {
-        /// Place of the contest, from 0.
+        /// Zero-based index of the contest.
         contest: u16,
-        /// Place of the option in it, from 0.
+        /// Zero-based index of the option.
         option: u16,
-        /// Why, for everyone to read.
+        /// The public reason.
         reason: String,
     },
 }
@@ -112,16 +114,15 @@ pub enum Act {
 /// An officer's act on one election.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 pub struct OfficerAct {
-    /// The chain it is meant for.
+    /// The target chain.
     pub chain: ChainId,
     /// The election.
     pub election: ElectionId,
-    /// One more than the number of acts on this election so far: acts never overwrite each other
-    /// unseen, and none can be replayed.
+    /// The number of earlier acts on this election, plus one. Prevents lost updates and replays.
     pub sequence: u32,
-    /// What is done.
+    /// The operation.
     pub act: Act,
-    /// Who does it.
+    /// The signer's key.
     pub officer: PublicKey,
 }
 
@@ -144,7 +145,7 @@ pub struct CertifiedVoter {
 /// A registrar's certification of voters' keys.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 pub struct Certification {
-    /// The chain it is meant for.
+    /// The target chain.
     pub chain: ChainId,
     /// The election.
     pub election: ElectionId,
@@ -159,17 +160,17 @@ impl Canonical for Certification {
     const MAX_BYTES: usize = MAX_ENTRY_BYTES - 65;
 }
 
-/// Another key for a voter who has one: a person who goes on on another device, or who has lost the first.
+/// Replaces the key of a voter who has changed devices or lost one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct KeyReplacement {
-    /// The chain it is meant for.
+    /// The target chain.
     pub chain: ChainId,
     /// The election.
     pub election: ElectionId,
-    /// The key certified until now. It signs nothing any more, and is nobody's again.
+    /// The old key. It becomes invalid and can never be certified again.
     pub from: PublicKey,
-    /// The key that signs this voter's ballots from now on.
+    /// The new key.
     pub to: PublicKey,
     /// The registrar's key.
     pub registrar: PublicKey,
@@ -180,13 +181,13 @@ impl Canonical for KeyReplacement {
     const MAX_BYTES: usize = 144;
 }
 
-/// What a trustee does.
+/// An operation that a trustee performs.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum TrusteeStep {
     /// Takes a step of the key ceremony.
     Ceremony(Box<SignedMessage>),
-    /// Decrypts its part of the sums.
+    /// Publishes a partial decryption of the sums.
     Decrypt(PartialDecryption),
 }
 
@@ -194,13 +195,13 @@ pub enum TrusteeStep {
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct TrusteeAct {
-    /// The chain it is meant for.
+    /// The target chain.
     pub chain: ChainId,
     /// The election.
     pub election: ElectionId,
-    /// What is done.
+    /// The operation.
     pub step: TrusteeStep,
-    /// The key that the definition names.
+    /// The trustee's key, as listed in the definition.
     pub trustee: PublicKey,
 }
 
@@ -209,13 +210,13 @@ impl Canonical for TrusteeAct {
     const MAX_BYTES: usize = MAX_ENTRY_BYTES - 65;
 }
 
-/// A voter's test of the seal: a ballot that is opened instead of being cast.
+/// A sealed ballot that its voter opens instead of casting it, to check that it was encrypted correctly.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Challenge {
     /// The ballot, void from now on.
     pub ballot: Ballot,
-    /// What it holds.
+    /// Its plaintext and randomness.
     pub opening: BallotOpening,
 }
 
@@ -227,7 +228,7 @@ impl Canonical for Challenge {
 /// A value with the signature of the key it names.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 pub struct Signed<T> {
-    /// What is signed.
+    /// The signed value.
     pub content: T,
     /// Signature over the tagged content.
     pub signature: Signature,
@@ -244,7 +245,7 @@ impl<T: Canonical> Signed<T> {
     }
 }
 
-/// One line of a ledger.
+/// One signed item in a block.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Entry {
@@ -262,7 +263,7 @@ pub enum Entry {
     Accuse(Accusation),
     /// A trustee takes a step.
     Trustee(Signed<TrusteeAct>),
-    /// A voter tests the seal.
+    /// A voter opens a sealed ballot to check its encryption.
     Challenge(Signed<Challenge>),
     /// A registrar replaces a voter's key.
     Replace(Signed<KeyReplacement>),
@@ -274,25 +275,25 @@ impl Canonical for Entry {
 }
 
 impl Entry {
-    /// Signs an officer's act. The officer named in it must be the key's public half.
+    /// Signs an officer's act. `key` must be that of the officer named in it.
     #[must_use]
     pub fn act(act: OfficerAct, key: &SigningKey) -> Self {
         Self::Act(Signed::sign(act, key))
     }
 
-    /// Signs a certification. The registrar named in it must be the key's public half.
+    /// Signs a certification. `key` must be that of the registrar named in it.
     #[must_use]
     pub fn certify(certification: Certification, key: &SigningKey) -> Self {
         Self::Certify(Signed::sign(certification, key))
     }
 
-    /// Signs a replacement of a voter's key. The registrar named in it must be the key's public half.
+    /// Signs a key replacement. `key` must be that of the registrar named in it.
     #[must_use]
     pub fn replace(replacement: KeyReplacement, key: &SigningKey) -> Self {
         Self::Replace(Signed::sign(replacement, key))
     }
 
-    /// Signs a trustee's act. The trustee named in it must be the key's public half.
+    /// Signs a trustee's act. `key` must be that of the trustee named in it.
     #[must_use]
     pub fn trustee(act: TrusteeAct, key: &SigningKey) -> Self {
         Self::Trustee(Signed::sign(act, key))
@@ -304,13 +305,13 @@ impl Entry {
         Self::Challenge(Signed::sign(challenge, key))
     }
 
-    /// Signs an authority's wish to lead. The authority named in it must be the key's public half.
+    /// Signs a leadership request. `key` must be that of the authority named in it.
     #[must_use]
     pub fn prefer(wish: PreferLeader, key: &SigningKey) -> Self {
         Self::Prefer(Signed::sign(wish, key))
     }
 
-    /// The election it belongs to; none for what is about the network itself.
+    /// Returns the entry's election, or `None` if the entry concerns the network itself.
     #[must_use]
     pub const fn election(&self) -> Option<ElectionId> {
         match self {
@@ -324,14 +325,14 @@ impl Entry {
         }
     }
 
-    /// The canonical bytes, shareable.
+    /// Returns the canonical bytes.
     #[must_use]
     pub fn to_bytes(&self) -> EntryBytes {
         EntryBytes::new(self.to_canonical())
     }
 }
 
-/// Why an entry is refused whatever the state of the ledger.
+/// Why an entry is invalid, regardless of the ledger's state.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum EntryError {
@@ -347,7 +348,7 @@ pub enum EntryError {
 }
 
 impl EntryError {
-    /// A stable code for programs.
+    /// A stable, machine-readable code.
     #[must_use]
     pub const fn code(&self) -> &'static str {
         match self {
@@ -358,19 +359,19 @@ impl EntryError {
     }
 }
 
-/// An entry whose signature has been checked. There is no other way to get one.
+/// An entry whose signature has been verified, by this process or by a quorum.
 #[derive(Debug, Clone)]
 pub struct VerifiedEntry {
     entry: Entry,
     bytes: EntryBytes,
     hash: EntryHash,
     ballot: Option<BallotHash>,
-    /// Its block has a certificate, which stands for everything that can be verified about it.
+    /// The entry comes from a certified block, so a quorum has verified its signatures and proofs.
     certified: bool,
     seal: OnceLock<SealVerdict>,
 }
 
-/// What came of verifying the proofs of a sealed ballot.
+/// The cached result of verifying a sealed ballot's proofs.
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct SealVerdict {
     election: SealedHash,
@@ -378,7 +379,7 @@ struct SealVerdict {
 }
 
 impl VerifiedEntry {
-    /// Decodes strictly and checks chain and signature: some 40 µs for a ballot.
+    /// Decodes an entry strictly, and checks its chain and signature.
     ///
     /// # Errors
     /// [`EntryError`].
@@ -409,9 +410,10 @@ impl VerifiedEntry {
         Ok(Self::assemble(entry, bytes, false))
     }
 
-    /// Decodes an entry out of a block whose Finalize certificate has been verified, or that this
-    /// process verified and stored before: a quorum has checked every signature in it. Never for other
-    /// bytes from a peer.
+    /// Decodes an entry without checking its signature.
+    ///
+    /// Use this only for blocks whose Finalize certificate has been verified, or that this process verified and stored earlier.
+    /// Never use it for other bytes from a peer.
     ///
     /// # Errors
     /// [`DecodeError`] if the bytes are damaged.
@@ -427,8 +429,8 @@ impl VerifiedEntry {
         Self { hash: bytes.hash(), entry, bytes, ballot, certified, seal: OnceLock::new() }
     }
 
-    /// Verifies the proofs of a sealed ballot ahead of time, on whatever thread: the state machine then finds the verdict here,
-    /// if it is about the same election. Other entries, and ballots whose proofs a quorum has verified, are left alone.
+    /// Verifies the proofs of a sealed ballot in advance, on any thread, and caches the result. The state machine reuses it if
+    /// the election matches. Does nothing for other entries or for entries from certified blocks.
     pub fn check_seal(&self, verifier: &SealVerifier) {
         if let Entry::Cast(signed) = &self.entry
             && !self.certified
@@ -437,8 +439,7 @@ impl VerifiedEntry {
         }
     }
 
-    /// [`VerifiedEntry::check_seal`] for many entries at once, which takes less than half as long as one by one. The randomness
-    /// must be fresh and secret.
+    /// The batch form of [`VerifiedEntry::check_seal`], more than twice as fast. `rng` must be fresh and secret.
     pub fn check_seals<E: AsRef<Self>>(entries: &[E], verifier: &SealVerifier, rng: &mut impl CryptoRng) {
         let open = entries.iter().map(AsRef::as_ref).filter(|entry| !entry.certified && entry.seal.get().is_none());
         let (entries, ballots): (Vec<&Self>, Vec<&Ballot>) = open
@@ -452,7 +453,7 @@ impl VerifiedEntry {
         }
     }
 
-    /// What a sealed ballot adds to the sums of an election.
+    /// Returns the verified ciphertexts of a sealed ballot, from the cache if possible.
     pub(crate) fn sealed(&self, ballot: &Ballot, verifier: &SealVerifier) -> Result<VerifiedBallot, BallotRefusal> {
         if self.certified {
             return verifier.read_verified(ballot);
@@ -476,7 +477,7 @@ impl VerifiedEntry {
         &self.bytes
     }
 
-    /// Its identity.
+    /// Its hash.
     #[must_use]
     pub const fn hash(&self) -> EntryHash {
         self.hash
@@ -489,7 +490,7 @@ impl VerifiedEntry {
     }
 }
 
-/// Equal bytes are equal entries, whatever has been verified of them.
+/// Compares only the bytes, not the cached verification results.
 impl PartialEq for VerifiedEntry {
     fn eq(&self, other: &Self) -> bool {
         self.bytes == other.bytes

@@ -1,4 +1,4 @@
-//! Proof that an authority contradicted itself.
+//! Evidence of equivocation: an authority signed two conflicting consensus votes.
 
 use borsh::{BorshDeserialize, BorshSerialize};
 use serde::{Deserialize, Serialize};
@@ -9,7 +9,7 @@ use crate::crypto::PublicKey;
 use crate::epoch::Epoch;
 use crate::ids::{AuthorityIndex, ChainId, View};
 
-/// Two signed votes of one authority that no honest one makes both.
+/// Two conflicting votes by one authority. An honest authority never signs both.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 pub struct Evidence {
     first: Vote,
@@ -35,13 +35,13 @@ impl Evidence {
         contradict.then_some(Self { first, second })
     }
 
-    /// Who contradicted itself.
+    /// The authority that signed both votes.
     #[must_use]
     pub const fn authority(&self) -> AuthorityIndex {
         self.first.authority
     }
 
-    /// In which view.
+    /// The view of both votes.
     #[must_use]
     pub const fn view(&self) -> View {
         self.first.statement.view()
@@ -53,7 +53,7 @@ impl Evidence {
         (&self.first, &self.second)
     }
 
-    /// Checks the contradiction and both signatures: what anyone does before believing it.
+    /// Checks that the votes conflict and that both signatures are valid.
     ///
     /// # Errors
     /// [`CertificateError::Mixed`] if the votes do not contradict each other, else the signature's error.
@@ -64,12 +64,12 @@ impl Evidence {
     }
 }
 
-/// Evidence for the ledger: all that is needed to check it. Nobody signs it, for it proves itself.
+/// Self-contained evidence for the ledger. It needs no signature beyond those of the two votes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 pub struct Accusation {
-    /// The chain that the votes are of.
+    /// The chain of the votes.
     pub chain: ChainId,
-    /// Number of the epoch that they are of.
+    /// The epoch number of the votes.
     pub epoch: u32,
     /// Key of the accused in that epoch.
     pub key: PublicKey,
@@ -83,7 +83,7 @@ impl Canonical for Accusation {
 }
 
 impl Accusation {
-    /// Whether the votes contradict each other and are both signed under the key. Whose key that is depends on the epoch.
+    /// Whether the votes conflict and `key` signed both. The state machine checks that the key is the accused authority's.
     #[must_use]
     pub fn verify(&self) -> bool {
         let Self { chain, epoch, key, evidence } = self;

@@ -11,7 +11,7 @@ use thiserror::Error;
 
 use crate::codec::tag_prefix;
 
-/// Text that should have been an identifier.
+/// The error for a malformed identifier.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[error("{what} must be {bytes} bytes as {digits} lower-case hexadecimal digits")]
 pub struct ParseIdError {
@@ -93,20 +93,20 @@ byte_id!(
     BallotHash, 32, "a ballot hash"
 );
 byte_id!(
-    /// One chain of one network: genesis hash and partition, hashed. In every signature.
+    /// Identifies one chain: the hash of genesis and partition. Every signature covers it.
     ChainId, 32, "a chain id"
 );
 byte_id!(
-    /// A voter as one election's ledger knows them; only the registrar can link it to a person.
+    /// Identifies a voter within one election. Only the registrar can link it to a person.
     Pseudonym, 32, "a pseudonym"
 );
 byte_id!(
-    /// An election: 128 random bits, which carry no time.
+    /// Identifies an election: 128 random bits, without a timestamp.
     ElectionId, 16, "an election id"
 );
 
 impl Digest {
-    /// All zeros: stands for "nothing yet" where a digest is expected, e.g. the parent of the first block.
+    /// All zeros: a placeholder where there is no digest yet.
     pub const ZERO: Self = Self([0; 32]);
 
     /// SHA-256 over bytes that already begin with their domain tag.
@@ -115,8 +115,8 @@ impl Digest {
         Self(Sha256::digest(bytes).into())
     }
 
-    /// SHA-256 over a domain tag and the given parts. The caller gives parts of fixed length, or
-    /// one part only, so that no two inputs run together to the same bytes.
+    /// Computes SHA-256 over a domain tag and the concatenated parts. To keep the input unambiguous, pass either a single part or
+    /// only parts of fixed length.
     #[must_use]
     pub fn of_parts(tag: &'static str, parts: &[&[u8]]) -> Self {
         let mut hasher = Sha256::new();
@@ -134,7 +134,7 @@ impl BlockHash {
 }
 
 impl BallotHash {
-    /// The code a voter notes down, as [`BallotCode`] writes it.
+    /// Returns the [`BallotCode`] as text.
     ///
     /// ```
     /// # use voting_core::BallotHash;
@@ -158,10 +158,10 @@ impl BallotHash {
 const BALLOT_CODE_BYTES: usize = 20;
 /// Digits of a [`BallotCode`], five bits each.
 const BALLOT_CODE_DIGITS: usize = BALLOT_CODE_BYTES * 8 / 5;
-/// Digits of Crockford's base 32, in which codes are written that people copy.
+/// The alphabet of Crockford's base 32, used for codes that people copy by hand.
 pub const CROCKFORD: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 
-/// What a digit of [`CROCKFORD`] stands for, in either case; letters that are taken for digits are read as these.
+/// Returns the value of a [`CROCKFORD`] digit. Ignores case, and reads `O` as 0, and `I` and `L` as 1.
 ///
 /// ```
 /// # use voting_core::ids::crockford_value;
@@ -177,9 +177,9 @@ pub fn crockford_value(digit: char) -> Option<u8> {
     (0u8..).zip(CROCKFORD).find_map(|(value, digit)| (char::from(*digit) == read).then_some(value))
 }
 
-/// What a voter notes down of a ballot: the first 160 bits of its hash in Crockford's base 32, eight groups of four.
+/// The code by which a voter finds a ballot: the first 160 bits of its hash in Crockford's base 32, in eight groups of four.
 ///
-/// Read leniently: in either case, with or without hyphens and blanks, with the letters that are taken for digits.
+/// Parsing ignores case, hyphens and white space, and accepts letters that look like digits.
 ///
 /// ```
 /// # use voting_core::BallotHash;
@@ -220,11 +220,11 @@ impl fmt::Display for BallotCode {
     }
 }
 
-/// Why a text is no ballot code.
+/// Why a ballot code is malformed.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum ParseCodeError {
-    /// A character that is none of the alphabet.
+    /// A character is not in the alphabet.
     #[error("`{0}` does not occur in ballot codes")]
     Character(char),
     /// Too short or too long.
@@ -279,7 +279,7 @@ number_id!(
     View, u64
 );
 number_id!(
-    /// Place of an authority in its epoch's list, from 0.
+    /// Zero-based index of an authority in its epoch.
     AuthorityIndex, u16
 );
 number_id!(
@@ -288,7 +288,7 @@ number_id!(
 );
 
 impl Height {
-    /// The next height; of the last that there can be, the same again. Peers may name any.
+    /// Returns the next height. Saturates, because peers can send any value.
     #[must_use]
     pub const fn next(self) -> Self {
         Self(self.0.saturating_add(1))
@@ -296,8 +296,7 @@ impl Height {
 }
 
 impl View {
-    /// The next view; of the last that there can be, the same again: a view never wraps around to an earlier one, whatever
-    /// others say.
+    /// Returns the next view. Saturates, so that no value from a peer can wrap around to an earlier view.
     #[must_use]
     pub const fn next(self) -> Self {
         Self(self.0.saturating_add(1))

@@ -1,19 +1,18 @@
-//! Elections that nobody has to trust a server for: the part without I/O.
+//! The core of a verifiable voting system: data types, rules and cryptography, without I/O.
 //!
-//! This crate holds what every participant must agree on byte for byte: the domain types, their
-//! canonical encoding, signatures, the ledger state machine, counting, receipts and the offline
-//! verifier. It knows nothing of sockets, files, async runtimes, the clock of the machine or its
-//! randomness; those sit behind the traits in [`seams`].
+//! This crate holds everything that participants must agree on byte for byte: domain types, canonical encoding, signatures, the
+//! ledger state machine, counting, receipts and the offline verifier. It uses no sockets, files, async runtime, system clock or
+//! system randomness. I/O and time sit behind the traits in [`seams`], and callers supply randomness.
 //!
-//! The stages of a ballot are types, and the only constructor of each is the check:
+//! Each stage of a ballot has its own type:
 //!
 //! ```text
 //!  SignedBallot ──verify──▶ VerifiedEntry ──apply, quorum──▶ FinalizedBlock ──prove──▶ Receipt
-//!  (bytes from outside)     (signature holds)               (certificate)              (offline proof)
+//!  (bytes from outside)     (valid signature)               (certificate)              (offline proof)
 //! ```
 //!
-//! Start at [`entry::Entry`] for what a ledger contains, at [`state::LedgerState`] for what it
-//! means, and at [`verify`](mod@verify) for how anyone checks it.
+//! Start with [`entry::Entry`] for the contents of a ledger, [`state::LedgerState`] for its rules, and [`verify`](mod@verify) for
+//! the offline verifier.
 
 pub mod archive;
 pub mod ballot;

@@ -1,13 +1,14 @@
-//! Verified entries that wait for a block, in the order they came.
+//! The mempool: verified entries that wait for a block, in arrival order.
 //!
-//! An entry is *ready* when a block made now on the finalized state would take it, *held* when it is refused for a
-//! reason that soon passes (a ballot that overtook its voter's certification, an act that is due in a moment), and
-//! *refused* otherwise. Only ready entries count as work. Authorities skip a leader who makes no block although there
-//! is work, so what no leader may propose must never be ready: it would stop the chain for everybody. All authorities
-//! judge by the same finalized state and the time that they agree on, so an idle cluster is idle everywhere.
+//! An entry is *ready* if a block built now on the finalized state would accept it. It is *held* if the refusal is likely to end
+//! soon, as for a ballot that overtook its voter's certification or an act that is due in a moment. Otherwise it is *refused*.
 //!
-//! Entries of blocks that are not final yet stay here until they are, because such a block may be
-//! skipped; the speculative state that a proposal is built on keeps them from being proposed twice.
+//! Only ready entries are work. Authorities skip a leader that proposes nothing although there is work, so a ready entry that no
+//! leader can propose would stall the chain. All authorities validate against the same finalized state and the agreed time, so
+//! they also agree on when the cluster is idle.
+//!
+//! A proposed entry stays here until its block is final, because the block may be skipped. Proposals build on the speculative
+//! state, which prevents an entry from being proposed twice.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::sync::Arc;
@@ -19,18 +20,18 @@ use crate::ids::{BlockHash, ElectionId, EntryHash};
 use crate::state::{Applied, BlockDraft, LedgerState, Refusal};
 use crate::time::Timestamp;
 
-/// Ready and held entries together: some 15 MB of ballots, several seconds of work.
+/// Capacity for ready and held entries together: about 15 MB of ballots, or several seconds of work.
 pub const MAX_ENTRIES: usize = 50_000;
-/// Held entries: only races produce them.
+/// Capacity for held entries, which only races produce.
 pub const MAX_HELD: usize = 5_000;
-/// Changes of the authorities that wait at a time: one can take effect, and the others are refused then.
+/// Capacity for epoch changes. Only one can take effect; the others are then refused.
 const MAX_CHANGES_WAITING: usize = 4;
 /// How long an entry may be held: many times the time to finality.
 pub const HOLD: Duration = Duration::from_millis(1_000);
-/// An act that is due is looked at this much later: the time agreed on may run a little slower than monotonic time.
+/// Extra delay before rechecking an act that is due: the agreed time may run slightly slower than monotonic time.
 const DUE: Duration = Duration::from_millis(2);
 
-/// A block and the state after it: what the next block builds on.
+/// The block that the next block builds on, and the state after it.
 #[derive(Debug, Clone)]
 pub struct Tip {
     /// Hash of the block; [`BlockHash::GENESIS`] before the first.
@@ -39,20 +40,20 @@ pub struct Tip {
     pub state: LedgerState,
 }
 
-/// What became of an entry on its way in.
+/// The result of [`Mempool::admit`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Admission {
-    /// Waits for a block.
+    /// The entry waits for a block.
     Ready,
-    /// Waits for the state to catch up with it.
+    /// The entry is not valid yet, but may be soon.
     Held,
-    /// Was here already.
+    /// The entry is already in the mempool.
     Known,
-    /// Is in the ledger already.
+    /// The entry is already in the ledger.
     Final,
-    /// Will be in no block.
+    /// The entry was refused.
     Refused(Refusal),
-    /// No room; whoever sent it will send it again.
+    /// There is no room. The sender must retry.
     Full,
 }
 
@@ -61,17 +62,17 @@ pub enum Admission {
 pub struct Mempool {
     entries: HashMap<EntryHash, Slot>,
     ready: BTreeMap<u64, Arc<VerifiedEntry>>,
-    /// By the moment until which they are held.
+    /// Held entries, ordered by deadline.
     held: BTreeSet<(Duration, EntryHash)>,
     by_voter: HashMap<(ElectionId, PublicKey), Vec<EntryHash>>,
-    /// Authorities that wish to lead: one wish each, so that a liar takes no room.
+    /// At most one leadership request per authority, so that a faulty one cannot fill the pool.
     wishes: HashMap<PublicKey, EntryHash>,
-    /// Authorities that contradicted themselves: one proof of each.
+    /// At most one accusation per epoch and authority.
     accused: HashMap<(u32, PublicKey), EntryHash>,
     /// Changes of the authorities.
     changes: HashSet<EntryHash>,
     next: u64,
-    /// What time it is, as far as the pool was told.
+    /// The wall time from the last [`Mempool::set_time`].
     time: Timestamp,
 }
 
@@ -83,13 +84,13 @@ struct Slot {
 }
 
 impl Mempool {
-    /// Tells what time it is, as a block made now would say: by it acts are judged that are not to come too early. A pool that is
-    /// never told goes by the time of the last block.
+    /// Sets the timestamp that a block built now would have. It decides whether scheduled acts are due. Until the first call, the
+    /// pool uses the time of the last block.
     pub const fn tell_time(&mut self, now: Timestamp) {
         self.time = now;
     }
 
-    /// Takes an entry in, judging by the finalized state. `now` is monotonic time.
+    /// Validates an entry against the finalized state and adds it. `now` is monotonic time.
     pub fn admit(&mut self, entry: Arc<VerifiedEntry>, tip: &Tip, now: Duration) -> Admission {
         if self.entries.contains_key(&entry.hash()) {
             return Admission::Known;
@@ -170,13 +171,13 @@ impl Mempool {
         self.entries.get(hash).map(|slot| &slot.entry)
     }
 
-    /// Whether an entry is here and can be in the next block, as far as can be told.
+    /// Whether the entry is in the pool and ready for a block.
     #[must_use]
     pub fn is_ready(&self, hash: &EntryHash) -> bool {
         self.entries.get(hash).is_some_and(|slot| slot.held_until.is_none())
     }
 
-    /// Puts entries into a draft, oldest first, as long as they fit. Returns them with what each did.
+    /// Applies ready entries to a draft, oldest first, until a limit is reached. Returns the entries and their effects.
     pub fn fill(&self, draft: &mut BlockDraft, max_entries: usize, max_bytes: usize) -> (Vec<Arc<VerifiedEntry>>, Vec<Applied>) {
         let (mut chosen, mut effects, mut bytes) = (Vec::new(), Vec::new(), 0);
         for entry in self.ready.values() {
@@ -193,9 +194,8 @@ impl Mempool {
         (chosen, effects)
     }
 
-    /// Forgets what a finalized block contains, and judges anew what the block may have decided:
-    /// other ballots of its voters, every entry of an election an officer acted on, and what is held.
-    /// Returns the entries that no later block can contain.
+    /// Removes the entries of a finalized block and revalidates those that it may affect: other ballots of its voters, all
+    /// entries of an election with a new act, and held entries. Returns the entries that are now refused.
     pub fn finalized(&mut self, block: &[Arc<VerifiedEntry>], tip: &Tip, now: Duration) -> Vec<(EntryHash, Refusal)> {
         let mut suspects = Vec::new();
         for entry in block {
@@ -227,13 +227,13 @@ impl Mempool {
         refused
     }
 
-    /// Judges held entries anew; those held for too long are refused for the reason they are held.
+    /// Revalidates the held entries. Removes and returns those that are refused or past their deadline.
     pub fn expire(&mut self, tip: &Tip, now: Duration) -> Vec<(EntryHash, Refusal)> {
         let held: Vec<_> = self.held.iter().map(|(_, hash)| *hash).collect();
         self.judge_again(held, tip, now)
     }
 
-    /// When the first held entry is due, or has been held for too long.
+    /// The earliest deadline of a held entry, at which to call [`Mempool::expire`].
     #[must_use]
     pub fn next_expiry(&self) -> Option<Duration> {
         self.held.first().map(|(until, _)| *until)
@@ -246,7 +246,7 @@ impl Mempool {
             let held_until = match judge(&slot.entry, tip, self.time) {
                 Ok(()) => None,
                 Err(refusal) => match (patience(&slot.entry, &refusal), slot.held_until) {
-                    // When it is due is known; until then nothing else counts.
+                    // The due time is known, and replaces any earlier deadline.
                     (Some(patience), _) if matches!(refusal, Refusal::TooEarly { .. }) => Some(now + patience),
                     (Some(patience), None) => Some(now + patience),
                     (Some(_), Some(until)) if now < until => continue,
@@ -292,7 +292,7 @@ impl Mempool {
     }
 }
 
-/// Whether a block made at this time on the tip could contain this entry.
+/// Checks that a block built on `tip` at `time` could contain the entry.
 fn judge(entry: &VerifiedEntry, tip: &Tip, time: Timestamp) -> Result<(), Refusal> {
     if let Entry::Cast(signed) = entry.entry() {
         let election = signed.ballot.election;
@@ -301,11 +301,10 @@ fn judge(entry: &VerifiedEntry, tip: &Tip, time: Timestamp) -> Result<(), Refusa
     tip.state.could_follow_at(tip.hash, time, entry)
 }
 
-/// How long it is worth waiting until an entry is no longer refused; not at all for what is refused for good, or until a time that
-/// is further away than entries are held.
+/// Returns how long to hold a refused entry, or `None` if the refusal is permanent or lasts longer than [`MAX_HOLD_TIME`].
 fn patience(entry: &VerifiedEntry, refusal: &Refusal) -> Option<Duration> {
     match refusal {
-        // It is the next act of its election, or its number would have been refused, and only acts change the phase.
+        // The sequence number was accepted, so no other act can come first, and only acts change the phase.
         Refusal::Phase { .. } if matches!(entry.entry(), Entry::Act(_)) => None,
         Refusal::TooEarly { not_before, now, .. } => Some(not_before.since(*now) + DUE).filter(|wait| *wait <= HOLD),
         refusal if refusal.is_permanent() => None,
@@ -418,7 +417,7 @@ mod tests {
         assert!(pool.expire(&tip, pool.next_expiry().unwrap()).is_empty());
         assert!(pool.has_work() && pool.next_expiry().is_none());
 
-        // A clock that is set back by much takes it out again.
+        // Setting the clock far back removes the entry again.
         pool.tell_time(before(60_000));
         assert!(matches!(pool.judge_again(vec![close.hash()], &tip, NOW).as_slice(), [(_, Refusal::TooEarly { .. })]));
         assert!(pool.is_empty());

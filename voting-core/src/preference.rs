@@ -1,13 +1,11 @@
-//! Whom the authorities prefer as their leader, under the leader policy
-//! [`Elected`](crate::epoch::LeaderPolicy::Elected).
+//! Leader preferences, used under the [`Elected`](crate::epoch::LeaderPolicy::Elected) leader policy.
 //!
-//! Somebody outside consensus (a lease in Redis, an operator) finds out which authority should lead. That
-//! authority asks for it with a signed [`PreferLeader`] in the ledger. Once it stands in a block, the block's
-//! header and those of all its descendants carry the [`Preference`]: a header alone tells who leads
-//! the views above it, so every authority that builds on a block computes the same leader.
+//! A mechanism outside consensus, such as a Redis lease or an operator, picks an authority. That authority submits a signed
+//! [`PreferLeader`]. The block that includes it, and all its descendants, carry the [`Preference`] in their headers, so every
+//! authority that builds on a block computes the same leader.
 //!
-//! A preference is about speed and never about safety: safety does not use that a view has one leader.
-//! A preferred authority that fails is passed over like any other, and the next in order leads.
+//! Preferences affect only speed: safety does not rely on a view having a single leader. If the preferred authority fails, it is
+//! skipped like any other leader.
 
 use std::time::Duration;
 
@@ -19,22 +17,21 @@ use crate::crypto::PublicKey;
 use crate::ids::{AuthorityIndex, ChainId, Height, View};
 use crate::time::Timestamp;
 
-/// Views that a preference may last for: some minutes under load, when views take milliseconds. An idle
-/// network stays in its view, and the preference stays with it.
+/// Maximum duration of a preference in views: a few minutes under load. In an idle network the view does not advance, so the
+/// preference does not expire.
 pub const MAX_PREFERRED_VIEWS: u32 = 100_000;
-/// Least time between two preferences. An authority that asks for the lead and then fails in it costs the others a
-/// time-out of a view; so often, and no oftener.
+/// Minimum time between two preferences. An authority that requests leadership and then fails costs one view timeout; this limits
+/// how often that happens.
 pub const PREFERENCE_SPACING: Duration = Duration::from_secs(10);
 
-/// An authority asks to lead.
+/// An authority's request for leadership.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 pub struct PreferLeader {
-    /// The chain it is meant for.
+    /// The target chain.
     pub chain: ChainId,
-    /// One more than the preferences so far: of two that are asked for at once, one is refused, and none can
-    /// be replayed.
+    /// The number of earlier preferences, plus one. Of two concurrent requests only one succeeds, and none can be replayed.
     pub term: u32,
-    /// For how many views, between 1 and [`MAX_PREFERRED_VIEWS`].
+    /// Duration in views, from 1 to [`MAX_PREFERRED_VIEWS`].
     pub views: u32,
     /// The authority's key, which signs this.
     pub authority: PublicKey,
@@ -45,31 +42,31 @@ impl Canonical for PreferLeader {
     const MAX_BYTES: usize = 128;
 }
 
-/// A preference that stands in the chain.
+/// A leadership request that the ledger has accepted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 pub struct Preference {
     /// Its number, from 1.
     pub term: u32,
-    /// Who should lead.
+    /// The preferred leader.
     pub leader: AuthorityIndex,
-    /// View of the block that it stands in.
+    /// View of the block that contains the request.
     pub since: View,
     /// Height of that block.
     pub height: Height,
     /// Time of that block.
     pub at: Timestamp,
-    /// The last view that it is for.
+    /// The last view that the preference applies to.
     pub until: View,
 }
 
 impl Preference {
-    /// Whether it was asked for in the block of this place.
+    /// Whether the block with this view, height and time introduced the preference.
     #[must_use]
     pub fn begins_at(&self, view: View, height: Height, at: Timestamp) -> bool {
         (self.since, self.height, self.at) == (view, height, at)
     }
 
-    /// When the next one may be asked for.
+    /// The earliest time for the next request.
     #[must_use]
     pub fn next_at(&self) -> Timestamp {
         self.at.saturating_add(PREFERENCE_SPACING)

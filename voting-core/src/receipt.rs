@@ -1,23 +1,18 @@
-//! Receipts: an offline proof that a ballot is recorded, which does not show the choice.
+//! Receipts: offline proofs that a ballot is recorded. They do not show the voter's choice.
 //!
 //! ```text
 //!  ballot ─▶ entry hash ─inclusion proof─▶ payload root in a header ─parent hashes─▶ certified header ◀─ quorum
 //! ```
 //!
-//! What [`Receipt::verify`] proves, given a genesis that the verifier trusts and the [changes](crate::epoch::change) of the
-//! authorities since:
+//! Given a trusted genesis and the later [changes](crate::epoch::change) of the authorities, [`Receipt::verify`] proves:
 //!
-//! * **Always**: a quorum of the authorities finalized a chain in which the entry with
-//!   [`Receipt::entry`] stands at [`Receipt::position`]. Blocks contain only entries that took
-//!   effect, so the entry was valid when it was recorded.
-//! * **With the signed ballot at hand**: that entry is this very ballot. The voter holds the bytes
-//!   they sent, so both hashes are recomputed from them.
-//! * **Without it**: [`Receipt::election`] and [`Receipt::ballot`] are the issuer's word. Both hashes
-//!   cover the same content, but nothing short of the content can show that, and the content is the
-//!   choice. Whoever has no ballot finds the entry hash in the election's bundle instead.
+//! * **Always**: a quorum finalized a chain that has [`Receipt::entry`] at [`Receipt::position`]. Blocks contain only entries
+//!   that took effect, so the entry was valid when it was recorded.
+//! * **With the signed ballot**: the entry is exactly that ballot. Both hashes are recomputed from the bytes that the voter sent.
+//! * **Without it**: nothing about [`Receipt::election`] and [`Receipt::ballot`]. Only the ballot's content can link them to the
+//!   entry hash, and the content is the choice. Look up the entry hash in the election's bundle instead.
 //!
-//! A receipt proves that a ballot was recorded, not that it counts for ever: where the last ballot
-//! counts, a later one may replace it.
+//! A receipt does not prove that the ballot still counts: if the election allows re-voting, a later ballot may replace it.
 
 use borsh::{BorshDeserialize, BorshSerialize};
 use serde::{Deserialize, Serialize};
@@ -36,27 +31,27 @@ use crate::ids::{BallotHash, ElectionId, EntryHash, Height};
 use crate::state::{ElectionSummary, LedgerState, Position};
 use crate::time::Timestamp;
 
-/// Headers between the ballot's block and the certificate that finalizes it. Nearly every block has
-/// a certificate of its own; the rest have one a few blocks later. Bounds a receipt to some 70 kB.
+/// Maximum number of headers from the ballot's block to a certified one. Nearly every block has its own certificate; the rest
+/// have one a few blocks later. Bounds a receipt to about 70 kB.
 pub const MAX_RECEIPT_HEADERS: usize = 256;
 
 /// Proof that a ballot is recorded.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Receipt {
-    /// The election, as the issuer says; checked against the ballot.
+    /// The election, as claimed by the issuer. Verified only if the ballot is supplied.
     pub election: ElectionId,
-    /// The ballot, as the issuer says; checked against the ballot.
+    /// The ballot's hash, as claimed by the issuer. Verified only if the ballot is supplied.
     pub ballot: BallotHash,
     /// The entry that carries the ballot and its signature.
     pub entry: EntryHash,
-    /// Where it stands.
+    /// Its position in the ledger.
     pub position: Position,
     /// Path from the entry's hash to the payload root of the first header.
     pub proof: InclusionProof,
     /// Headers from the ballot's block to the first one that has a certificate.
     pub headers: Vec<BlockHeader>,
-    /// A quorum's Finalize for the last header.
+    /// The Finalize certificate for the last header.
     pub certificate: Certificate,
 }
 
@@ -65,18 +60,18 @@ impl Canonical for Receipt {
     const MAX_BYTES: usize = 4_096 + MAX_RECEIPT_HEADERS * BlockHeader::MAX_BYTES + Certificate::MAX_BYTES;
 }
 
-/// Proof of what a quorum has certified of an election: above all what its ballots are bound to, and so, where they are sealed,
-/// the key that they are sealed to.
+/// Proof that a quorum certified an election's summary. The summary includes the ballot context, which in a sealed election
+/// commits to the encryption key.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ElectionProof {
-    /// What is certified.
+    /// The certified summary.
     pub summary: ElectionSummary,
     /// Path from the summary to the state root of the first header.
     pub path: StatePath,
     /// Headers from the block with that state to the first one that has a certificate.
     pub headers: Vec<BlockHeader>,
-    /// A quorum's Finalize for the last header.
+    /// The Finalize certificate for the last header.
     pub certificate: Certificate,
 }
 
@@ -86,8 +81,8 @@ impl Canonical for ElectionProof {
 }
 
 impl ElectionProof {
-    /// Proves what the state after a block says of an election; none if the block has no certificate of its own, if the state is
-    /// that after another block, or if it has no such election.
+    /// Builds a proof from a block and the state after it. Returns `None` if the block has no certificate of its own, the state
+    /// does not match the block, or the election is unknown.
     #[must_use]
     pub fn build(block: &FinalizedBlock, state: &LedgerState, election: ElectionId) -> Option<Self> {
         let certificate = block.certificate.clone()?;
@@ -100,10 +95,10 @@ impl ElectionProof {
         })
     }
 
-    /// Checks everything offline against authorities that the caller trusts; what is certified, and when.
+    /// Verifies the proof offline against trusted epochs. Returns the summary and the time of its block.
     ///
     /// # Errors
-    /// [`ReceiptError`] naming the first thing wrong.
+    /// The first [`ReceiptError`] found.
     pub fn verify(&self, epochs: &Epochs) -> Result<(&ElectionSummary, Timestamp), ReceiptError> {
         let (first, epoch) = check_headers(&self.headers, epochs)?;
         let leaf = LedgerState::election_leaf(self.summary.id, self.summary.digest());
@@ -115,19 +110,18 @@ impl ElectionProof {
     }
 }
 
-/// What a receipt proves.
+/// The facts that a valid receipt proves.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Recorded {
     /// Height of the ballot's block.
     pub height: Height,
-    /// Place in that block, from 0.
+    /// Zero-based index in that block.
     pub index: u32,
     /// Time of that block.
     pub timestamp: Timestamp,
     /// Names of the authorities that signed the certificate.
     pub signers: Vec<String>,
-    /// Whether the entry was compared with the signed ballot; otherwise election and ballot hash
-    /// are the issuer's word.
+    /// Whether the entry was compared with the signed ballot. If not, the election and the ballot hash are unverified.
     pub ballot_checked: bool,
 }
 
@@ -138,10 +132,10 @@ pub enum BuildReceiptError {
     /// The block of the position is not among those given.
     #[error("block {0} is not among the blocks given")]
     NoBlock(Height),
-    /// No entry at that place.
+    /// The block has no entry at that index.
     #[error("block {} has no entry {}", .0.height, .0.index)]
     NoEntry(Position),
-    /// The entry is an officer's act or a certification.
+    /// The entry does not cast a ballot.
     #[error("entry {} of block {} is not a ballot", .0.index, .0.height)]
     NotABallot(Position),
     /// The blocks given end before one with a certificate.
@@ -155,7 +149,7 @@ pub enum BuildReceiptError {
     Decode(#[from] DecodeError),
 }
 
-/// Why a receipt proves nothing.
+/// Why a receipt or an election proof is invalid.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum ReceiptError {
@@ -171,7 +165,7 @@ pub enum ReceiptError {
     /// A header that does not follow the one before it.
     #[error("the header at height {0} does not follow the one before it")]
     Link(Height),
-    /// Position, proof and header speak of different places.
+    /// The position does not match the inclusion proof or the header.
     #[error("position, inclusion proof and header do not speak of the same place")]
     Position,
     /// The proof does not lead from the entry to the header.
@@ -180,16 +174,16 @@ pub enum ReceiptError {
     /// The certificate finalizes something else.
     #[error("the certificate does not finalize the last header")]
     Statement,
-    /// The certificate is no quorum's.
+    /// The certificate is invalid.
     #[error("the certificate is not valid: {0}")]
     Certificate(#[from] CertificateError),
-    /// The receipt is for another ballot than the one given.
+    /// The receipt does not match the supplied ballot.
     #[error("the receipt is for another {0} than the ballot given")]
     OtherBallot(&'static str),
 }
 
 impl ReceiptError {
-    /// A stable code for programs.
+    /// A stable, machine-readable code.
     #[must_use]
     pub const fn code(&self) -> &'static str {
         match self {
@@ -205,7 +199,7 @@ impl ReceiptError {
     }
 }
 
-/// Makes the receipts of one block; what they share is prepared once.
+/// Builds the receipts of one block, computing their shared parts once.
 #[derive(Debug, Clone)]
 pub struct BlockReceipts {
     entries: Vec<EntryBytes>,
@@ -215,11 +209,11 @@ pub struct BlockReceipts {
 }
 
 impl BlockReceipts {
-    /// Prepares the block at a height. `blocks` are consecutive, contain it and reach at least to the
-    /// first certificate from there on.
+    /// Prepares the block at `height`. `blocks` must be consecutive, and include that block and the first certificate at or after
+    /// it.
     ///
     /// # Errors
-    /// [`BuildReceiptError`] if the block is not there or no certificate is.
+    /// [`BuildReceiptError`] if the block or the certificate is missing.
     pub fn new(blocks: &[FinalizedBlock], height: Height) -> Result<Self, BuildReceiptError> {
         let at = blocks.iter().position(|block| block.block.header.height == height);
         let chain = at.and_then(|at| blocks.get(at..)).unwrap_or_default();
@@ -241,10 +235,10 @@ impl BlockReceipts {
     /// The block's header.
     #[must_use]
     pub fn header(&self) -> &BlockHeader {
-        &self.headers[0] // there from the beginning
+        &self.headers[0] // never empty
     }
 
-    /// Proves the ballot at a place in the block, from 0.
+    /// Builds the receipt for the ballot at `index` in the block.
     ///
     /// # Errors
     /// [`BuildReceiptError`] if there is no ballot there.
@@ -267,16 +261,15 @@ impl BlockReceipts {
     }
 }
 
-/// Headers of the blocks, and of the tail of the last, up to the one that the last one's certificate is of.
+/// Returns the headers of the blocks, followed by the last block's tail.
 fn certified_headers(chain: &[FinalizedBlock]) -> Vec<BlockHeader> {
     let tail = chain.last().map(|last| last.tail.as_slice()).unwrap_or_default();
     chain.iter().map(|block| &block.block.header).chain(tail).cloned().collect()
 }
 
 impl Receipt {
-    /// Proves the ballot at a position. `blocks` are consecutive, contain the position's block and
-    /// reach at least to the first certificate from there on. For many ballots of one block, keep
-    /// its [`BlockReceipts`].
+    /// Builds the receipt for the ballot at `position`. `blocks` must be consecutive, and include the ballot's block and the
+    /// first certificate at or after it. For many ballots of one block, use [`BlockReceipts`].
     ///
     /// # Errors
     /// [`BuildReceiptError`] if there is no ballot there or no certificate yet.
@@ -284,11 +277,10 @@ impl Receipt {
         BlockReceipts::new(blocks, position.height)?.receipt(position.index)
     }
 
-    /// Checks everything offline against authorities that the caller trusts: those of a genesis, and whom they have handed
-    /// over to. With `expected`, the ballot the voter signed, it also proves that the entry is that ballot.
+    /// Verifies the receipt offline against trusted epochs. If `expected` is given, also checks that the entry is that ballot.
     ///
     /// # Errors
-    /// [`ReceiptError`] naming the first thing wrong.
+    /// The first [`ReceiptError`] found.
     pub fn verify(&self, epochs: &Epochs, expected: Option<&SignedBallot>) -> Result<Recorded, ReceiptError> {
         let (first, epoch) = check_headers(&self.headers, epochs)?;
         let same_place = self.position.height == first.height
@@ -327,7 +319,7 @@ impl Receipt {
     }
 }
 
-/// Headers of one chain and epoch, each the child of the one before. Returns the first, and the authorities.
+/// Checks that the headers are consecutive and belong to one chain and epoch. Returns the first header and the epoch.
 pub(crate) fn check_headers<'h, 'e>(
     headers: &'h [BlockHeader],
     epochs: &'e Epochs,
@@ -346,7 +338,7 @@ pub(crate) fn check_headers<'h, 'e>(
     Ok((first, epoch))
 }
 
-/// A quorum's certificate for the last header.
+/// Checks that the certificate is valid and finalizes the last header.
 pub(crate) fn check_certificate(
     headers: &[BlockHeader],
     certificate: &Certificate,

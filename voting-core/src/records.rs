@@ -1,4 +1,4 @@
-//! Records by key, in order: all in memory, or the latest in memory and the rest on a [`Scratch`] disk, or all in an archive.
+//! An ordered map whose records can move from memory to a [`Scratch`] disk or to an archive.
 
 mod finished;
 
@@ -16,10 +16,10 @@ use crate::codec::encode;
 use crate::seams::Scratch;
 use finished::{Finished, Home};
 
-/// Records read from the disk at a time, where all are gone through.
+/// Number of records per disk read during a full scan.
 const SCANNED_AT_ONCE: usize = 1_024;
 
-/// A disk for the records of one verification, and the first fault that it had.
+/// The scratch disk of one verification, with its first error.
 #[derive(Debug, Clone)]
 pub(crate) struct Disk(Arc<Shared>);
 
@@ -35,7 +35,7 @@ impl Disk {
         Self(Arc::new(Shared { scratch, tables: AtomicU32::new(0), fault: OnceLock::new() }))
     }
 
-    /// What went wrong first. From then on records seem to be missing: nothing that follows from them means anything.
+    /// The first I/O error. After it, records appear to be missing, so every result based on them must be discarded.
     pub(crate) fn fault(&self) -> Option<&str> {
         self.0.fault.get().map(String::as_str)
     }
@@ -58,23 +58,23 @@ struct Table {
     number: u32,
 }
 
-/// What keys and values have to be able to do. The order of keys is that of their bytes.
+/// Bounds for stored keys and values. Keys on a scratch disk must sort like their encodings.
 pub(crate) trait Stored: Clone + Debug + BorshSerialize + BorshDeserialize + 'static {}
 
 impl<T: Clone + Debug + BorshSerialize + BorshDeserialize + 'static> Stored for T {}
 
-/// Records by key. Cloning is O(1).
+/// An ordered map. Cloning is O(1).
 ///
-/// Clones that share a [`Disk`] have one history: once a clone has settled, the others are not to be asked any more.
+/// Clones share their table on a [`Disk`]. After one clone calls [`Records::settle`], the others must not be used.
 #[derive(Debug, Clone)]
 pub(crate) struct Records<K: Ord, V> {
-    /// The latest: they hide what the disk has at their keys.
+    /// Recent writes, which take precedence over settled records.
     recent: OrdMap<K, V>,
     settled: Option<Settled<K, V>>,
     len: u64,
 }
 
-/// All records but the latest.
+/// The storage of all records that are not recent.
 #[derive(Debug, Clone)]
 enum Settled<K: Ord, V> {
     Scratch(Table),
@@ -115,7 +115,7 @@ impl<K: Stored + Ord, V: Stored> Records<K, V> {
         self.pages().is_none_or(|pages| pages.may_have(key))
     }
 
-    /// Puts a record where there is none; whether there was none. Otherwise nothing changes.
+    /// Inserts a record unless the key exists. Returns whether it was inserted.
     #[must_use]
     pub(crate) fn add(&mut self, key: K, value: V) -> bool {
         let is_new = !self.contains(&key);
@@ -125,20 +125,20 @@ impl<K: Stored + Ord, V: Stored> Records<K, V> {
         is_new
     }
 
-    /// Puts a record where there is none, as the caller knows.
+    /// Inserts a record. The key must not exist.
     pub(crate) fn add_new(&mut self, key: K, value: V) {
         debug_assert!(!self.contains(&key), "there is no record yet");
         self.recent.insert(key, value);
         self.len += 1;
     }
 
-    /// Puts a record in the place of one that is there.
+    /// Overwrites a record. The key must exist.
     pub(crate) fn replace(&mut self, key: K, value: V) {
         debug_assert!(self.contains(&key), "there is a record to replace");
         self.recent.insert(key, value);
     }
 
-    /// The first record from a key on.
+    /// Returns the first record at or after `key`.
     pub(crate) fn first_from(&self, key: &K) -> Option<(K, V)> {
         let recent = first_in(&self.recent, key);
         let settled = self.settled.as_ref().and_then(|settled| settled.first_from(key));
@@ -161,14 +161,14 @@ impl<K: Stored + Ord, V: Stored> Records<K, V> {
             };
             match order {
                 Ordering::Less => return settled.next(),
-                Ordering::Equal => drop(settled.next()), // it was replaced since
+                Ordering::Equal => drop(settled.next()), // replaced by the recent one
                 Ordering::Greater => {}
             }
             recent.next()
         })
     }
 
-    /// Moves the records to the disk if there are many.
+    /// Moves the recent records to the disk once they fill a batch.
     pub(crate) fn settle(&mut self, disk: &Disk) {
         if self.recent.len() < disk.0.scratch.batch() {
             return;
@@ -180,12 +180,12 @@ impl<K: Stored + Ord, V: Stored> Records<K, V> {
         table.disk.try_to(|scratch| scratch.put(table.number, &mut records));
     }
 
-    /// No record changes any more, so that an archive can take over. Records on a scratch disk stay there.
+    /// Marks the records as complete, so that an archive can replace them. Records on a scratch disk stay there.
     pub(crate) fn finish(&mut self) {
         self.settled.get_or_insert_with(|| Settled::Finished(Finished::new(Home::Memory(std::mem::take(&mut self.recent)))));
     }
 
-    /// Reads from the archive of equal records, as do all clones since [`Records::finish`].
+    /// Switches this map, and all clones made since [`Records::finish`], to an archive with the same records.
     pub(crate) fn read_from(&self, archived: &Self) {
         if let (Some(Settled::Finished(finished)), Some(pages)) = (&self.settled, archived.pages()) {
             finished.move_to(Home::Archive(pages));
@@ -235,7 +235,7 @@ impl Table {
         self.disk.try_to(|scratch| scratch.get(self.number, &encode(key))?.map(|value| value_of(&value)).transpose())
     }
 
-    /// Every record from a key on, in order, so many read at a time.
+    /// Iterates over the records at or after `from`, reading them in batches.
     fn scan<K: Stored, V: Stored>(&self, from: Vec<u8>, at_once: usize) -> impl Iterator<Item = (K, V)> + use<K, V> {
         let (disk, number) = (self.disk.clone(), self.number);
         let mut next = Some(from);
@@ -266,7 +266,7 @@ mod tests {
     use crate::ids::BallotHash;
     use crate::testing::MemoryScratch;
 
-    /// A key out of few, so that keys come again.
+    /// Draws from a small set of keys, so that keys repeat.
     fn key(number: u8) -> BallotHash {
         let mut key = BallotHash([number % 3; 32]);
         key.0[7] = number;

@@ -1,11 +1,10 @@
-//! Rules for text that people read: names, titles, descriptions.
+//! Validation of human-readable text: names, titles and descriptions.
 //!
-//! Two labels that look the same must be the same bytes, and a label must not change how its
-//! surroundings are read. So text is NFC, without control, bidirectional-override or zero-width
-//! characters, and not blank at either end.
+//! Two labels that look the same must have the same bytes, and a label must not affect the text around it. Text must therefore be
+//! NFC, trimmed, and free of control, bidirectional-override and zero-width characters.
 //!
-//! Two zero-width characters are part of names: joiners say in Persian, Sinhala or Malayalam whether the letters around them join,
-//! and they make one emoji of several. They stand where they can do that, and nowhere else; a name is not another for them.
+//! The zero-width joiner and non-joiner are exceptions. They control how letters connect in Persian, Sinhala or Malayalam, and
+//! they combine emoji. They are allowed only where they can have such an effect, and are ignored when names are compared.
 
 use std::borrow::Cow;
 
@@ -17,7 +16,7 @@ use unicode_normalization::{UnicodeNormalization as _, is_nfc};
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum TextError {
-    /// Nothing but white space, or nothing at all.
+    /// The text is empty or only white space.
     #[error("must not be empty")]
     Empty,
     /// More bytes of UTF-8 than allowed.
@@ -78,22 +77,22 @@ fn check(text: &str, max_bytes: usize, line_feeds: bool) -> Result<(), TextError
     Ok(())
 }
 
-/// Text from elsewhere as a terminal or a page may show it: without control characters, which could rewrite what stands there, and without
-/// those that reverse its direction.
+/// Makes untrusted text safe to display. Replaces bidirectional overrides, and control characters other than line feeds, with
+/// U+FFFD.
 #[must_use]
 pub fn harmless(text: &str) -> String {
     let harmful = |c: char| (c.is_control() && c != '\n') || matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
     text.chars().map(|c| if harmful(c) { char::REPLACEMENT_CHARACTER } else { c }).collect()
 }
 
-/// `1 vote`, `2 votes`.
+/// Formats a number with a singular or plural noun: `1 vote`, `2 votes`.
 #[must_use]
 pub fn count(number: impl Into<u64>, one: &str, many: &str) -> String {
     let number = number.into();
     format!("{number} {}", if number == 1 { one } else { many })
 }
 
-/// A line of text from a file, as it may stand in an election: NFC, one blank between words, and nothing invisible.
+/// Normalizes an imported line for use in an election: converts to NFC, collapses white space and removes invisible characters.
 #[must_use]
 pub fn tidied(text: &str) -> Cow<'_, str> {
     let is_plain =
@@ -115,13 +114,13 @@ pub fn tidied(text: &str) -> Cow<'_, str> {
     tidy.into()
 }
 
-/// Whether two names are one to a reader: they differ in joiners at most.
+/// Whether two names are equal, ignoring joiners.
 #[must_use]
 pub fn is_same_name(one: &str, other: &str) -> bool {
     distinct_part(one) == distinct_part(other)
 }
 
-/// A name without its joiners: what tells it from others.
+/// Returns a name without its joiners, for comparison.
 pub(crate) fn distinct_part(name: &str) -> Cow<'_, str> {
     if name.contains(is_joiner) { name.replace(is_joiner, "").into() } else { name.into() }
 }
@@ -131,8 +130,8 @@ const fn is_joiner(c: char) -> bool {
     matches!(c, '\u{200C}' | '\u{200D}')
 }
 
-/// Whether a joiner behind this text can have an effect: it ends with a letter or mark of a script whose letters join, or with an
-/// emoji. Either may have U+FE0F behind it, which asks for the coloured form.
+/// Whether a joiner after this text can have an effect. The text must end with a letter or mark of a joining script, or with an
+/// emoji, optionally followed by the emoji variation selector U+FE0F.
 fn takes_joiner(text: &str) -> bool {
     let text = text.strip_suffix('\u{FE0F}').unwrap_or(text);
     text.chars().next_back().is_some_and(|c| match u32::from(c) {
@@ -159,13 +158,13 @@ pub fn is_formula(text: &str) -> bool {
     text.starts_with(['=', '+', '-', '@'])
 }
 
-/// The text as a cell of a spreadsheet: an apostrophe before what would be a formula keeps it a text.
+/// Escapes text for a spreadsheet cell: prefixes an apostrophe if it would run as a formula.
 #[must_use]
 pub fn cell_of(text: &str) -> String {
     if is_formula(text) { format!("'{text}") } else { text.to_owned() }
 }
 
-/// The text of a cell, without that apostrophe.
+/// Reverses [`cell_of`].
 #[must_use]
 pub fn text_of_cell(cell: &str) -> &str {
     cell.strip_prefix('\'').filter(|text| is_formula(text)).unwrap_or(cell)
@@ -232,7 +231,8 @@ mod tests {
     }
 
     proptest! {
-        /// A joiner put into any name makes it no other name; it is refused unless something before it can use it, and so is a second.
+        /// Inserting a joiner never creates a different name. It is accepted only after a character that can use it, and never
+        /// twice.
         #[test]
         fn a_joiner_makes_no_other_name(text in "[ -~ا-ي۰-۹අ-ෆ👩❤]{1,8}|\\PC{1,8}", at in any::<Index>(), joiner in select(&JOINERS)) {
             prop_assume!(check_line(&text, 200).is_ok());

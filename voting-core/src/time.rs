@@ -1,4 +1,4 @@
-//! Points in time: milliseconds since 1970-01-01T00:00:00Z. This crate never asks what time it is.
+//! Timestamps in Unix milliseconds. This crate never reads the system clock.
 
 use std::fmt;
 use std::str::FromStr;
@@ -14,7 +14,7 @@ use thiserror::Error;
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash, BorshSerialize, BorshDeserialize)]
 pub struct Timestamp(u64);
 
-/// Text that should have been a time.
+/// The error for a malformed or out-of-range timestamp.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[error("`{0}` is not a time as RFC 3339 writes it, for example 2026-05-01T08:00:00Z, between the years 1970 and 9999")]
 pub struct ParseTimestampError(String);
@@ -35,14 +35,14 @@ impl Timestamp {
         self.0
     }
 
-    /// Later by a duration, at most [`Timestamp::MAX`].
+    /// Adds a duration, saturating at [`Timestamp::MAX`].
     #[must_use]
     pub fn saturating_add(self, duration: Duration) -> Self {
         let millis = u64::try_from(duration.as_millis()).unwrap_or(u64::MAX);
         Self(self.0.saturating_add(millis).min(Self::MAX.0))
     }
 
-    /// Earlier by a duration, at least the Unix epoch.
+    /// Subtracts a duration, saturating at the Unix epoch.
     #[must_use]
     pub fn saturating_sub(self, duration: Duration) -> Self {
         let millis = u64::try_from(duration.as_millis()).unwrap_or(u64::MAX);

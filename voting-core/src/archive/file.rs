@@ -1,4 +1,4 @@
-//! The bytes of an archive: pieces, each guarded by a checksum in the piece that points to it.
+//! The file format of an archive: a sequence of pieces. The pointer to each piece includes its checksum.
 //!
 //! ```text
 //!  MAGIC ‖ page ‖ page ‖ … ‖ head ‖ extent of the head
@@ -14,12 +14,13 @@ use crate::codec::encode;
 use crate::ids::{Digest, ElectionId};
 use crate::seams::Archives;
 
-/// Another layout, also of any type inside, needs another number. Files with another number are written anew from the ledger.
+/// Increase the version whenever the layout changes, including that of any stored type. Files of another version are rebuilt from
+/// the ledger.
 const MAGIC: &str = "voting/archive/v1";
 const CHECKSUM_BYTES: usize = 16;
 const EXTENT_BYTES: u64 = 8 + 8 + CHECKSUM_BYTES as u64;
 
-/// Where a piece lies in the file, and its checksum.
+/// The location and checksum of a piece.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
 pub(super) struct Extent {
     offset: u64,
@@ -80,7 +81,7 @@ impl Reader {
         self.piece(&Extent::try_from_slice(&self.bytes(self.size.saturating_sub(EXTENT_BYTES), EXTENT_BYTES)?)?)
     }
 
-    /// `None` after a fault has been reported.
+    /// Reads a page. On failure, reports the fault and returns `None`.
     pub(super) fn page<T: BorshDeserialize>(&self, extent: &Extent) -> Option<T> {
         self.piece(extent).inspect_err(|error| (self.on_fault)(self.election, error)).ok()
     }
@@ -94,7 +95,7 @@ impl Reader {
     }
 
     fn bytes(&self, offset: u64, length: u64) -> io::Result<Vec<u8>> {
-        // Before anything is allocated: the length comes from the file.
+        // The length comes from the file, so check it before allocating.
         if offset.saturating_add(length) > self.size {
             return Err(damaged("it ends too soon"));
         }

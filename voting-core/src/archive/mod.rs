@@ -1,12 +1,13 @@
-//! A finished election in a file: its voters, its ballots' places and its board leave memory, and every question is answered as before.
+//! Archives move a finished election's voters, ballot positions and board from memory to a file. Queries work as before.
 //!
 //! ```text
 //!  state + board ──Archive::write──▶ file ──Archive::open──▶ Archive ──take_over──▶ running states read from the file
-//!                                                                   └─LedgerState::restore──▶ a start skips its entries
+//!                                                                   └─LedgerState::restore──▶ startup skips its entries
 //! ```
 //!
-//! A published or cancelled election refuses every entry, whatever its records say. So no decision of consensus depends on an archive's
-//! pages, and each machine archives by itself. An archive is no evidence: that is the ledger, and a [bundle](crate::bundle) made from it.
+//! A published or cancelled election refuses every entry, regardless of its records. Consensus therefore never depends on an
+//! archive's pages, and each machine archives independently. An archive is not evidence: only the ledger and a
+//! [bundle](crate::bundle) made from it are.
 
 mod file;
 mod pages;
@@ -26,8 +27,8 @@ use crate::ids::{ChainId, Digest, ElectionId, Height};
 use crate::seams::Archives;
 use crate::state::{ArchivedElection, ElectionState, LedgerState, Position};
 
-/// Is called when a page cannot be read, on the thread that asked for it. That thread finds the page's records missing, and must not pass
-/// its answer on.
+/// Called on the reading thread when a page cannot be read. The page's records appear to be missing, so that thread must discard
+/// the result of its query.
 pub type OnFault = Arc<dyn Fn(ElectionId, &io::Error) + Send + Sync>;
 
 /// A block whose state root includes a finished election. The election's bundle can end there, however long the ledger grows.
@@ -35,31 +36,31 @@ pub type OnFault = Arc<dyn Fn(ElectionId, &io::Error) + Send + Sync>;
 pub struct Anchor {
     /// Height of the block.
     pub height: Height,
-    /// From the election's leaf to the block's state root.
+    /// Path from the election's leaf to the block's state root.
     pub proof: InclusionProof,
 }
 
 impl Anchor {
-    /// The last block of a state; `None` if the state has no such election.
+    /// Anchors an election at the last block of `state`. Returns `None` if the election is unknown.
     #[must_use]
     pub fn at(state: &LedgerState, election: ElectionId) -> Option<Self> {
         Some(Self { height: state.height(), proof: state.prove_election(election)? })
     }
 
-    /// The state root that the block has if the election is as given.
+    /// Computes the state root that the proof leads to from `election`.
     #[must_use]
     pub fn state_root(&self, election: &ElectionState) -> Option<Digest> {
         self.proof.root(&LedgerState::election_leaf(election.id(), election.digest()))
     }
 }
 
-/// What is read when an archive is opened.
+/// The part of the file that is loaded when the archive is opened.
 #[derive(BorshSerialize, BorshDeserialize)]
 struct Head {
     chain: ChainId,
     anchor: Anchor,
     election: ArchivedElection,
-    /// Place in the ledger and leaf hash of each ballot.
+    /// Ledger position and leaf hash of each ballot.
     board: Index<Position>,
     upper_levels: Vec<Vec<Digest>>,
 }
@@ -74,10 +75,10 @@ pub struct Archive {
 }
 
 impl Archive {
-    /// Writes a finished election with its log. `places` says where each entry of the log stands in the ledger.
+    /// Writes a finished election with its log. `places` has the ledger position of each log entry.
     ///
     /// # Errors
-    /// What the disk says; [`io::ErrorKind::InvalidInput`] if the election is not finished, or the log is not all of its ballots.
+    /// Any I/O error, or [`io::ErrorKind::InvalidInput`] if the election is not finished or the log is incomplete.
     pub fn write(
         archives: &dyn Archives,
         election: &ElectionState,
@@ -103,10 +104,10 @@ impl Archive {
         })
     }
 
-    /// Reads the head of an election's archive. Pages are read when they are asked for.
+    /// Opens an election's archive. Only the head is loaded; pages are read on demand.
     ///
     /// # Errors
-    /// What the disk says; [`io::ErrorKind::InvalidData`] if the file is damaged, or of another version, chain or election.
+    /// Any I/O error, or [`io::ErrorKind::InvalidData`] if the file is damaged or belongs to another version, chain or election.
     pub fn open(archives: Arc<dyn Archives>, chain: ChainId, id: ElectionId, on_fault: OnFault) -> io::Result<Self> {
         let reader = Reader::open(archives, id, on_fault)?;
         let head: Head = reader.head()?;
@@ -119,7 +120,8 @@ impl Archive {
         Ok(Self { election, anchor: head.anchor, board, log })
     }
 
-    /// Frees the records of this election in a state, and in every other state since the election finished: they read from here instead.
+    /// Frees this election's in-memory records. `state`, and every other state since the election finished, then reads them from
+    /// this archive.
     pub fn take_over(&self, state: &LedgerState) {
         if let Some(same) = state.election(self.election.id()).filter(|other| other.summary() == self.election.summary()) {
             same.read_from(&self.election);
@@ -132,13 +134,13 @@ impl Archive {
         &self.election
     }
 
-    /// A block that vouches for it.
+    /// A block whose state root covers the finished election.
     #[must_use]
     pub const fn anchor(&self) -> &Anchor {
         &self.anchor
     }
 
-    /// The blocks from its first entry to its last.
+    /// The heights from the election's first entry to its last.
     #[must_use]
     pub fn heights(&self) -> RangeInclusive<Height> {
         let mut heights = self.election.acts().iter().map(|act| act.position.height);
@@ -152,13 +154,13 @@ impl Archive {
         &self.log
     }
 
-    /// Index in the log of the ballot that stands in this place of the ledger.
+    /// Returns the log index of the ballot at a ledger position.
     #[must_use]
     pub fn index_of(&self, place: Position) -> Option<u64> {
         self.board.find(&place).map(|(index, _)| index)
     }
 
-    /// Where the entries of the log stand in the ledger, from one index on.
+    /// Returns the ledger positions of the log entries, starting at index `from`.
     pub fn places(&self, from: usize) -> impl Iterator<Item = Position> + use<> {
         self.board.starting_at(from).map(|(place, _)| place)
     }

@@ -13,7 +13,7 @@ use crate::records::Stored;
 /// Records in every page but the last: 6 to 17 kB to read, and half a byte of memory for each record.
 const PAGE_RECORDS: usize = 128;
 
-/// What stays in memory of a table.
+/// The in-memory index of a table.
 #[derive(Debug, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
 pub(crate) struct Index<K> {
     len: u64,
@@ -29,7 +29,7 @@ fn prefix(key: &impl BorshSerialize) -> Prefix {
 }
 
 impl<K: Stored> Index<K> {
-    /// Writes records, which come in the order of their keys.
+    /// Writes records, which must be sorted by key.
     pub(crate) fn write<V: Stored>(out: &mut Writer<'_>, mut records: impl Iterator<Item = (K, V)>) -> io::Result<Self> {
         let mut index = Self { len: 0, pages: Vec::new(), prefixes: None };
         loop {
@@ -40,7 +40,8 @@ impl<K: Stored> Index<K> {
         }
     }
 
-    /// As [`Index::write`], for hashes that are looked for in every election: most searches then end without reading.
+    /// Like [`Index::write`], but also indexes key prefixes, so that most misses need no read. For hashes that are looked up in
+    /// every election.
     pub(crate) fn write_filtered<V: Stored>(out: &mut Writer<'_>, records: impl Iterator<Item = (K, V)>) -> io::Result<Self> {
         let mut prefixes = Vec::new();
         let index = Self::write(out, records.inspect(|(key, _)| prefixes.push(prefix(key))))?;
@@ -71,7 +72,7 @@ impl<K: Stored + Ord, V: Stored> Pages<K, V> {
         self.index.prefixes.as_ref().is_none_or(|prefixes| prefixes.binary_search(&prefix(key)).is_ok())
     }
 
-    /// The number of the record with a key, from 0, and its value.
+    /// Returns the zero-based index and the value of the record with this key.
     pub(crate) fn find(&self, key: &K) -> Option<(u64, V)> {
         let number = self.may_have(key).then(|| self.page_of(key))?;
         let mut page = self.page(number)?;
@@ -79,12 +80,12 @@ impl<K: Stored + Ord, V: Stored> Pages<K, V> {
         Some(((number * PAGE_RECORDS + at) as u64, page.swap_remove(at).1))
     }
 
-    /// The first record from a key on.
+    /// Returns the first record at or after `key`.
     pub(crate) fn first_from(&self, key: &K) -> Option<(K, V)> {
         self.starting_at(self.page_of(key) * PAGE_RECORDS).find(|(other, _)| other >= key)
     }
 
-    /// The records from a number on.
+    /// Iterates over the records, starting at index `first`.
     pub(crate) fn starting_at(&self, first: usize) -> impl Iterator<Item = (K, V)> + use<K, V> {
         let pages = self.clone();
         (first / PAGE_RECORDS..).map_while(move |number| pages.page(number)).flatten().skip(first % PAGE_RECORDS)

@@ -11,47 +11,47 @@ use crate::crypto::{PublicKey, Signature, SigningKey};
 use crate::epoch::{Authority, Epoch};
 use crate::ids::{AuthorityIndex, ChainId, Digest, ElectionId};
 
-/// Extension lines that are passed over in checkpoints of others; ours have none.
+/// Maximum number of extension lines. The parser skips them; our own checkpoints have none.
 pub const MAX_EXTENSION_LINES: usize = 16;
 
-/// Why a checkpoint cannot be read, or does not count.
+/// Why a checkpoint is malformed or invalid.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum CheckpointError {
-    /// The note around it.
+    /// The enclosing note is invalid.
     #[error(transparent)]
     Note(#[from] NoteError),
-    /// Not three lines: origin, size, root.
+    /// The text does not consist of origin, size and root.
     #[error("not the text of a checkpoint: {0}")]
     Text(&'static str),
-    /// Of another log.
+    /// The checkpoint belongs to another log.
     #[error("the checkpoint is of the log `{actual}`, not of `{expected}`")]
     Origin {
-        /// Whose it is.
+        /// The checkpoint's origin.
         actual: String,
-        /// Whose it should be.
+        /// The expected origin.
         expected: String,
     },
     /// Too few authorities have signed.
     #[error("{actual} of the authorities have signed the checkpoint, a quorum is {quorum}")]
     Quorum {
-        /// Distinct authorities that have.
+        /// Number of distinct authorities that signed.
         actual: usize,
-        /// How many it takes.
+        /// Number required.
         quorum: u16,
     },
     /// Too few witnesses have signed.
     #[error("{actual} of the witnesses asked for have signed the checkpoint, {needed} are needed")]
     Witnesses {
-        /// How many have.
+        /// Number of witnesses that signed.
         actual: usize,
-        /// How many it takes.
+        /// Number required.
         needed: usize,
     },
 }
 
 impl CheckpointError {
-    /// A stable code for programs.
+    /// A stable, machine-readable code.
     #[must_use]
     pub const fn code(&self) -> &'static str {
         match self {
@@ -125,7 +125,7 @@ impl FromStr for Checkpoint {
 pub struct Cosigned {
     /// Its name.
     pub name: String,
-    /// When, in seconds since 1970, as it says.
+    /// Unix time in seconds, as stated by the witness.
     pub seconds: u64,
 }
 
@@ -143,7 +143,7 @@ impl SignedCheckpoint {
         Self { note: Note::unsigned(checkpoint.to_string()), checkpoint }
     }
 
-    /// What is signed.
+    /// The signed content.
     #[must_use]
     pub const fn checkpoint(&self) -> &Checkpoint {
         &self.checkpoint
@@ -155,20 +155,20 @@ impl SignedCheckpoint {
         &self.note
     }
 
-    /// Signs it as one of the log's authorities: under the name of the log.
+    /// Signs as one of the log's authorities, with the log's origin as the key name.
     ///
     /// # Errors
-    /// [`CheckpointError::Note`] if the origin is no name for a key.
+    /// [`CheckpointError::Note`] if the origin is not a valid key name.
     pub fn sign(&mut self, key: &SigningKey) -> Result<(), CheckpointError> {
         let signature = NoteSignature::sign(&self.checkpoint.origin, self.note.text(), key)?;
         self.note.add(signature);
         Ok(())
     }
 
-    /// Adds what one of the log's authorities has signed elsewhere.
+    /// Verifies and adds a signature that an authority made elsewhere.
     ///
     /// # Errors
-    /// [`CheckpointError::Note`] if the signature is not this key's over this checkpoint.
+    /// [`CheckpointError::Note`] if the signature is invalid.
     pub fn add(&mut self, authority: PublicKey, signature: Signature) -> Result<(), CheckpointError> {
         let key = VerifierKey::new(self.checkpoint.origin.as_str(), SignatureKind::Text, authority)?;
         let mut alone = Note::unsigned(self.note.text().to_owned());
@@ -179,17 +179,18 @@ impl SignedCheckpoint {
         Ok(())
     }
 
-    /// Signs it as a witness, which has seen it at a time in seconds since 1970, and knows of no other history of the log.
+    /// Signs as a witness. This states that the witness saw the checkpoint at Unix time `seconds` and knows of no conflicting
+    /// history of the log.
     ///
     /// # Errors
-    /// [`CheckpointError::Note`] if the name cannot be one.
+    /// [`CheckpointError::Note`] if `name` is not a valid key name.
     pub fn cosign(&mut self, name: &str, seconds: u64, key: &SigningKey) -> Result<(), CheckpointError> {
         let signature = NoteSignature::cosign(name, self.note.text(), seconds, key)?;
         self.note.add(signature);
         Ok(())
     }
 
-    /// The same checkpoint with the signatures of these keys alone.
+    /// Returns a copy with only the signatures of `keys`.
     #[must_use]
     pub fn only(&self, keys: &[VerifierKey]) -> Self {
         let mut kept = Self::unsigned(self.checkpoint.clone());
@@ -201,16 +202,16 @@ impl SignedCheckpoint {
     /// The keys that the authorities of an epoch sign this log with.
     ///
     /// # Errors
-    /// [`CheckpointError::Note`] if the origin is no name for a key.
+    /// [`CheckpointError::Note`] if the origin is not a valid key name.
     pub fn authority_keys(&self, epoch: &Epoch) -> Result<Vec<VerifierKey>, CheckpointError> {
         let key = |authority: &Authority| VerifierKey::new(self.checkpoint.origin.as_str(), SignatureKind::Text, authority.key);
         Ok(epoch.authorities.iter().map(key).collect::<Result<_, _>>()?)
     }
 
-    /// Takes over the signatures below another copy of the same checkpoint.
+    /// Adds the signatures from another copy of the same checkpoint.
     ///
     /// # Errors
-    /// [`CheckpointError::Text`] if it is of another size, root or log.
+    /// [`CheckpointError::Text`] if size, root or origin differ.
     pub fn merge(&mut self, other: &Self) -> Result<(), CheckpointError> {
         if other.note.text() != self.note.text() {
             return Err(CheckpointError::Text("it is another checkpoint"));
@@ -222,7 +223,7 @@ impl SignedCheckpoint {
     /// The authorities of an epoch that have signed, in order.
     ///
     /// # Errors
-    /// [`CheckpointError::Note`] if a signature of one of them does not hold.
+    /// [`CheckpointError::Note`] if one of their signatures is invalid.
     pub fn signers(&self, epoch: &Epoch) -> Result<Vec<AuthorityIndex>, CheckpointError> {
         let mut signers = Vec::new();
         for (index, key) in (0..).zip(self.authority_keys(epoch)?) {
@@ -233,7 +234,7 @@ impl SignedCheckpoint {
         Ok(signers)
     }
 
-    /// Checks that it is of this log and that a quorum of distinct authorities has signed it.
+    /// Checks that the checkpoint belongs to `origin` and that a quorum of distinct authorities signed it.
     ///
     /// # Errors
     /// [`CheckpointError`].
@@ -246,10 +247,10 @@ impl SignedCheckpoint {
         if actual < usize::from(quorum) { Err(CheckpointError::Quorum { actual, quorum }) } else { Ok(()) }
     }
 
-    /// Checks that at least so many of these witnesses have signed; tells which and when. A witness that is named twice counts once.
+    /// Checks that at least `needed` distinct `witnesses` signed, and returns their names and times.
     ///
     /// # Errors
-    /// [`CheckpointError::Witnesses`], or [`CheckpointError::Note`] if a cosignature of one of them does not hold.
+    /// [`CheckpointError::Witnesses`], or [`CheckpointError::Note`] if one of their cosignatures is invalid.
     pub fn verify_witnesses(&self, witnesses: &[VerifierKey], needed: usize) -> Result<Vec<Cosigned>, CheckpointError> {
         let mut cosigned = Vec::new();
         for (index, witness) in witnesses.iter().enumerate() {
@@ -303,7 +304,7 @@ mod tests {
         for signers in 0..3 {
             let error = CheckpointError::Quorum { actual: signers, quorum: 3 };
             assert_eq!(checkpoint.verify(origin(&chain), epoch), Err(error));
-            // Signing again, or by somebody else, adds no authority.
+            // Repeated signatures and those of outsiders add nothing.
             for key in [&chain.authorities[signers], &chain.authorities[signers], &chain.officer] {
                 checkpoint.sign(key).unwrap();
             }
@@ -381,7 +382,7 @@ mod tests {
         checkpoint.cosign(names[1], 1_700_000_001, &keys[1]).unwrap();
         let seen = checkpoint.verify_witnesses(&[vkey(0), vkey(1)], 2).unwrap();
         assert_eq!(seen.iter().map(|seen| seen.seconds).collect::<Vec<_>>(), [1_700_000_000, 1_700_000_001]);
-        // An authority's signature is no witness's.
+        // Witnesses do not count towards the quorum of authorities.
         assert!(checkpoint.verify(origin(&chain), chain.state.epoch()).is_err());
     }
 

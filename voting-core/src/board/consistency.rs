@@ -1,4 +1,4 @@
-//! Proof that one tree is the beginning of another (RFC 9162, section 2.1.4).
+//! Consistency proofs: one tree is a prefix of another (RFC 9162, section 2.1.4).
 
 use borsh::{BorshDeserialize, BorshSerialize};
 use serde::{Deserialize, Serialize};
@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use crate::crypto::merkle::{MAX_PROOF_HASHES, node_hash};
 use crate::ids::Digest;
 
-/// Proof that the log of `old` entries is the beginning of the one of `new`.
+/// Proof that the log of `old` entries is a prefix of the log of `new` entries.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 pub struct ConsistencyProof {
     /// Number of leaves of the smaller tree, at least 1.
@@ -18,13 +18,13 @@ pub struct ConsistencyProof {
 }
 
 impl ConsistencyProof {
-    /// Whether it leads to both roots.
+    /// Whether the proof leads to both roots.
     #[must_use]
     pub fn verify(&self, old_root: Digest, new_root: Digest) -> bool {
         self.roots(old_root).is_some_and(|roots| roots == (old_root, new_root))
     }
 
-    /// The roots that it leads to; the old one is where it starts if the old tree is complete.
+    /// Computes the old and the new root. If the old tree is complete, `old_root` is the starting hash.
     fn roots(&self, old_root: Digest) -> Option<(Digest, Digest)> {
         if self.old == 0 || self.old > self.new || self.hashes.len() > MAX_PROOF_HASHES + 1 {
             return None;

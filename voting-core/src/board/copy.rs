@@ -1,4 +1,4 @@
-//! Copies of a log: whatever is read of one is checked against a single root.
+//! Reads a copy of a log and verifies it against a trusted root.
 
 use thiserror::Error;
 
@@ -7,21 +7,21 @@ use super::tree::BoardTree;
 use crate::crypto::merkle::leaf_hash;
 use crate::ids::Digest;
 
-/// Why a copy is not one of the log.
+/// Why a copy does not match the log.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum CopyError {
-    /// It is incomplete.
+    /// A tile is missing.
     #[error("`{0}` is missing")]
     Missing(TileId),
-    /// A tile has another length than its name says.
+    /// A tile's length does not match its name.
     #[error("`{id}` has {actual} bytes, not {expected}")]
     Length {
-        /// Which.
+        /// The tile.
         id: TileId,
-        /// Bytes in it.
+        /// Length in bytes.
         actual: usize,
-        /// 32 for each hash.
+        /// Expected length: 32 bytes per hash.
         expected: usize,
     },
     /// A tile of hashes does not follow from those below it.
@@ -30,12 +30,12 @@ pub enum CopyError {
     /// A bundle cannot be read.
     #[error("`{id}`: {reason}")]
     Bundle {
-        /// Which.
+        /// The tile.
         id: TileId,
-        /// Why.
+        /// The cause.
         reason: TileError,
     },
-    /// An entry is not the one that the log has.
+    /// An entry does not match its leaf hash.
     #[error("entry {0} is not the one in the log")]
     Entry(u64),
     /// The hashes lead to another root.
@@ -51,7 +51,7 @@ pub enum CopyError {
 }
 
 impl CopyError {
-    /// A stable code for programs.
+    /// A stable, machine-readable code.
     #[must_use]
     pub const fn code(&self) -> &'static str {
         match self {
@@ -63,7 +63,8 @@ impl CopyError {
     }
 }
 
-/// The tree of a log of this size and root, from its tiles of hashes; `tile` gives the bytes of one, or none if it is not there.
+/// Rebuilds a log's tree from its hash tiles and checks it against `root`. `tile` loads a tile, or returns `None` if it is
+/// missing.
 ///
 /// # Errors
 /// [`CopyError`]: the first tile that is missing or wrong.
@@ -86,7 +87,7 @@ pub fn read_tree(size: u64, root: Digest, mut tile: impl FnMut(TileId) -> Option
     if actual == root { Ok(tree) } else { Err(CopyError::Root { size, actual, expected: root }) }
 }
 
-/// Reads the entries of a log of this size, in order, each once it is seen to be the one that the tree has.
+/// Reads the first `size` entries in order. Each is checked against `tree` before it is passed to `entry`.
 ///
 /// # Errors
 /// [`CopyError`]: the first bundle or entry that is missing or wrong.

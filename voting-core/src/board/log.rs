@@ -1,4 +1,4 @@
-//! The log of one election, as its ballots become final.
+//! The append-only log of one election's recorded ballots.
 
 use super::checkpoint::{Checkpoint, Origin};
 use super::tree::BoardTree;
@@ -36,20 +36,20 @@ impl ElectionLog {
         &self.tree
     }
 
-    /// The bytes that an entry of a finalized block puts into this log: those of a ballot of this election.
+    /// Returns the entry's bytes if it belongs in this log, that is, if it casts a ballot in this election.
     #[must_use]
     pub fn content<'a>(&self, entry: &'a VerifiedEntry) -> Option<&'a EntryBytes> {
         let is_ballot = entry.ballot_hash().is_some() && entry.entry().election() == Some(self.origin.election);
         is_ballot.then(|| entry.bytes())
     }
 
-    /// Takes in the next entry of the ledger; tells its index if it belongs into this log.
+    /// Processes the next ledger entry. Returns its index if it belongs in this log.
     pub fn push(&mut self, entry: &VerifiedEntry) -> Option<u64> {
         let content = self.content(entry)?;
         Some(self.tree.push(content.as_slice()))
     }
 
-    /// What is to be signed of the log as it was with `size` entries; `None` if it has not grown to that.
+    /// Returns the checkpoint of the first `size` entries, or `None` if the log is shorter.
     #[must_use]
     pub fn checkpoint(&self, size: u64) -> Option<Checkpoint> {
         let root: Digest = self.tree.root_at(size)?;

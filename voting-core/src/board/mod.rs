@@ -1,4 +1,4 @@
-//! The public board: an election's ballots as a transparency log that other people's tools read.
+//! The public board: an election's ballots as a transparency log that standard tools can read.
 //!
 //! Every partition of an election is one log. Its entries are the canonical bytes of the ledger's entries that cast a ballot in
 //! this election, in ledger order. Formats are those of the C2SP: [signed notes](https://c2sp.org/signed-note),
@@ -12,7 +12,7 @@
 //!                  Checkpoint ──sign by a quorum──▶ SignedCheckpoint ──with an inclusion proof──▶ LogProof
 //! ```
 //!
-//! A checkpoint counts once a quorum of distinct authorities has signed it: that rule is ours, and no format of the C2SP knows it.
+//! A checkpoint is valid once a quorum of distinct authorities has signed it. This rule is our addition to the C2SP formats.
 
 mod checkpoint;
 mod consistency;

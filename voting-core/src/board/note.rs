@@ -10,14 +10,14 @@ use thiserror::Error;
 
 use crate::crypto::{KeyError, PublicKey, Signature, SigningKey};
 
-/// Longest note that is read.
+/// Maximum size of a note.
 pub const MAX_NOTE_BYTES: usize = 256 * 1024;
-/// Signatures that a note may carry: all authorities that an epoch can have, and as many witnesses.
+/// Maximum number of signatures: enough for the largest epoch and as many witnesses.
 pub const MAX_NOTE_SIGNATURES: usize = 256;
-/// What signature lines begin with.
+/// Prefix of a signature line.
 const DASH: &str = "\u{2014} ";
 
-/// Why a note or a verifier key cannot be read, or does not hold.
+/// Why a note or a verifier key is malformed or invalid.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum NoteError {
@@ -30,29 +30,29 @@ pub enum NoteError {
     /// A control character.
     #[error("the note contains the control character U+{0:04X}")]
     Control(u32),
-    /// A signature line that is none.
+    /// A signature line is malformed.
     #[error("signature line {line}: {reason}")]
     Line {
         /// Number of the signature line, from 1.
         line: usize,
-        /// What is wrong.
+        /// The cause.
         reason: &'static str,
     },
-    /// A name with spaces or a plus sign, or none.
+    /// A key name is empty, or contains spaces or a plus sign.
     #[error("`{0}` is no key name: it must not be empty or contain spaces or `+`")]
     Name(String),
-    /// Text that is no verifier key.
+    /// A verifier key is malformed.
     #[error("not a verifier key (NAME+ID+KEY): {0}")]
     VerifierKey(&'static str),
     /// The public key cannot be used.
     #[error(transparent)]
     Key(#[from] KeyError),
-    /// A signature of a known key that does not hold.
+    /// The signature of a known key is invalid.
     #[error("the signature of `{0}` does not hold")]
     Signature(String),
 }
 
-/// What a signature signs.
+/// The signature type, which determines the signed message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum SignatureKind {
     /// Type `01`: the text of the note.
@@ -80,7 +80,7 @@ pub struct VerifierKey {
 }
 
 impl VerifierKey {
-    /// A key under a name.
+    /// Creates a named key.
     ///
     /// # Errors
     /// [`NoteError::Name`] or [`NoteError::Key`].
@@ -99,7 +99,7 @@ impl VerifierKey {
         &self.name
     }
 
-    /// What it signs.
+    /// The signature type.
     #[must_use]
     pub const fn kind(&self) -> SignatureKind {
         self.kind
@@ -169,14 +169,14 @@ impl FromStr for VerifierKey {
     }
 }
 
-/// One line below a note.
+/// One signature line of a note.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct NoteSignature {
     /// Name of the key.
     pub name: String,
     /// Id of the key.
     pub key_id: [u8; 4],
-    /// What follows the id; for Ed25519 the signature, before it in a cosignature eight bytes of time.
+    /// The Ed25519 signature. In a cosignature, an eight-byte timestamp precedes it.
     pub signature: Vec<u8>,
 }
 
@@ -191,7 +191,7 @@ impl NoteSignature {
         Ok(Self { key_id: verifier.id(), name: verifier.name, signature: signature.0.to_vec() })
     }
 
-    /// Signs the text of a checkpoint as its witness, which has seen it at a time in seconds since 1970.
+    /// Signs the text of a checkpoint as a witness that saw it at Unix time `seconds`.
     ///
     /// # Errors
     /// [`NoteError::Name`].
@@ -220,7 +220,7 @@ impl fmt::Display for NoteSignature {
     }
 }
 
-/// What a cosignature signs.
+/// Builds the message that a cosignature covers.
 fn cosigned(text: &str, seconds: u64) -> String {
     format!("cosignature/v1\ntime {seconds}\n{text}")
 }
@@ -233,7 +233,7 @@ pub struct Note {
 }
 
 impl Note {
-    /// A text, which ends in a newline and has no empty line at its end, without signatures yet.
+    /// Creates an unsigned note. `text` must end with exactly one newline.
     pub(super) const fn unsigned(text: String) -> Self {
         Self { text, signatures: Vec::new() }
     }
@@ -250,7 +250,7 @@ impl Note {
         &self.signatures
     }
 
-    /// Adds a signature, in the place of an earlier one of the same key.
+    /// Adds a signature, replacing any earlier one by the same key.
     pub fn add(&mut self, signature: NoteSignature) {
         let is_same = |other: &&mut NoteSignature| other.name == signature.name && other.key_id == signature.key_id;
         match self.signatures.iter_mut().find(is_same) {
@@ -259,10 +259,11 @@ impl Note {
         }
     }
 
-    /// The time in seconds that a cosigner states, 0 for a signature of the text alone; `None` if this key has not signed.
+    /// Verifies the signature of `key`. Returns the Unix time of a cosignature in seconds, 0 for a plain signature, or `None` if
+    /// the key has not signed.
     ///
     /// # Errors
-    /// [`NoteError::Signature`] if a signature of this key does not hold.
+    /// [`NoteError::Signature`] if a signature of this key is invalid.
     pub fn signed_at(&self, key: &VerifierKey) -> Result<Option<u64>, NoteError> {
         let id = key.id();
         let mut signed = None;

@@ -1,4 +1,4 @@
-//! Proofs that stand alone: an entry is in a log whose checkpoint is signed (<https://c2sp.org/tlog-proof>).
+//! Self-contained proofs that an entry is in a signed log (<https://c2sp.org/tlog-proof>).
 
 use std::fmt;
 use std::str::FromStr;
@@ -11,18 +11,18 @@ use crate::crypto::merkle::{InclusionProof, MAX_PROOF_HASHES, leaf_hash};
 use crate::epoch::Epoch;
 use crate::ids::Digest;
 
-/// Longest extra data that is read.
+/// Maximum size of a proof's extra data.
 pub const MAX_EXTRA_BYTES: usize = 64 * 1024;
 const FIRST_LINE: &str = "c2sp.org/tlog-proof@v1";
 
-/// Why a proof cannot be read, or does not hold.
+/// Why a proof is malformed or invalid.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum LogProofError {
-    /// Not the text of a proof.
+    /// The text is malformed.
     #[error("not a proof of a log: {0}")]
     Text(&'static str),
-    /// Its checkpoint.
+    /// The checkpoint is invalid.
     #[error(transparent)]
     Checkpoint(#[from] CheckpointError),
     /// The hashes do not lead from the entry to the checkpoint's root.
@@ -36,7 +36,7 @@ pub enum LogProofError {
 }
 
 impl LogProofError {
-    /// A stable code for programs.
+    /// A stable, machine-readable code.
     #[must_use]
     pub const fn code(&self) -> &'static str {
         match self {
@@ -47,28 +47,28 @@ impl LogProofError {
     }
 }
 
-/// Index, hashes and checkpoint.
+/// An inclusion proof together with the signed checkpoint that it leads to.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct LogProof {
-    /// Whatever the application adds; nobody has signed it.
+    /// Unsigned application data.
     pub extra: Option<Vec<u8>>,
-    /// Place of the entry, from 0.
+    /// Zero-based index of the entry.
     pub index: u64,
     /// Sibling hashes, from the leaf to the root.
     pub hashes: Vec<Digest>,
-    /// Whose root they lead to.
+    /// The checkpoint with the root.
     pub checkpoint: SignedCheckpoint,
 }
 
 impl LogProof {
-    /// A proof for an entry of the tree that a checkpoint names; `None` if it is for another size.
+    /// Combines an inclusion proof with a checkpoint. Returns `None` if their tree sizes differ.
     #[must_use]
     pub fn new(inclusion: InclusionProof, checkpoint: SignedCheckpoint) -> Option<Self> {
         let InclusionProof { index, size, hashes } = inclusion;
         (size == checkpoint.checkpoint().size).then_some(Self { extra: None, index, hashes, checkpoint })
     }
 
-    /// Checks that the entry with these bytes is in this log, and that a quorum of these authorities says so.
+    /// Checks that `entry` is in the log `origin`, and that a quorum of `epoch` signed the checkpoint.
     ///
     /// # Errors
     /// [`LogProofError`].
@@ -77,7 +77,7 @@ impl LogProof {
         if self.includes(entry) { Ok(()) } else { Err(self.not_included()) }
     }
 
-    /// Whether the hashes lead from the entry with these bytes to the checkpoint's root. Who has signed that is another question.
+    /// Whether the hashes lead from `entry` to the checkpoint's root. Does not verify signatures.
     #[must_use]
     pub fn includes(&self, entry: &[u8]) -> bool {
         let checkpoint = self.checkpoint.checkpoint();
@@ -85,13 +85,13 @@ impl LogProof {
         proof.root(&leaf_hash(entry)) == Some(checkpoint.root)
     }
 
-    /// That it is a proof for another entry.
+    /// Returns the error for an entry that this proof does not cover.
     #[must_use]
     pub fn not_included(&self) -> LogProofError {
         LogProofError::Inclusion { index: self.index, size: self.checkpoint.checkpoint().size }
     }
 
-    /// Whether a text claims to be such a proof.
+    /// Whether `text` starts with the header line of a proof.
     #[must_use]
     pub fn is_meant(text: &[u8]) -> bool {
         text.starts_with(FIRST_LINE.as_bytes())

@@ -7,7 +7,7 @@ use thiserror::Error;
 
 /// Hashes in a full tile, entries in a full bundle.
 pub const TILE_WIDTH: usize = 256;
-/// Highest level there can be.
+/// The highest valid level.
 const MAX_LEVEL: u8 = 63;
 
 /// Why a tile's path or content cannot be read.
@@ -19,25 +19,25 @@ pub enum TileError {
     Path {
         /// The path.
         path: String,
-        /// What is wrong.
+        /// The cause.
         reason: &'static str,
     },
-    /// A bundle that is cut off, or has other entries than its tile says.
+    /// A bundle is truncated or longer than its tile's width.
     #[error("the bundle of entries is damaged at byte {at}: {reason}")]
     Bundle {
-        /// Where.
+        /// Byte offset of the error.
         at: usize,
-        /// What is wrong.
+        /// The cause.
         reason: &'static str,
     },
 }
 
-/// What a tile consists of.
+/// The kind of data in a tile.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum TileLevel {
     /// Entries.
     Entries,
-    /// Hashes: of leaves at level 0, of full tiles of the level below at every other.
+    /// Hashes: of leaves at level 0, and otherwise of the full tiles one level below.
     Hashes(u8),
 }
 
@@ -51,7 +51,7 @@ pub struct TileId {
 }
 
 impl TileId {
-    /// A tile; `None` if there is none with this level or width.
+    /// Returns `None` if the level or the width is out of range.
     #[must_use]
     pub fn new(level: TileLevel, index: u64, width: usize) -> Option<Self> {
         let is_level = !matches!(level, TileLevel::Hashes(level) if level > MAX_LEVEL);
@@ -59,31 +59,31 @@ impl TileId {
         (is_level && is_width).then_some(Self { level, index, width: width as u16 })
     }
 
-    /// What it consists of.
+    /// The tile's level.
     #[must_use]
     pub const fn level(self) -> TileLevel {
         self.level
     }
 
-    /// Its place in the level, from 0.
+    /// Zero-based index within the level.
     #[must_use]
     pub const fn index(self) -> u64 {
         self.index
     }
 
-    /// Hashes or entries in it.
+    /// Number of hashes or entries.
     #[must_use]
     pub const fn width(self) -> usize {
         self.width as usize
     }
 
-    /// Whether it has all that it can have: it never changes again.
+    /// Whether the tile is full. A full tile never changes.
     #[must_use]
     pub const fn is_full(self) -> bool {
         self.width() == TILE_WIDTH
     }
 
-    /// Whether a log of this size has it: as full tile, or as the partial tile that this size makes.
+    /// Whether a log of `size` entries has all the data of this tile.
     #[must_use]
     pub fn is_of(self, size: u64) -> bool {
         let height = match self.level {
@@ -126,7 +126,7 @@ impl fmt::Display for TileId {
 impl FromStr for TileId {
     type Err = TileError;
 
-    /// Reads `tile/LEVEL/INDEX[.p/WIDTH]`, in the one spelling that there is.
+    /// Parses `tile/LEVEL/INDEX[.p/WIDTH]`. Only the canonical spelling is accepted.
     fn from_str(path: &str) -> Result<Self, Self::Err> {
         let wrong = |reason| TileError::Path { path: path.to_owned(), reason };
         let rest = path.strip_prefix("tile/").ok_or_else(|| wrong("it does not begin with `tile/`"))?;
@@ -150,12 +150,12 @@ impl FromStr for TileId {
                 .ok_or_else(|| wrong("its index is too large"))?;
         }
         let id = Self::new(level, number, width).ok_or_else(|| wrong("there is no such level or width"))?;
-        // Leading zeros, a missing `x`, `.p/256`: every tile has one name.
+        // Rejects leading zeros, a missing `x` and `.p/256`, so that each tile has one name.
         if id.to_string() == path { Ok(id) } else { Err(wrong("it is not spelt as tiles are")) }
     }
 }
 
-/// The entries of a tile, each after its length in two bytes, the higher first.
+/// The entries of a tile. Each is encoded with a big-endian `u16` length prefix.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct EntryBundle(pub Vec<Vec<u8>>);
 

@@ -1,4 +1,4 @@
-//! The tree of a log, grown leaf by leaf.
+//! The append-only Merkle tree of a log.
 
 use std::borrow::Cow;
 
@@ -12,15 +12,14 @@ use crate::state::Position;
 /// Binary levels of a tree in one level of tiles.
 const TILE_HEIGHT: u32 = 8;
 
-/// All hashes that tiles consist of: 32 bytes a leaf and an 1/255 more.
+/// A Merkle tree that stores only the hashes in its tiles: 32 bytes per leaf, plus 1/255 for the upper levels.
 ///
-/// A root or a proof of any size up to the current one is computed from them, with at most some hundred hashes for each
-/// level of tiles.
+/// It computes roots and proofs for any size up to the current one, with at most a few hundred hashes per tile level.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct BoardTree {
     /// `levels[l][n]` is the root over leaves `n·256^l ..  (n+1)·256^l`.
     levels: Vec<Vec<Digest>>,
-    /// The leaves, where an archive has them; `levels[0]` is then empty.
+    /// The leaves of an archived tree. `levels[0]` is then empty.
     archived: Option<Pages<Position, Digest>>,
 }
 
@@ -73,13 +72,13 @@ impl BoardTree {
         }
     }
 
-    /// The root over all leaves; SHA-256 of nothing if there are none.
+    /// Returns the root. For an empty tree, that is SHA-256 of the empty string.
     #[must_use]
     pub fn root(&self) -> Digest {
         self.range(0, self.size()).unwrap_or_else(|| merkle_root(&[]))
     }
 
-    /// The root that the tree had with `size` leaves; `None` if it has not grown to that.
+    /// Returns the root over the first `size` leaves, or `None` if the tree is smaller.
     #[must_use]
     pub fn root_at(&self, size: u64) -> Option<Digest> {
         if size == 0 { Some(merkle_root(&[])) } else { self.range(0, size) }
@@ -108,8 +107,8 @@ impl BoardTree {
         Some(InclusionProof { index, size, hashes })
     }
 
-    /// Proof that the tree of the first `old` leaves is the beginning of the one of the first `new`; `None` if `old` is 0 or
-    /// above `new`, or the tree is smaller.
+    /// Proves that the tree of `old` leaves is a prefix of the tree of `new` leaves. Returns `None` unless `0 < old <= new <=
+    /// self.size()`.
     #[must_use]
     pub fn prove_consistency(&self, old: u64, new: u64) -> Option<ConsistencyProof> {
         if old == 0 || old > new || new > self.size() {
@@ -135,7 +134,7 @@ impl BoardTree {
         Some(ConsistencyProof { old, new, hashes })
     }
 
-    /// The hashes of a tile, full or as wide as its id says; `None` if the tree does not have them.
+    /// Returns the concatenated hashes of a tile, or `None` if the tree does not have them all.
     #[must_use]
     pub fn tile(&self, id: TileId) -> Option<Vec<u8>> {
         let TileLevel::Hashes(level) = id.level() else { return None };
@@ -161,7 +160,7 @@ impl BoardTree {
         Some(merkle_root(&self.hashes(level as usize, first, 1 << within)?))
     }
 
-    /// So many hashes of a level; `None` if it does not have them all.
+    /// Returns consecutive hashes of a level, or `None` if any is missing.
     fn hashes(&self, level: usize, first: usize, count: usize) -> Option<Cow<'_, [Digest]>> {
         match &self.archived {
             Some(leaves) if level == 0 => {

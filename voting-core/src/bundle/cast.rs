@@ -1,4 +1,4 @@
-//! The ballots of a bundle that count.
+//! Extracts the ballots that count from a bundle.
 
 use std::io;
 
@@ -8,8 +8,8 @@ use crate::codec::Canonical as _;
 use crate::entry::Entry;
 use crate::state::ElectionState;
 
-/// Gives every ballot that counts, with its weight, in the order of the ledger. `election` is what verifying the same bundle has led to:
-/// of several ballots of a voter it knows the last.
+/// Visits every ballot that counts, with its weight, in ledger order. `election` must come from verifying the same bundle: it
+/// identifies each voter's last ballot.
 ///
 /// # Errors
 /// [`ReadBundleError`].
@@ -21,7 +21,7 @@ pub fn ballots_that_count(
     while let Some(block) = bundle.next_block()? {
         for item in block.items {
             let BundleItem::Own(bytes) = item else { continue };
-            // Whatever is no entry has not passed the verifier.
+            // The verifier has already rejected bundles with malformed entries.
             let Ok(Entry::Cast(cast)) = Entry::from_canonical(bytes.as_slice()) else { continue };
             let Some((_, voter)) = election.voter_of_key(&cast.ballot.voter) else { continue };
             if voter.counted.is_some_and(|counted| counted.hash == cast.hash()) {

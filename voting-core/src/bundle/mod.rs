@@ -1,4 +1,4 @@
-//! Bundles: one election as a file that anyone verifies offline, trusting no server.
+//! Bundles: one election in a file that anyone can verify offline.
 //!
 //! ```text
 //!  "voting/bundle/v1"
@@ -10,19 +10,17 @@
 //!
 //! A frame is its kind (one byte), the length of its content (`u32`) and the content in canonical bytes.
 //!
-//! * **Where it starts.** At the block that first defines the election. Earlier headers would add
-//!   nothing: the parent hash in the first header is covered, through the chain of parents, by the
-//!   certificate of the last block, and no entry of the election can come before its definition.
-//! * **Entries of other elections** are replaced by their hashes, which is what the payload root
-//!   is made of. A block without any entry of this election is its header alone.
-//! * **Nothing can be left out.** The election's digest contains a running hash over all its
-//!   entries, and the closing frame shows that digest under the last state root. An entry withheld,
-//!   or hidden behind its hash, gives another digest.
-//! * **Every byte counts.** Each one is hashed into something a quorum signed, part of such a
-//!   signature, or recomputed by the verifier. Bundles that two servers make of the same blocks may differ
-//!   in their certificates, if the servers hold signatures of different quorums, and in nothing else.
+//! * **Start.** A bundle starts at the block that first defines the election. Earlier headers would add nothing: the last
+//!   certificate covers the first parent hash, and no entry of an election precedes its definition.
+//! * **Entries of other elections** are replaced by their hashes, which suffice to compute the payload root. A block without
+//!   entries of this election is reduced to its header.
+//! * **Completeness.** The election's digest includes a running hash of all its entries, and the closing frame proves that digest
+//!   against the last state root. Omitting an entry, or replacing it by its hash, changes the digest.
+//! * **Every byte is checked.** Each byte is covered by a quorum's signatures, part of such a signature, or recomputed by the
+//!   verifier. Two bundles of the same blocks can differ only in their certificates, since servers may hold the signatures of
+//!   different quorums.
 //!
-//! Reading and writing take memory for one frame. [`crate::verify`] is what checks a bundle.
+//! Reading and writing need memory for one frame. [`crate::verify`] checks a bundle.
 
 mod cast;
 mod path;
@@ -46,14 +44,14 @@ use crate::epoch::change::Handover;
 use crate::ids::{ElectionId, EntryHash, PartitionId};
 use crate::tally::ElectionReport;
 
-/// Room for changes of the authorities in a bundle: hundreds among few authorities, a few dozen among a hundred.
+/// Space for handovers: hundreds with few authorities, or a few dozen with a hundred authorities.
 const MAX_HANDOVER_BYTES: usize = 4 * 1024 * 1024;
 /// First bytes of every bundle, of whatever version.
 const MAGIC: &[u8; 14] = b"voting/bundle/";
 /// The version written and read here.
 const VERSION: &[u8; 2] = b"v1";
 
-/// What a frame contains; its first byte.
+/// The first byte of a frame.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum FrameKind {
     Opening = 0,
@@ -61,14 +59,14 @@ enum FrameKind {
     Closing = 2,
 }
 
-/// What the bundle is about.
+/// The first frame, which identifies the network and the election.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 pub struct Opening {
-    /// What the network is founded on.
+    /// The network's genesis.
     pub genesis: Genesis,
     /// The chain of the network.
     pub partition: PartitionId,
-    /// Changes of the authorities, from the first one on.
+    /// All changes of the authorities since the genesis.
     pub handovers: Vec<Handover>,
     /// The election.
     pub election: ElectionId,
@@ -89,7 +87,7 @@ pub enum BundleItem {
 }
 
 impl BundleItem {
-    /// The entry's hash: what the payload root is made of.
+    /// The entry's hash, which is a leaf of the payload root.
     #[must_use]
     pub fn hash(&self) -> EntryHash {
         match self {
@@ -106,9 +104,9 @@ pub struct BundleBlock {
     pub header: BlockHeader,
     /// The block's own certificate, if it has one.
     pub certificate: Option<Certificate>,
-    /// Headers above the last block of an epoch, up to the one that the certificate is of.
+    /// See [`FinalizedBlock::tail`].
     pub tail: Vec<BlockHeader>,
-    /// All entries in order, if at least one is of this election; otherwise nothing.
+    /// All entries in order, or none if the block has no entry of this election.
     pub items: Vec<BundleItem>,
 }
 
@@ -117,7 +115,7 @@ impl Canonical for BundleBlock {
     const MAX_BYTES: usize = FinalizedBlock::MAX_BYTES + MAX_BLOCK_ENTRIES * 33;
 }
 
-/// What the bundle contains, counted.
+/// The number of items of each kind in a bundle.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 pub struct Manifest {
     /// Blocks.
@@ -132,22 +130,22 @@ pub struct Manifest {
     pub certifications: u64,
     /// Ballots, replaced ones included.
     pub ballots: u64,
-    /// Voters entitled.
+    /// Number of voters on the roll.
     pub roll_size: u64,
     /// Voters with a certified key.
     pub certified: u64,
     /// Voters whose ballot counts.
     pub voted: u64,
-    /// Where the election stands.
+    /// The election's phase.
     pub phase: Phase,
 }
 
-/// What the blocks lead to.
+/// The last frame, with the claims that the verifier checks against the blocks.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 pub struct Closing {
-    /// Counts.
+    /// The number of items of each kind.
     pub manifest: Manifest,
-    /// From the election's leaf to the state root of the last block.
+    /// Path from the election's leaf to the state root of the last block.
     pub path: StatePath,
     /// The report, once the election is tallied.
     pub report: Option<ElectionReport>,

@@ -10,17 +10,16 @@ use crate::ids::Digest;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum PathStep {
-    /// The sibling stands to the left.
+    /// The sibling is on the left.
     Left(Digest),
-    /// The sibling stands to the right.
+    /// The sibling is on the right.
     Right(Digest),
 }
 
-/// Siblings and their sides, leaf first.
+/// A Merkle path: sibling hashes and their sides, from the leaf upwards.
 ///
-/// An [`InclusionProof`] also states the leaf's index and the size of the tree, which no hash
-/// covers: nothing in a header says how many elections a chain has, so those numbers could be changed
-/// unnoticed. Here every bit leads to another root.
+/// An [`InclusionProof`] also has the leaf's index and the tree's size. No header commits to the number of elections, so those
+/// could be changed unnoticed. In this form, changing any bit changes the root.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct StatePath(Vec<PathStep>);

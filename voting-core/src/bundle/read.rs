@@ -1,4 +1,4 @@
-//! Reading a bundle, frame by frame, from bytes that nobody vouches for.
+//! Reads a bundle from untrusted input, frame by frame.
 
 use std::io::{self, Read as _};
 
@@ -7,26 +7,26 @@ use thiserror::Error;
 use super::{BundleBlock, Closing, FrameKind, MAGIC, Opening, VERSION};
 use crate::codec::{Canonical, DecodeError};
 
-/// Why a file is no bundle.
+/// Why a bundle could not be read.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum ReadBundleError {
-    /// The input failed.
+    /// An I/O error occurred.
     #[error("the bundle cannot be read: {0}")]
     Io(String),
-    /// Something else altogether.
+    /// The magic bytes are wrong.
     #[error("this is not a bundle: it does not begin with `voting/bundle/`")]
     NotABundle,
     /// A bundle of another version.
     #[error("this is a bundle of version `{0}`, only `v1` can be read")]
     Version(String),
-    /// Ends in the middle.
+    /// The input ends too early.
     #[error("the bundle is cut off")]
     Truncated,
-    /// Goes on after its end.
+    /// Bytes follow the closing frame.
     #[error("there are bytes after the end of the bundle")]
     Trailing,
-    /// A frame of a kind that cannot stand here.
+    /// The frame kind is unknown or out of order.
     #[error("a frame of kind {0} cannot stand here")]
     Kind(u8),
     /// A frame whose content is malformed.
@@ -40,8 +40,7 @@ impl From<io::Error> for ReadBundleError {
     }
 }
 
-/// Reads a bundle in memory for one frame. Decodes strictly, and checks nothing beyond the format:
-/// that is [`crate::verify`]'s work.
+/// A streaming reader that holds one frame in memory. It checks only the format; [`crate::verify`] checks the content.
 #[derive(Debug)]
 pub struct BundleReader<R> {
     input: R,
@@ -51,7 +50,7 @@ pub struct BundleReader<R> {
 }
 
 impl<R: io::Read> BundleReader<R> {
-    /// Reads the beginning.
+    /// Reads the magic bytes and the opening frame.
     ///
     /// # Errors
     /// [`ReadBundleError`].
@@ -73,13 +72,13 @@ impl<R: io::Read> BundleReader<R> {
         Ok(Self { input, offset, opening, closing: None })
     }
 
-    /// What the bundle is about.
+    /// The opening frame.
     #[must_use]
     pub const fn opening(&self) -> &Opening {
         &self.opening
     }
 
-    /// The next block, or `None` at the end of the bundle: [`BundleReader::closing`] then has the rest.
+    /// Returns the next block, or `None` at the end. [`BundleReader::closing`] is then available.
     ///
     /// # Errors
     /// [`ReadBundleError`].
@@ -130,7 +129,7 @@ fn read_content<T: Canonical>(input: &mut impl io::Read, offset: &mut u64) -> Re
     Ok(T::from_canonical(&take(input, offset, actual)?)?)
 }
 
-/// Exactly `length` bytes. Memory grows with what arrives, not with what is claimed.
+/// Reads exactly `length` bytes. The buffer grows as data arrives, because `length` is untrusted.
 fn take(input: &mut impl io::Read, offset: &mut u64, length: usize) -> Result<Vec<u8>, ReadBundleError> {
     let mut bytes = Vec::new();
     input.by_ref().take(length as u64).read_to_end(&mut bytes)?;

@@ -1,4 +1,4 @@
-//! Writing a bundle, block by block.
+//! Writes a bundle, block by block.
 
 use std::io;
 
@@ -18,7 +18,7 @@ use crate::state::{ElectionState, LedgerState};
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum WriteBundleError {
-    /// The output refused.
+    /// An I/O error occurred.
     #[error("the bundle cannot be written: {0}")]
     Io(String),
     /// A block that does not follow the one before.
@@ -29,13 +29,13 @@ pub enum WriteBundleError {
     Damaged {
         /// Its height.
         height: Height,
-        /// What is wrong with it.
+        /// The cause.
         reason: DecodeError,
     },
     /// None of the blocks has an entry of the election.
     #[error("none of the blocks has an entry of this election")]
     NoEntries,
-    /// The last block has no certificate: nobody could check the bundle. Its descendant has one.
+    /// The last block has no certificate, so the bundle could not be verified. Continue to a descendant that has one.
     #[error("the last block written has no certificate of its own")]
     NotCertified,
     /// The state is not the one after the last block.
@@ -49,11 +49,10 @@ impl From<io::Error> for WriteBundleError {
     }
 }
 
-/// Writes one election's bundle to any output, in memory for one block.
+/// A streaming writer for one election's bundle that holds one block in memory.
 ///
-/// Every finalized block is given in order, up to one that has a certificate; blocks before the
-/// one that defines the election are passed over, so that a caller may start there:
-/// its height is that of the election's first act.
+/// Pass every finalized block in order, and end with one that has a certificate. Blocks before the election's definition are
+/// skipped, so the caller may start at the height of its first act.
 #[derive(Debug)]
 pub struct BundleWriter<W> {
     out: W,
@@ -131,8 +130,8 @@ impl<W: io::Write> BundleWriter<W> {
     /// Ends the bundle with the state after the last block, and returns the output, flushed.
     ///
     /// # Errors
-    /// [`WriteBundleError`] if the bundle would not verify: no certificate on the last block, another
-    /// state, no entry of the election.
+    /// [`WriteBundleError`] if the bundle would not verify: the last block has no certificate, the state does not match, or the
+    /// election has no entries.
     pub fn finish(self, state: &LedgerState) -> Result<W, WriteBundleError> {
         match state.election(self.election).zip(Anchor::at(state, self.election)) {
             Some((election, anchor)) => self.finish_at(election, &anchor),
@@ -141,7 +140,7 @@ impl<W: io::Write> BundleWriter<W> {
         }
     }
 
-    /// As [`BundleWriter::finish`], where the last block written is the anchor of the election.
+    /// Like [`BundleWriter::finish`], for a bundle that ends at the election's anchor.
     ///
     /// # Errors
     /// As [`BundleWriter::finish`].
@@ -163,7 +162,7 @@ impl<W: io::Write> BundleWriter<W> {
         Ok(self.out)
     }
 
-    /// The output, for a caller that hands on what has been written so far.
+    /// Returns the output, so that the caller can drain the bytes written so far.
     pub const fn get_mut(&mut self) -> &mut W {
         &mut self.out
     }

@@ -1,4 +1,4 @@
-//! Random bytes out of a seed.
+//! A deterministic random number generator.
 
 use std::convert::Infallible;
 
@@ -6,8 +6,7 @@ use rand_core::{TryCryptoRng, TryRng};
 use sha2::{Digest as _, Sha512};
 use zeroize::Zeroizing;
 
-/// SHA-512 of a seed and a counter, block after block: nobody who does not know the seed can tell the bytes from random ones.
-/// As good a source as its seed is; with one that is fresh and secret it is a secure one. Wiped from memory when dropped.
+/// SHA-512 in counter mode. It is cryptographically secure if the seed is fresh and secret. Zeroized on drop.
 ///
 /// ```text
 /// block i = SHA-512(seed ‖ u64 i, little-endian)        i = 0, 1, 2 …
@@ -21,7 +20,7 @@ pub struct HashRng {
 }
 
 impl HashRng {
-    /// The bytes of a seed.
+    /// Creates a generator from a seed.
     #[must_use]
     pub fn new(seed: &[u8]) -> Self {
         Self { seed: Zeroizing::new(seed.to_vec()), counter: 0, block: Zeroizing::new([0; 64]), used: 64 }

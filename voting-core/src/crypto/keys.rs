@@ -1,4 +1,4 @@
-//! Ed25519 keys and signatures under the strict rule.
+//! Ed25519 keys and signatures, with strict verification.
 //!
 //! Every path that decides validity uses [`PublicKey::verify`], which is `verify_strict` of
 //! ed25519-dalek: canonical scalars, no small-order keys or commitments, cofactorless equation.
@@ -32,7 +32,7 @@ pub enum KeyError {
 }
 
 byte_id!(
-    /// An Ed25519 public key, compressed, as it came; [`PublicKey::check`] tells whether it is usable.
+    /// A compressed Ed25519 public key, not yet validated. [`PublicKey::check`] validates it.
     PublicKey, 32, "a public key"
 );
 
@@ -54,7 +54,7 @@ impl PublicKey {
         self.decompress().is_ok_and(|key| key.verify_strict(tagged, &signature).is_ok())
     }
 
-    /// Sixteen hexadecimal digits that people compare.
+    /// Returns sixteen hexadecimal digits for people to compare.
     #[must_use]
     pub fn fingerprint(&self) -> String {
         crate::ids::Digest::of_parts("voting/fingerprint/v1", &[&self.0]).to_string()[..16].to_owned()
@@ -67,8 +67,8 @@ impl PublicKey {
         VerifyingKey::from_bytes(&self.0).map_err(|_| KeyError::NotAPoint)
     }
 
-    /// Whether y < p = 2^255 − 19, so that the point has no second spelling. The other second
-    /// spelling, a sign bit on x = 0, only exists for points of small order.
+    /// Whether y < p = 2^255 − 19. The only other non-canonical encoding, a sign bit on x = 0, exists only for points of small
+    /// order.
     fn is_canonical(&self) -> bool {
         let [low, middle @ .., high] = &self.0;
         *low < 0xed || middle.iter().any(|byte| *byte != 0xff) || high & 0x7f != 0x7f
@@ -110,7 +110,7 @@ impl<'de> Deserialize<'de> for Signature {
 pub struct SigningKey(ed25519_dalek::SigningKey);
 
 impl SigningKey {
-    /// From 32 secret bytes, which the caller draws from a secure source.
+    /// Creates a key from 32 secret bytes, which must come from a secure random source.
     #[must_use]
     pub fn from_seed(mut seed: [u8; 32]) -> Self {
         let key = Self(ed25519_dalek::SigningKey::from_bytes(&seed));
@@ -124,7 +124,7 @@ impl SigningKey {
         self.0.to_bytes()
     }
 
-    /// The public half.
+    /// The public key.
     #[must_use]
     pub fn public(&self) -> PublicKey {
         PublicKey(self.0.verifying_key().to_bytes())
@@ -172,12 +172,12 @@ mod tests {
         let mut identity = [0; 32];
         identity[0] = 1;
         assert_eq!(PublicKey(identity).check(), Err(KeyError::Weak));
-        // y = p + 1, a second spelling of the identity
+        // y = p + 1, a non-canonical encoding of the identity
         let mut spelled_twice = [0xff; 32];
         spelled_twice[0] = 0xee;
         spelled_twice[31] = 0x7f;
         assert_eq!(PublicKey(spelled_twice).check(), Err(KeyError::NotAPoint));
-        // The second spelling of x = 0: a sign bit on the identity and on the point of order two.
+        // Non-canonical x = 0: a sign bit on the identity and on the point of order two.
         for low in [0x01, 0xec] {
             let mut signed_zero = if low == 0x01 { [0; 32] } else { [0xff; 32] };
             signed_zero[0] = low;

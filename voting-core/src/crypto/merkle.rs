@@ -20,7 +20,7 @@ pub(crate) fn node_hash(left: &Digest, right: &Digest) -> Digest {
     Digest(Sha256::new().chain_update([1]).chain_update(left.0).chain_update(right.0).finalize().into())
 }
 
-/// Root over leaf hashes; the empty tree has SHA-256 of nothing (RFC 6962, section 2.1).
+/// Computes the root over leaf hashes. For no leaves, that is SHA-256 of the empty string (RFC 6962, section 2.1).
 #[must_use]
 pub fn merkle_root(leaves: &[Digest]) -> Digest {
     match leaves {
@@ -38,7 +38,7 @@ pub(crate) const fn split(size: u64) -> u64 {
     1 << (u64::BITS - 1 - (size - 1).leading_zeros())
 }
 
-/// The root of a tree whose leaves come one by one. Remembers no more than a hash for each binary digit of their number.
+/// Computes a Merkle root incrementally, in O(log n) memory.
 #[derive(Debug, Clone, Default)]
 pub struct GrowingTree {
     size: u64,
@@ -70,8 +70,7 @@ impl GrowingTree {
 /// A tree with all its inner nodes, for many proofs from the same leaves.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct MerkleTree {
-    /// The leaves, then each level above them up to the root. A node without a sibling goes up as it
-    /// is, which gives the shape of RFC 6962.
+    /// The levels, from the leaves to the root. A node without a sibling moves up unchanged, which gives the shape of RFC 6962.
     levels: Vec<Vec<Digest>>,
 }
 
@@ -91,7 +90,7 @@ impl MerkleTree {
         Self { levels }
     }
 
-    /// The root; the empty tree has SHA-256 of nothing.
+    /// Returns the root. For an empty tree, that is SHA-256 of the empty string.
     #[must_use]
     pub fn root(&self) -> Digest {
         self.levels.last().and_then(|top| top.first()).copied().unwrap_or_else(|| merkle_root(&[]))
@@ -109,10 +108,10 @@ impl MerkleTree {
     }
 }
 
-/// Proof that a leaf stands at an index in a tree: sibling hashes from the leaf to the root.
+/// Proof that a tree has a leaf at a given index.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 pub struct InclusionProof {
-    /// Place of the leaf, from 0.
+    /// Zero-based index of the leaf.
     pub index: u64,
     /// Number of leaves in the tree.
     pub size: u64,

@@ -1,24 +1,22 @@
-//! How one set of authorities hands over to the next.
+//! Changes of the set of authorities, and their proofs.
 //!
 //! ```text
 //!  epoch 0:  … ─▶ B₁₁ ─▶ B₁₂ (change) ┄▶ tail ┄▶ tail ◀─ Finalize certificate of epoch 0
 //!  epoch 1:                 └────────▶ B₁₃ ─▶ B₁₄ …   ◀─ Finalize certificates of epoch 1
 //! ```
 //!
-//! An [`EpochChange`] names the next epoch in full, and a quorum of the authorities in force approves it by signature, each
-//! whenever it likes and offline. It enters the ledger as an entry, as the last of its block. That block ends
-//! the epoch: its header, and those of the blocks above it in the same epoch, name the digest of the
-//! [successor](crate::block::BlockHeader::successor). So a header alone tells, to authorities, followers and auditors alike.
+//! An [`EpochChange`] describes the next epoch in full. A quorum of the current authorities approves it by signing it offline. It
+//! becomes the last entry of its block, and that block ends the epoch. Its header, and all later headers of the same epoch, name
+//! the [successor](crate::block::BlockHeader::successor), so a header alone shows the change.
 //!
-//! **Why there is a tail.** The last block must be final before the next epoch begins, and what makes a block final may be
-//! a descendant. Blocks above the last one are therefore allowed and contain nothing. Which of them a certificate
-//! speaks of may differ from one authority to another; that the *last block* is the one with the change does not.
-//! The next epoch builds on that block, whatever its tail, so the tail is not part of the ledger: it is kept beside
-//! the last block as the proof of its finality.
+//! **The tail.** The last block must be final before the next epoch begins, but it may become final only through a descendant.
+//! Empty blocks may therefore follow it. Authorities may hold certificates for different tail blocks, but they agree on the block
+//! with the change. The next epoch builds on that block, so the tail is not part of the ledger. It is stored with the last block
+//! as proof of finality.
 //!
-//! **Why that is safe.** Whatever is final in the old epoch lies at or below the last block, or in its tail: an honest
-//! authority notarizes nothing else above it. In the new epoch all blocks descend from it. Two last blocks of one epoch
-//! would be two final blocks of which none descends from the other, which the old epoch's quorum excludes.
+//! **Safety.** Every final block of the old epoch is the last block, one of its ancestors, or in its tail, because an honest
+//! authority notarizes nothing else after it. All blocks of the new epoch descend from it. Two different last blocks would be two
+//! conflicting final blocks, which the old epoch's quorum rules out.
 //!
 //! A [`Handover`] proves one change to someone who knows the epoch before; [`Epochs`] is a chain of them from the genesis.
 
@@ -35,16 +33,16 @@ use crate::codec::Canonical;
 use crate::crypto::{PublicKey, Signature, SigningKey};
 use crate::ids::{ChainId, Height, PartitionId};
 
-/// Changes of the authorities in one chain: one a week for twenty years. Bounds what a verifier reads.
+/// Maximum number of epoch changes in a chain: one a week for twenty years. Bounds a verifier's work.
 pub const MAX_CHANGES: usize = 1_024;
 
-/// The epoch that is to follow the one in force.
+/// A proposal for the next epoch.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct EpochChange {
-    /// The chain it is meant for.
+    /// The target chain.
     pub chain: ChainId,
-    /// The next epoch, with the number after the one in force.
+    /// The next epoch. Its number is the current one plus one.
     pub epoch: Epoch,
 }
 
@@ -53,11 +51,11 @@ impl Canonical for EpochChange {
     const MAX_BYTES: usize = 32 + Epoch::MAX_BYTES;
 }
 
-/// An epoch change with the approvals of authorities of the epoch in force.
+/// An epoch change with approvals from the current authorities.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ApprovedChange {
-    /// What is approved.
+    /// The proposed change.
     pub content: EpochChange,
     /// Keys of distinct authorities in ascending order, each with its signature over the tagged content.
     pub approvals: Vec<(PublicKey, Signature)>,
@@ -78,8 +76,8 @@ impl ApprovedChange {
         self.approvals.sort_unstable_by_key(|(key, _)| *key);
     }
 
-    /// Whether the approvals are of distinct keys in order, and every signature holds. Whose keys they are depends on the
-    /// epoch in force.
+    /// Whether the keys are strictly ascending and all signatures are valid. The state machine checks that the keys belong to
+    /// current authorities.
     #[must_use]
     pub fn verify(&self) -> bool {
         let tagged = self.content.to_tagged();
@@ -95,9 +93,9 @@ impl ApprovedChange {
 pub struct Handover {
     /// The epoch that follows.
     pub epoch: Epoch,
-    /// Header of the last block of the epoch before, and those of its tail up to the one certified.
+    /// The header of the previous epoch's last block, then its tail up to the certified header.
     pub headers: Vec<BlockHeader>,
-    /// The earlier epoch's Finalize for the last of them.
+    /// The previous epoch's Finalize certificate for the last header.
     pub certificate: Certificate,
 }
 
@@ -107,7 +105,7 @@ impl Canonical for Handover {
 }
 
 impl Handover {
-    /// The handover to `epoch` by the last block of the one before; `None` if the block is another.
+    /// Builds the handover to `epoch`. Returns `None` unless `finalized` is the certified last block of the previous epoch.
     #[must_use]
     pub fn of(finalized: &FinalizedBlock, epoch: &Epoch) -> Option<Self> {
         let header = &finalized.block.header;
@@ -119,7 +117,7 @@ impl Handover {
     }
 }
 
-/// Why a handover proves nothing.
+/// Why a handover is invalid.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum HandoverError {
@@ -129,12 +127,12 @@ pub enum HandoverError {
     /// Not the next epoch.
     #[error("the handover leads to epoch {actual}, expected is {expected}")]
     Number {
-        /// Number given.
+        /// The given number.
         actual: u32,
-        /// Number that follows.
+        /// The expected number.
         expected: u32,
     },
-    /// Headers of another chain or epoch, or none.
+    /// The headers are missing, or belong to another chain or epoch.
     #[error("the headers are not those of the last block of epoch {0} and of blocks above it")]
     Headers(u32),
     /// The last block names another successor.
@@ -143,15 +141,15 @@ pub enum HandoverError {
     /// The next epoch breaks a rule.
     #[error("the epoch handed over to is not usable: {0}")]
     Epoch(#[from] EpochError),
-    /// No quorum vouches for it.
+    /// The certificate is invalid.
     #[error("the certificate is not valid: {0}")]
     Certificate(#[from] CertificateError),
-    /// The certificate is of another block.
+    /// The certificate is for another block.
     #[error("the certificate does not finalize the last header")]
     Statement,
 }
 
-/// The epochs of a chain as far as they are known, each proved by the one before.
+/// The known epochs of a chain, each proved by its predecessor.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Epochs {
     chain: ChainId,
@@ -160,7 +158,7 @@ pub struct Epochs {
 }
 
 impl Epochs {
-    /// The first epoch of a chain, by a genesis that the caller trusts.
+    /// Starts with the first epoch of a trusted genesis.
     ///
     /// # Errors
     /// [`EpochError`] if the genesis is not usable.
@@ -169,7 +167,7 @@ impl Epochs {
         Ok(Self { chain: genesis.chain_id(partition), known: vec![(Height(1), Arc::new(genesis.epoch.clone()))] })
     }
 
-    /// The epochs that handovers lead to, one after the other.
+    /// Starts with a trusted genesis and verifies each handover in order.
     ///
     /// # Errors
     /// [`EpochError`] of the genesis as [`HandoverError::Epoch`], or the first [`HandoverError`].
@@ -209,17 +207,17 @@ impl Epochs {
         Ok(())
     }
 
-    /// The chain they are of.
+    /// The chain's id.
     #[must_use]
     pub const fn chain(&self) -> ChainId {
         self.chain
     }
 
-    /// The epoch whose authorities decide on the block of a height, as far as is known.
+    /// Returns the epoch that decides the block at `height`, according to the known handovers.
     #[must_use]
     pub fn at(&self, height: Height) -> &Arc<Epoch> {
         let after = self.known.partition_point(|(first, _)| *first <= height);
-        &self.known[after.saturating_sub(1)].1 // there is always a first
+        &self.known[after.saturating_sub(1)].1 // never empty
     }
 
     /// The newest epoch known.
@@ -228,7 +226,7 @@ impl Epochs {
         &self.known[self.known.len() - 1].1
     }
 
-    /// First height and authorities of each epoch, the first one first.
+    /// Iterates over the epochs with their first heights, oldest first.
     pub fn iter(&self) -> impl Iterator<Item = &(Height, Arc<Epoch>)> {
         self.known.iter()
     }

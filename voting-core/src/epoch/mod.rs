@@ -1,4 +1,4 @@
-//! Who the authorities are, how many must agree, and the genesis that names them.
+//! The genesis and the epochs of a network: authorities, quorum, leader policy and timers.
 
 pub mod change;
 
@@ -16,7 +16,7 @@ use crate::time::Timestamp;
 
 /// Certificates list one signature per authority; beyond this their size would dominate a block.
 pub const MAX_AUTHORITIES: usize = 100;
-/// Enough for every role a commission hands out; bounds the genesis.
+/// Enough for every role of an election commission. Bounds the size of the genesis.
 pub const MAX_OFFICERS: usize = 64;
 /// Longest name of an authority, officer or network, in bytes of UTF-8.
 pub const MAX_NAME_BYTES: usize = 100;
@@ -24,7 +24,7 @@ pub const MAX_NAME_BYTES: usize = 100;
 /// One named authority.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 pub struct Authority {
-    /// Name that people know, unique in the set.
+    /// Display name, unique in the epoch.
     pub name: String,
     /// Key that signs this authority's consensus votes.
     pub key: PublicKey,
@@ -34,7 +34,7 @@ pub struct Authority {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum QuorumRule {
-    /// ⌊n/2⌋ + 1: survives the most crashes, tolerates the fewest lies.
+    /// ⌊n/2⌋ + 1: tolerates the most crashes and the fewest Byzantine authorities.
     Majority,
     /// ⌊(n+f)/2⌋ + 1 with f = ⌊(n−1)/3⌋: safe and live with f Byzantine authorities.
     Byzantine,
@@ -78,19 +78,19 @@ impl std::str::FromStr for QuorumRule {
     }
 }
 
-/// Who leads which view.
+/// The rule that assigns a leader to each view.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum LeaderPolicy {
-    /// The first authority leads as long as its views finalize; a skipped view passes on to the next in order.
+    /// The first authority leads as long as its views finalize. After a skipped view, the next one in order leads.
     Fixed,
     /// Authorities lead in turn, `term` consecutive views each.
     RoundRobin {
         /// Views per leader, at least 1.
         term: u32,
     },
-    /// The authority that the ledger [prefers](crate::preference) leads. Where it fails, or with no preference in
-    /// force, leadership passes on as under [`LeaderPolicy::Fixed`].
+    /// The [preferred](crate::preference) authority leads. If it fails, or if there is no preference, leadership passes on as
+    /// under [`LeaderPolicy::Fixed`].
     Elected,
 }
 
@@ -123,16 +123,16 @@ impl std::fmt::Display for LeaderPolicy {
     }
 }
 
-/// Timers of the protocol in milliseconds; part of what authorities sign, so that all have the same.
+/// Consensus timeouts in milliseconds. They are part of the signed epoch, so all authorities use the same values.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 pub struct Timers {
-    /// With work at hand and no proposal for this long, a follower votes to skip the view.
+    /// An authority with pending entries votes to skip the view if no proposal arrives within this time.
     pub leader_timeout_ms: u32,
     /// A view that has not ended after this long is skipped.
     pub view_timeout_ms: u32,
-    /// Timeouts grow while nothing finalizes, at most to this.
+    /// Upper limit for the timeouts, which grow while no block becomes final.
     pub timeout_ms_max: u32,
-    /// Without new finality for this long, an authority sends again what others may lack.
+    /// An authority resends its messages if no block becomes final within this time.
     pub standstill_ms: u32,
 }
 
@@ -145,13 +145,13 @@ impl Default for Timers {
 /// A fixed set of authorities with its threshold, leader policy and timers.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 pub struct Epoch {
-    /// Counted from 0.
+    /// The epoch's number, starting at 0.
     pub number: u32,
-    /// The authorities; [`AuthorityIndex`] is the place in this list.
+    /// The authorities. An [`AuthorityIndex`] points into this list.
     pub authorities: Vec<Authority>,
-    /// Distinct authorities that make a certificate.
+    /// Number of distinct signers that a certificate needs.
     pub quorum: u16,
-    /// Who leads.
+    /// The leader policy.
     pub leader: LeaderPolicy,
     /// Timers of the protocol.
     pub timers: Timers,
@@ -166,7 +166,7 @@ impl Epoch {
     /// Checks names, keys, threshold and timers.
     ///
     /// # Errors
-    /// [`EpochError`] naming the first thing wrong.
+    /// The first [`EpochError`] found.
     pub fn check(&self) -> Result<(), EpochError> {
         QuorumRule::Number(self.quorum).threshold(self.authorities.len())?;
         for (i, authority) in self.authorities.iter().enumerate() {
@@ -212,19 +212,19 @@ impl Epoch {
         self.authorities.len()
     }
 
-    /// Never true of a checked epoch.
+    /// Whether there are no authorities. Never true for a valid epoch.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.authorities.is_empty()
     }
 
-    /// Authorities that may lie without endangering safety: the largest f with 2q − n > f.
+    /// The number of Byzantine authorities that safety tolerates: the largest f with 2q − n > f.
     #[must_use]
     pub fn byzantine_safe(&self) -> usize {
         (2 * usize::from(self.quorum)).saturating_sub(self.len() + 1)
     }
 
-    /// Authorities that may be down while the rest still finalizes: n − q.
+    /// The number of authorities that may be down without stopping the chain: n − q.
     #[must_use]
     pub fn down_tolerated(&self) -> usize {
         self.len() - usize::from(self.quorum)
@@ -237,25 +237,25 @@ impl Epoch {
     }
 }
 
-/// A named key with power over elections.
+/// A named key that may sign acts on elections.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 pub struct Officer {
-    /// Name that people know.
+    /// Display name.
     pub name: String,
     /// Key that signs definitions, openings, closings, cancellations and results.
     pub key: PublicKey,
 }
 
-/// What a network is founded on. Its hash is in every signature made in it.
+/// The initial configuration of a network. Every signature in the network covers its hash.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 pub struct Genesis {
     /// Name of the network.
     pub network: String,
-    /// When it was founded; timestamps in its ledgers are later.
+    /// The founding time. All block timestamps are later.
     pub founded_at: Timestamp,
     /// The first authorities.
     pub epoch: Epoch,
-    /// Who may define and run elections.
+    /// The keys that may define and run elections.
     pub officers: Vec<Officer>,
     /// Number of chains that ballots are spread over, at least 1.
     pub partitions: u16,
@@ -270,7 +270,7 @@ impl Genesis {
     /// Checks everything a network needs to start.
     ///
     /// # Errors
-    /// [`EpochError`] naming the first thing wrong.
+    /// The first [`EpochError`] found.
     pub fn check(&self) -> Result<(), EpochError> {
         check_line(&self.network, MAX_NAME_BYTES).map_err(|reason| EpochError::Name { name: self.network.clone(), reason })?;
         self.epoch.check()?;
@@ -298,7 +298,7 @@ impl Genesis {
     }
 }
 
-/// What is wrong with a genesis, an epoch or a quorum rule.
+/// Why a genesis, an epoch or a quorum rule is invalid.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum EpochError {
@@ -308,10 +308,10 @@ pub enum EpochError {
     /// Too many authorities.
     #[error("{actual} authorities, at most {MAX_AUTHORITIES} are supported")]
     TooManyAuthorities {
-        /// Number given.
+        /// The given number.
         actual: usize,
     },
-    /// A quorum that two halves could form at once, or that can never form.
+    /// The quorum is at most half of the authorities, or more than all of them.
     #[error("a quorum of {quorum} is not possible with {n} authorities: it must be more than half of them and at most all")]
     Quorum {
         /// The threshold asked for.
@@ -319,10 +319,10 @@ pub enum EpochError {
         /// Number of authorities.
         n: usize,
     },
-    /// Not a rule we know.
+    /// An unknown quorum rule.
     #[error("`{0}` is not a quorum rule: use byzantine, majority or a number")]
     QuorumRule(String),
-    /// Not a policy we know.
+    /// An unknown leader policy.
     #[error("`{0}` is not a leader policy: use fixed, round-robin, round-robin:VIEWS or elected")]
     LeaderPolicy(String),
     /// A bad name.
@@ -330,15 +330,15 @@ pub enum EpochError {
     Name {
         /// The name.
         name: String,
-        /// What is wrong with it.
+        /// The cause.
         reason: TextError,
     },
     /// A bad key.
     #[error("the key of `{name}` is unusable: {reason}")]
     Key {
-        /// Whose key.
+        /// The key's owner.
         name: String,
-        /// What is wrong with it.
+        /// The cause.
         reason: KeyError,
     },
     /// Two authorities share a name or a key.
@@ -362,7 +362,7 @@ pub enum EpochError {
     /// No officer, or too many.
     #[error("{actual} officers, there must be between 1 and {MAX_OFFICERS}")]
     Officers {
-        /// Number given.
+        /// The given number.
         actual: usize,
     },
 }

@@ -1,4 +1,4 @@
-//! Records that change no more. All clones share them, so that one call moves them to an archive for every state that is still around.
+//! Immutable records. All clones share them, so one call moves them to an archive for every live state.
 
 use std::sync::{Arc, PoisonError, RwLock};
 
@@ -10,7 +10,7 @@ use crate::archive::Pages;
 #[derive(Debug, Clone)]
 pub(super) struct Finished<K: Ord, V>(Arc<RwLock<Home<K, V>>>);
 
-/// Where they are. Cloning is O(1).
+/// The storage that holds the records. Cloning is O(1).
 #[derive(Debug, Clone)]
 pub(super) enum Home<K: Ord, V> {
     Memory(OrdMap<K, V>),

@@ -1,12 +1,12 @@
-//! Decrypting the sums of a closed election, and nothing else.
+//! Threshold decryption of a closed election's sums. Individual ballots are never decrypted.
 //!
 //! ```text
 //! trustee l:  M_l = z_l A,  and a proof that log_G Z_l = log_A M_l      (Chaum and Pedersen, 1992)
 //! anyone:     M = Σ λ_l M_l over t of them,  B − M = T·G,  T by baby steps and giant steps
 //! ```
 //!
-//! λ_l = Π k/(k − l) over the other trustees k of the same t: Lagrange's coefficients at 0. A trustee computes the sums itself
-//! from the certified board and decrypts those only; whoever combines checks every proof and names trustees whose proofs fail.
+//! λ_l = Π k/(k − l), over the other trustees k among the t, is the Lagrange coefficient at 0. Each trustee computes the sums
+//! from the certified board and decrypts only those. [`combine`] verifies every proof and names the trustees whose proofs fail.
 
 use borsh::{BorshDeserialize, BorshSerialize};
 use curve25519_dalek::ristretto::RistrettoPoint;
@@ -25,12 +25,12 @@ use super::transcript::{SealedHash, Transcript};
 use super::trustee::{ShareOfKey, TrusteeKey};
 use crate::codec::Canonical;
 
-/// M_l = z_l A for one sum, and the proof. It holds if a = vG + cZ_l and b = vA + cM_l, with c the hash of the statement and
-/// the commitments.
+/// The decryption share M_l = z_l A of one sum, with its proof. The proof is valid if a = vG + cZ_l and b = vA + cM_l, where c is
+/// the hash of the statement and the commitments.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct DecryptionShare {
-    /// M_l.
+    /// The share M_l.
     pub share: Point,
     /// a: commitment to the base G.
     pub a: Point,
@@ -40,15 +40,15 @@ pub struct DecryptionShare {
     pub response: Scalar,
 }
 
-/// One trustee's part in the decryption.
+/// One trustee's decryption shares for all sums.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct PartialDecryption {
-    /// [`Aggregate::hash`]: what is decrypted.
+    /// The [`Aggregate::hash`] of the decrypted sums.
     pub aggregate: SealedHash,
-    /// l, from 1.
+    /// The trustee's number l, starting at 1.
     pub trustee: u16,
-    /// By contest and option.
+    /// The shares, by contest and option.
     pub contests: Vec<Vec<DecryptionShare>>,
 }
 
@@ -57,42 +57,42 @@ impl Canonical for PartialDecryption {
     const MAX_BYTES: usize = 60 * 1024;
 }
 
-/// Why a trustee's part is refused.
+/// Why a partial decryption is refused.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum PartialRefusal {
     /// No such trustee takes part in decryptions.
     #[error("trustee {trustee} does not take part")]
     UnknownTrustee {
-        /// As it says.
+        /// The claimed sender.
         trustee: u16,
     },
-    /// A second part of one trustee.
+    /// The trustee has already submitted a partial decryption.
     #[error("trustee {trustee} has given its part already")]
     Twice {
         /// The trustee.
         trustee: u16,
     },
-    /// Other sums than those of the election.
+    /// The trustee decrypted different sums.
     #[error("trustee {trustee} decrypted other sums")]
     OtherSums {
         /// The culprit.
         trustee: u16,
     },
-    /// The proof does not hold.
+    /// The proof is invalid.
     #[error("trustee {trustee}: the proof for contest {contest}, option {option} does not hold")]
     Proof {
         /// The culprit.
         trustee: u16,
-        /// Which contest.
+        /// Index of the contest.
         contest: usize,
-        /// Which option.
+        /// Index of the option.
         option: usize,
     },
 }
 
 impl PartialRefusal {
-    /// A stable code for programs.
+    /// A stable, machine-readable code.
     #[must_use]
     pub const fn code(&self) -> &'static str {
         match self {
@@ -103,7 +103,7 @@ impl PartialRefusal {
         }
     }
 
-    /// Whose part it is.
+    /// The trustee who submitted the partial decryption.
     #[must_use]
     pub const fn culprit(&self) -> u16 {
         match self {
@@ -115,7 +115,7 @@ impl PartialRefusal {
     }
 }
 
-/// Why there is no result.
+/// Why the sums cannot be decrypted.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum DecryptionError {
@@ -124,44 +124,44 @@ pub enum DecryptionError {
     GroupSize {
         /// Ballots in the sum.
         ballots: u64,
-        /// Fewest allowed.
+        /// The minimum.
         min: u64,
     },
-    /// Too few trustees gave a part that holds.
+    /// There are too few valid partial decryptions.
     #[error("{valid} trustees gave parts that hold, {needed} are needed")]
     TooFew {
-        /// Parts that hold.
+        /// Number of valid ones.
         valid: usize,
-        /// t.
+        /// The threshold t.
         needed: u16,
-        /// Those that do not.
+        /// The reasons why the others were refused.
         refused: Vec<PartialRefusal>,
     },
-    /// A sum is larger than what can be found.
+    /// A sum exceeds the range of the discrete logarithm search.
     #[error("the sum of contest {contest}, option {option} is above {max}")]
     Total {
-        /// Which contest.
+        /// Index of the contest.
         contest: usize,
-        /// Which option.
+        /// Index of the option.
         option: usize,
-        /// Largest sum looked for.
+        /// The search limit.
         max: u64,
     },
 }
 
-/// The sums in clear.
+/// The decrypted sums.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Decryption {
-    /// T by contest and option; blank comes last where it is allowed.
+    /// The totals T, by contest and option. The blank total comes last, if blank votes are allowed.
     pub totals: Vec<Vec<u64>>,
     /// The trustees whose parts were combined.
     pub trustees: Vec<u16>,
-    /// Parts that were not used, because they do not hold.
+    /// The reasons for any refused partial decryptions.
     pub refused: Vec<PartialRefusal>,
 }
 
 impl ShareOfKey {
-    /// This trustee's part in the decryption of sums that it has computed itself. Draws u for each sum.
+    /// Computes this trustee's partial decryption. The trustee must have computed `aggregate` itself. Draws one nonce u per sum.
     ///
     /// # Errors
     /// [`DecryptionError::GroupSize`] for sums of fewer than `min_ballots` ballots.
@@ -208,15 +208,15 @@ fn challenge(
     hash.point(public).points(statement).points(commitments).challenge()
 }
 
-/// Verifies one trustee's part.
+/// Verifies one trustee's partial decryption.
 ///
 /// # Errors
-/// [`PartialRefusal`] with the first thing wrong.
+/// The first [`PartialRefusal`] found.
 pub fn verify_partial(aggregate: &Aggregate, part: &PartialDecryption, trustee: &TrusteeKey) -> Result<(), PartialRefusal> {
     decode_partial(aggregate, &aggregate.hash(), part, trustee).map(|_| ())
 }
 
-/// M_l by contest and option, if every proof holds.
+/// Verifies every proof and returns the shares M_l, by contest and option.
 fn decode_partial(
     aggregate: &Aggregate,
     hash: &SealedHash,
@@ -254,9 +254,9 @@ fn decode_partial(
     Ok(decoded)
 }
 
-/// Combines the parts of at least t trustees. Parts that do not hold are left aside and named.
+/// Combines the partial decryptions of at least t trustees. Invalid ones are skipped and reported.
 ///
-/// `trustees` are those that take part, as the ceremony ended; sums of fewer than `min_ballots` ballots are not decrypted.
+/// `trustees` are those who completed the ceremony. Sums of fewer than `min_ballots` ballots are not decrypted.
 ///
 /// # Errors
 /// [`DecryptionError`].
@@ -305,7 +305,7 @@ pub fn combine(
     Ok(Decryption { totals, trustees, refused })
 }
 
-/// λ_l at 0 among distinct indices from 1.
+/// Computes the Lagrange coefficient λ_l at 0. The indices must be distinct and non-zero.
 pub(super) fn lagrange(of: u16, among: &[u16]) -> Exponent {
     let others = || among.iter().filter(|other| **other != of).map(|other| Exponent::from(*other));
     let above: Exponent = others().product();

@@ -1,4 +1,4 @@
-//! From T·G to T: baby steps and giant steps (Shanks, 1971), in a table of bounded size.
+//! Recovers T from T·G by the baby-step giant-step algorithm (Shanks, 1971), with a table of bounded size.
 
 use std::collections::HashMap;
 
@@ -9,17 +9,18 @@ use curve25519_dalek::traits::Identity as _;
 use super::group::Exponent;
 use super::key::times_base;
 
-/// Largest sum that is looked for. Beyond it decryption gives up with an error.
+/// The largest sum that can be decrypted.
 pub const MAX_TOTAL: u64 = 100_000_000;
-/// Most entries of the table, about 3 MB; with them [`MAX_TOTAL`] takes 1,526 giant steps.
+/// Maximum number of table entries, about 3 MB. With a full table, [`MAX_TOTAL`] takes 1,526 giant steps.
 const MAX_BABY_STEPS: u64 = 1 << 16;
 /// Giant steps that are encoded together.
 const GIANT_STEPS_AT_ONCE: usize = 64;
 
 /// Finds exponents up to a bound.
 ///
-/// Encodings of doubled points come cheaply in batches, and doubling is one-to-one in a group of odd order, so the table holds
-/// the encodings of 2jG and steps look for those of 2(T − i·m)G. Of an encoding the first eight bytes are kept; a hit is checked.
+/// Doubled points are cheap to encode in batches, and doubling is one-to-one in a group of odd order. The table therefore holds
+/// the encodings of 2jG, and the search looks up 2(T − i·m)G. Only the first eight bytes of an encoding are stored, so each hit
+/// is verified.
 pub(super) struct DiscreteLog {
     bound: u64,
     steps: u64,
@@ -29,7 +30,7 @@ pub(super) struct DiscreteLog {
 }
 
 impl DiscreteLog {
-    /// For exponents from 0 up to a bound, which is cut down to [`MAX_TOTAL`].
+    /// Builds the table for exponents from 0 to `bound`, capped at [`MAX_TOTAL`].
     pub(super) fn new(bound: u64) -> Self {
         let bound = bound.min(MAX_TOTAL);
         let steps = (bound + 1).isqrt().clamp(1, MAX_BABY_STEPS);
@@ -37,7 +38,7 @@ impl DiscreteLog {
         Self { bound, steps, baby: keys(&points).zip(0..).collect(), giant: -times_base(&Exponent::from(steps)) }
     }
 
-    /// T for T·G; `None` above the bound.
+    /// Returns T for the point T·G, or `None` if T exceeds the bound.
     pub(super) fn find(&self, point: &RistrettoPoint) -> Option<u64> {
         let mut from = *point;
         let mut skipped = 0;

@@ -1,8 +1,8 @@
-//! Points and scalars of Ristretto255 (RFC 9496) as they travel.
+//! The wire form of Ristretto255 points and scalars (RFC 9496).
 //!
-//! A [`Point`] keeps the 32 bytes it came as and is decompressed where it is used, once: [`Point::decode`] is the only way to
-//! compute with it. A [`Scalar`] is decoded strictly right away, which costs nothing. Ristretto255 has prime order ℓ and one
-//! encoding per element, so there are neither small subgroups nor second spellings to look for beyond these two checks.
+//! A [`Point`] stays compressed until [`Point::decode`] validates it for use. A [`Scalar`] is validated when it is deserialized,
+//! because that is cheap. Ristretto255 has prime order ℓ and one encoding per element, so no checks for small subgroups or
+//! alternative encodings are needed beyond these two.
 
 use std::fmt;
 use std::io;
@@ -26,7 +26,7 @@ pub(crate) type Exponent = curve25519_dalek::Scalar;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum PointError {
-    /// Not the one encoding of an element of the group.
+    /// The bytes are not the canonical encoding of a group element.
     #[error("not the canonical encoding of an element of Ristretto255")]
     NotCanonical,
     /// The neutral element, where it would make a key or a ciphertext meaningless.
@@ -35,7 +35,7 @@ pub enum PointError {
 }
 
 impl PointError {
-    /// A stable code for programs.
+    /// A stable, machine-readable code.
     #[must_use]
     pub const fn code(self) -> &'static str {
         match self {
@@ -46,7 +46,7 @@ impl PointError {
 }
 
 byte_id!(
-    /// An element of Ristretto255 in its 32 bytes, as they came; [`Point::decode`] tells whether they are canonical.
+    /// A compressed Ristretto255 element, not yet validated. [`Point::decode`] validates it.
     Point, 32, "a point"
 );
 
@@ -56,7 +56,7 @@ impl Point {
         Self(element.compress().0)
     }
 
-    /// The element: any but a second spelling.
+    /// Decompresses the point.
     ///
     /// # Errors
     /// [`PointError::NotCanonical`].
@@ -64,7 +64,7 @@ impl Point {
         CompressedRistretto(self.0).decompress().ok_or(PointError::NotCanonical)
     }
 
-    /// The element, which must not be the neutral one: keys, and the parts of ciphertexts.
+    /// Decompresses the point and rejects the identity, as required for keys and ciphertexts.
     ///
     /// # Errors
     /// [`PointError`].
@@ -79,12 +79,12 @@ impl Point {
 pub struct Scalar(pub(crate) Exponent);
 
 impl Scalar {
-    /// Uniform: 64 bytes from the source, reduced.
+    /// Draws a uniform scalar by reducing 64 random bytes.
     pub fn random(rng: &mut impl CryptoRng) -> Self {
         Self(*random_exponent(rng))
     }
 
-    /// From its canonical bytes; `None` from ℓ on.
+    /// Decodes canonical bytes. Returns `None` if the value is ℓ or more.
     #[must_use]
     pub fn from_bytes(bytes: [u8; 32]) -> Option<Self> {
         Option::from(Exponent::from_canonical_bytes(bytes)).map(Self)
@@ -97,14 +97,14 @@ impl Scalar {
     }
 }
 
-/// Uniform, for secrets: 64 bytes from the source, reduced; wiped when dropped.
+/// Draws a uniform secret scalar by reducing 64 random bytes.
 pub(crate) fn random_exponent(rng: &mut impl CryptoRng) -> Zeroizing<Exponent> {
     let mut wide = Zeroizing::new([0; 64]);
     rng.fill_bytes(&mut *wide);
     Zeroizing::new(Exponent::from_bytes_mod_order_wide(&wide))
 }
 
-/// By canonical bytes, so that what contains scalars can be sorted.
+/// Compares the canonical bytes, so that types containing scalars can be sorted.
 impl Ord for Scalar {
     fn cmp(&self, other: &Self) -> std::cmp::Ordering {
         self.0.as_bytes().cmp(other.0.as_bytes())
@@ -142,7 +142,7 @@ impl fmt::Display for Scalar {
     }
 }
 
-/// Says nothing: some scalars are secret.
+/// Hides the value, because some scalars are secret.
 impl fmt::Debug for Scalar {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("Scalar(…)")

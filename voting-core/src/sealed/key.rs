@@ -8,7 +8,7 @@ use curve25519_dalek::traits::VartimePrecomputedMultiscalarMul;
 
 use super::group::{Exponent, Point, PointError};
 
-/// K with precomputed multiples of it and of G. Made once for an election.
+/// The election key K, with precomputed multiples of K and G. Built once per election.
 pub(crate) struct ElectionKey {
     pub(crate) bytes: Point,
     pub(crate) element: RistrettoPoint,

@@ -1,4 +1,4 @@
-//! Sealed ballots: encrypted under a key that no single party holds, added up without being opened, decrypted as sums only.
+//! Sealed ballots: encrypted under a key that no single party holds, and decrypted only as sums.
 //!
 //! ```text
 //!  trustees ──ceremony──▶ K ─────────────┐
@@ -9,13 +9,13 @@
 //!                                    totals ◀──combine── PartialDecryption of at least t trustees
 //! ```
 //!
-//! Threshold exponential ElGamal over Ristretto255: α = rG, β = mG + rK. Ciphertexts come with disjunctive Chaum–Pedersen proofs
-//! that every value is in range and every contest's limit is kept; what nobody can see is still known to be a valid vote.
-//! Everything is bound by Fiat–Shamir challenges over the whole statement to the [election](SealedElection), the voter's key and the
-//! sequence number. docs/cryptography.md tells the protocol and what it does not promise, docs/SPEC.md section 20 every byte.
+//! The scheme is threshold exponential ElGamal over Ristretto255: α = rG, β = mG + rK. Disjunctive Chaum–Pedersen proofs show
+//! that every value is in range and that every contest respects its limit. Fiat–Shamir challenges cover the whole statement and
+//! bind each proof to the [election](SealedElection), the voter's key and the sequence number. See docs/cryptography.md for the
+//! protocol and its limits, and section 20 of docs/SPEC.md for the encoding.
 //!
-//! This module is the arithmetic. It knows nothing of ledgers, of who may vote and when, or of which ballot of a voter counts.
-//! Randomness comes from the caller, who must give a secure source; the same draws make the same bytes.
+//! This module contains only the cryptography. [`crate::state`] decides who may vote, when, and which ballot counts. The caller
+//! must supply secure randomness; the same random input gives the same bytes.
 
 mod ballot;
 pub mod ceremony;

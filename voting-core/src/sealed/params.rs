@@ -1,4 +1,4 @@
-//! What every proof of an election is bound to.
+//! The parameters of a sealed election, and the hashes that bind every proof to it.
 //!
 //! ```text
 //! H_P = H(suite, n, t)                              how many trustees, how many of them decrypt
@@ -7,9 +7,9 @@
 //! H_I = H(H_E, voter's key, sequence)               one ballot
 //! ```
 //!
-//! A ballot names H_E by its [`context`](SealedHash::context), as a ballot of an open election names the definition's.
+//! A sealed ballot refers to H_E through [`SealedHash::context`], just as an open ballot refers to the definition.
 //!
-//! A change of any of it changes every challenge, so no proof can be carried elsewhere.
+//! Changing any input changes every challenge, so a proof cannot be reused elsewhere.
 
 use borsh::{BorshDeserialize, BorshSerialize};
 use serde::{Deserialize, Serialize};
@@ -22,10 +22,10 @@ use crate::ids::Digest;
 
 /// Group, hash, encryption and proofs of this version.
 pub const SUITE: &str = "ristretto255-sha512-exponential-elgamal-v1";
-/// Most trustees of an election: every one deals a share to every other.
+/// Maximum number of trustees. The ceremony is quadratic: each trustee deals a share to every other.
 pub const MAX_TRUSTEES: u16 = 50;
 
-/// How many trustees there are, and how many of them it takes to decrypt.
+/// The number of trustees and the decryption threshold.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Parameters {
@@ -35,18 +35,18 @@ pub struct Parameters {
     pub threshold: u16,
 }
 
-/// Numbers of trustees that make no sense.
+/// The threshold or the number of trustees is out of range.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Error)]
 #[error("{threshold} of {trustees} trustees: there are 1 to {MAX_TRUSTEES}, and between one and all of them decrypt")]
 pub struct ParametersError {
-    /// n as given.
+    /// The given number of trustees.
     pub trustees: u16,
-    /// t as given.
+    /// The given threshold.
     pub threshold: u16,
 }
 
 impl Parameters {
-    /// t of n.
+    /// Creates the parameters for t-of-n decryption.
     ///
     /// # Errors
     /// [`ParametersError`] unless 1 ≤ t ≤ n ≤ [`MAX_TRUSTEES`].
@@ -55,7 +55,7 @@ impl Parameters {
         parameters.check().map(|()| parameters)
     }
 
-    /// Whether 1 ≤ t ≤ n ≤ [`MAX_TRUSTEES`], for values that came from outside.
+    /// Checks that 1 ≤ t ≤ n ≤ [`MAX_TRUSTEES`]. Call this on deserialized values.
     ///
     /// # Errors
     /// [`ParametersError`].
@@ -67,27 +67,27 @@ impl Parameters {
         Ok(())
     }
 
-    /// H_P.
+    /// Computes the parameter hash H_P.
     #[must_use]
     pub fn hash(&self) -> SealedHash {
         Transcript::new("voting/sealed-parameters/v1").bytes(SUITE.as_bytes()).u16(self.trustees).u16(self.threshold).hash()
     }
 
-    /// H_B: these parameters and the election's [context](crate::election::ElectionDefinition::context), which stands for the
-    /// manifest in its chain.
+    /// Computes the base hash H_B from these parameters and the election's
+    /// [context](crate::election::ElectionDefinition::context).
     #[must_use]
     pub fn base_hash(&self, context: &Digest) -> SealedHash {
         Transcript::new("voting/sealed-base/v1").hash_of(&self.hash()).bytes(&context.0).hash()
     }
 }
 
-/// What H_E is made of.
+/// The inputs of the election hash H_E.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SealedElection {
-    /// t and n.
+    /// The threshold t and the number of trustees n.
     pub parameters: Parameters,
-    /// The election's definition in its chain.
+    /// Digest of the election's definition and chain.
     pub context: Digest,
     /// K: the key that ballots are encrypted to.
     pub key: Point,
@@ -95,12 +95,12 @@ pub struct SealedElection {
     pub ceremony: SealedHash,
     /// Merkle root of the roll.
     pub roll_root: Digest,
-    /// Digest of the epoch: who the authorities are.
+    /// Digest of the epoch, which names the authorities.
     pub authorities: Digest,
 }
 
 impl SealedElection {
-    /// H_E.
+    /// The election hash H_E.
     #[must_use]
     pub fn hash(&self) -> SealedHash {
         Transcript::new("voting/sealed-election/v1")
@@ -114,14 +114,14 @@ impl SealedElection {
 }
 
 impl SealedHash {
-    /// What the ballots of a sealed election name as their [`Ballot::context`](crate::ballot::Ballot::context), for this as H_E.
+    /// Derives the [`Ballot::context`](crate::ballot::Ballot::context) of a sealed election from its hash H_E.
     #[must_use]
     pub fn context(&self) -> Digest {
         Digest::of_parts("voting/sealed-context/v1", &[&self.0])
     }
 }
 
-/// H_I: what the proofs of one ballot are bound to.
+/// Computes the hash H_I, to which the proofs of one ballot are bound.
 #[must_use]
 pub fn proof_hash(election: &SealedHash, voter: &PublicKey, sequence: u32) -> SealedHash {
     Transcript::new("voting/sealed-ballot-proofs/v1").hash_of(election).bytes(&voter.0).u32(sequence).hash()

@@ -9,8 +9,8 @@
 //! a_j = s_j G      b_j = s_j K + c_j(m − j)G      v_j = s_j − c_j r      for every j, m included
 //! ```
 //!
-//! where the term with G vanishes at j = m, so that c_m may be fixed afterwards. All multiplications are by G or K, from
-//! tables and in constant time, and which j is the true one decides only what is selected, never what is done.
+//! The G term vanishes at j = m, so c_m can be chosen afterwards. All multiplications are by G or K, use tables, and run in
+//! constant time. The true value affects only constant-time selections, never control flow.
 //!
 //! Encodings are computed for many points together, from their halves: see [`Halves`].
 
@@ -31,7 +31,7 @@ use super::transcript::{SealedHash, Transcript};
 pub(super) struct Halves(Vec<RistrettoPoint>);
 
 impl Halves {
-    /// Adds a point by its half; its place among the encodings.
+    /// Adds half of a point. Returns the index of the point's encoding.
     pub(super) fn push(&mut self, half: RistrettoPoint) -> usize {
         self.0.push(half);
         self.0.len() - 1
@@ -49,11 +49,11 @@ impl Drop for Halves {
     }
 }
 
-/// What is encrypted: m, r, and the values that m is to be proved among.
+/// The prover's input: the plaintext, its randomness, and the range to prove.
 pub(super) struct Witness {
-    /// m.
+    /// The plaintext m.
     pub(super) value: Zeroizing<u32>,
-    /// r.
+    /// The randomness r.
     pub(super) randomness: Zeroizing<Exponent>,
     /// The lowest value.
     pub(super) low: u32,
@@ -61,14 +61,14 @@ pub(super) struct Witness {
     pub(super) high: u32,
 }
 
-/// A proof between commitments and challenge.
+/// The prover's state after the commitments and before the challenge.
 pub(super) struct Committed {
     witness: Witness,
     /// s_j, one per value.
     s: Zeroizing<Vec<Exponent>>,
     /// c_j of the values other than m, in order.
     others: Zeroizing<Vec<Exponent>>,
-    /// Place of a_low among the encodings; b_low follows, then the pairs of the other values.
+    /// Index of a_low among the encodings. b_low follows, then the pairs of the other values.
     first: usize,
 }
 
@@ -97,7 +97,7 @@ impl Witness {
     }
 }
 
-/// The item of value j in a list that leaves value m out; for m itself, `own`.
+/// Selects, in constant time, the item for value j from a list that omits value m. Returns `own` if j = m.
 fn pick<T: ConditionallySelectable>(others: &[T], j: u32, m: u32, own: T) -> T {
     let at = |k: u32| others.get(k as usize).copied();
     let below = at(j).unwrap_or(own); // j < m
@@ -112,7 +112,7 @@ impl Committed {
         encodings.get(self.first..self.first + 2 * self.s.len()).unwrap_or_default()
     }
 
-    /// The proof: the challenge is the statement's hash continued with the commitments.
+    /// Completes the proof. The challenge is the hash of the statement followed by the commitments.
     pub(super) fn respond(&self, statement: Transcript, encodings: &[Point]) -> RangeProof {
         let commitments = self.commitments(encodings);
         let challenge = statement.points(commitments).challenge();

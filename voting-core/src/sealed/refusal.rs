@@ -1,4 +1,4 @@
-//! Why a sealed ballot is refused.
+//! Errors from verifying a sealed ballot.
 
 use std::fmt;
 
@@ -9,9 +9,9 @@ use super::group::PointError;
 /// A part of a ballot's contest that has a proof.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Part {
-    /// The option at this place, from 0; blank comes after the options.
+    /// The option at this zero-based index. Blank follows the last option.
     Option(u16),
-    /// The limit on the whole.
+    /// The limit on the contest's total.
     Limit,
 }
 
@@ -24,14 +24,14 @@ impl fmt::Display for Part {
     }
 }
 
-/// The first thing wrong with a sealed ballot.
+/// The first error found in a sealed ballot.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum BallotRefusal {
-    /// H_E is another: other definition, chain, key, trustees, roll or authorities.
+    /// The election hash H_E differs: the definition, chain, key, trustees, roll or authorities do not match.
     #[error("the ballot was made for another election or another version of it")]
     Election,
-    /// A contest missing or too many.
+    /// The number of contests is wrong.
     #[error("the ballot answers {actual} contests, the election has {expected}")]
     Contests {
         /// Contests on the ballot.
@@ -39,52 +39,52 @@ pub enum BallotRefusal {
         /// Contests in the election.
         expected: usize,
     },
-    /// A contest answered in clear.
+    /// A contest is not encrypted.
     #[error("contest {contest} is not sealed")]
     Open {
-        /// Which contest.
+        /// Index of the contest.
         contest: u16,
     },
-    /// A ciphertext missing or too many.
+    /// The number of ciphertexts is wrong.
     #[error("contest {contest} has {actual} ciphertexts, not {expected}")]
     Options {
-        /// Which contest.
+        /// Index of the contest.
         contest: u16,
         /// Ciphertexts on the ballot.
         actual: usize,
         /// Options of the contest, blank included.
         expected: usize,
     },
-    /// A proof of another form: branches missing or too many, a limit where there is none, none where there is one.
+    /// A proof has the wrong number of branches, or a limit proof is missing or unexpected.
     #[error("contest {contest}, {part}: the proof does not have the form that the contest demands")]
     Form {
-        /// Which contest.
+        /// Index of the contest.
         contest: u16,
-        /// Which part.
+        /// The option or limit concerned.
         part: Part,
     },
-    /// A point that is none, or the identity as part of a ciphertext.
+    /// A point is invalid, or a ciphertext contains the identity.
     #[error("contest {contest}, {part}: {reason}")]
     Point {
-        /// Which contest.
+        /// Index of the contest.
         contest: u16,
-        /// Which part.
+        /// The option or limit concerned.
         part: Part,
-        /// What is wrong with it.
+        /// The cause.
         reason: PointError,
     },
-    /// The proof does not hold: the option is out of range, the limit is not kept, or the proof was made for something else.
+    /// A proof is invalid: the value is out of range, the limit is exceeded, or the proof was made for another statement.
     #[error("contest {contest}, {part}: the proof does not hold")]
     Proof {
-        /// Which contest.
+        /// Index of the contest.
         contest: u16,
-        /// Which part.
+        /// The option or limit concerned.
         part: Part,
     },
 }
 
 impl BallotRefusal {
-    /// A stable code for programs.
+    /// A stable, machine-readable code.
     #[must_use]
     pub const fn code(&self) -> &'static str {
         match self {

@@ -1,4 +1,4 @@
-//! Sealing a ballot, and opening it again to test the seal.
+//! Encrypts ballots, and checks the openings of challenged ballots.
 //!
 //! ```text
 //!  choices ──Sealer::seal──▶ PreparedBallot ──cast──▶ SignedBallot            r is forgotten
@@ -6,9 +6,9 @@
 //!                             └──challenge──▶ Ballot + BallotOpening         void; anyone recomputes it (Benaloh, 2006)
 //! ```
 //!
-//! The voter decides to cast or to challenge after seeing the code, so a client that encrypts something else than was chosen
-//! is caught with every challenge it did not foresee. A challenged ballot is void and its ciphertexts are refused forever
-//! ([`SeenCiphertexts`](super::SeenCiphertexts)). What was cast is never opened: the randomness is wiped.
+//! The voter sees the ballot's code before deciding to cast or to challenge it. A client that encrypts the wrong choice is
+//! therefore caught by every challenge that it did not predict. A challenged ballot is void, and its ciphertexts are refused from
+//! then on ([`SeenCiphertexts`](super::SeenCiphertexts)). A cast ballot cannot be opened, because its randomness is zeroized.
 
 use std::fmt;
 use std::sync::LazyLock;
@@ -56,7 +56,7 @@ pub struct Sealer {
 }
 
 impl Sealer {
-    /// For an election by its id, its H_E, its key K and its contests. Computes tables.
+    /// Creates a sealer from an election's id, hash H_E, key K and contests. Precomputes multiplication tables.
     ///
     /// # Errors
     /// [`SealedElectionError`] if the key or a contest is not usable.
@@ -72,8 +72,9 @@ impl Sealer {
 
     /// Seals a voter's choices.
     ///
-    /// Draws, each 64 bytes reduced modulo ℓ: contest by contest, for each ciphertext r and then its range proof's; then the limit
-    /// proof's. A proof over n values draws s for each value, then n − 1 challenges.
+    /// Each random scalar is 64 bytes from `rng`, reduced modulo ℓ. For each contest, they are drawn in this order: r and the
+    /// range proof's scalars for each ciphertext, then those of the limit proof. A proof over n values draws s for each value,
+    /// then n − 1 challenges.
     ///
     /// # Errors
     /// [`BallotError`] naming the contest and the rule broken.
@@ -103,10 +104,10 @@ impl Sealer {
         Ok(PreparedBallot { ballot, opening: BallotOpening { contests: opened } })
     }
 
-    /// Tests the seal of a challenged ballot: see [`SealVerifier::open`](super::SealVerifier::open).
+    /// Checks the opening of a challenged ballot; see [`SealVerifier::open`](super::SealVerifier::open).
     ///
     /// # Errors
-    /// [`OpeningError`] naming the place.
+    /// The first [`OpeningError`] found.
     pub fn open(&self, ballot: &Ballot, opening: &BallotOpening) -> Result<Vec<Selection>, OpeningError> {
         open((&self.election, &self.key, &self.contests), ballot, opening)
     }
@@ -159,7 +160,7 @@ impl Sealer {
     }
 }
 
-/// Tests the seal of a challenged ballot: see [`SealVerifier::open`](super::SealVerifier::open).
+/// Checks the opening of a challenged ballot; see [`SealVerifier::open`](super::SealVerifier::open).
 pub(super) fn open(
     (election, key, contests): (&SealedHash, &ElectionKey, &[SealedContest]),
     ballot: &Ballot,
@@ -209,9 +210,9 @@ fn half_message(value: u16, high: u16) -> RistrettoPoint {
     RistrettoPoint::conditional_select(&RistrettoPoint::identity(), &HALF, value.ct_eq(&1))
 }
 
-/// One contest between commitments and challenges.
+/// The prover's state for one contest, after the commitments and before the challenges.
 struct CommittedContest {
-    /// Place of α among the encodings, β after it; the range proof.
+    /// For each option, the index of α among the encodings (β follows it) and the pending range proof.
     options: Vec<(usize, Committed)>,
     limit: Option<Committed>,
     opened: Vec<OpenedOption>,
@@ -224,20 +225,20 @@ pub struct PreparedBallot {
 }
 
 impl PreparedBallot {
-    /// The ballot's identity, whose [code](BallotHash::code) is to be noted down before deciding: it covers election, voter,
-    /// sequence, ciphertexts and proofs.
+    /// The ballot's hash, which covers election, voter, sequence, ciphertexts and proofs. The voter should note its
+    /// [code](BallotHash::code) before deciding.
     #[must_use]
     pub fn hash(&self) -> BallotHash {
         self.ballot.hash()
     }
 
-    /// The ballot as it stands, to be committed to before it is challenged.
+    /// The unsigned ballot. A client must commit to it before the voter decides.
     #[must_use]
     pub const fn ballot(&self) -> &Ballot {
         &self.ballot
     }
 
-    /// Signs the ballot to be cast, and forgets what would open it.
+    /// Signs the ballot for casting and destroys its opening.
     #[must_use]
     pub fn cast(self, key: &SigningKey) -> SignedBallot {
         self.ballot.sign(key)
@@ -256,13 +257,13 @@ impl fmt::Debug for PreparedBallot {
     }
 }
 
-/// m and r of one ciphertext. Wiped when dropped.
+/// The plaintext and randomness of one ciphertext. Zeroized on drop.
 #[derive(Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct OpenedOption {
-    /// m.
+    /// The plaintext m.
     pub value: u16,
-    /// r.
+    /// The randomness r.
     pub randomness: Scalar,
 }
 
@@ -279,11 +280,11 @@ impl fmt::Debug for OpenedOption {
     }
 }
 
-/// What opens a challenged ballot.
+/// The plaintexts and randomness of a challenged ballot.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct BallotOpening {
-    /// By contest and ciphertext.
+    /// The openings, by contest and ciphertext.
     pub contests: Vec<Vec<OpenedOption>>,
 }
 
@@ -292,28 +293,28 @@ impl Canonical for BallotOpening {
     const MAX_BYTES: usize = MAX_SEALED_BALLOT_BYTES;
 }
 
-/// Why an opening does not open a ballot.
+/// Why an opening does not match its ballot.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum OpeningError {
-    /// The ballot is of another election.
+    /// The ballot belongs to another election.
     #[error("the ballot was made for another election")]
     Election,
-    /// Contests or options missing or too many.
+    /// The number of contests or options is wrong.
     #[error("the opening has another form than the ballot or the election")]
     Form,
-    /// The ciphertext is not what the opening makes.
+    /// Encrypting the opening gives a different ciphertext.
     #[error("contest {contest}, option {option}: the ciphertext does not hold what the opening says")]
     Ciphertext {
-        /// Which contest.
+        /// Index of the contest.
         contest: usize,
-        /// Which option.
+        /// Index of the option.
         option: usize,
     },
-    /// What it holds is no choice.
+    /// The plaintexts are not a valid selection.
     #[error("contest {contest}: {reason}")]
     Selection {
-        /// Which contest.
+        /// Index of the contest.
         contest: usize,
         /// The rule broken.
         reason: SelectionError,
@@ -321,7 +322,7 @@ pub enum OpeningError {
 }
 
 impl OpeningError {
-    /// A stable code for programs.
+    /// A stable, machine-readable code.
     #[must_use]
     pub const fn code(&self) -> &'static str {
         match self {

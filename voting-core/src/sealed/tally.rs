@@ -1,10 +1,10 @@
-//! Adding up under encryption: the sum of ciphertexts is a ciphertext of the sum.
+//! The homomorphic tally: the sum of ciphertexts is a ciphertext of the sum.
 //!
 //! ```text
 //! A = Σ wα      B = Σ wβ      over the ballots that count, with their voters' weights w
 //! ```
 //!
-//! Partitions add up their own ballots; the sums are merged in any order and come out the same.
+//! Each partition adds up its own ballots. The sums can be merged in any order.
 
 use curve25519_dalek::ristretto::RistrettoPoint;
 use curve25519_dalek::traits::Identity as _;
@@ -20,13 +20,13 @@ use super::verify::VerifiedBallot;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum SumError {
-    /// Of another election, or other contests.
+    /// The operands belong to different elections or contests.
     #[error("the ballots or sums are not of the same election")]
     Election,
-    /// More than can be counted.
+    /// The number of ballots or their total weight overflows.
     #[error("the weights add up to more than can be counted")]
     Overflow,
-    /// Taking back more than there is.
+    /// The removal would make the number of ballots or their weight negative.
     #[error("the ballot taken back is not among those added")]
     NotAdded,
 }
@@ -46,14 +46,14 @@ pub struct Aggregate {
 }
 
 impl Aggregate {
-    /// Nothing yet.
+    /// Creates empty sums.
     #[must_use]
     pub fn new(election: SealedHash, contests: &[SealedContest]) -> Self {
         let nothing = |contest: &SealedContest| vec![[RistrettoPoint::identity(); 2]; contest.ciphertexts()];
         Self { election, ballots: 0, weight: 0, sums: contests.iter().map(nothing).collect() }
     }
 
-    /// The sums that [`Aggregate::ciphertexts`] gave.
+    /// The inverse of [`Aggregate::ciphertexts`].
     pub(crate) fn of_ciphertexts(
         election: SealedHash,
         ballots: u64,
@@ -65,18 +65,18 @@ impl Aggregate {
         Ok(Self { election, ballots, weight, sums })
     }
 
-    /// Adds a ballot with its voter's weight. That it is the one of its voter that counts is for the caller to know.
+    /// Adds a ballot with its voter's weight. The caller must ensure that only one ballot per voter is included.
     ///
     /// # Errors
-    /// [`SumError`]; nothing is added then.
+    /// [`SumError`]; the sums are then unchanged.
     pub fn add(&mut self, ballot: &VerifiedBallot, weight: u64) -> Result<(), SumError> {
         self.plus(&ballot.election, &ballot.contests, 1, weight, |point| weigh(weight, point))
     }
 
-    /// Takes back a ballot that was added before with this weight. That it was is for the caller to know.
+    /// Subtracts a ballot. The caller must ensure that it was added with the same weight.
     ///
     /// # Errors
-    /// [`SumError`]; nothing is taken back then.
+    /// [`SumError`]; the sums are then unchanged.
     pub fn remove(&mut self, ballot: &VerifiedBallot, weight: u64) -> Result<(), SumError> {
         let (Some(ballots), Some(rest)) = (self.ballots.checked_sub(1), self.weight.checked_sub(weight)) else {
             return Err(SumError::NotAdded);
@@ -89,7 +89,7 @@ impl Aggregate {
     /// Adds the sums of other ballots.
     ///
     /// # Errors
-    /// [`SumError`]; nothing is added then.
+    /// [`SumError`]; the sums are then unchanged.
     pub fn merge(&mut self, other: &Self) -> Result<(), SumError> {
         self.plus(&other.election, &other.sums, other.ballots, other.weight, |point| point)
     }
@@ -126,13 +126,13 @@ impl Aggregate {
         Ok(())
     }
 
-    /// H_E.
+    /// The election hash H_E.
     #[must_use]
     pub const fn election(&self) -> &SealedHash {
         &self.election
     }
 
-    /// Ballots in it.
+    /// Number of ballots in the sums.
     #[must_use]
     pub const fn ballots(&self) -> u64 {
         self.ballots
@@ -151,7 +151,7 @@ impl Aggregate {
         self.sums.iter().map(|contest| contest.iter().map(encode).collect()).collect()
     }
 
-    /// What trustees state that they decrypt: election, number and weight of the ballots, and all sums.
+    /// The hash by which trustees identify the sums. It covers the election, the number and weight of the ballots, and all sums.
     #[must_use]
     pub fn hash(&self) -> SealedHash {
         let start = Transcript::new("voting/sealed-aggregate/v1").hash_of(&self.election);

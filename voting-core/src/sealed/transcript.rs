@@ -1,5 +1,4 @@
-//! The hash H of the sealed ballots: SHA-512 over a domain tag and inputs, each preceded by its length, so that no two lists of
-//! inputs run together to the same bytes.
+//! The hash function H for sealed ballots: SHA-512 over a domain tag and length-prefixed inputs.
 //!
 //! ```text
 //! H(tag; x₁, x₂ …) = SHA-512(prefix(tag) ‖ u32 length of x₁ ‖ x₁ ‖ u32 length of x₂ ‖ x₂ ‖ …)
@@ -23,7 +22,7 @@ byte_id!(
     SealedHash, 64, "a hash of sealed ballots"
 );
 
-/// A hash in the making.
+/// An incremental computation of H.
 pub(crate) struct Transcript(Sha512);
 
 impl Transcript {
@@ -31,7 +30,7 @@ impl Transcript {
         Self(Sha512::new_with_prefix(tag_prefix(tag)))
     }
 
-    /// One input.
+    /// Appends one input.
     #[must_use]
     pub(crate) fn bytes(mut self, input: &[u8]) -> Self {
         self.length(input.len());
@@ -54,19 +53,19 @@ impl Transcript {
         points.into_iter().fold(self, Self::point)
     }
 
-    /// A number as two bytes, little-endian.
+    /// Appends a little-endian number.
     #[must_use]
     pub(crate) fn u16(self, number: u16) -> Self {
         self.bytes(&number.to_le_bytes())
     }
 
-    /// A number as four bytes, little-endian.
+    /// Appends a little-endian number.
     #[must_use]
     pub(crate) fn u32(self, number: u32) -> Self {
         self.bytes(&number.to_le_bytes())
     }
 
-    /// One input that consists of several points.
+    /// Appends several points as a single input.
     #[must_use]
     pub(crate) fn joined<'a>(mut self, points: impl ExactSizeIterator<Item = &'a Point>) -> Self {
         self.length(points.len() * Point::LEN);
@@ -79,13 +78,13 @@ impl Transcript {
         self.0.update((bytes as u32).to_le_bytes());
     }
 
-    /// H.
+    /// Returns the hash H.
     #[must_use]
     pub(crate) fn hash(self) -> SealedHash {
         SealedHash(self.0.finalize().into())
     }
 
-    /// H_q.
+    /// Returns the hash as a scalar, H_q.
     #[must_use]
     pub(crate) fn challenge(self) -> Exponent {
         Exponent::from_bytes_mod_order_wide(&self.0.finalize().into())

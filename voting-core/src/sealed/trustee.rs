@@ -1,4 +1,4 @@
-//! What a trustee has after the ceremony, and what everyone knows of it.
+//! A trustee's secret key share and its public verification key.
 
 use std::fmt;
 
@@ -11,19 +11,19 @@ use super::key::times_base;
 use super::transcript::SealedHash;
 use crate::codec::Canonical;
 
-/// Z_l: what a trustee's decryptions are verified with. Everyone computes it from the ceremony.
+/// The key Z_l that verifies a trustee's partial decryptions. Anyone can compute it from the ceremony.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct TrusteeKey {
-    /// l, from 1.
+    /// The trustee's number l, starting at 1.
     pub index: u16,
-    /// Z_l.
+    /// The verification key Z_l.
     pub public: Point,
 }
 
 /// z_l: a trustee's share of the secret key. Wiped from memory when dropped.
 ///
-/// Its canonical bytes are the trustee's backup. [`ShareOfKey::opens`] proves a backup that was loaded again.
+/// Its canonical bytes are the trustee's backup. Check a restored backup with [`ShareOfKey::opens`].
 #[derive(Clone, PartialEq, Eq)]
 pub struct ShareOfKey {
     ceremony: SealedHash,
@@ -38,19 +38,19 @@ impl ShareOfKey {
         Self { ceremony, index, secret, public }
     }
 
-    /// Transcript of the ceremony that it comes from.
+    /// The transcript hash of the ceremony that produced the share.
     #[must_use]
     pub const fn ceremony(&self) -> &SealedHash {
         &self.ceremony
     }
 
-    /// l, from 1.
+    /// The trustee's number l, starting at 1.
     #[must_use]
     pub const fn index(&self) -> u16 {
         self.index
     }
 
-    /// Z_l.
+    /// The verification key Z_l.
     #[must_use]
     pub const fn public(&self) -> &Point {
         &self.public
@@ -60,7 +60,7 @@ impl ShareOfKey {
         &self.secret
     }
 
-    /// Whether this is the share that belongs to a trustee's key: a backup that was loaded again, and is the right one.
+    /// Whether this share matches a trustee's verification key.
     #[must_use]
     pub fn opens(&self, key: &TrusteeKey) -> bool {
         self.index == key.index && self.public == key.public

@@ -1,4 +1,4 @@
-//! Verifying the proofs of sealed ballots, one by one or many at once.
+//! Verifies the proofs of sealed ballots, individually or in batches.
 //!
 //! A proof holds if the challenges of its branches add up to the hash of its statement, and for every branch
 //!
@@ -6,11 +6,10 @@
 //! vG + cα − a = 0        vK + c(β − jG) − b = 0
 //! ```
 //!
-//! One ballot is checked equation by equation. Of a batch, every equation is multiplied by a random weight of 128 bits that
-//! whoever made the ballots could not know, and all are added up into one multiscalar multiplication (Bellare, Garay and Rabin,
-//! *Fast Batch Verification*, 1998): if any equation is wrong, the sum is 0 with probability 2⁻¹²⁸ only, since the group has prime order.
-//! If it is not 0, halves of the batch are looked at until the culprits are known, who are then judged one by one. So both ways
-//! give the same verdicts, with the same reasons.
+//! A single ballot is checked equation by equation. In a batch, each equation is multiplied by an unpredictable 128-bit weight,
+//! and all are summed in one multiscalar multiplication (Bellare, Garay and Rabin, *Fast Batch Verification*, 1998). The group
+//! has prime order, so with any wrong equation the sum is 0 with probability only 2⁻¹²⁸. A failed batch is bisected, and the
+//! remaining suspects are checked individually. Both methods therefore give the same results and errors.
 
 use std::borrow::Borrow;
 use std::ops::Range;
@@ -32,7 +31,7 @@ use super::transcript::{SealedHash, Transcript};
 use crate::ballot::{Ballot, Selection};
 use crate::ids::Digest;
 
-/// Below this many ballots, halving a failed batch once more costs more than looking at each.
+/// Up to this size, checking each ballot of a failed batch is cheaper than bisecting further.
 const SINGLY: usize = 4;
 
 /// Verifies ballots of one election.
@@ -44,18 +43,17 @@ pub struct SealVerifier {
     contests: Vec<SealedContest>,
 }
 
-/// A ballot whose proofs hold: its ciphertexts, ready to be added up. Whose ballot it is, and that the voter signed it, is not
-/// said here.
+/// The ciphertexts of a ballot with valid proofs, ready to be summed. This type implies nothing about the voter or the signature.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct VerifiedBallot {
-    /// H_E.
+    /// The election hash H_E.
     pub(super) election: SealedHash,
     /// α and β by contest and option.
     pub(super) contests: Vec<Vec<[RistrettoPoint; 2]>>,
 }
 
 impl SealVerifier {
-    /// For an election by its H_E, its key K and its contests. Computes tables.
+    /// Creates a verifier from an election's hash H_E, key K and contests. Precomputes multiplication tables.
     ///
     /// # Errors
     /// [`SealedElectionError`] if the key or a contest is not usable.
@@ -67,19 +65,19 @@ impl SealVerifier {
     /// Verifies all proofs of one ballot. The same inputs always give the same verdict.
     ///
     /// # Errors
-    /// [`BallotRefusal`] with the first thing wrong.
+    /// The first [`BallotRefusal`] found.
     pub fn verify(&self, ballot: &Ballot) -> Result<VerifiedBallot, BallotRefusal> {
         if let Some(verified) = self.recompute(ballot) {
             return Ok(verified);
         }
-        // Something is wrong: what it is comes first in the order that all verifiers follow.
+        // The ballot is invalid. Find the first error in the order that all verifiers follow.
         let decoded = self.decode(ballot)?;
         self.check(&decoded)?;
         Ok(decoded.into())
     }
 
-    /// Verifies a ballot by computing what its commitments must be, and comparing encodings: of many points together these come
-    /// cheaper than reading the commitments one by one. `None` if anything is wrong.
+    /// The fast path: recomputes the commitments and compares their encodings, because encoding points in a batch is cheaper than
+    /// decoding each. Returns `None` on any error.
     fn recompute(&self, ballot: &Ballot) -> Option<VerifiedBallot> {
         let decoded = self.decode_with(ballot, &|_| Ok(RistrettoPoint::default())).ok()?;
         let mut halves = Halves::default();
@@ -95,8 +93,8 @@ impl SealVerifier {
         halves.encode().iter().eq(commitments).then(|| decoded.into())
     }
 
-    /// Verifies many ballots at once; the verdict on each is the one of [`SealVerifier::verify`]. The randomness must be fresh and
-    /// secret: whoever knows it beforehand can make a batch that holds together without holding.
+    /// Verifies many ballots at once, with the same results as [`SealVerifier::verify`]. `rng` must be fresh and secret: an
+    /// attacker who can predict it can get invalid ballots accepted.
     pub fn verify_batch(
         &self,
         ballots: &[impl Borrow<Ballot>],
@@ -115,7 +113,8 @@ impl SealVerifier {
             .collect()
     }
 
-    /// Looks for ballots that do not hold in ever smaller parts of a batch. This part begins at a ballot and has a verdict for each.
+    /// Bisects a part of a batch to find the invalid ballots. The part starts at `from` and has one slot in `verdicts` per
+    /// ballot.
     fn search(&self, decoded: &[&Decoded], sums: &Sums, from: usize, verdicts: &mut [Result<(), BallotRefusal>]) {
         let to = from + verdicts.len();
         if self.vanishes(sums, from, to) {
@@ -133,7 +132,7 @@ impl SealVerifier {
         self.search(decoded, sums, from + middle, right);
     }
 
-    /// Whether the equations of the ballots in a range add up to nothing.
+    /// Whether the weighted equations of the ballots in `from..to` sum to zero.
     fn vanishes(&self, sums: &Sums, from: usize, to: usize) -> bool {
         let ballots = &sums.ballots[from..to];
         let (Some(first), Some(last)) = (ballots.first(), ballots.last()) else {
@@ -147,7 +146,7 @@ impl SealVerifier {
         RistrettoPoint::vartime_multiscalar_mul(scalars, points).is_identity()
     }
 
-    /// What a ballot whose proofs a quorum has verified adds to the sums: nothing but the points of its ciphertexts is looked at.
+    /// Decodes the ciphertexts of a ballot that a quorum has already verified. Skips the proofs.
     ///
     /// # Errors
     /// [`BallotRefusal`] if it cannot have been verified for this election.
@@ -156,7 +155,7 @@ impl SealVerifier {
         self.read(&mut ciphertexts(ballot))
     }
 
-    /// The points of a verified ballot's ciphertexts, contest by contest.
+    /// Decodes the ciphertexts of a verified ballot, contest by contest.
     pub(crate) fn read(&self, ciphertexts: &mut dyn Iterator<Item = &Ciphertext>) -> Result<VerifiedBallot, BallotRefusal> {
         let read = |contest: u16, option: usize, point: &Point| {
             point.decode_key().map_err(|reason| BallotRefusal::Point { contest, part: Part::Option(option as u16), reason })
@@ -172,22 +171,22 @@ impl SealVerifier {
         Ok(VerifiedBallot { election: self.election, contests })
     }
 
-    /// Tests the seal of a challenged ballot: every ciphertext is what its opening makes, and together they are a choice that
-    /// the contests allow. Who shows the opening proves what the ballot would have said.
+    /// Checks the opening of a challenged ballot and returns the selections that it encrypts. The opening must reproduce every
+    /// ciphertext, and the selections must be valid.
     ///
     /// # Errors
-    /// [`OpeningError`] naming the place.
+    /// The first [`OpeningError`] found.
     pub fn open(&self, ballot: &Ballot, opening: &BallotOpening) -> Result<Vec<Selection>, OpeningError> {
         seal::open((&self.election, &self.key, &self.contests), ballot, opening)
     }
 
-    /// H_E.
+    /// The election hash H_E.
     #[must_use]
     pub const fn election(&self) -> &SealedHash {
         &self.election
     }
 
-    /// What its ballots name as their context.
+    /// The context that this election's ballots must have.
     #[must_use]
     pub const fn context(&self) -> Digest {
         self.context
@@ -199,7 +198,7 @@ impl SealVerifier {
         &self.contests
     }
 
-    /// The sealed selections, if they are of this election and have the form that it demands.
+    /// Checks the ballot's context and shape, and returns its sealed selections.
     fn check_frame<'b>(&self, ballot: &'b Ballot) -> Result<Vec<&'b SealedSelection>, BallotRefusal> {
         if ballot.context != self.context {
             return Err(BallotRefusal::Election);
@@ -214,12 +213,12 @@ impl SealVerifier {
         Ok(sealed)
     }
 
-    /// Everything but the equations: form, points, and challenges. Each point is decompressed here, once.
+    /// Checks everything except the equations: shape, points and challenges. Decompresses each point once.
     fn decode(&self, ballot: &Ballot) -> Result<Decoded, BallotRefusal> {
         self.decode_with(ballot, &Point::decode)
     }
 
-    /// The same with another way to read commitments.
+    /// Like [`Self::decode`], with a custom decoder for the commitments.
     fn decode_with(&self, ballot: &Ballot, read: &Read) -> Result<Decoded, BallotRefusal> {
         let sealed = self.check_frame(ballot)?;
         let hash = proof_hash(&self.election, &ballot.voter, ballot.sequence);
@@ -255,7 +254,7 @@ impl SealVerifier {
         Ok(DecodedContest { contest, ciphertexts, weights, proofs })
     }
 
-    /// The equations, one by one.
+    /// Checks each equation individually.
     fn check(&self, decoded: &Decoded) -> Result<(), BallotRefusal> {
         for (contest, proof, [alpha, beta]) in decoded.statements() {
             let holds = |(branch, value): (&DecodedBranch, u32)| {
@@ -270,8 +269,8 @@ impl SealVerifier {
         Ok(())
     }
 
-    /// The equations, weighted and added up. Commitments get the weights as they are, which are short, and everything
-    /// else the negative: short scalars are half the work.
+    /// Adds a ballot's weighted equations to the batch. The equations are negated so that the commitments are multiplied by the
+    /// short weights themselves, which halves the work.
     fn weigh(&self, decoded: &Decoded, sums: &mut Sums, rng: &mut impl CryptoRng) {
         let (start, mut g, mut k) = (sums.scalars.len(), Exponent::ZERO, Exponent::ZERO);
         for contest in &decoded.contests {
@@ -313,7 +312,7 @@ fn weight(rng: &mut impl CryptoRng) -> Exponent {
     Exponent::from(u128::from_le_bytes(bytes))
 }
 
-/// As many options and branches as the contest has, and a limit where it has one.
+/// Checks the number of options and proof branches, and that there is a limit proof exactly if the contest has a limit.
 fn check_form(contest: u16, selection: &SealedSelection, rules: &SealedContest) -> Result<(), BallotRefusal> {
     let (actual, expected) = (selection.options.len(), rules.ciphertexts());
     if actual != expected {
@@ -331,7 +330,7 @@ fn check_form(contest: u16, selection: &SealedSelection, rules: &SealedContest) 
     Ok(())
 }
 
-/// How commitments are read.
+/// Decodes a commitment.
 type Read = dyn Fn(&Point) -> Result<RistrettoPoint, PointError>;
 
 fn decode_proof(
@@ -365,9 +364,9 @@ struct Decoded {
 struct DecodedContest {
     contest: u16,
     ciphertexts: Vec<[RistrettoPoint; 2]>,
-    /// What each ciphertext counts for in the limit.
+    /// The weight of each ciphertext in the limit.
     weights: Vec<Exponent>,
-    /// One per ciphertext, then perhaps the limit's.
+    /// One proof per ciphertext, then the limit proof, if any.
     proofs: Vec<DecodedProof>,
 }
 
@@ -412,7 +411,7 @@ impl From<Decoded> for VerifiedBallot {
     }
 }
 
-/// The weighted equations of a batch: what G, K and every other point are multiplied with.
+/// The weighted equations of a batch, as the terms of one multiscalar multiplication.
 #[derive(Default)]
 struct Sums {
     ballots: Vec<BallotSum>,
@@ -420,13 +419,13 @@ struct Sums {
     points: Vec<RistrettoPoint>,
 }
 
-/// One ballot's part.
+/// One ballot's contribution to a batch.
 struct BallotSum {
-    /// What it multiplies G with.
+    /// The coefficient of G.
     g: Exponent,
-    /// What it multiplies K with.
+    /// The coefficient of K.
     k: Exponent,
-    /// Where its other terms stand.
+    /// The indices of its other terms.
     terms: Range<usize>,
 }
 

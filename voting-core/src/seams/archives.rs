@@ -1,4 +1,4 @@
-//! Where one authority or follower keeps the [archives](crate::archive) of finished elections.
+//! Storage for the [archives](crate::archive) of finished elections.
 
 use std::{fmt, io};
 
@@ -9,29 +9,29 @@ pub type Contents<'a> = dyn FnMut(&mut dyn io::Write) -> io::Result<()> + 'a;
 
 /// One file for each election, written once and read in pieces. Calls block.
 ///
-/// A backend may lose or damage a file: readers check every piece, and the ledger can give it again.
+/// A backend may lose or damage a file: readers verify every piece, and the file can be rebuilt from the ledger.
 pub trait Archives: fmt::Debug + Send + Sync {
     /// The elections that have a file, in any order.
     ///
     /// # Errors
-    /// What the disk says.
+    /// Any I/O error.
     fn list(&self) -> io::Result<Vec<ElectionId>>;
 
-    /// Writes an election's file whole or not at all. It replaces the one that is there.
+    /// Atomically creates or replaces an election's file.
     ///
     /// # Errors
-    /// What the disk or `contents` says; nothing has changed then.
+    /// Any I/O error, including one from `contents`. The old file is then unchanged.
     fn write(&self, election: ElectionId, contents: &mut Contents<'_>) -> io::Result<()>;
 
     /// The length of an election's file in bytes.
     ///
     /// # Errors
-    /// What the disk says, also if there is no such file.
+    /// Any I/O error, including a missing file.
     fn size(&self, election: ElectionId) -> io::Result<u64>;
 
     /// Fills a buffer from an election's file.
     ///
     /// # Errors
-    /// What the disk says, also if the file ends too soon.
+    /// Any I/O error, including a read past the end of the file.
     fn read(&self, election: ElectionId, offset: u64, into: &mut [u8]) -> io::Result<()>;
 }

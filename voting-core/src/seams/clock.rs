@@ -1,4 +1,4 @@
-//! What time it is, and how sure we are.
+//! Wall time with an error bound, and monotonic time.
 
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
@@ -16,7 +16,7 @@ pub struct ClockReading {
 
 /// A source of time. Calls never block and never fail.
 pub trait Clock: Send + Sync + 'static {
-    /// Wall time. May be corrected; never decides an order.
+    /// Returns the wall time. It may jump when corrected, so never use it to order events.
     fn read(&self) -> ClockReading;
 
     /// Time since some fixed point; never goes back. For timers and durations.
@@ -28,7 +28,7 @@ pub trait Clock: Send + Sync + 'static {
     }
 }
 
-/// A clock that stands still until a test moves it.
+/// A clock that moves only when a test advances it.
 #[derive(Debug, Default)]
 pub struct ManualClock {
     elapsed_ms: AtomicU64,

@@ -9,7 +9,7 @@ use super::Archives;
 use crate::block::{BlockHeader, FinalizedBlock};
 use crate::ids::{BlockHash, Height, View};
 
-/// Something consensus must not forget: an own vote, a proposal, a certificate.
+/// Consensus state that must survive a crash: this authority's vote, a proposal or a certificate.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct JournalRecord {
     /// The view it belongs to; records are pruned by view.
@@ -18,14 +18,14 @@ pub struct JournalRecord {
     pub bytes: Vec<u8>,
 }
 
-/// What one step writes, all or nothing.
+/// The writes of one consensus step, applied atomically.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct LedgerBatch {
     /// Appended to the journal, in order.
     pub journal: Vec<JournalRecord>,
     /// Appended to the chain: consecutive heights, the first one above the head.
     pub blocks: Vec<FinalizedBlock>,
-    /// Journal records of views below this one are forgotten.
+    /// Journal records of earlier views are deleted.
     pub prune_below: Option<View>,
 }
 
@@ -44,7 +44,7 @@ pub struct LedgerHead {
     pub height: Height,
     /// Its view.
     pub view: View,
-    /// Its identity.
+    /// Its hash.
     pub hash: BlockHash,
 }
 
@@ -74,25 +74,24 @@ pub enum LedgerError {
         /// Height of the block.
         height: Height,
     },
-    /// Stored bytes that are not what was written.
+    /// The stored data is corrupt.
     #[error("the ledger is damaged: {0}")]
     Damaged(String),
-    /// The ledger of another chain or authority.
+    /// The ledger belongs to another chain or authority.
     #[error("the ledger belongs to {0}")]
     Foreign(String),
-    /// The disk or the database failed. What was being written is not durable, and the process must
-    /// not act as if it were.
+    /// The disk or the database failed. The caller must not treat the write as durable.
     #[error("the ledger cannot be written or read: {0}")]
     Io(String),
 }
 
 /// An authority's durable log.
 ///
-/// * **Durability**: when [`Ledger::write`] returns `Ok`, the batch survives the loss of power. On an
-///   error nothing of it may be relied on, and the caller stops.
-/// * **Atomicity**: a batch is there whole or not at all, also after a crash in the middle.
-/// * **Cancellation**: dropping a future of `write` leaves the batch either written or not.
-/// * **Idempotence**: writing a block that is in the chain already, byte for byte, is accepted and does nothing.
+/// * **Durability**: when [`Ledger::write`] returns `Ok`, the batch survives a power loss. After an error the caller must not
+///   rely on any of it, and must stop.
+/// * **Atomicity**: a batch is written completely or not at all, even across a crash.
+/// * **Cancellation**: if a `write` future is dropped, the batch may or may not be written.
+/// * **Idempotence**: writing an identical block again succeeds and changes nothing.
 /// * **One writer**: a second process that opens the same ledger gets an error.
 #[async_trait]
 pub trait Ledger: Send + Sync + 'static {
@@ -114,7 +113,7 @@ pub trait Ledger: Send + Sync + 'static {
     /// [`LedgerError::Damaged`] or [`LedgerError::Io`].
     async fn head(&self) -> Result<Option<LedgerHead>, LedgerError>;
 
-    /// At most `limit` consecutive finalized blocks from a height on; fewer at the end of the chain.
+    /// Returns `limit` consecutive finalized blocks starting at `from`, or fewer at the end of the chain.
     ///
     /// # Errors
     /// [`LedgerError::Damaged`] or [`LedgerError::Io`].
@@ -128,13 +127,13 @@ pub trait Ledger: Send + Sync + 'static {
         Ok(self.blocks(height, 1).await?.pop().filter(|found| found.block.header.height == height))
     }
 
-    /// Where the finished elections of this ledger are archived. Without such a place they stay in memory.
+    /// The storage for this ledger's finished elections. With `None`, they stay in memory.
     fn archives(&self) -> Option<Arc<dyn Archives>> {
         None
     }
 
-    /// Waits for what is under way, then lets go of the file or connection, so that another may open
-    /// the same ledger. Every later call may fail. A backend that holds nothing does nothing.
+    /// Waits for pending operations, then releases the file or connection so that the ledger can be reopened. Later calls may
+    /// fail. The default does nothing.
     ///
     /// # Errors
     /// [`LedgerError::Io`].

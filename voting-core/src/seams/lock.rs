@@ -9,8 +9,8 @@ use thiserror::Error;
 /// Longest lock name in bytes.
 pub const MAX_LOCK_NAME_BYTES: usize = 128;
 
-/// Grows with every acquisition of a lock. Where an effect happens, a lower token than one seen
-/// before is refused: a holder that overslept its lease does no harm.
+/// A number that increases with every acquisition of a lock. The protected resource rejects tokens lower than the highest it has
+/// seen, so a holder whose lease has expired can do no harm.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct FencingToken(pub u64);
 
@@ -25,11 +25,11 @@ impl fmt::Display for FencingToken {
 pub struct Lease {
     /// Name of the lock.
     pub name: String,
-    /// Proves who acquired it.
+    /// Identifies the holder.
     pub owner: u128,
-    /// To be checked where the effect happens.
+    /// The token for the protected resource to check.
     pub token: FencingToken,
-    /// How long it was granted for, counted from before the acquisition was asked for.
+    /// The lease's duration, measured from before the request was sent.
     pub duration: Duration,
 }
 
@@ -37,7 +37,7 @@ pub struct Lease {
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum LockError {
-    /// Others held it all the time we were ready to wait.
+    /// The lock did not become free within the timeout.
     #[error("the lock `{name}` was not free within {waited:?}")]
     Timeout {
         /// The lock.
@@ -45,13 +45,13 @@ pub enum LockError {
         /// How long we waited.
         waited: Duration,
     },
-    /// The lease has ended, or the lock is another's now.
+    /// The lease has expired, or the lock has another holder.
     #[error("the lock `{name}` is no longer held under this lease")]
     Lost {
         /// The lock.
         name: String,
     },
-    /// An empty or over-long name, or a lease of no duration.
+    /// The name is empty or too long, or the duration is zero.
     #[error("not a possible lock: {0}")]
     Invalid(String),
     /// The lock service cannot be reached: whether the lock is held is unknown until the lease has passed.
@@ -61,11 +61,10 @@ pub enum LockError {
 
 /// Named mutexes.
 ///
-/// * **Exclusion** holds while clocks run at about the same rate; what must be exclusive whatever
-///   happens is fenced by the token.
-/// * **Failure**: a holder that dies frees the lock when its lease ends.
-/// * **Fairness**: waiters are served in about the order they came.
-/// * **Cancellation**: a dropped `acquire` holds no lock, or one that ends with its lease.
+/// * **Exclusion** holds while clocks run at about the same rate. Use the fencing token where it must always hold.
+/// * **Failure**: the lock of a dead holder becomes free when its lease expires.
+/// * **Fairness**: waiters are served roughly in arrival order.
+/// * **Cancellation**: a dropped `acquire` holds no lock, or one that expires with its lease.
 #[async_trait]
 pub trait LockManager: Send + Sync + 'static {
     /// Waits up to `timeout` for the lock and holds it for `lease`.
@@ -80,7 +79,7 @@ pub trait LockManager: Send + Sync + 'static {
     /// [`LockError::Lost`], [`LockError::Unavailable`].
     async fn renew(&self, lease: &Lease) -> Result<(), LockError>;
 
-    /// Frees the lock. Others' locks are never touched.
+    /// Releases the lock, unless it has another holder.
     ///
     /// # Errors
     /// [`LockError::Lost`], [`LockError::Unavailable`].

@@ -1,7 +1,7 @@
-//! The seams: traits between the logic and the world, one file each.
+//! The seams: traits through which the logic performs I/O.
 //!
-//! Each trait says what cancelling a call, repeating it and crashing in it mean, and each has a
-//! conformance suite in [`crate::testing`] that every backend runs.
+//! Each trait documents its behaviour on cancellation, retry and crash. Each has a conformance suite in [`crate::testing`] that
+//! every backend runs.
 
 pub mod archives;
 pub mod clock;

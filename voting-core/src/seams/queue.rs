@@ -1,4 +1,4 @@
-//! The queue of entries on their way to the authorities: ballots above all.
+//! The queue that carries ballots and other entries to the authorities.
 
 use std::time::Duration;
 
@@ -8,10 +8,10 @@ use thiserror::Error;
 use crate::block::EntryBytes;
 use crate::ids::EntryHash;
 
-/// What became of a submission.
+/// The result of [`BallotQueue::submit`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Submitted {
-    /// It is in the queue now.
+    /// The entry was added.
     Queued,
     /// The same entry is in the queue already, waiting or taken.
     Present,
@@ -20,24 +20,24 @@ pub enum Submitted {
 /// An entry handed to a consumer.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Delivery {
-    /// Its identity.
+    /// Its hash.
     pub hash: EntryHash,
     /// Its bytes.
     pub entry: EntryBytes,
-    /// How often it has been handed out, this time included.
+    /// Number of deliveries so far, including this one.
     pub attempt: u32,
 }
 
-/// How full the queue is.
+/// The number of entries in each state.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct QueueDepth {
     /// Waiting to be taken.
     pub waiting: usize,
     /// Taken, not yet acknowledged.
     pub taken: usize,
-    /// Given up on after too many deliveries.
+    /// Discarded after too many deliveries.
     pub dead: usize,
-    /// Most that may be waiting and taken together.
+    /// Maximum number of waiting and taken entries together.
     pub capacity: usize,
 }
 
@@ -45,15 +45,15 @@ pub struct QueueDepth {
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum QueueError {
-    /// No room: try again later. Nothing was dropped to make any.
+    /// The queue is full. No entry was dropped; retry later.
     #[error("the queue is full ({capacity} entries); try again in {retry_after:?}")]
     Full {
-        /// Its bound.
+        /// The queue's capacity.
         capacity: usize,
-        /// When trying again makes sense.
+        /// The suggested delay before a retry.
         retry_after: Duration,
     },
-    /// The queue cannot be reached: whether the entry was taken in is unknown; submitting it again is harmless.
+    /// The queue is unreachable, so the entry may or may not be queued. It is safe to retry.
     #[error("the queue is not available: {0}")]
     Unavailable(String),
 }
@@ -68,7 +68,7 @@ pub enum QueueError {
 /// * **Cancellation**: a dropped `take` leaves entries either waiting or taken, and those are reclaimed later.
 #[async_trait]
 pub trait BallotQueue: Send + Sync + 'static {
-    /// Puts an entry in.
+    /// Adds an entry.
     ///
     /// # Errors
     /// [`QueueError::Full`], [`QueueError::Unavailable`].
@@ -80,26 +80,25 @@ pub trait BallotQueue: Send + Sync + 'static {
     /// [`QueueError::Unavailable`].
     async fn take(&self, consumer: &str, max: usize, wait: Duration) -> Result<Vec<Delivery>, QueueError>;
 
-    /// Removes entries that are final or refused, whoever took them. Unknown hashes are ignored.
+    /// Removes entries that are final or refused, regardless of which consumer took them. Unknown hashes are ignored.
     ///
     /// # Errors
     /// [`QueueError::Unavailable`].
     async fn acknowledge(&self, hashes: &[EntryHash]) -> Result<(), QueueError>;
 
-    /// Takes over up to `max` entries that some consumer took at least `idle` ago and did not
-    /// acknowledge. An entry handed out more than [`MAX_DELIVERIES`] times is given up on: it counts
-    /// as dead and can be submitted anew.
+    /// Takes over up to `max` entries that have been unacknowledged for at least `idle`. An entry that has had [`MAX_DELIVERIES`]
+    /// deliveries is discarded as dead instead, and can be submitted again.
     ///
     /// # Errors
     /// [`QueueError::Unavailable`].
     async fn reclaim(&self, consumer: &str, max: usize, idle: Duration) -> Result<Vec<Delivery>, QueueError>;
 
-    /// How full it is.
+    /// Returns the number of entries in each state.
     ///
     /// # Errors
     /// [`QueueError::Unavailable`].
     async fn depth(&self) -> Result<QueueDepth, QueueError>;
 }
 
-/// An entry that five consumers could not deal with is not worth a sixth.
+/// Maximum number of deliveries per entry. After this many failures, another attempt is unlikely to succeed.
 pub const MAX_DELIVERIES: u32 = 5;

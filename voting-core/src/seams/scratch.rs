@@ -1,4 +1,4 @@
-//! Room outside of memory for what a verifier remembers of a large election, to be thrown away afterwards.
+//! Temporary disk storage, for verifying elections that are too large for memory.
 
 use std::fmt;
 use std::io;
@@ -6,12 +6,12 @@ use std::io;
 /// A key and its value.
 pub type Record = (Vec<u8>, Vec<u8>);
 
-/// Tables of records, each in the order of its keys' bytes. Tables are numbered, and empty until something is put into them.
+/// Numbered key-value tables, each sorted by the bytes of its keys. All tables start empty.
 ///
-/// Nothing survives the process. A call either takes effect or fails; after a failure the contents are undefined, so that
-/// whoever uses them gives up. Calls block, for microseconds where the records are near.
+/// No data survives the process. After a failed call the contents are undefined, and the caller must give up. Calls block, but
+/// only for microseconds if the records are cached.
 pub trait Scratch: fmt::Debug + Send + Sync {
-    /// Records of a kind that are worth keeping in memory before they are put here together.
+    /// The number of records per table that callers should buffer before a [`Scratch::put`].
     fn batch(&self) -> usize {
         1 << 16
     }
@@ -19,18 +19,18 @@ pub trait Scratch: fmt::Debug + Send + Sync {
     /// The value at a key.
     ///
     /// # Errors
-    /// What the disk says.
+    /// Any I/O error.
     fn get(&self, table: u32, key: &[u8]) -> io::Result<Option<Vec<u8>>>;
 
-    /// Writes records, which come in the order of their keys, over those that are there.
+    /// Inserts or overwrites records, which must be sorted by key.
     ///
     /// # Errors
-    /// What the disk says.
+    /// Any I/O error.
     fn put(&self, table: u32, records: &mut dyn Iterator<Item = Record>) -> io::Result<()>;
 
-    /// The first records from a key on, in order, at most `most` of them.
+    /// Returns up to `most` records at or after the key `from`, in order.
     ///
     /// # Errors
-    /// What the disk says.
+    /// Any I/O error.
     fn scan(&self, table: u32, from: &[u8], most: usize) -> io::Result<Vec<Record>>;
 }

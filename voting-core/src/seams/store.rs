@@ -1,4 +1,5 @@
-//! Shared state by key: accounts, sessions, projections and what is ephemeral. Never the truth.
+//! A shared key-value store for accounts, sessions, projections and ephemeral data. It never holds the only copy of a recorded
+//! ballot.
 
 use std::fmt;
 use std::time::Duration;
@@ -10,19 +11,19 @@ use thiserror::Error;
 pub const MAX_KEY_BYTES: usize = 256;
 /// Largest value in bytes.
 pub const MAX_VALUE_BYTES: usize = 1024 * 1024;
-/// Most operations in one atomic batch.
+/// Maximum number of operations in one atomic batch.
 pub const MAX_BATCH_OPS: usize = 1_000;
-/// Most entries one listing returns.
+/// Maximum number of entries in one listing.
 pub const MAX_LIST: usize = 10_000;
 
-/// What becomes of a key if it vanishes.
+/// The durability class of a key: how its value is recovered after a loss.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum KeyClass {
     /// Rebuilt from the ledger.
     Projection,
     /// Resent by the client.
     Queue,
-    /// Owned by the store; kept with backups.
+    /// Exists only in the store; restored from backups.
     Account,
     /// Heartbeats, limits, notifications: may vanish at any time.
     Ephemeral,
@@ -100,10 +101,10 @@ pub struct Versioned {
     pub version: u64,
 }
 
-/// What must hold for a write to take place.
+/// The precondition of a write.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Condition {
-    /// Nothing; the version becomes the current one plus 1.
+    /// No precondition; the version increases by 1.
     Any,
     /// The key does not exist; the version becomes 1.
     Absent,
@@ -119,20 +120,20 @@ pub enum Condition {
 pub enum Op {
     /// Write a value.
     Put {
-        /// Where.
+        /// The key.
         key: StoreKey,
-        /// What.
+        /// The new value.
         value: Vec<u8>,
-        /// On what condition.
+        /// The precondition.
         condition: Condition,
-        /// Forget it after this long.
+        /// The time to live, or `None` for no expiry.
         expires_in: Option<Duration>,
     },
     /// Remove a key; removing one that does not exist is no error under [`Condition::Any`].
     Delete {
-        /// Where.
+        /// The key.
         key: StoreKey,
-        /// On what condition; [`Condition::Absent`] and [`Condition::Height`] make no sense here and are refused.
+        /// The precondition. [`Condition::Absent`] and [`Condition::Height`] are refused.
         condition: Condition,
     },
 }
@@ -154,10 +155,10 @@ pub enum StoreError {
     /// Not a usable key.
     #[error("`{key}` is not a usable key")]
     Key {
-        /// Its beginning.
+        /// The start of the key.
         key: String,
     },
-    /// A condition does not hold; nothing was changed.
+    /// A precondition failed; nothing was changed.
     #[error("{key} has version {actual:?}, which is not what the write expected")]
     Conflict {
         /// The key.
@@ -165,24 +166,24 @@ pub enum StoreError {
         /// Its version, or `None` if it does not exist.
         actual: Option<u64>,
     },
-    /// A batch over several tags, too many operations, a value too large, or a key twice.
+    /// The batch spans several tags, repeats a key, or exceeds a size limit.
     #[error("the batch is not possible: {0}")]
     Batch(String),
-    /// The store cannot be reached, or its answer is overdue: whether a write took place is unknown.
+    /// The store is unreachable or timed out. A write may or may not have happened.
     #[error("the store is not available: {0}")]
     Unavailable(String),
-    /// Stored bytes that are not what was written.
+    /// The stored data is corrupt.
     #[error("the store is damaged: {0}")]
     Damaged(String),
 }
 
-/// Shared state by key.
+/// A shared key-value store with conditional writes and expiry.
 ///
-/// * **Durability**: account keys survive a restart once a write returns (embedded), or as far as the
-///   server's persistence goes (Redis). Other classes may vanish.
-/// * **Atomicity**: a batch within one tag takes place whole or not at all.
-/// * **Cancellation and errors**: after a dropped call or [`StoreError::Unavailable`] a write may or
-///   may not have taken place; every write of ours is safe to repeat (conditions, same bytes).
+/// * **Durability**: in an embedded store, account keys survive a restart once the write returns. In Redis, that depends on the
+///   server's persistence settings. Other classes may be lost.
+/// * **Atomicity**: a batch within one tag is applied completely or not at all.
+/// * **Cancellation and errors**: after a dropped call or [`StoreError::Unavailable`], a write may or may not have happened.
+///   Callers make their writes safe to retry, with conditions or identical values.
 /// * **Reads** see the caller's own earlier writes.
 #[async_trait]
 pub trait Store: Send + Sync + 'static {
@@ -192,10 +193,10 @@ pub trait Store: Send + Sync + 'static {
     /// [`StoreError::Unavailable`], [`StoreError::Damaged`].
     async fn get(&self, key: &StoreKey) -> Result<Option<Versioned>, StoreError>;
 
-    /// Carries out all operations or none. All keys have the same tag.
+    /// Applies all operations or none. All keys must have the same tag.
     ///
     /// # Errors
-    /// [`StoreError::Conflict`] names the first key whose condition does not hold.
+    /// [`StoreError::Conflict`] names the first key whose precondition fails.
     async fn batch(&self, ops: Vec<Op>) -> Result<(), StoreError>;
 
     /// Keys of a tag and class whose path begins with `prefix` and is greater than `after`, in
@@ -234,8 +235,8 @@ pub trait Store: Send + Sync + 'static {
         self.batch(vec![Op::Delete { key, condition }]).await
     }
 
-    /// Waits for what is under way, then lets go of the file or connection, so that another may open
-    /// the same store. Every later call may fail. A backend that holds nothing does nothing.
+    /// Waits for pending operations, then releases the file or connection so that the store can be reopened. Later calls may
+    /// fail. The default does nothing.
     ///
     /// # Errors
     /// [`StoreError::Unavailable`].

@@ -26,7 +26,7 @@ impl From<&str> for NodeName {
     }
 }
 
-/// What a message is about; receivers route by it.
+/// The type of a message, by which receivers route it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[repr(u8)]
 pub enum MessageKind {
@@ -34,24 +34,24 @@ pub enum MessageKind {
     Consensus = 1,
     /// Entries that an authority has verified and shares.
     Entries = 2,
-    /// A follower asks an authority for finalized blocks, those to come included.
+    /// A follower's request for past and future finalized blocks.
     Follow = 3,
     /// Finalized blocks for a follower.
     Blocks = 4,
-    /// Entries that will be in no block, for those who wait for them: a hint.
+    /// A hint to waiting nodes that certain entries were refused.
     Status = 5,
     /// Heartbeats.
     Heartbeat = 6,
-    /// A follower asks an authority something, such as which entries it holds.
+    /// A follower's query to an authority, such as which entries it holds.
     Inquiry = 7,
-    /// The answer.
+    /// The response to an inquiry.
     Response = 8,
-    /// What time it is: questions, and signed answers.
+    /// Time requests and their signed responses.
     Clock = 9,
 }
 
 impl MessageKind {
-    /// The kind with a number, if there is one.
+    /// Returns the kind with this wire number, if any.
     #[must_use]
     pub const fn from_number(number: u8) -> Option<Self> {
         Some(match number {
@@ -72,9 +72,9 @@ impl MessageKind {
 /// A message received.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Envelope {
-    /// Who sent it, as far as the transport knows; only signatures inside the message prove anything.
+    /// The sender, according to the transport. Only signatures inside the message prove its origin.
     pub from: NodeName,
-    /// What it is about.
+    /// The message type.
     pub kind: MessageKind,
     /// Its content.
     pub bytes: Bytes,
@@ -99,7 +99,7 @@ pub enum TransportError {
     /// No acknowledgement in time: the message may or may not have arrived.
     #[error("{to} did not acknowledge within {after:?}")]
     NotAcknowledged {
-        /// To whom.
+        /// The receiver.
         to: NodeName,
         /// How long we waited.
         after: Duration,
@@ -109,16 +109,14 @@ pub enum TransportError {
     Closed,
 }
 
-/// One node's end of the network.
+/// One node's endpoint in the network.
 ///
-/// * **Delivery** is at most once and in any order, unless acknowledged; liveness comes from the
-///   protocol's own resending, never from the transport.
-/// * **Bounds**: a full receiver loses messages; a sender never waits for a receiver, but for an
-///   acknowledgement it asked for.
+/// * **Delivery** is at most once and in any order, unless acknowledged. Protocols must resend for liveness.
+/// * **Bounds**: a receiver with a full inbox loses messages. A sender waits only for acknowledgements that it requested.
 /// * **Cancellation**: a dropped `receive` loses no message.
 #[async_trait]
 pub trait Transport: Send + Sync + 'static {
-    /// The name of this end.
+    /// The name of this endpoint.
     fn name(&self) -> &NodeName;
 
     /// Sends to one node, best effort.
@@ -127,7 +125,7 @@ pub trait Transport: Send + Sync + 'static {
     /// [`TransportError::UnknownNode`], [`TransportError::Full`], [`TransportError::TooLarge`], [`TransportError::Closed`].
     async fn send(&self, to: &NodeName, kind: MessageKind, bytes: Bytes) -> Result<(), TransportError>;
 
-    /// Sends to every other node, best effort; a full or absent receiver does not keep the others from getting it.
+    /// Sends to every other node, best effort. A full or absent receiver does not affect the others.
     ///
     /// # Errors
     /// [`TransportError::TooLarge`], [`TransportError::Closed`].
@@ -145,7 +143,7 @@ pub trait Transport: Send + Sync + 'static {
         timeout: Duration,
     ) -> Result<(), TransportError>;
 
-    /// The next message; waits for one.
+    /// Waits for the next message.
     ///
     /// # Errors
     /// [`TransportError::Closed`].

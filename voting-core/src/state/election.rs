@@ -1,4 +1,6 @@
-//! State of one election: its life cycle, its roll, its ballots and its running count.
+//! The state of one election and the queries on it. The submodules hold the rules that change it.
+//!
+//! Every rule finishes its checks before it changes anything, so a refused entry leaves the state as it was.
 
 mod archived;
 
@@ -28,7 +30,7 @@ use crate::tally::{ElectionReport, ElectionTally, TallyError};
 use crate::text::check_line;
 use crate::time::Timestamp;
 
-/// How often a voter's key can be replaced: every device of a large household, and no ledger filled by one person.
+/// Maximum number of key replacements per voter: enough for every device of a large household, but too few to flood the ledger.
 pub const MAX_KEY_REPLACEMENTS: u8 = 20;
 
 /// An officer's act that took effect.
@@ -36,56 +38,56 @@ pub const MAX_KEY_REPLACEMENTS: u8 = 20;
 pub struct ActRecord {
     /// Phase after it.
     pub phase: Phase,
-    /// Who acted.
+    /// The officer's key.
     pub officer: PublicKey,
-    /// Where it stands.
+    /// Its position in the ledger.
     pub position: Position,
-    /// When.
+    /// Time of its block.
     pub timestamp: Timestamp,
 }
 
-/// Voters who were entitled after the election was published.
+/// An addition to the roll of a scheduled or open election.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 pub struct RollExtension {
-    /// How many.
+    /// Number of voters added.
     pub voters: u64,
-    /// What their votes weigh together.
+    /// Their total weight.
     pub weight: u64,
     /// Why they were not on the roll before.
     pub reason: String,
-    /// When.
+    /// Time of its block.
     pub timestamp: Timestamp,
-    /// Where it stands.
+    /// Its position in the ledger.
     pub position: Position,
 }
 
-/// An option that was left out of the count after the election was published.
+/// An option that was excluded from the count after the election was scheduled.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 pub struct Withdrawal {
-    /// Place of the contest, from 0.
+    /// Zero-based index of the contest.
     pub contest: u16,
-    /// Place of the option in it, from 0.
+    /// Zero-based index of the option.
     pub option: u16,
-    /// Why.
+    /// The public reason.
     pub reason: String,
-    /// When.
+    /// Time of its block.
     pub timestamp: Timestamp,
-    /// Where it stands.
+    /// Its position in the ledger.
     pub position: Position,
 }
 
-/// The ballot of a voter that counts.
+/// The ballot that currently counts for a voter.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
 pub struct CountedBallot {
-    /// Its identity.
+    /// Its hash.
     pub hash: BallotHash,
     /// Its sequence number.
     pub sequence: u32,
-    /// Where it stands.
+    /// Its position in the ledger.
     pub position: Position,
-    /// When it was recorded.
+    /// Time of its block.
     pub timestamp: Timestamp,
-    /// What it says, kept where a later ballot may take it back.
+    /// Its content, stored only if a later ballot may replace it.
     kept: Option<Kept>,
 }
 
@@ -102,32 +104,32 @@ pub struct VoterRecord {
     pub key: PublicKey,
     /// Weight of the voter's ballot.
     pub weight: u64,
-    /// How many times more another key can take the place of this one. A key that was certified before voting opened stays: whoever made
-    /// it apart from the servers relies on that.
+    /// Number of key replacements left. Zero for a key certified before voting opened: a voter who created it independently of
+    /// the servers relies on it staying valid.
     pub replaceable: u8,
     /// The ballot that counts, once there is one.
     pub counted: Option<CountedBallot>,
 }
 
-/// One election as the ledger knows it.
+/// The ledger's state of one election.
 #[derive(Debug, Clone)]
 pub struct ElectionState {
     chain: ChainId,
     definition: Arc<ElectionDefinition>,
-    /// The definition, where who has withdrawn since is withdrawn, too.
+    /// The definition with all later withdrawals applied.
     rules: Arc<ElectionDefinition>,
     context: Digest,
     phase: Phase,
     acts: Vec<ActRecord>,
     cancel_reason: Option<Arc<str>>,
     roll_size: u64,
-    /// What the whole roll weighs, where that was stated.
+    /// Total weight of the roll, if declared.
     roll_weight: Option<u64>,
-    /// Root over the voters of a roll that was frozen.
+    /// Merkle root of the roll, if it is frozen.
     frozen_roll: Option<Digest>,
     extensions: Arc<Vec<RollExtension>>,
     withdrawals: Arc<Vec<Withdrawal>>,
-    /// When it closes: as defined, or later.
+    /// The closing time, including any prolongation.
     closes_at: Timestamp,
     voters: Records<Pseudonym, VoterRecord>,
     keys: Records<PublicKey, Pseudonym>,
@@ -135,7 +137,7 @@ pub struct ElectionState {
     entries: Records<EntryHash, Position>,
     voted: u64,
     certified_weight: u64,
-    /// Of a sealed election nothing is counted before trustees have decrypted.
+    /// In a sealed election, empty until the trustees have decrypted the sums.
     tally: ElectionTally,
     sealed: Option<SealedState>,
     closed_height: Option<Height>,
@@ -145,19 +147,19 @@ pub struct ElectionState {
     log: Digest,
 }
 
-/// What an election contributes to the state root. Everything else follows from the log.
+/// An election's contribution to the state root. The `log` hash covers the rest of its state.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ElectionSummary {
     /// The election.
     pub id: ElectionId,
-    /// What its ballots are bound to: [`ElectionState::ballot_context`].
+    /// See [`ElectionState::ballot_context`].
     pub context: Digest,
-    /// Where it stands.
+    /// The current phase.
     pub phase: Phase,
     /// Number of acts.
     pub acts: u32,
-    /// Voters entitled.
+    /// Number of voters on the roll.
     pub roll_size: u64,
     /// Voters with a certified key.
     pub certified: u64,
@@ -175,7 +177,7 @@ impl Canonical for ElectionSummary {
 }
 
 impl ElectionState {
-    /// A first definition.
+    /// Creates an election from its first [`Act::Define`].
     pub(super) fn define(
         chain: ChainId,
         act: &OfficerAct,
@@ -217,7 +219,7 @@ impl ElectionState {
         Ok(election)
     }
 
-    /// An officer's act, in an epoch with this digest. Checks everything before it changes anything.
+    /// Applies an officer's act. `authorities` is the digest of the current epoch.
     pub(super) fn act(
         &mut self,
         act: &OfficerAct,
@@ -302,7 +304,7 @@ impl ElectionState {
                 if !matches!(self.phase, Phase::Scheduled | Phase::Open) {
                     return Err(wrong_phase("letting voting go on for longer"));
                 }
-                // Who was too late stays too late.
+                // Once a fixed deadline has passed, voting cannot be reopened.
                 if self.definition.timing == Timing::Fixed && now >= self.closes_at {
                     return Err(Refusal::ClosePassed { closes_at: self.closes_at, now });
                 }
@@ -332,7 +334,7 @@ impl ElectionState {
         Ok(())
     }
 
-    /// States who may vote.
+    /// Sets the size of the roll, and its total weight if given.
     fn set_roll(&mut self, roll: Roll) -> Result<(), Refusal> {
         if !matches!(self.phase, Phase::Draft | Phase::Ready | Phase::Scheduled) {
             return Err(Refusal::Phase { phase: self.phase, action: "changing the roll" });
@@ -361,7 +363,7 @@ impl ElectionState {
         Ok(())
     }
 
-    /// Entitles voters who were forgotten.
+    /// Adds forgotten voters to the roll.
     fn extend_roll(&mut self, extension: RollExtension) -> Result<(), Refusal> {
         if !matches!(self.phase, Phase::Scheduled | Phase::Open) {
             return Err(Refusal::Phase { phase: self.phase, action: "adding forgotten voters" });
@@ -385,7 +387,7 @@ impl ElectionState {
         Ok(())
     }
 
-    /// Leaves an option out of the count. Ballots that name it stay as they are.
+    /// Excludes an option from the count. Recorded ballots are not changed.
     fn withdraw(&mut self, withdrawal: Withdrawal) -> Result<(), Refusal> {
         let rules = self.without(withdrawal.contest, withdrawal.option)?;
         check_line(&withdrawal.reason, MAX_REASON_BYTES).map_err(Refusal::Reason)?;
@@ -394,8 +396,7 @@ impl ElectionState {
         Ok(())
     }
 
-    /// What would hold if an option were left out of the count now. As long as ballots come, others must still stand for them to name as
-    /// many as they have to.
+    /// Returns the rules with one more option withdrawn. Until the close, enough options must remain for a valid ballot.
     fn without(&self, contest: u16, option: u16) -> Result<ElectionDefinition, Refusal> {
         let takes_ballots = match self.phase {
             Phase::Scheduled | Phase::Open => true,
@@ -457,8 +458,8 @@ impl ElectionState {
         Ok(())
     }
 
-    /// Whether the definition can work with a roll: it gives as many ballots as trustees ask for, what it weighs is known where a contest
-    /// asks for that, its sums can be decrypted, and its majorities reached.
+    /// Checks that the definition works with this roll: it can reach the trustees' minimum number of ballots, its weight is known
+    /// if a contest needs it, its sums can be decrypted, and the required majorities are reachable.
     fn check_roll(&self, roll: Roll) -> Result<(), Refusal> {
         if let Some(trustees) = self.definition.secrecy.trustees()
             && roll.voters < trustees.min_ballots
@@ -467,7 +468,7 @@ impl ElectionState {
         }
         match roll.weight {
             Some(weight) => {
-                self.definition.check()?; // older ledgers have elections that nobody could win, and none of them weighs its roll
+                self.definition.check()?; // older ledgers contain unwinnable elections, but none of those declares a roll weight
                 self.check_most_weight(weight)
             }
             None if self.definition.contests.iter().any(|contest| contest.thresholds.needs_roll_weight()) => {
@@ -477,14 +478,14 @@ impl ElectionState {
         }
     }
 
-    /// Whether sums of ballots that weigh this much together can be decrypted, where they are sealed.
+    /// In a sealed election, checks that sums with this total weight can be decrypted.
     fn check_most_weight(&self, weight: u64) -> Result<(), Refusal> {
         let most = sealed::most_weight(&self.definition);
         let is_sealed = self.definition.secrecy.trustees().is_some();
         if is_sealed && weight > most { Err(Refusal::SealedWeight { weight, most }) } else { Ok(()) }
     }
 
-    /// Fixes what the ballots of a sealed election are bound to.
+    /// Fixes the key, roll and authorities that the ballots of a sealed election are bound to.
     fn fix_seal(&mut self, authorities: Digest) -> Result<(), Refusal> {
         self.check_most_weight(self.certified_weight)?;
         let roll_root = self.roll_root();
@@ -492,7 +493,7 @@ impl ElectionState {
         sealed.fix(&self.definition, self.context, roll_root, authorities)
     }
 
-    /// Whether there is something to count.
+    /// In a sealed election, checks that the sums have been decrypted.
     fn check_decrypted(&self) -> Result<(), Refusal> {
         match (&self.sealed, self.definition.secrecy.trustees()) {
             (Some(sealed), Some(trustees)) if sealed.decryption().is_none() => {
@@ -502,7 +503,7 @@ impl ElectionState {
         }
     }
 
-    /// A trustee's step. Checks everything before it changes anything.
+    /// Applies a trustee's ceremony message or partial decryption.
     pub(super) fn trustee(&mut self, act: &TrusteeAct, entry: EntryHash, position: Position) -> Result<(), Refusal> {
         let definition = Arc::clone(&self.definition);
         let trustees = definition.secrecy.trustees().ok_or(Refusal::NotSealed)?;
@@ -523,7 +524,7 @@ impl ElectionState {
         Ok(())
     }
 
-    /// A voter's test of the seal. Checks everything before it changes anything.
+    /// Records a challenged ballot, which voids it.
     pub(super) fn challenge(&mut self, challenge: &Challenge, entry: EntryHash, position: Position) -> Result<(), Refusal> {
         if let Some(position) = self.entries.get(&entry) {
             return Err(Refusal::Duplicate { position });
@@ -585,7 +586,7 @@ impl ElectionState {
         Ok(())
     }
 
-    /// Gives a voter another key. Checks everything before it changes anything.
+    /// Replaces a voter's key.
     pub(super) fn replace_key(
         &mut self,
         replacement: &KeyReplacement,
@@ -613,7 +614,7 @@ impl ElectionState {
         Ok(())
     }
 
-    /// The voter whose ballots a key signs now.
+    /// Returns the voter whose current key is `key`.
     fn certified_voter(&self, key: PublicKey) -> Result<(Pseudonym, VoterRecord), Refusal> {
         let found = self.keys.get(&key).and_then(|voter| Some((voter, self.voters.get(&voter)?)));
         match found {
@@ -623,7 +624,7 @@ impl ElectionState {
         }
     }
 
-    /// Casts a ballot. Checks everything before it changes anything.
+    /// Casts a ballot.
     pub(super) fn cast(
         &mut self,
         ballot: &Ballot,
@@ -645,7 +646,7 @@ impl ElectionState {
         Ok(Applied::Cast { voter, ballot: hash, replaced })
     }
 
-    /// Takes a ballot into the running count, and the one it replaces out of it.
+    /// Adds a ballot to the tally and subtracts the one that it replaces.
     fn count(
         &mut self,
         ballot: &Ballot,
@@ -672,7 +673,7 @@ impl ElectionState {
         Ok(self.tally.add(&self.definition, &ballot.selections, weight)?)
     }
 
-    /// What takes a ballot out of the running count again.
+    /// Returns the data needed to subtract a ballot from the tally later.
     fn keep(&self, ballot: &Ballot) -> Kept {
         match &self.sealed {
             Some(_) => Kept::Sealed(ciphertexts(ballot).copied().collect()),
@@ -680,16 +681,16 @@ impl ElectionState {
         }
     }
 
-    /// Whether a ballot would be accepted now: the same check as in a block, for gateways and clients, but for the proofs of a
-    /// sealed ballot, which [`ElectionState::check_seal`] verifies. Takes microseconds.
+    /// Checks whether a block would accept this ballot now. Takes microseconds, because it leaves the proofs of a sealed ballot
+    /// to [`ElectionState::check_seal`].
     ///
     /// # Errors
-    /// [`Refusal`] says why not.
+    /// The [`Refusal`] that the state machine would return.
     pub fn check_ballot(&self, ballot: &Ballot) -> Result<(), Refusal> {
         self.check_cast(ballot, ballot.hash()).map(|_| ())
     }
 
-    /// Verifies the proofs of a sealed ballot; of an open one there are none. Takes milliseconds.
+    /// Verifies the proofs of a sealed ballot, which takes milliseconds. Does nothing in an open election.
     ///
     /// # Errors
     /// [`Refusal::Sealed`].
@@ -697,18 +698,18 @@ impl ElectionState {
         self.sealed.as_ref().map_or(Ok(()), |sealed| sealed.verify(ballot, None).map(|_| ()))
     }
 
-    /// [`ElectionState::check_ballot`] and [`ElectionState::check_seal`] for an entry that casts a ballot, whose proofs need not be
-    /// verified if they have been. Other entries are not looked at.
+    /// Runs [`ElectionState::check_ballot`] and [`ElectionState::check_seal`] on an entry that casts a ballot, reusing its cached
+    /// verification. Accepts other entries unchecked.
     ///
     /// # Errors
-    /// [`Refusal`] says why not.
+    /// The [`Refusal`] that the state machine would return.
     pub fn check_entry(&self, entry: &VerifiedEntry) -> Result<(), Refusal> {
         let (Entry::Cast(signed), Some(hash)) = (entry.entry(), entry.ballot_hash()) else { return Ok(()) };
         self.check_cast(&signed.ballot, hash)?;
         self.sealed.as_ref().map_or(Ok(()), |sealed| sealed.verify(&signed.ballot, Some(entry)).map(|_| ()))
     }
 
-    /// Who casts a ballot that may be cast, as they are before.
+    /// Checks everything except the proofs, and returns the voter's current record.
     fn check_cast(&self, ballot: &Ballot, hash: BallotHash) -> Result<(Pseudonym, VoterRecord), Refusal> {
         if let Some(position) = self.ballots.get(&hash) {
             return Err(Refusal::Duplicate { position });
@@ -739,7 +740,7 @@ impl ElectionState {
         Ok((voter, record))
     }
 
-    /// Moves records to a disk where there are many.
+    /// Moves full batches of records to a scratch disk.
     pub(super) fn settle(&mut self, disk: &Disk) {
         self.voters.settle(disk);
         self.keys.settle(disk);
@@ -763,13 +764,13 @@ impl ElectionState {
         self.lot_seed = Some(seed);
     }
 
-    /// What stands for this election in the state root.
+    /// The digest that represents this election in the state root.
     #[must_use]
     pub fn digest(&self) -> Digest {
         self.summary().digest()
     }
 
-    /// What [`ElectionState::digest`] is the digest of.
+    /// The input of [`ElectionState::digest`].
     #[must_use]
     pub fn summary(&self) -> ElectionSummary {
         ElectionSummary {
@@ -791,39 +792,39 @@ impl ElectionState {
         self.definition.id
     }
 
-    /// The definition in force.
+    /// The current definition.
     #[must_use]
     pub const fn definition(&self) -> &Arc<ElectionDefinition> {
         &self.definition
     }
 
-    /// What ballots may say and what the count goes by: the definition, in which everybody is withdrawn who has withdrawn since.
+    /// The definition with all later withdrawals applied. Ballot validation and the count use this.
     #[must_use]
     pub const fn rules(&self) -> &Arc<ElectionDefinition> {
         &self.rules
     }
 
-    /// The definition in its chain: [`ElectionDefinition::context`].
+    /// The digest of the definition and the chain; see [`ElectionDefinition::context`].
     #[must_use]
     pub const fn context(&self) -> Digest {
         self.context
     }
 
-    /// What ballots are bound to: [`ElectionState::context`]; in a sealed election, once its key is fixed,
-    /// [`SealedHash::context`](crate::sealed::SealedHash::context) of H_E.
+    /// The context that ballots must have. This is [`ElectionState::context`], or, once the key of a sealed election is fixed,
+    /// the [`SealedHash::context`](crate::sealed::SealedHash::context) of H_E.
     #[must_use]
     pub fn ballot_context(&self) -> Digest {
         let seal = self.sealed.as_ref().and_then(SealedState::seal);
         seal.map_or(self.context, |seal| seal.verifier().context())
     }
 
-    /// The sealed side, from the ready phase of a sealed election on.
+    /// The additional state of a sealed election, available from the ready phase.
     #[must_use]
     pub const fn sealed(&self) -> Option<&SealedState> {
         self.sealed.as_ref()
     }
 
-    /// Where it stands.
+    /// The current phase.
     #[must_use]
     pub const fn phase(&self) -> Phase {
         self.phase
@@ -835,13 +836,13 @@ impl ElectionState {
         &self.acts
     }
 
-    /// Why it was cancelled.
+    /// The reason for the cancellation, if any.
     #[must_use]
     pub fn cancel_reason(&self) -> Option<&str> {
         self.cancel_reason.as_deref()
     }
 
-    /// What seals ballots of this election; none before its key is fixed, and none if its ballots are open.
+    /// Builds a [`Sealer`] for this election. Returns `None` if the election is not sealed or its key is not fixed yet.
     #[must_use]
     pub fn sealer(&self) -> Option<Sealer> {
         let bound = self.sealed()?.seal()?.election();
@@ -855,20 +856,20 @@ impl ElectionState {
         self.roll_size
     }
 
-    /// What the votes of the whole roll weigh together; `None` where only its size was stated.
+    /// Total weight of the roll, or `None` if only its size was declared.
     #[must_use]
     pub const fn roll_weight(&self) -> Option<u64> {
         self.roll_weight
     }
 
-    /// Who may vote, as far as the count goes by it.
+    /// The size and weight of the roll, as the count needs them.
     #[must_use]
     pub const fn roll(&self) -> Roll {
         Roll { voters: self.roll_size, weight: self.roll_weight }
     }
 
-    /// RFC 6962 root over the voters certified so far, in the order of their pseudonyms; a leaf is `pseudonym ‖ key ‖ u64 weight`.
-    /// Takes time with the number of voters.
+    /// Computes the RFC 6962 root over the certified voters, sorted by pseudonym, in linear time. A leaf is `pseudonym ‖ key ‖
+    /// u64 weight`.
     #[must_use]
     pub fn roll_root(&self) -> Digest {
         sealed::roll_root(self.voters.iter().map(|(pseudonym, VoterRecord { key, weight, .. })| CertifiedVoter {
@@ -878,39 +879,39 @@ impl ElectionState {
         }))
     }
 
-    /// [`ElectionState::roll_root`] of a roll that was frozen: nobody else is certified any more.
+    /// The [`ElectionState::roll_root`], if the roll is frozen.
     #[must_use]
     pub const fn frozen_roll(&self) -> Option<Digest> {
         self.frozen_roll
     }
 
-    /// When voting closes: as the definition says, or later if it was prolonged.
+    /// The closing time, including any prolongation.
     #[must_use]
     pub const fn closes_at(&self) -> Timestamp {
         self.closes_at
     }
 
-    /// Whether it was ever published for voters to see.
+    /// Whether the election was ever scheduled, and so visible to voters.
     #[must_use]
     pub fn was_announced(&self) -> bool {
         self.acts.iter().any(|act| !matches!(act.phase, Phase::Draft | Phase::Ready | Phase::Cancelled))
     }
 
-    /// Who was entitled after the election was published, in order.
+    /// The additions to the roll since the election was scheduled, in order.
     #[must_use]
     pub fn roll_extensions(&self) -> &[RollExtension] {
         &self.extensions
     }
 
-    /// Whether an option can be left out of the count now.
+    /// Checks that an option can be withdrawn now.
     ///
     /// # Errors
-    /// [`Refusal`] says why not.
+    /// The [`Refusal`] that the state machine would return.
     pub fn check_withdrawal(&self, contest: u16, option: u16) -> Result<(), Refusal> {
         self.without(contest, option).map(|_| ())
     }
 
-    /// Who was left out of the count after the election was published, in order.
+    /// The withdrawals since the election was scheduled, in order.
     #[must_use]
     pub fn withdrawals(&self) -> &[Withdrawal] {
         &self.withdrawals
@@ -940,40 +941,39 @@ impl ElectionState {
         self.voters.get(pseudonym)
     }
 
-    /// The voter a key is or was certified for, with the key that is certified now.
+    /// Looks up a voter by a current or replaced key. The record has the current key.
     #[must_use]
     pub fn voter_of_key(&self, key: &PublicKey) -> Option<(Pseudonym, VoterRecord)> {
         let pseudonym = self.keys.get(key)?;
         Some((pseudonym, self.voters.get(&pseudonym)?))
     }
 
-    /// Where a ballot stands.
+    /// Returns the position of a recorded ballot.
     #[must_use]
     pub fn ballot_position(&self, ballot: BallotHash) -> Option<Position> {
         self.ballots.get(&ballot)
     }
 
-    /// The ballot with a code, and where it stands.
+    /// Looks up a ballot's hash and position by its code.
     #[must_use]
     pub fn ballot_of_code(&self, code: BallotCode) -> Option<(BallotHash, Position)> {
         let hashes = Some(code.hashes()).filter(|hashes| self.ballots.may_have(hashes.start()))?;
         self.ballots.first_from(hashes.start()).filter(|(hash, _)| hashes.contains(hash))
     }
 
-    /// A code that two ballots share, if there is one. Takes time with the number of ballots.
+    /// Finds a code that two ballots share, in linear time.
     pub(crate) fn shared_code(&self) -> Option<BallotCode> {
         let mut last = None;
         self.ballots.iter().map(|(hash, _)| hash.ballot_code()).find(|code| last.replace(*code) == Some(*code))
     }
 
-    /// Where an act or a certification stands.
+    /// Returns the position of an entry other than a cast ballot.
     #[must_use]
     pub fn entry_position(&self, entry: EntryHash) -> Option<Position> {
         self.entries.get(&entry)
     }
 
-    /// The running count. Who may see it is the gateway's to decide. Of a sealed election there is none before trustees have
-    /// decrypted its sums.
+    /// The running tally, or `None` in a sealed election until the sums are decrypted. The gateway decides who may see it.
     #[must_use]
     pub fn tally(&self) -> Option<&ElectionTally> {
         let closed =
@@ -981,8 +981,9 @@ impl ElectionState {
         (!closed).then_some(&self.tally)
     }
 
-    /// The result that the running count gives with lots drawn by `seed`: after the close, with the hash of the block that closed the
-    /// election, it is the report whose digest [`Act::Tally`] must state. `None` where there is no running count.
+    /// Counts the running tally, drawing lots from `seed`. Returns `None` if there is no tally.
+    ///
+    /// With the hash of the closing block as `seed`, this is the report whose digest [`Act::Tally`] must contain.
     #[must_use]
     pub fn result(&self, seed: Digest) -> Option<ElectionReport> {
         Some(self.tally()?.count_for(self.roll(), &self.rules, seed).0)
@@ -994,7 +995,7 @@ impl ElectionState {
         self.closed_height
     }
 
-    /// Hash of the block that closed it, from the next block on; draws the lots.
+    /// The seed for drawing lots: the hash of the closing block, available from the next block.
     #[must_use]
     pub const fn lot_seed(&self) -> Option<Digest> {
         self.lot_seed
@@ -1006,7 +1007,7 @@ impl ElectionState {
         self.report.as_ref()
     }
 
-    /// Per contest, how the certified result came about, round by round; empty before the tallied phase.
+    /// The rounds of the certified count, per contest. Empty before the tallied phase.
     #[must_use]
     pub fn outcomes(&self) -> &[Outcome] {
         &self.outcomes

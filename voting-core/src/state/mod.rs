@@ -1,9 +1,8 @@
-//! The ledger state machine: what the entries of finalized blocks mean.
+//! The ledger state machine, which applies the entries of blocks.
 //!
-//! Deterministic and total: the same blocks give the same [`LedgerState::root`] on every authority,
-//! and every entry is either applied or refused with a [`Refusal`] that says why. A block with one
-//! refused entry is no valid block. Cloning a state is O(1) (persistent maps), so that authorities
-//! keep one state per block that is not final yet.
+//! It is deterministic and total: the same blocks give the same [`LedgerState::root`] on every authority, and every entry is
+//! either applied or refused with a [`Refusal`]. A block that contains a refused entry is invalid. States use persistent maps and
+//! clone in O(1), so authorities can hold one for each block that is not final yet.
 //!
 //! ```text
 //!  state ──begin(place)──▶ BlockDraft ──try_apply(entry)…──▶ finish() ──▶ next state, root
@@ -45,19 +44,19 @@ use crate::preference::{MAX_PREFERRED_VIEWS, PreferLeader, Preference};
 use crate::records::Disk;
 use crate::time::Timestamp;
 
-/// Elections in one chain; bounds the state root's work.
+/// Maximum number of elections in a chain. Bounds the cost of computing the state root.
 pub const MAX_ELECTIONS: usize = 100_000;
 
-/// Where an entry stands in a chain.
+/// The position of an entry in a chain.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 pub struct Position {
     /// Height of its block.
     pub height: Height,
-    /// Place in the block, from 0.
+    /// Zero-based index in the block.
     pub index: u32,
 }
 
-/// Where a block stands: all that the state machine may know about it beyond its entries.
+/// The header fields that the state machine needs to apply a block's entries.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Place {
     /// Its height.
@@ -71,14 +70,14 @@ pub struct Place {
 }
 
 impl Place {
-    /// Where a block with this header stands.
+    /// Copies the fields from a header.
     #[must_use]
     pub const fn of(header: &BlockHeader) -> Self {
         Self { height: header.height, parent: header.parent.hash, timestamp: header.timestamp, view: header.view }
     }
 }
 
-/// A block that cannot follow this state.
+/// Why a block cannot be applied to a state.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum ApplyError {
@@ -87,7 +86,7 @@ pub enum ApplyError {
     Height {
         /// Height given.
         actual: Height,
-        /// Height that follows.
+        /// The expected height.
         expected: Height,
     },
     /// Not later than the block before.
@@ -101,9 +100,9 @@ pub enum ApplyError {
     /// An entry is refused.
     #[error("entry {index} is refused: {reason}")]
     Entry {
-        /// Place in the block, from 0.
+        /// Zero-based index in the block.
         index: usize,
-        /// Why.
+        /// The cause.
         reason: Refusal,
     },
     /// The header commits to another state.
@@ -114,15 +113,15 @@ pub enum ApplyError {
         /// Root computed.
         expected: Digest,
     },
-    /// Decided on by other authorities than those in force.
+    /// The block does not belong to the current epoch.
     #[error("the block is of epoch {actual}, in force is epoch {expected}")]
     Epoch {
         /// Epoch in the header.
         actual: u32,
-        /// Epoch in force.
+        /// The current epoch.
         expected: u32,
     },
-    /// The header names another epoch to follow.
+    /// The header names the wrong successor epoch.
     #[error("the block's header names {actual:?} as the epoch to follow, its entries lead to {expected:?}")]
     Successor {
         /// Digest in the header.
@@ -130,7 +129,7 @@ pub enum ApplyError {
         /// Digest that follows from the entries.
         expected: Option<Digest>,
     },
-    /// A block above the last one of an epoch that does more than make that one final.
+    /// A block in the tail of an epoch is not empty, or changes the state.
     #[error("the epoch has ended: a block above its last one changes nothing")]
     Ended,
     /// The header states another preference.
@@ -143,14 +142,14 @@ pub enum ApplyError {
     },
 }
 
-/// What applying an entry did, for hooks and projections.
+/// The effect of an entry, for hooks and projections.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Applied {
     /// An officer's act took effect.
     Acted,
-    /// Voters were certified, or one of them with another key.
+    /// Voters were certified, or a voter's key was replaced.
     Certified,
-    /// A ballot counts.
+    /// A ballot was cast.
     Cast {
         /// The voter.
         voter: Pseudonym,
@@ -163,7 +162,7 @@ pub enum Applied {
     Preferred,
     /// The authorities change with this block.
     Changed,
-    /// An authority stands accused.
+    /// Evidence against an authority was recorded.
     Accused,
     /// A trustee has taken a step.
     Trustee,
@@ -171,18 +170,18 @@ pub enum Applied {
     Challenged,
 }
 
-/// An authority that contradicted itself, and where that stands.
+/// A recorded equivocation by an authority.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Accused {
     /// Number of the epoch.
     pub epoch: u32,
-    /// The authority, by its place in that epoch.
+    /// The authority's index in that epoch.
     pub authority: AuthorityIndex,
-    /// The view in which it did.
+    /// The view of the conflicting votes.
     pub view: View,
     /// The entry that proves it.
     pub entry: EntryHash,
-    /// Where that stands.
+    /// The position of that entry.
     pub position: Position,
 }
 
@@ -195,16 +194,16 @@ pub struct LedgerState {
     officers: Arc<[PublicKey]>,
     /// Every epoch with its first height; the last one decides on the next block.
     epochs: Arc<Vec<(Height, Arc<Epoch>)>>,
-    /// The changes that led to them, and where they stand.
+    /// The hash and position of each epoch change.
     changes: Arc<Vec<(EntryHash, Position)>>,
-    /// Who contradicted itself: once for each authority and epoch.
+    /// At most one equivocation per epoch and authority.
     accused: OrdMap<(u32, AuthorityIndex), Accused>,
-    /// The last block ends its epoch: digest of the next.
+    /// Digest of the next epoch, if the last block ended its epoch.
     successor: Option<Digest>,
     height: Height,
     timestamp: Timestamp,
     elections: OrdMap<ElectionId, Arc<ElectionState>>,
-    /// Who is preferred as leader, and by which entry.
+    /// The latest leader preference, and the entry that requested it.
     preferred: Option<(Preference, EntryHash, Position)>,
 }
 
@@ -228,16 +227,15 @@ impl LedgerState {
         }
     }
 
-    /// The state from which the entries of a single election are replayed, without those of others: no
-    /// elections, just below the block at height `first` that defines the election, with every epoch there will be. Its root
-    /// is not the chain's.
+    /// Returns the starting state for replaying a single election that is defined at height `first`. It has all of `epochs` but
+    /// no elections, so its root differs from the chain's.
     #[must_use]
     pub fn replay(genesis: &Genesis, partition: PartitionId, first: Height, epochs: &Epochs) -> Self {
         let epochs = Arc::new(epochs.iter().cloned().collect());
         Self { height: Height(first.0.saturating_sub(1)), epochs, ..Self::genesis(genesis, partition) }
     }
 
-    /// The chain this is the state of.
+    /// The chain's id.
     #[must_use]
     pub const fn chain(&self) -> ChainId {
         self.chain
@@ -255,7 +253,7 @@ impl LedgerState {
         self.timestamp
     }
 
-    /// Who is preferred as leader of the views above the last block applied.
+    /// The leader preference after the last block.
     #[must_use]
     pub fn preference(&self) -> Option<Preference> {
         self.preferred.map(|(preference, ..)| preference)
@@ -264,7 +262,7 @@ impl LedgerState {
     /// The authorities that decide on the next block.
     #[must_use]
     pub fn epoch(&self) -> &Arc<Epoch> {
-        &self.epochs[self.epochs.len() - 1].1 // there is always a first
+        &self.epochs[self.epochs.len() - 1].1 // never empty
     }
 
     /// Every epoch so far with its first height; the last one decides on the next block.
@@ -276,10 +274,10 @@ impl LedgerState {
     /// The authorities that decide, or decided, on the block at a height.
     fn epoch_at(&self, height: Height) -> &Arc<Epoch> {
         let after = self.epochs.partition_point(|(first, _)| *first <= height);
-        &self.epochs[after.saturating_sub(1)].1 // there is always a first
+        &self.epochs[after.saturating_sub(1)].1 // never empty
     }
 
-    /// An epoch that is or was in force.
+    /// Looks up the current or an earlier epoch by number.
     #[must_use]
     pub fn epoch_numbered(&self, number: u32) -> Option<&Arc<Epoch>> {
         self.epochs.iter().map(|(_, epoch)| epoch).find(|epoch| epoch.number == number)
@@ -291,7 +289,7 @@ impl LedgerState {
         self.successor
     }
 
-    /// The authorities that contradicted themselves, by epoch and place.
+    /// The recorded equivocations, ordered by epoch and authority.
     pub fn accused(&self) -> impl Iterator<Item = &Accused> {
         self.accused.values()
     }
@@ -307,7 +305,7 @@ impl LedgerState {
         self.elections.get(&id)
     }
 
-    /// Whether this entry is in the ledger already, and where. Of wishes to lead only the last is remembered.
+    /// Returns the entry's position if it is already in the ledger. Among leadership requests, only the latest is found.
     #[must_use]
     pub fn position_of(&self, entry: &VerifiedEntry) -> Option<Position> {
         let Some(election) = entry.entry().election() else {
@@ -336,7 +334,7 @@ impl LedgerState {
         InclusionProof::of(&self.leaves(), index)
     }
 
-    /// The leaf of an election with this digest in the state's tree.
+    /// Computes an election's leaf in the state tree.
     #[must_use]
     pub fn election_leaf(id: ElectionId, digest: Digest) -> Digest {
         leaf_hash(&[id.0.as_slice(), digest.0.as_slice()].concat())
@@ -355,7 +353,7 @@ impl LedgerState {
             return Err(ApplyError::Time { actual: place.timestamp, previous: self.timestamp });
         }
         let mut state = self.clone();
-        // The hash of the block that closed an election is known from its child on; it draws the lots.
+        // The hash of the block that closed an election seeds its lots. It is first known in the child block.
         let closed_before: Vec<_> = state
             .elections
             .values()
@@ -373,38 +371,37 @@ impl LedgerState {
         Ok(BlockDraft { state, view: place.view, parent_time: self.timestamp, next_index: 0 })
     }
 
-    /// Puts an archived election into a state that was computed without its entries. Do so after the block that finished it: the root is
-    /// then the chain's again, which the caller checks.
+    /// Inserts an archived election into a state that was computed without its entries. Call this after the block that finished
+    /// the election, then check that the root matches the chain's.
     pub fn restore(&mut self, archive: &Archive) {
         self.elections.insert(archive.election().id(), Arc::clone(archive.election()));
     }
 
-    /// Moves what is known of an election to a disk, as far as there is much of it. States that this one was cloned from are not
-    /// to be used any more.
+    /// Moves full batches of an election's records to a scratch disk. Earlier clones of this state must not be used afterwards.
     pub(crate) fn settle(&mut self, id: ElectionId, disk: &Disk) {
         if let Some(election) = self.elections.get_mut(&id) {
             Arc::make_mut(election).settle(disk);
         }
     }
 
-    /// Whether a block that follows one with this hash could contain an entry, as far as can be told before it is made.
+    /// Checks whether a child of block `parent` could contain the entry, as far as that is known in advance.
     ///
     /// # Errors
-    /// [`Refusal`] says why not.
+    /// The [`Refusal`] that the state machine would return.
     pub fn could_follow(&self, parent: BlockHash, entry: &VerifiedEntry) -> Result<(), Refusal> {
         self.could_follow_at(parent, self.timestamp, entry)
     }
 
-    /// [`LedgerState::could_follow`] for a block that is made at this time, or as soon after the last one as a block can be.
+    /// Like [`LedgerState::could_follow`], for a block built at `time`, or at the earliest valid time if that is later.
     ///
     /// # Errors
-    /// [`Refusal`] says why not.
+    /// The [`Refusal`] that the state machine would return.
     pub fn could_follow_at(&self, parent: BlockHash, time: Timestamp, entry: &VerifiedEntry) -> Result<(), Refusal> {
         let timestamp = time.max(self.timestamp.saturating_add(Duration::from_millis(1)));
-        let place = Place { height: self.height.next(), parent, timestamp, view: View(0) }; // whichever it will be
+        let place = Place { height: self.height.next(), parent, timestamp, view: View(0) }; // the view does not affect validity
         match self.begin(place) {
             Ok(mut draft) => draft.try_apply(entry).map(|_| ()),
-            Err(_) => Ok(()), // only possible at the end of time; the proposer will find out
+            Err(_) => Ok(()), // only at `Timestamp::MAX`; the proposer will get the error
         }
     }
 
@@ -441,7 +438,7 @@ impl LedgerState {
         Ok((applied, state))
     }
 
-    /// The state after an empty block above the last one of an epoch: nothing but height and time change.
+    /// Applies an empty block in the tail of an epoch. Only height and time change.
     fn apply_tail(&self, header: &BlockHeader) -> Result<Self, ApplyError> {
         let BlockDraft { state, .. } = self.begin(Place::of(header))?;
         let changes_nothing = header.entries == 0
@@ -452,7 +449,7 @@ impl LedgerState {
         if changes_nothing { Ok(Self { height, timestamp, ..self.clone() }) } else { Err(ApplyError::Ended) }
     }
 
-    /// Notes that an authority contradicted itself.
+    /// Records an authority's equivocation.
     fn accuse(&mut self, accusation: &Accusation, (entry, position): (EntryHash, Position)) -> Result<Applied, Refusal> {
         let Accusation { epoch, key, evidence, .. } = accusation;
         let (epoch, authority) = (*epoch, evidence.authority());
@@ -491,7 +488,7 @@ impl LedgerState {
         Ok(Applied::Changed)
     }
 
-    /// Applies an authority's wish to lead, which stands in a block of this state's height and time and of this view.
+    /// Applies a leadership request in a block of `view` with this state's height and time.
     fn prefer(
         &mut self,
         wish: &PreferLeader,
@@ -511,8 +508,8 @@ impl LedgerState {
         if wish.term != expected {
             return Err(Refusal::PreferenceTerm { actual: wish.term, expected });
         }
-        // Judged by the parent's time: what is possible is known before the block is made, so that nobody can
-        // keep proposers busy with a wish that becomes possible later.
+        // Use the parent's time, so that validity is known before the block is built. Otherwise a request that becomes valid
+        // later could keep proposers busy.
         if let Some(not_before) = last.map(|last| last.next_at()).filter(|next| parent_time < *next) {
             return Err(Refusal::PreferredTooSoon { not_before, now: parent_time });
         }
@@ -533,7 +530,7 @@ impl LedgerState {
     }
 }
 
-/// A block being put together or checked, on top of a state.
+/// A block that is being built or validated on top of a state.
 #[derive(Debug, Clone)]
 pub struct BlockDraft {
     state: LedgerState,
@@ -546,7 +543,7 @@ impl BlockDraft {
     /// Applies the next entry; a refused entry leaves the draft as it was.
     ///
     /// # Errors
-    /// [`Refusal`] says why the entry cannot stand here.
+    /// The [`Refusal`] of the entry.
     pub fn try_apply(&mut self, entry: &VerifiedEntry) -> Result<Applied, Refusal> {
         let position = Position { height: self.state.height, index: self.next_index };
         let applied = self.dispatch(entry, position)?;
@@ -554,19 +551,18 @@ impl BlockDraft {
         Ok(applied)
     }
 
-    /// Passes over entries whose content is not known here, such as those of other elections in a bundle: the next
-    /// entry applied stands at this index.
+    /// Sets the index of the next entry, skipping entries with unknown content, such as those of other elections in a bundle.
     pub fn skip_to(&mut self, index: u32) {
         self.next_index = self.next_index.max(index);
     }
 
-    /// One election, as the entries applied so far leave it.
+    /// An election's state after the entries applied so far.
     #[must_use]
     pub fn election(&self, id: ElectionId) -> Option<&Arc<ElectionState>> {
         self.state.election(id)
     }
 
-    /// Number of entries, those passed over included.
+    /// Number of entries, including skipped ones.
     #[must_use]
     pub const fn len(&self) -> u32 {
         self.next_index

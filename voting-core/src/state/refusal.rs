@@ -1,4 +1,4 @@
-//! Why the state machine refuses an entry.
+//! The reasons for which the state machine refuses an entry.
 
 use thiserror::Error;
 
@@ -38,25 +38,25 @@ pub enum Refusal {
     /// Another act came first, or this one was applied before.
     #[error("the act has sequence number {actual}, the next one is {expected}: another act came first")]
     ActSequence {
-        /// Number given.
+        /// The given number.
         actual: u32,
-        /// Number that follows.
+        /// The expected number.
         expected: u32,
     },
-    /// Not possible in the election's phase.
+    /// The election's phase does not allow this.
     #[error("the election is {phase}; {action} is not possible")]
     Phase {
-        /// Where the election stands.
+        /// The election's phase.
         phase: Phase,
-        /// What was tried.
+        /// The attempted action.
         action: &'static str,
     },
-    /// Before the time that the definition fixes.
+    /// The time set in the definition has not come yet.
     #[error("{action} is not possible before {not_before}; the block's time is {now}")]
     TooEarly {
-        /// What was tried.
+        /// The attempted action.
         action: &'static str,
-        /// The time fixed.
+        /// The earliest allowed time.
         not_before: Timestamp,
         /// Time of the block.
         now: Timestamp,
@@ -69,12 +69,12 @@ pub enum Refusal {
         /// Time of the block.
         now: Timestamp,
     },
-    /// Voting can only go on for longer.
+    /// The new closing time is out of range or not later than the current one.
     #[error("voting ends at {closes_at}; it can end later, and not at {until}")]
     CloseNotLater {
-        /// Time asked for.
+        /// The requested closing time.
         until: Timestamp,
-        /// Time that holds.
+        /// The current closing time.
         closes_at: Timestamp,
     },
     /// The definition breaks a rule.
@@ -86,7 +86,7 @@ pub enum Refusal {
     /// The election cannot be made ready without voters.
     #[error("the roll is empty: state how many voters are entitled first")]
     EmptyRoll,
-    /// Fewer voters than are certified already.
+    /// The roll would be smaller than the number of certified voters.
     #[error("the roll cannot shrink to {size}: {certified} voters are certified already")]
     RollBelowCertified {
         /// Size asked for.
@@ -94,35 +94,35 @@ pub enum Refusal {
         /// Voters certified.
         certified: u64,
     },
-    /// Less than the voters weigh.
+    /// The declared weight is too low for the voters on the roll.
     #[error("the roll cannot weigh {weight}: with those certified already, it weighs at least {least}")]
     RollBelowWeight {
-        /// Weight stated.
+        /// The declared weight.
         weight: u64,
-        /// What those certified weigh, and one for each of the others.
+        /// The weight of the certified voters, plus one for each other voter.
         least: u64,
     },
-    /// Voters who weigh more than was stated.
+    /// Certifying these voters would exceed the roll's declared weight.
     #[error("the roll was said to weigh {weight}; with these voters it would weigh at least {least}")]
     RollOutweighed {
-        /// Weight stated.
+        /// The declared weight.
         weight: u64,
-        /// What those certified would weigh, and one for each of the others.
+        /// The weight of the certified voters, plus one for each other voter.
         least: u64,
     },
-    /// A quorum of a weight that nobody knows.
+    /// A contest needs the roll's total weight, which was not declared.
     #[error("a contest has a quorum of the weight of all votes: state what the roll weighs, not only how many voters it has")]
     RollNotWeighed,
-    /// More voters than entitled.
+    /// Certifying these voters would exceed the size of the roll.
     #[error("the roll has {size} voters; certifying more is not possible")]
     RollFull {
         /// Entitled voters.
         size: u64,
     },
-    /// Those certified when the roll was frozen are all who may vote.
+    /// The roll is frozen.
     #[error("the roll is frozen: nobody can be added or certified any more")]
     RollFrozen,
-    /// The report stated is not what the ledger's own count gives.
+    /// The digest does not match the ledger's own count.
     #[error("the report's digest is {actual}, counting the ledger gives {expected}")]
     Report {
         /// Digest stated.
@@ -130,10 +130,10 @@ pub enum Refusal {
         /// Digest computed.
         expected: Digest,
     },
-    /// The close is not final yet as far as this block knows.
+    /// The election closed in this block, so the seed for lots is not known yet.
     #[error("the count can be stated from the block after the close on")]
     ClosedInThisBlock,
-    /// The reason of a cancellation breaks a rule.
+    /// The public reason of an act is not valid text.
     #[error("the reason {0}")]
     Reason(TextError),
     /// Signed by someone other than the election's registrar.
@@ -142,12 +142,12 @@ pub enum Refusal {
         /// The signer.
         key: PublicKey,
     },
-    /// A certification of nobody, or of too many.
+    /// The certification is empty or too large.
     #[error("a certification names between 1 and {max} voters, not {actual}")]
     CertificationSize {
         /// Voters named.
         actual: usize,
-        /// Most allowed.
+        /// The maximum.
         max: usize,
     },
     /// The voter has a key already.
@@ -167,7 +167,7 @@ pub enum Refusal {
     Key {
         /// The voter.
         voter: Pseudonym,
-        /// What is wrong with it.
+        /// The cause.
         reason: KeyError,
     },
     /// A weight of zero or too large.
@@ -180,38 +180,38 @@ pub enum Refusal {
         /// Largest allowed.
         max: u64,
     },
-    /// Forgotten voters who cannot weigh that much, or that little.
+    /// The weight of a roll extension is impossible for its number of voters.
     #[error("the votes of {voters} voters cannot weigh {weight} together")]
     ExtensionWeight {
-        /// How many voters.
+        /// Number of voters.
         voters: u64,
-        /// Weight stated.
+        /// The declared weight.
         weight: u64,
     },
-    /// Nobody who could be left out of the count.
+    /// The contest or the option to withdraw does not exist.
     #[error("contest {contest} has no option {option}; both are counted from 0")]
     UnknownOption {
-        /// Place of the contest.
+        /// Index of the contest.
         contest: u16,
-        /// Place of the option.
+        /// Index of the option.
         option: u16,
     },
-    /// Left out of the count already.
+    /// The option is already withdrawn.
     #[error("option {option} of contest {contest} has withdrawn already")]
     Withdrawn {
-        /// Place of the contest.
+        /// Index of the contest.
         contest: u16,
-        /// Place of the option.
+        /// Index of the option.
         option: u16,
     },
-    /// A contest without anybody to elect, or with fewer than a ballot has to name.
+    /// The withdrawal would leave no option, or fewer than a ballot must select.
     #[error("without this option, {standing} would stand in contest {contest}; it needs {needed} at least")]
     TooFewStand {
-        /// Place of the contest.
+        /// Index of the contest.
         contest: u16,
         /// Options that would be left.
         standing: usize,
-        /// Fewest that must be left.
+        /// The minimum.
         needed: u16,
     },
     /// The voter's ballots belong to another chain of the network.
@@ -226,38 +226,38 @@ pub enum Refusal {
         /// The signer.
         key: PublicKey,
     },
-    /// The voter went on with another key.
+    /// The voter's key has been replaced.
     #[error("the key {key} was replaced: its voter went on on another device")]
     KeyReplaced {
         /// The key.
         key: PublicKey,
     },
-    /// Certified before voting opened, or replaced too often.
+    /// The key cannot be replaced: it was certified before voting opened, or the voter has no replacements left.
     #[error("the key {key} stays: it was certified before voting opened, or its voter has changed keys as often as possible")]
     KeyStays {
         /// The key.
         key: PublicKey,
     },
-    /// Made for another definition, chain or network.
+    /// The ballot was made for another definition, chain or network.
     #[error("the ballot was made for another election or another version of it")]
     Context,
     /// The ballot breaks the rules of a contest.
     #[error(transparent)]
     Ballot(#[from] BallotError),
-    /// The first ballot counts, and there is one.
+    /// The voter has already voted, and only the first ballot counts.
     #[error("this voter's ballot was recorded at {at}; the first ballot counts")]
     AlreadyVoted {
         /// The ballot that counts.
         ballot: BallotHash,
         /// When it was recorded.
         at: Timestamp,
-        /// Where it stands.
+        /// Its position in the ledger.
         position: Position,
     },
-    /// The very same ballot is in the ledger.
+    /// The same ballot or entry is already in the ledger.
     #[error("this ballot was recorded before")]
     Duplicate {
-        /// Where it stands.
+        /// Its position in the ledger.
         position: Position,
     },
     /// A ballot that replaces another needs a higher sequence number.
@@ -273,13 +273,13 @@ pub enum Refusal {
     /// Sequence numbers start at 1.
     #[error("a ballot's sequence number starts at 1")]
     ZeroSequence,
-    /// The count cannot take another ballot.
+    /// The tally cannot accept the ballot.
     #[error(transparent)]
     Tally(#[from] TallyError),
-    /// The leader policy of the network is another one.
+    /// The network does not use the elected leader policy.
     #[error("leaders are not elected in this network")]
     LeadersNotElected,
-    /// The signer is no authority.
+    /// The signer is not an authority.
     #[error("{key} is not the key of an authority")]
     NotAnAuthority {
         /// The signer.
@@ -288,18 +288,18 @@ pub enum Refusal {
     /// Another preference came first, or this one was applied before.
     #[error("the wish to lead has term {actual}, the next one is {expected}: another came first")]
     PreferenceTerm {
-        /// Number given.
+        /// The given number.
         actual: u32,
-        /// Number that follows.
+        /// The expected number.
         expected: u32,
     },
-    /// For no view, or for too many.
+    /// The requested number of views is out of range.
     #[error("a preference lasts between 1 and {MAX_PREFERRED_VIEWS} views, not {actual}")]
     PreferredViews {
-        /// Number given.
+        /// The given number.
         actual: u32,
     },
-    /// Too short a time after the one before.
+    /// The previous preference is too recent.
     #[error("the next leader may be preferred after a block of {not_before} or later; the last one is of {now}")]
     PreferredTooSoon {
         /// When the next preference is possible.
@@ -307,12 +307,12 @@ pub enum Refusal {
         /// Time of the block before.
         now: Timestamp,
     },
-    /// A change to another epoch than the next.
+    /// The new epoch does not have the next number.
     #[error("the change leads to epoch {actual}, the next one is {expected}")]
     EpochNumber {
-        /// Number given.
+        /// The given number.
         actual: u32,
-        /// Number that follows.
+        /// The expected number.
         expected: u32,
     },
     /// The next epoch breaks a rule.
@@ -326,7 +326,7 @@ pub enum Refusal {
         /// Approvals needed.
         quorum: u16,
     },
-    /// The chain has seen as many changes as it may.
+    /// The chain has reached the maximum number of epoch changes.
     #[error("the authorities of this chain have changed as often as they can")]
     TooManyChanges,
     /// Evidence of an epoch that has not begun.
@@ -335,7 +335,7 @@ pub enum Refusal {
         /// Its number.
         epoch: u32,
     },
-    /// That this authority contradicted itself in this epoch is known.
+    /// The ledger already has evidence against this authority in this epoch.
     #[error("that authority {authority} contradicted itself in epoch {epoch} stands in the ledger already")]
     AlreadyAccused {
         /// The accused.
@@ -343,7 +343,7 @@ pub enum Refusal {
         /// The epoch.
         epoch: u32,
     },
-    /// Something that only sealed elections have.
+    /// The entry requires a sealed election.
     #[error("this election's ballots are open; it has no trustees and no seal")]
     NotSealed,
     /// The signer is not the trustee it acts for.
@@ -358,7 +358,7 @@ pub enum Refusal {
     /// An election cannot be scheduled without its key.
     #[error("the key ceremony is not done: it is at its step `{phase}` and waits for trustees {missing:?}")]
     CeremonyUnfinished {
-        /// Where the ceremony stands.
+        /// The ceremony's phase.
         phase: CeremonyPhase,
         /// The trustees it waits for, from 1.
         missing: Vec<u16>,
@@ -366,15 +366,15 @@ pub enum Refusal {
     /// The key that came out of the ceremony cannot seal these contests.
     #[error(transparent)]
     SealedElection(SealedElectionError),
-    /// Fewer voters than ballots needed for a result.
+    /// The roll is smaller than the minimum number of ballots for decryption.
     #[error("the roll has {roll} voters, but trustees decrypt the sums of at least {min} ballots only")]
     RollBelowMinBallots {
-        /// Voters entitled.
+        /// Number of voters on the roll.
         roll: u64,
-        /// Fewest ballots.
+        /// The minimum number of ballots.
         min: u64,
     },
-    /// Weights whose sums could not be found again.
+    /// The total weight is too large for the sums to be decrypted.
     #[error("the voters' weights add up to {weight}; sums of sealed ballots can be decrypted up to a total weight of {most}")]
     SealedWeight {
         /// Sum of the weights.
@@ -382,16 +382,16 @@ pub enum Refusal {
         /// Largest sum.
         most: u64,
     },
-    /// The seal of a ballot does not hold.
+    /// The sealed ballot is invalid.
     #[error("the sealed ballot: {0}")]
     Sealed(BallotRefusal),
-    /// The voter opened this very ballot.
+    /// The voter has challenged this ballot, so it is void.
     #[error("this ballot was opened to test its seal; it is void")]
     Voided {
-        /// Where the challenge stands.
+        /// The position of the challenge.
         position: Position,
     },
-    /// Ciphertexts may come once.
+    /// A ciphertext is already on the ledger.
     #[error(
         "the ciphertext {alpha} stands on the ledger already: sealed ballots cannot be copied, nor cast after they were opened"
     )]
@@ -399,25 +399,25 @@ pub enum Refusal {
         /// Its first point.
         alpha: Point,
     },
-    /// The opening does not open the ballot.
+    /// The opening does not match the ballot.
     #[error("the test of the seal: {0}")]
     Opening(OpeningError),
-    /// The voter has opened enough.
+    /// The voter has reached [`MAX_CHALLENGES`].
     #[error("this voter has opened {MAX_CHALLENGES} ballots already, which is the most")]
     TooManyChallenges,
     /// The encrypted sums cannot take the ballot.
     #[error(transparent)]
     Sum(#[from] SumError),
-    /// The trustee's part is not valid.
+    /// The partial decryption is invalid.
     #[error("the decryption: {0}")]
     Part(#[from] PartialRefusal),
     /// The sums cannot be decrypted.
     #[error("the decryption: {0}")]
     Decryption(#[from] DecryptionError),
-    /// Enough trustees have decrypted.
+    /// The sums are already decrypted.
     #[error("{threshold} trustees have decrypted already; no more parts are needed")]
     Decrypted {
-        /// How many it takes.
+        /// The decryption threshold.
         threshold: u16,
     },
     /// Too few trustees have decrypted.
@@ -428,14 +428,14 @@ pub enum Refusal {
         /// Parts needed.
         needed: u16,
     },
-    /// The epoch ends with this block: nothing stands after the change.
+    /// No entry may follow an epoch change in the same block.
     #[error("the authorities change with this block; nothing can follow in it")]
     EpochEnds,
 }
 
 impl Refusal {
-    /// Whether no later state of the same chain can accept the entry. What is not permanent may only
-    /// have come too early: before its election, its certification or an earlier act was final.
+    /// Whether no later state of this chain can accept the entry. Otherwise it may just have arrived before its election, its
+    /// certification or an earlier act became final.
     #[must_use]
     pub const fn is_permanent(&self) -> bool {
         match self {
@@ -459,11 +459,11 @@ impl Refusal {
             | Self::CeremonyUnfinished { .. }
             | Self::RollBelowMinBallots { .. }
             | Self::NotDecrypted { .. } => false,
-            // A step that comes before those it builds on: the ceremony moves on when they are there.
+            // The message may have overtaken earlier ones, and may become valid when they arrive.
             Self::Ceremony(CeremonyRefusal::Phase { .. } | CeremonyRefusal::OtherCeremony | CeremonyRefusal::TooFew { .. }) => {
                 false
             }
-            // An election never returns to a phase before it was scheduled.
+            // A closed election never reopens.
             Self::Phase { phase, .. } => matches!(phase, Phase::Closed | Phase::Tallied | Phase::Published | Phase::Cancelled),
             Self::ActSequence { actual, expected }
             | Self::PreferenceTerm { actual, expected }
@@ -472,7 +472,7 @@ impl Refusal {
         }
     }
 
-    /// A stable code for programs.
+    /// A stable, machine-readable code.
     #[must_use]
     pub const fn code(&self) -> &'static str {
         match self {

@@ -1,7 +1,7 @@
-//! What the ledger knows of a sealed election: its ceremony, its key, its encrypted sums and what came of them.
+//! The additional state of a sealed election: its ceremony, key, encrypted sums and decryption.
 //!
 //! ```text
-//!  ready ── trustees' steps ──▶ scheduled ── open ── ballots, challenges ──▶ closed ── trustees' parts ──▶ sums in clear
+//!  ready ── trustees' steps ──▶ scheduled ── open ── ballots, challenges ──▶ closed ── trustees' parts ──▶ plain sums
 //!           ceremony            H_E, K fixed          A, B                             t of n
 //! ```
 
@@ -27,10 +27,10 @@ use crate::sealed::{
 use crate::state::Position;
 use crate::tally::ElectionTally;
 
-/// Ballots that one voter may open to test the seal; each takes as much room on the ledger as a ballot that is cast.
+/// Maximum number of challenges per voter key. Each takes as much ledger space as a cast ballot.
 pub const MAX_CHALLENGES: u16 = 20;
 
-/// The key of a sealed election, and everything that is fixed with it.
+/// The key of a sealed election, with the parameters and verification keys that are fixed along with it.
 #[derive(Debug)]
 pub struct Seal {
     election: SealedElection,
@@ -39,7 +39,7 @@ pub struct Seal {
 }
 
 impl Seal {
-    /// What H_E is made of.
+    /// The inputs of the election hash H_E.
     #[must_use]
     pub const fn election(&self) -> &SealedElection {
         &self.election
@@ -51,14 +51,14 @@ impl Seal {
         &self.verifier
     }
 
-    /// What the parts of the trustees are verified with; those who were left out of the ceremony are missing.
+    /// The verification keys of the trustees who completed the ceremony.
     #[must_use]
     pub fn trustees(&self) -> &[TrusteeKey] {
         &self.trustees
     }
 }
 
-/// The sealed side of an election's state, from the moment it is ready.
+/// The additional state of a sealed election, from the ready phase onwards.
 #[derive(Debug, Clone)]
 pub struct SealedState {
     ceremony: Arc<Ceremony>,
@@ -66,13 +66,13 @@ pub struct SealedState {
     sums: Option<Aggregate>,
     seen: SeenCiphertexts,
     challenged: Records<BallotHash, Position>,
-    /// Tests of the seal by those who made any.
+    /// Number of challenges per voter key.
     challenges: Records<PublicKey, u16>,
     parts: Vec<Arc<PartialDecryption>>,
     decryption: Option<Arc<Decryption>>,
 }
 
-/// What a ballot has added to the sums, as it is kept while a later one may replace it.
+/// A ballot's ciphertexts, stored while a later ballot may replace it.
 pub(super) type Kept = Arc<[Ciphertext]>;
 
 impl SealedState {
@@ -93,7 +93,7 @@ impl SealedState {
         })
     }
 
-    /// Takes a trustee's step of the ceremony.
+    /// Applies a trustee's ceremony message or partial decryption.
     pub(super) fn step(&mut self, act: &TrusteeAct, trustees: &Trustees) -> Result<(), Refusal> {
         let number = trustees.number(&act.trustee).ok_or(Refusal::NotATrustee { key: act.trustee })?;
         match &act.step {
@@ -110,7 +110,7 @@ impl SealedState {
         }
     }
 
-    /// Leaves out who has not done their part in the ceremony's phase.
+    /// Ends the ceremony's phase and excludes the trustees who have not completed it.
     pub(super) fn close_ceremony_phase(&mut self) -> Result<(), Refusal> {
         let mut ceremony = Ceremony::clone(&self.ceremony);
         ceremony.close()?;
@@ -118,7 +118,7 @@ impl SealedState {
         Ok(())
     }
 
-    /// Fixes the key, the voters certified so far and the authorities: nothing of them can change unseen from now on.
+    /// Binds all ballots to the key, the voters certified so far and the authorities, so that none of them can change unnoticed.
     pub(super) fn fix(
         &mut self,
         definition: &ElectionDefinition,
@@ -145,7 +145,7 @@ impl SealedState {
         Ok(())
     }
 
-    /// Whether a ballot's ciphertexts are new.
+    /// Checks that a ballot was not challenged and that its ciphertexts are new.
     pub(super) fn check_new(&self, ballot: &Ballot, hash: BallotHash) -> Result<(), Refusal> {
         if let Some(position) = self.challenged.get(&hash) {
             return Err(Refusal::Voided { position });
@@ -153,7 +153,7 @@ impl SealedState {
         self.seen.find(ballot).map_or(Ok(()), |alpha| Err(Refusal::CiphertextSeen { alpha }))
     }
 
-    /// Verifies a ballot, by itself or by what is known of its entry.
+    /// Verifies a ballot's proofs, reusing the cached result in `entry` if there is one.
     pub(super) fn verify(&self, ballot: &Ballot, entry: Option<&VerifiedEntry>) -> Result<VerifiedBallot, Refusal> {
         let seal = self.seal.as_deref().ok_or(Refusal::Context)?;
         let verdict = match entry {
@@ -163,7 +163,7 @@ impl SealedState {
         verdict.map_err(Refusal::Sealed)
     }
 
-    /// Adds a ballot that was checked, and takes back the one it replaces.
+    /// Adds a verified ballot to the sums and subtracts the one that it replaces.
     pub(super) fn cast(
         &mut self,
         ballot: &Ballot,
@@ -203,7 +203,7 @@ impl SealedState {
         Ok(())
     }
 
-    /// Moves records to a disk where there are many.
+    /// Moves full batches of records to a scratch disk.
     pub(super) fn settle(&mut self, disk: &Disk) {
         self.seen.settle(disk);
         self.challenged.settle(disk);
@@ -242,7 +242,7 @@ impl SealedState {
         Ok(())
     }
 
-    /// The sums in clear, as a count of open ballots would state them.
+    /// Converts the decrypted sums into a tally.
     pub(super) fn tally(&self, definition: &ElectionDefinition) -> Option<ElectionTally> {
         let (decryption, sums) = (self.decryption.as_deref()?, self.sums.as_ref()?);
         Some(ElectionTally::decrypted(definition, sums, decryption))
@@ -254,13 +254,13 @@ impl SealedState {
         &self.ceremony
     }
 
-    /// Where the ceremony stands.
+    /// The ceremony's phase.
     #[must_use]
     pub fn ceremony_phase(&self) -> CeremonyPhase {
         self.ceremony.phase()
     }
 
-    /// The key and what is fixed with it, from the scheduled phase on.
+    /// The key and its parameters, available from the scheduled phase.
     #[must_use]
     pub const fn seal(&self) -> Option<&Arc<Seal>> {
         self.seal.as_ref()
@@ -272,38 +272,38 @@ impl SealedState {
         self.sums.as_ref()
     }
 
-    /// Where a ballot was opened, if it was.
+    /// Returns the position of a ballot's challenge, if it was challenged.
     #[must_use]
     pub fn challenge_position(&self, ballot: BallotHash) -> Option<Position> {
         self.challenged.get(&ballot)
     }
 
-    /// Number of ballots opened to test the seal.
+    /// Number of challenged ballots.
     #[must_use]
     pub fn challenged(&self) -> u64 {
         self.challenged.len()
     }
 
-    /// The trustees' parts so far.
+    /// The partial decryptions so far.
     #[must_use]
     pub fn parts(&self) -> &[Arc<PartialDecryption>] {
         &self.parts
     }
 
-    /// The sums in clear, once enough trustees have decrypted.
+    /// The decrypted sums, once enough trustees have contributed.
     #[must_use]
     pub const fn decryption(&self) -> Option<&Arc<Decryption>> {
         self.decryption.as_ref()
     }
 }
 
-/// The largest total of the weights that a sealed election's voters may have: what is encrypted must be found again.
+/// The largest total voter weight for which the sums can still be decrypted.
 pub(super) fn most_weight(definition: &ElectionDefinition) -> u64 {
     let highest = definition.contests.iter().map(|contest| u64::from(contest.max_score.max(1))).max();
     MAX_TOTAL / highest.unwrap_or(1)
 }
 
-/// RFC 6962 root over voters who come in the order of their pseudonyms; a leaf is `pseudonym ‖ key ‖ u64 weight`.
+/// Computes the RFC 6962 root over voters, who must be sorted by pseudonym. A leaf is `pseudonym ‖ key ‖ u64 weight`.
 pub(crate) fn roll_root(voters: impl Iterator<Item = CertifiedVoter>) -> Digest {
     let mut tree = GrowingTree::default();
     for CertifiedVoter { pseudonym, key, weight } in voters {

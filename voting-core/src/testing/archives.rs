@@ -48,7 +48,7 @@ impl Archives for MemoryArchives {
 }
 
 impl TestChain {
-    /// The log of an election's ballots, and where each stands.
+    /// Returns the log of an election's ballots and their ledger positions.
     ///
     /// # Panics
     /// If a block is damaged.

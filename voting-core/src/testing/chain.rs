@@ -1,4 +1,4 @@
-//! A chain without consensus: blocks are sealed on demand and certified by keys it holds itself.
+//! An in-memory chain without consensus. It builds blocks on demand and certifies them with its own keys.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -40,7 +40,7 @@ fn authority(number: u64) -> Authority {
     Authority { name: format!("a{number}"), key: authority_key(number).public() }
 }
 
-/// A one-question plurality election that opens and closes by its officer's hand.
+/// A plurality election with one contest, which the officer opens and closes manually.
 #[must_use]
 pub fn definition(number: u8, options: &[&str]) -> ElectionDefinition {
     ElectionDefinition {
@@ -76,9 +76,9 @@ pub fn ballot(chain: ChainId, definition: &ElectionDefinition, voter: &SigningKe
 /// A chain in memory with authorities `a0`, `a1`, … whose keys it holds.
 #[derive(Debug, Clone)]
 pub struct TestChain {
-    /// What the chain is founded on.
+    /// The chain's genesis.
     pub genesis: Genesis,
-    /// Keys of the authorities in force, in the order of their epoch.
+    /// Keys of the current authorities, in epoch order.
     pub authorities: Vec<SigningKey>,
     /// Key of the one officer.
     pub officer: SigningKey,
@@ -146,7 +146,7 @@ impl TestChain {
         Some(LedgerHead::of(header))
     }
 
-    /// Seals entries into a block, one second after the last, and certifies it.
+    /// Builds and certifies a block with these entries, one second after the last block.
     ///
     /// # Errors
     /// The [`Refusal`] of the first entry that cannot be applied; the chain is then unchanged.
@@ -155,7 +155,7 @@ impl TestChain {
         self.append_verified(&verified)
     }
 
-    /// As [`TestChain::append`], of entries that were verified before.
+    /// Like [`TestChain::append`], for entries that are already verified.
     ///
     /// # Errors
     /// As [`TestChain::append`].
@@ -168,11 +168,10 @@ impl TestChain {
         entries.iter().map(verify).collect()
     }
 
-    /// As [`TestChain::append`], by authorities who let everything pass: what the rules refuse stands in the block and has no
-    /// effect.
+    /// Like [`TestChain::append`], but with dishonest authorities: refused entries stay in the block, without effect.
     ///
     /// # Panics
-    /// Never, as long as entries are signed.
+    /// If an entry's signature or chain is wrong.
     pub fn append_unchecked(&mut self, entries: &[Entry]) {
         let verified = self.verify(entries);
         self.seal_and_certify(&verified, false).expect("nothing is refused");
@@ -208,10 +207,10 @@ impl TestChain {
         Certificate::from_votes(votes, epoch).expect("a quorum of distinct authorities")
     }
 
-    /// An epoch of the authorities with these numbers, to follow the one in force.
+    /// Builds the next epoch from the authorities with these numbers.
     ///
     /// # Panics
-    /// If they are none, or more than an epoch can hold.
+    /// If there are no authorities or too many.
     #[must_use]
     pub fn next_epoch(&self, numbers: &[u64]) -> Epoch {
         let quorum = QuorumRule::Byzantine.threshold(numbers.len()).expect("a test asks for a possible number of authorities");
@@ -220,7 +219,7 @@ impl TestChain {
         Epoch { number: current.number + 1, authorities, quorum, leader: current.leader, timers: current.timers }
     }
 
-    /// A change to another epoch, approved by a quorum of the authorities in force.
+    /// Builds an epoch change, approved by a quorum of the current authorities.
     #[must_use]
     pub fn change(&self, epoch: Epoch) -> Entry {
         let mut change = ApprovedChange::new(EpochChange { chain: self.chain(), epoch });
@@ -229,7 +228,7 @@ impl TestChain {
         Entry::Change(change)
     }
 
-    /// Has the last block, which ended an epoch, made final by a block above it instead of by a certificate of its own.
+    /// Adds a tail of `length` empty blocks to the last block of an epoch, and moves its certificate to the end of the tail.
     ///
     /// # Panics
     /// If the last block did not end an epoch.
@@ -263,7 +262,7 @@ impl TestChain {
         ended.zip(next).filter_map(|(finalized, (_, epoch))| Handover::of(finalized, epoch)).collect()
     }
 
-    /// The epochs so far, as who trusts the genesis learns of them.
+    /// The epochs so far, proved from the genesis by their handovers.
     ///
     /// # Panics
     /// If the chain is broken.
@@ -272,7 +271,7 @@ impl TestChain {
         Epochs::proved(&self.genesis, PartitionId(0), &self.handovers()).expect("each change was approved by the one before")
     }
 
-    /// The keys of a new epoch, once there is one.
+    /// Switches to the new authorities' keys if the epoch has changed.
     fn take_office(&mut self, before: Arc<Epoch>) {
         let epoch = self.state.epoch();
         if epoch.number != before.number {
@@ -350,7 +349,7 @@ impl TestChain {
         Entry::certify(content, &self.registrar)
     }
 
-    /// Closes an election, states its count and publishes it.
+    /// Closes an election, certifies its report and publishes it.
     ///
     /// # Errors
     /// The first [`Refusal`].
@@ -360,7 +359,7 @@ impl TestChain {
         self.count_election(id)
     }
 
-    /// Has the count of a closed election certified, and publishes it.
+    /// Certifies the report of a closed election and publishes it.
     ///
     /// # Errors
     /// The first [`Refusal`].

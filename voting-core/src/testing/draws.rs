@@ -6,13 +6,13 @@ use rand_core::{Rng as _, TryCryptoRng, TryRng};
 
 use crate::crypto::HashRng;
 
-/// [`HashRng`] of a seed that everyone knows: anyone can make the same bytes in any language. For tests and vectors only; it
-/// claims to be a secure source so that what demands one can be tested.
+/// A [`HashRng`] with a public seed, reproducible in any language. For tests and vectors only: it implements `CryptoRng` so that
+/// code requiring one can be tested, but it is not secure.
 #[derive(Debug, Clone)]
 pub struct Draws(HashRng);
 
 impl Draws {
-    /// The bytes of a seed.
+    /// Creates a generator from a seed.
     #[must_use]
     pub fn new(seed: &str) -> Self {
         Self(HashRng::new(seed.as_bytes()))

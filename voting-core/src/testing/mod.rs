@@ -1,5 +1,4 @@
-//! For tests of this crate and of programs that embed it: a chain in memory, elections to fill it
-//! with, conformance suites for the seams, and what takes any bytes.
+//! Test support for this crate and its users: an in-memory chain, sample elections, conformance suites and fuzz targets.
 
 mod archives;
 pub mod chain;

@@ -1,15 +1,15 @@
-//! Numbers that look random and are the same on every run, and what tests make of them.
+//! Reproducible pseudo-random numbers, contests and selections for tests.
 
 use crate::ballot::Selection;
 use crate::election::{BallotForm, Contest, CountMethodId};
 use crate::ranking::Ranking;
 
-/// SplitMix64 (Steele, Lea and Flood, 2014): a test names the seed of what fails, and finds it again.
+/// The SplitMix64 generator (Steele, Lea and Flood, 2014). A failing test can be reproduced from its seed.
 #[derive(Debug, Clone)]
 pub struct Numbers(u64);
 
 impl Numbers {
-    /// The numbers of a seed.
+    /// Creates a generator from a seed.
     #[must_use]
     pub const fn new(seed: u64) -> Self {
         Self(seed)
@@ -27,19 +27,19 @@ impl Numbers {
         (z ^ (z >> 31)) % bound
     }
 
-    /// The given items in some order.
+    /// Shuffles the items.
     pub fn order<T>(&mut self, mut items: Vec<T>) -> Vec<T> {
         (0..items.len()).map(|_| items.swap_remove(self.below(items.len() as u64) as usize)).collect()
     }
 
-    /// At least one of so many options, in some order.
+    /// Returns a random non-empty ranking of options below `options`.
     pub fn ranking(&mut self, options: u16) -> Vec<u16> {
         let mut ranking = self.order((0..options).collect());
         ranking.truncate(1 + self.below(u64::from(options)) as usize);
         ranking
     }
 
-    /// A contest of five options with the limits usual for its method, of which two have withdrawn from time to time.
+    /// Returns a contest with five options and the method's default limits. Sometimes two options are withdrawn.
     pub fn contest(&mut self, method: CountMethodId) -> Contest {
         let plain = Contest::new(method.as_str(), method, ["a", "b", "c", "d", "e"]);
         let withdrawn = if self.below(3) == 0 { vec![1, 3] } else { vec![] };

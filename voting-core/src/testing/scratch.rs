@@ -1,4 +1,4 @@
-//! A scratch disk in memory, to which records go early, and which may be full.
+//! An in-memory scratch disk with a configurable batch size and capacity.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -20,13 +20,13 @@ pub struct MemoryScratch {
 }
 
 impl MemoryScratch {
-    /// A disk to which records go as soon as there are `batch` of a kind.
+    /// Creates an unlimited disk with this batch size.
     #[must_use]
     pub const fn new(batch: usize) -> Self {
         Self::with_room(batch, usize::MAX)
     }
 
-    /// The same, which is full after so many records.
+    /// Creates a disk that is full after `records` writes.
     #[must_use]
     pub const fn with_room(batch: usize, records: usize) -> Self {
         Self { batch, room: AtomicUsize::new(records), tables: Mutex::new(BTreeMap::new()) }

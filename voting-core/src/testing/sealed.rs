@@ -1,4 +1,4 @@
-//! Sealed elections for tests: a ceremony carried through, ballots of every kind, and a whole election on a chain.
+//! Test fixtures for sealed elections: ceremonies, ballots and complete elections on a chain.
 
 use super::{Draws, TestChain, key};
 use crate::ballot::Selection;
@@ -15,23 +15,23 @@ use crate::state::{ElectionState, Refusal, SealedState};
 /// A sealed election whose trustees are all honest.
 #[derive(Debug)]
 pub struct TestSeal {
-    /// The ceremony, done.
+    /// The completed ceremony.
     pub ceremony: Ceremony,
-    /// What it gave.
+    /// The ceremony's outcome.
     pub outcome: CeremonyOutcome,
     /// The trustees' shares.
     pub shares: Vec<ShareOfKey>,
-    /// What H_E is made of.
+    /// The inputs of the election hash H_E.
     pub election: SealedElection,
     /// The contests.
     pub contests: Vec<SealedContest>,
 }
 
 impl TestSeal {
-    /// A ceremony of t of n, and an election with these contests.
+    /// Runs a t-of-n ceremony and creates an election with these contests.
     ///
     /// # Panics
-    /// If t and n make no sense.
+    /// If t or n is out of range.
     #[must_use]
     pub fn new(threshold: u16, trustees: u16, contests: Vec<SealedContest>) -> Self {
         let (setup, dealers) = dealers(threshold, trustees, 1);
@@ -50,7 +50,7 @@ impl TestSeal {
         Self { ceremony, outcome, shares, election, contests }
     }
 
-    /// H_E.
+    /// The election hash H_E.
     #[must_use]
     pub fn hash(&self) -> SealedHash {
         self.election.hash()
@@ -82,10 +82,10 @@ pub fn trustee_key(index: u16) -> SigningKey {
     key(10_000 + u64::from(index))
 }
 
-/// A setup and its trustees, whose secrets come from a number.
+/// Creates a ceremony's setup and dealers. `secrets` seeds their randomness.
 ///
 /// # Panics
-/// If t and n make no sense.
+/// If t or n is out of range.
 #[must_use]
 pub fn dealers(threshold: u16, trustees: u16, secrets: u64) -> (CeremonySetup, Vec<Dealer>) {
     let setup = CeremonySetup {
@@ -100,7 +100,7 @@ pub fn dealers(threshold: u16, trustees: u16, secrets: u64) -> (CeremonySetup, V
     (setup, dealers)
 }
 
-/// What an honest trustee says in the phase that a ceremony is in; none if there is nothing to say.
+/// Returns an honest trustee's message for the current phase, if one is due.
 ///
 /// # Panics
 /// If the trustee no longer takes part.
@@ -109,7 +109,7 @@ pub fn honest(ceremony: &Ceremony, dealer: &Dealer) -> Option<crate::sealed::cer
     dealer.next_step(ceremony).expect("an honest trustee takes part")
 }
 
-/// Carries a ceremony through to its end, with those trustees that are left.
+/// Runs a ceremony to completion with its active trustees.
 ///
 /// # Panics
 /// If it refuses an honest message.
@@ -145,7 +145,7 @@ pub struct SealedChain {
 }
 
 impl SealedChain {
-    /// Defines an election and has it ready for its ceremony.
+    /// Defines an election and advances it to the ready phase, in which the ceremony runs.
     ///
     /// # Errors
     /// The first [`Refusal`].
@@ -179,7 +179,7 @@ impl SealedChain {
         Self::open_on(TestChain::new(4), &ElectionDefinition { secrecy, ..definition.clone() }, voters)
     }
 
-    /// Defines a sealed election on a chain that has others, and goes on as [`SealedChain::open`] does.
+    /// Like [`SealedChain::open`], with an existing chain and a definition that already names its trustees.
     ///
     /// # Errors
     /// The first [`Refusal`].
@@ -196,7 +196,7 @@ impl SealedChain {
         Ok(this)
     }
 
-    /// Carries the ceremony through, one entry a block.
+    /// Runs the ceremony to completion, one entry per block.
     ///
     /// # Errors
     /// The first [`Refusal`].
@@ -229,13 +229,13 @@ impl SealedChain {
     /// The election's state.
     ///
     /// # Panics
-    /// If it is not there.
+    /// If the election does not exist.
     #[must_use]
     pub fn election(&self) -> &ElectionState {
         self.chain.state.election(self.id).expect("it is defined")
     }
 
-    /// The election's sealed side.
+    /// The election's [`SealedState`].
     ///
     /// # Panics
     /// If it has none.
@@ -263,20 +263,20 @@ impl SealedChain {
         self.sealer().seal(key(voter).public(), sequence, selections, &mut draws).expect("the choice is allowed")
     }
 
-    /// That ballot, to be cast.
+    /// Builds the entry that casts the ballot from [`SealedChain::prepare`].
     #[must_use]
     pub fn cast(&self, voter: u64, sequence: u32, selections: &[Selection]) -> Entry {
         Entry::Cast(self.prepare(voter, sequence, selections).cast(&key(voter)))
     }
 
-    /// That ballot, opened to test the seal.
+    /// Builds the entry that challenges the ballot from [`SealedChain::prepare`].
     #[must_use]
     pub fn challenge(&self, voter: u64, sequence: u32, selections: &[Selection]) -> Entry {
         let (ballot, opening) = self.prepare(voter, sequence, selections).challenge();
         Entry::challenge(Challenge { ballot, opening }, &key(voter))
     }
 
-    /// A trustee's part of the decryption.
+    /// Computes a trustee's partial decryption.
     ///
     /// # Panics
     /// If there is nothing to decrypt.
@@ -287,7 +287,7 @@ impl SealedChain {
         share.decrypt(sums, 1, &mut Draws::new(&format!("part {index}"))).expect("there are enough ballots")
     }
 
-    /// Has a trustee decrypt.
+    /// Records a trustee's partial decryption.
     ///
     /// # Errors
     /// The [`Refusal`].

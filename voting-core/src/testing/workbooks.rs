@@ -1,11 +1,11 @@
-//! Workbooks as Excel and LibreOffice write them, as small as they can be.
+//! Builds minimal Excel and LibreOffice workbooks for tests.
 
 use std::io::{Cursor, Write as _};
 
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipWriter};
 
-/// What a cell has in it.
+/// The value of a cell.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub enum Value<'a> {
     /// Text.
@@ -28,7 +28,7 @@ impl From<f64> for Value<'_> {
     }
 }
 
-/// Packs files, in this order.
+/// Builds a ZIP archive with the files in this order.
 #[must_use]
 pub fn packed(files: &[(&str, String)]) -> Vec<u8> {
     let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
@@ -44,7 +44,7 @@ fn escaped(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;")
 }
 
-/// A workbook of Excel with these sheets. Rows that are empty are left out, as Excel does.
+/// Builds an Excel workbook with these sheets. Like Excel, it omits empty rows.
 #[must_use]
 pub fn xlsx(sheets: &[&[&[Value<'_>]]]) -> Vec<u8> {
     const MAIN: &str = "http://schemas.openxmlformats.org/spreadsheetml/2006/main";
@@ -105,7 +105,7 @@ pub fn xlsx(sheets: &[&[&[Value<'_>]]]) -> Vec<u8> {
     packed(&files.iter().map(|(name, text)| (name.as_str(), text.clone())).collect::<Vec<_>>())
 }
 
-/// A workbook of LibreOffice with one sheet. Each row ends with thousands of empty cells, as LibreOffice has it.
+/// Builds a LibreOffice workbook with one sheet. Like LibreOffice, it pads each row with thousands of empty cells.
 #[must_use]
 pub fn ods(rows: &[&[Value<'_>]]) -> Vec<u8> {
     let cell = |value: &Value<'_>| match value {
@@ -130,7 +130,7 @@ pub fn ods(rows: &[&[Value<'_>]]) -> Vec<u8> {
     ))
 }
 
-/// A workbook of LibreOffice with these rows in XML.
+/// Builds a LibreOffice workbook from rows in XML.
 #[must_use]
 pub fn ods_of(rows: &str) -> Vec<u8> {
     const SPACES: &str = r#"xmlns:office="urn:oasis:names:tc:opendocument:xmlns:office:1.0" xmlns:table="urn:oasis:names:tc:opendocument:xmlns:table:1.0" xmlns:text="urn:oasis:names:tc:opendocument:xmlns:text:1.0""#;

@@ -1,4 +1,4 @@
-//! The list of checks, and what became of each.
+//! The verifier's checks and their outcomes.
 
 use std::fmt;
 
@@ -6,66 +6,66 @@ use serde::Serialize;
 
 use crate::ids::Height;
 
-/// One check of the list.
+/// One of the verifier's checks.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize)]
 #[serde(into = "&'static str")]
 #[non_exhaustive]
 pub enum Check {
-    /// The file has the format and nothing else.
+    /// The file is a well-formed bundle.
     Format,
     /// The genesis is usable and the one expected.
     Genesis,
     /// The trustees' ceremony follows its rules.
     Ceremony,
-    /// The election's key is the one of the ceremony.
+    /// The election's key is the one that the ceremony produced.
     ElectionKey,
-    /// What ballots are bound to.
+    /// Ballots are bound to the right election hash.
     ElectionHash,
     /// Headers form one unbroken chain.
     Parents,
-    /// Quorums finalized it.
+    /// Valid certificates finalize the chain.
     Certificates,
     /// Blocks contain what their headers commit to.
     Entries,
     /// Officers' acts follow the rules.
     LifeCycle,
-    /// No ballot twice.
+    /// No ballot is recorded twice.
     UniqueBallots,
     /// Voters' keys are certified.
     VoterKeys,
-    /// Signatures hold.
+    /// All signatures are valid.
     Signatures,
     /// Ballots were cast while voting was open.
     Window,
     /// Replacing ballots follow the re-vote rule.
     Sequence,
-    /// Ballots answer the question.
+    /// Selections follow the rules of their contests.
     Selections,
     /// Sealed values are in range.
     Ranges,
-    /// Sealed contests keep their limits.
+    /// Sealed selections respect their contests' limits.
     Limits,
     /// Every ballot has a code of its own.
     Codes,
     /// The last valid ballot of each voter counts, with its weight.
     LastVote,
-    /// The encrypted sums, added up again.
+    /// Adding up the sealed ballots reproduces the encrypted sums.
     Aggregates,
-    /// The sums were decrypted rightly.
+    /// The sums were decrypted correctly.
     Decryptions,
-    /// The report speaks of this election's contests and options.
+    /// The report names this election's contests and options.
     Labels,
     /// No sum exceeds what the voters could give.
     Totals,
-    /// Ballots that were opened hold what was shown, and do not count.
+    /// Challenged ballots match their openings and do not count.
     Challenges,
-    /// Counts agree.
+    /// The numbers in the manifest are correct and consistent.
     Counts,
-    /// Nothing is missing.
+    /// No entry of the election is missing.
     Complete,
     /// Known blocks are part of the chain.
     Extends,
-    /// The count, counted again.
+    /// A recount reproduces the report.
     Recount,
 }
 
@@ -102,7 +102,7 @@ impl Check {
         Self::Recount,
     ];
 
-    /// Those that are through when the last block has been replayed.
+    /// The checks that are complete once the last block has been replayed.
     pub(super) const STREAMED: [Self; 10] = [
         Self::Format,
         Self::Parents,
@@ -116,7 +116,7 @@ impl Check {
         Self::Selections,
     ];
 
-    /// Its number in the project's list; checks of one number belong together.
+    /// The check's number in reports. Related checks share a number.
     #[must_use]
     pub const fn number(self) -> u8 {
         match self {
@@ -141,7 +141,7 @@ impl Check {
         }
     }
 
-    /// A stable code for programs.
+    /// A stable, machine-readable code.
     #[must_use]
     pub const fn code(self) -> &'static str {
         match self {
@@ -176,7 +176,7 @@ impl Check {
         }
     }
 
-    /// What it proves, for people.
+    /// A human-readable description of the check.
     #[must_use]
     pub const fn title(self) -> &'static str {
         match self {
@@ -218,10 +218,10 @@ impl From<Check> for &'static str {
     }
 }
 
-/// Where in a bundle something stands.
+/// A location in a bundle.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize)]
 pub struct Location {
-    /// Offset in the file: where the frame begins, or how far reading came.
+    /// Byte offset of the frame, or the offset at which reading failed.
     pub byte: u64,
     /// The block.
     pub height: Option<Height>,
@@ -253,17 +253,17 @@ impl fmt::Display for Location {
     }
 }
 
-/// The first thing wrong.
+/// The first error that the verifier found.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Failure {
     /// The check that failed.
     #[serde(rename = "code")]
     pub check: Check,
-    /// Where.
+    /// The location of the error.
     pub location: Location,
-    /// What is wrong, for people.
+    /// A human-readable description of the error.
     pub reason: String,
-    /// Whether it is this machine that failed: its disk is full, or does not give the file. Nothing is said of the bundle then.
+    /// Whether this machine failed, for example with a full disk or a read error. The bundle may then still be valid.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub of_machine: bool,
 }
@@ -289,15 +289,15 @@ impl fmt::Display for Failure {
 
 impl std::error::Error for Failure {}
 
-/// What became of a check.
+/// The outcome of a check.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Outcome {
-    /// It holds.
+    /// The check passed.
     Passed,
-    /// It does not; the report's failure says where and why.
+    /// The check failed. The report's failure has the details.
     Failed,
-    /// Something else was wrong before it was through.
+    /// Verification stopped before this check was complete.
     NotCompleted,
     /// There is nothing to check: no result yet, or no block known from elsewhere.
     NotApplicable,
@@ -306,17 +306,17 @@ pub enum Outcome {
 /// One line of a report.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 pub struct CheckResult {
-    /// Number in the project's list.
+    /// See [`Check::number`].
     pub number: u8,
     /// Stable code.
     pub code: &'static str,
-    /// What it proves.
+    /// A human-readable description of the check.
     pub title: &'static str,
-    /// What became of it.
+    /// The outcome of a check.
     pub outcome: Outcome,
 }
 
-/// Which checks are through.
+/// The outcomes of the checks completed so far.
 #[derive(Debug, Default)]
 pub(super) struct Done(Vec<(Check, Outcome)>);
 

@@ -1,4 +1,4 @@
-//! Checks 1, 2, 5 to 9, 13 and 15: the chain block by block, and the election's entries replayed by the ledger's rules.
+//! Replays a bundle's blocks through the state machine: checks 1, 2, 5 to 9, 13 and 15.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
@@ -22,14 +22,14 @@ use crate::records::{Disk, Records};
 use crate::sealed::{BallotRefusal, Part};
 use crate::state::{LedgerState, Place, Refusal};
 
-/// Signatures checked at a time: enough to keep many cores busy, few enough to wait for.
+/// Signatures per batch: enough to keep many cores busy, but few enough to finish quickly.
 const BATCH_SIGNATURES: usize = 4_096;
 /// Sealed ballots whose proofs are verified as one batch.
 const SEALS_AT_ONCE: usize = 64;
-/// Bytes of entries held back for a batch.
+/// A batch is also full when its entries reach this size.
 const BATCH_BYTES: usize = 16 * 1024 * 1024;
 
-/// A voter, noted independently of the state machine.
+/// A voter, tracked independently of the state machine.
 #[derive(Debug, Clone, BorshSerialize, BorshDeserialize)]
 pub(super) struct Voter {
     pub(super) pseudonym: Pseudonym,
@@ -37,16 +37,16 @@ pub(super) struct Voter {
     pub(super) counted: Option<Counted>,
 }
 
-/// The ballot of a voter that counts.
+/// The ballot that currently counts for a voter.
 #[derive(Debug, Clone, BorshSerialize, BorshDeserialize)]
 pub(super) struct Counted {
     pub(super) hash: BallotHash,
     pub(super) sequence: u32,
-    /// What it says, kept as long as another may replace it; what the first ballot says is counted at once.
+    /// Its content, stored only if a later ballot may replace it. Otherwise it is tallied at once.
     pub(super) said: Option<Said>,
 }
 
-/// Counts of what was replayed.
+/// The number of replayed items of each kind.
 #[derive(Default)]
 pub(super) struct Replayed {
     pub(super) blocks: u64,
@@ -55,15 +55,15 @@ pub(super) struct Replayed {
     pub(super) acts: u64,
     pub(super) certifications: u64,
     pub(super) ballots: u64,
-    /// Voters' keys that gave way to others.
+    /// Key replacements.
     pub(super) replaced: u64,
     /// Voters with a ballot that counts.
     pub(super) voted: u64,
-    /// Entries of sealed elections: trustees' steps and tests of the seal.
+    /// Trustees' acts and challenges.
     pub(super) sealed: u64,
 }
 
-/// The chain so far.
+/// The verifier's state while it reads the blocks.
 pub(super) struct Replay<'a> {
     pub(super) opening: Opening,
     pub(super) genesis: Digest,
@@ -71,10 +71,10 @@ pub(super) struct Replay<'a> {
     pub(super) epochs: Epochs,
     pub(super) state: LedgerState,
     pub(super) counts: Replayed,
-    /// Certificates signed, by authorities' keys.
+    /// Number of certificates signed, by authority key.
     pub(super) signatures: BTreeMap<PublicKey, u64>,
     pub(super) voters: Records<PublicKey, Voter>,
-    /// Where records go that are many.
+    /// Overflow storage for large tables.
     pub(super) disk: Option<Disk>,
     pub(super) sealed: SealedNotes,
     pub(super) recount: Recount,
@@ -87,7 +87,7 @@ pub(super) struct Replay<'a> {
     pending_bytes: usize,
 }
 
-/// A block whose structure holds, waiting for its signatures.
+/// A well-formed block whose signatures are not verified yet.
 struct Pending {
     header: BlockHeader,
     certificate: Option<Certificate>,
@@ -96,7 +96,7 @@ struct Pending {
     at: Location,
 }
 
-/// A signature, or the quorum of them in a certificate.
+/// A unit of parallel signature verification.
 enum Job<'b> {
     Certificate(&'b Certificate, Height),
     Entry(&'b EntryBytes),
@@ -143,7 +143,7 @@ impl<'a> Replay<'a> {
         })
     }
 
-    /// Checks what needs no signature and keeps the block for the next batch.
+    /// Checks a block's structure and adds it to the current batch.
     pub(super) fn accept(&mut self, block: BundleBlock, byte: u64) -> Result<(), Failure> {
         let at = Location { byte, height: Some(block.header.height), entry: None };
         self.check_place(&block, at)?;
@@ -204,7 +204,7 @@ impl<'a> Replay<'a> {
         self.pending_signatures >= BATCH_SIGNATURES || self.pending_bytes >= BATCH_BYTES || self.pending.len() >= BATCH_SIGNATURES
     }
 
-    /// Checks the signatures of the blocks held back, then replays them.
+    /// Verifies the signatures of the current batch, then replays its blocks.
     pub(super) fn flush(&mut self, runner: &Runner<'_>) -> Result<(), Failure> {
         let pending = std::mem::take(&mut self.pending);
         (self.pending_signatures, self.pending_bytes) = (0, 0);
@@ -223,8 +223,8 @@ impl<'a> Replay<'a> {
         self.recount_final(runner, at)
     }
 
-    /// Verifies the proofs of sealed ballots wherever the runner likes, as soon as the key is known; whether it is. The verdicts
-    /// are used when the ballots are replayed.
+    /// Verifies the proofs of sealed ballots on `runner` and caches the results for the replay. Returns `false` if the election
+    /// has no key yet.
     fn check_seals(&self, verdicts: &[Option<Verdict>], runner: &Runner<'_>) -> bool {
         let election = self.state.election(self.opening.election);
         let Some(seal) = election.and_then(|election| election.sealed()?.seal()) else { return false };
@@ -296,7 +296,7 @@ impl<'a> Replay<'a> {
         Ok(())
     }
 
-    /// Counts the ballots that nothing can replace, so that they need not be remembered.
+    /// Tallies the ballots that cannot be replaced, so that they need not be stored.
     fn recount_final(&mut self, runner: &Runner<'_>, at: Location) -> Result<(), Failure> {
         let waiting = std::mem::take(&mut self.recount.waiting);
         let Some(election) = self.state.election(self.opening.election).filter(|_| !waiting.is_empty()) else { return Ok(()) };
@@ -337,7 +337,7 @@ fn check_items(items: Vec<BundleItem>, header: &BlockHeader, first: bool, at: Lo
     Ok(own)
 }
 
-/// Checks certificates and entries wherever the runner likes; verdicts are in the order of the blocks.
+/// Verifies certificates and entries on `runner`. Returns the results in block order.
 fn run_jobs(pending: &[Pending], epochs: &Epochs, runner: &Runner<'_>) -> Vec<Option<Verdict>> {
     let jobs: Vec<_> = pending
         .iter()
@@ -360,8 +360,8 @@ fn run_jobs(pending: &[Pending], epochs: &Epochs, runner: &Runner<'_>) -> Vec<Op
     verdicts.into_iter().map(OnceLock::into_inner).collect()
 }
 
-/// Notes voters and ballots without asking the state machine, for the recount; a ballot that counts and that nothing can replace
-/// is returned.
+/// Tracks voters and ballots for the recount, independently of the state machine. Returns the weight and content of a ballot that
+/// counts and cannot be replaced.
 fn note(voters: &mut Records<PublicKey, Voter>, counts: &mut Replayed, entry: &Entry, revote: RevoteRule) -> Option<(u64, Said)> {
     match entry {
         Entry::Act(_) => counts.acts += 1,
@@ -397,12 +397,12 @@ fn note(voters: &mut Records<PublicKey, Voter>, counts: &mut Replayed, entry: &E
             }
         }
         Entry::Trustee(_) | Entry::Challenge(_) => counts.sealed += 1,
-        Entry::Prefer(_) | Entry::Change(_) | Entry::Accuse(_) => {} // of no election, and not listed as one's own
+        Entry::Prefer(_) | Entry::Change(_) | Entry::Accuse(_) => {} // these belong to no election
     }
     None
 }
 
-/// The check that an entry fails which is refused whatever the state.
+/// Maps a stateless error to the check that it fails.
 const fn check_of_error(error: &EntryError) -> Check {
     match error {
         EntryError::Decode(_) => Check::Entries,
@@ -410,7 +410,7 @@ const fn check_of_error(error: &EntryError) -> Check {
     }
 }
 
-/// The check that an entry fails which the state machine refuses.
+/// Maps a refusal of the state machine to the check that it fails.
 const fn check_of(entry: &VerifiedEntry, refusal: &Refusal) -> Check {
     match (entry.entry(), refusal) {
         (_, Refusal::Report { .. }) => Check::Recount,

@@ -1,21 +1,18 @@
-//! The offline verifier: recomputes everything a bundle claims, and trusts no server.
+//! The offline verifier, which recomputes every claim in a bundle.
 //!
 //! ```text
 //!  bundle ──frame──▶ structure ──batch──▶ signatures (in parallel) ──▶ replay, block by block ──▶ final checks
 //!                    parents, payload     certificates, entries       the ledger's own rules     digest, recount
 //! ```
 //!
-//! Each [`Check`] has a number, a stable code and a title; the first thing wrong ends the verification and
-//! is named together with the place where it stands. Nothing out of a bundle that failed is shown: a
-//! [`Summary`] exists only when every check passed.
+//! Each [`Check`] has a number, a stable code and a title. Verification stops at the first error and reports its location. A
+//! [`Summary`] exists only if every check passed, so an invalid bundle never yields a result.
 //!
-//! What is trusted: the genesis, which names the authorities. Pin its digest in [`Options::genesis`];
-//! without that, a bundle proves only what it says about the network it describes itself. What is
-//! proved beyond it: even a quorum that lies cannot produce a bundle in which a ballot breaks the
-//! rules, is missing from its own election's digest, or is counted wrongly.
+//! Only the genesis, which names the authorities, is trusted. Pin its digest in [`Options::genesis`]; otherwise the bundle could
+//! describe any network. Even a dishonest quorum cannot produce a valid bundle in which a ballot breaks the rules, is missing
+//! from its election's digest, or is counted wrongly.
 //!
-//! Numbers are those of the project's list of checks; 2–4, 8, 9, 12, 13 and 15 concern sealed
-//! ballots, and do not apply to open ones.
+//! Checks 2–4, 8, 9, 12, 13 and 15 apply only to sealed elections.
 
 mod check;
 mod ledger;
@@ -39,19 +36,19 @@ use crate::state::{ElectionState, Position, RollExtension, Withdrawal};
 use crate::tally::ElectionReport;
 use crate::time::Timestamp;
 
-/// What the verifier knows beforehand.
+/// Trusted inputs and resources for a verification.
 #[derive(Debug, Clone, Default)]
 pub struct Options {
-    /// Digest of the genesis to rely on. Without it the bundle's own is taken, and only reported.
+    /// Digest of the trusted genesis. With `None`, the bundle's own genesis is accepted and reported.
     pub genesis: Option<Digest>,
     /// Blocks known from elsewhere, such as receipts and earlier bundles: this bundle must contain them.
     pub known: Vec<KnownBlock>,
-    /// Ballots to look for. Not finding one is no failure; [`Summary::ballots`] says so.
+    /// Ballots to look up. A missing one is not a failure; see [`Summary::ballots`].
     pub ballots: Vec<BallotHash>,
     /// Fresh and secret randomness, with which the proofs of sealed ballots are verified in batches. Without it they are verified
     /// one by one, which takes more than twice as long.
     pub randomness: Option<[u8; 32]>,
-    /// Where to keep what has to be remembered of many voters. Without it everything stays in memory, up to a kilobyte for each.
+    /// Disk storage for large elections. With `None`, the verifier needs up to a kilobyte of memory per voter.
     pub scratch: Option<Arc<dyn Scratch>>,
 }
 
@@ -64,7 +61,7 @@ pub struct KnownBlock {
     pub hash: BlockHash,
 }
 
-/// How far the verification is.
+/// The progress of a verification.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Progress {
     /// Bytes read.
@@ -89,21 +86,21 @@ pub fn one_by_one(jobs: usize, job: &(dyn Fn(usize) + Sync)) {
 pub struct Report {
     /// Every check in the order of the list.
     pub checks: Vec<CheckResult>,
-    /// What was proved; only if every check passed.
+    /// The verified facts, if every check passed.
     pub summary: Option<Summary>,
-    /// The first thing wrong, if any.
+    /// The first error, if any.
     pub failure: Option<Failure>,
 }
 
 impl Report {
-    /// Whether everything holds.
+    /// Whether the bundle is valid.
     #[must_use]
     pub const fn holds(&self) -> bool {
         self.failure.is_none()
     }
 }
 
-/// What a bundle proved.
+/// The facts that a valid bundle proves.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Summary {
     /// Name of the network.
@@ -114,9 +111,9 @@ pub struct Summary {
     pub genesis_pinned: bool,
     /// The chain.
     pub chain: ChainId,
-    /// Its place in the network.
+    /// The chain's partition.
     pub partition: PartitionId,
-    /// How many chains the network has: with more than one, the election has a bundle in each.
+    /// Number of partitions in the network. The election has one bundle for each.
     pub partitions: u16,
     /// Everyone who was an authority from the first block to the last, and how often each signed.
     pub authorities: Vec<AuthoritySummary>,
@@ -136,23 +133,23 @@ pub struct Summary {
     pub election: ElectionId,
     /// Its title.
     pub title: String,
-    /// Where it stands.
+    /// The election's phase.
     pub phase: Phase,
     /// Why it was cancelled, if it was.
     pub cancel_reason: Option<String>,
-    /// Voters who were entitled after the election was published.
+    /// Additions to the roll after the election was scheduled.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub roll_extensions: Vec<RollExtension>,
-    /// Who was left out of the count after the election was published.
+    /// Options withdrawn after the election was scheduled.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub withdrawals: Vec<Withdrawal>,
-    /// What the bundle contains.
+    /// The number of items of each kind in the bundle.
     pub counts: Manifest,
     /// The result, recounted; once the election is tallied.
     pub report: Option<ElectionReport>,
     /// Digest of that report.
     pub report_digest: Option<Digest>,
-    /// The ballots looked for.
+    /// The findings for [`Options::ballots`].
     pub ballots: Vec<BallotFinding>,
 }
 
@@ -167,12 +164,12 @@ pub struct AuthoritySummary {
     pub signatures: u64,
 }
 
-/// A ballot looked for.
+/// The result of looking up a ballot.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 pub struct BallotFinding {
     /// The ballot.
     pub ballot: BallotHash,
-    /// Where it is recorded, if it is.
+    /// Its position, if it is recorded.
     pub position: Option<Position>,
     /// Whether it is the one that counts for its voter.
     pub counts: bool,
@@ -184,14 +181,13 @@ pub fn verify(input: impl io::Read, options: &Options) -> Report {
     verify_with(input, options, &one_by_one, &mut |_| {})
 }
 
-/// Verifies a bundle, its signatures wherever `runner` runs them. `progress` is called now and then.
+/// Verifies a bundle, checking signatures and proofs on `runner`. Calls `progress` after each batch.
 #[must_use]
 pub fn verify_with(input: impl io::Read, options: &Options, runner: &Runner<'_>, progress: &mut dyn FnMut(Progress)) -> Report {
     verify_election(input, options, runner, progress).0
 }
 
-/// [`verify_with`], and the election as it was replayed, if every check passed: what a trustee computes the sums from that it
-/// decrypts.
+/// Like [`verify_with`], but also returns the replayed election if every check passed. Trustees take the sums to decrypt from it.
 #[must_use]
 pub fn verify_election(
     input: impl io::Read,
@@ -233,7 +229,7 @@ fn run(
             Err(error) => Err(unread(Location::byte(reader.offset()), &error)),
         };
         if accepted.is_err() || replay.batch_is_full() {
-            replay.flush(runner)?; // what stands before the fault is looked at first
+            replay.flush(runner)?; // errors in earlier blocks are reported first
             progress(replay.progress(reader.offset()));
         }
         accepted?;

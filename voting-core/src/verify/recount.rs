@@ -1,6 +1,6 @@
-//! Check 14 once more: the ballots that count, counted from nothing and without asking the state machine.
+//! Recomputes the tally independently of the state machine, for checks 11, 12 and 14.
 //!
-//! A ballot that nothing can replace is counted as soon as it stands there, so that what it says need not be remembered.
+//! A ballot that cannot be replaced is tallied with its batch, so its content need not be stored.
 
 use std::sync::{Mutex, PoisonError};
 
@@ -15,7 +15,7 @@ use crate::tally::ElectionTally;
 /// Sealed ballots that are added up as one job.
 const ADDED_AT_ONCE: usize = 1_024;
 
-/// What a ballot says, or what it hides it in.
+/// A ballot's selections or ciphertexts.
 #[derive(Debug, Clone, BorshSerialize, BorshDeserialize)]
 pub(super) enum Said {
     Open(Vec<Selection>),
@@ -29,19 +29,19 @@ impl Said {
     }
 }
 
-/// A count under way.
+/// The verifier's own running tally.
 #[derive(Default)]
 pub(super) struct Recount {
-    /// Ballots that count, with their voters' weights, to be counted with the next batch.
+    /// Weights and contents of the ballots to tally with the next batch.
     pub(super) waiting: Vec<(u64, Said)>,
-    /// Of an open election.
+    /// The tally of an open election.
     pub(super) tally: Option<ElectionTally>,
-    /// Of a sealed one.
+    /// The encrypted sums of a sealed election.
     pub(super) sums: Option<Aggregate>,
 }
 
 impl Recount {
-    /// Counts ballots with their voters' weights, sealed ones wherever the runner likes.
+    /// Tallies weighted ballots. Sealed ones are added up on `runner`.
     pub(super) fn add<'s>(
         &mut self,
         ballots: impl Iterator<Item = (u64, &'s Said)>,
@@ -67,7 +67,7 @@ impl Recount {
     }
 }
 
-/// Adds up sealed ballots, from nothing.
+/// Computes the encrypted sums of sealed ballots.
 fn add_up(ballots: &[(u64, &Said)], verifier: &SealVerifier, runner: &Runner<'_>) -> Result<Aggregate, String> {
     let nothing = || Aggregate::new(*verifier.election(), verifier.contests());
     let parts: Vec<_> = ballots.chunks(ADDED_AT_ONCE).collect();

@@ -1,4 +1,4 @@
-//! Checks 10, 11, 14, 16, 17 and 18: what the blocks lead to, and the count.
+//! The checks on the final state and the report: 10, 11, 14, 16, 17 and 18.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -17,10 +17,10 @@ use crate::sealed::Aggregate;
 use crate::state::{ElectionState, LedgerState, SealedState};
 use crate::tally::{ElectionReport, ElectionTally};
 
-/// Ballots taken up again at a time, where the last of each voter counts.
+/// Number of stored ballots to load and tally at a time, in elections that allow re-voting.
 const COUNTED_AT_ONCE: usize = 1 << 14;
 
-/// Everything that can be checked once the last block has been replayed.
+/// Runs the checks that follow the replay of the last block.
 pub(super) fn finish(
     mut replay: Replay<'_>,
     closing: &Closing,
@@ -73,7 +73,7 @@ fn check_complete(
     Err(Failure::new(Check::Complete, at, reason))
 }
 
-/// Blocks in the middle were compared on the way; what is left are those outside.
+/// Checks the known blocks outside the bundle's range. Those inside were compared during the replay.
 fn check_extends(options: &Options, first: &BlockHeader, last: &BlockHeader, at: Location, done: &mut Done) -> Result<(), Failure> {
     let mut compared = false;
     for KnownBlock { height, hash } in &options.known {
@@ -130,12 +130,12 @@ fn check_counts(replay: &Replay<'_>, closing: &Closing, election: &ElectionState
     Ok(())
 }
 
-/// Every ballot is found by its code, so no two share one.
+/// Checks that ballot codes are unique, so that each code finds its ballot.
 fn check_codes(election: &ElectionState, at: Location) -> Result<(), Failure> {
     election.shared_code().map_or(Ok(()), |code| Err(Failure::new(Check::Codes, at, format!("two ballots have the code {code}"))))
 }
 
-/// Counts the ballot of each voter that counts, but for those that were counted on the way.
+/// Tallies each voter's last ballot, unless it was already tallied during the replay.
 fn count(
     mut counted: Recount,
     replay: &Replay<'_>,
@@ -147,14 +147,14 @@ fn count(
     let mut last = replaceable.into_iter().flatten().filter_map(|(_, voter)| Some((voter.weight, voter.counted?.said?)));
     loop {
         let some: Vec<_> = last.by_ref().take(COUNTED_AT_ONCE).collect();
-        counted.add(some.iter().map(|(weight, said)| (*weight, said)), election, runner, at)?; // no ballots have a result too
+        counted.add(some.iter().map(|(weight, said)| (*weight, said)), election, runner, at)?; // also if empty: that creates the tally
         if some.len() < COUNTED_AT_ONCE {
             return Ok(counted);
         }
     }
 }
 
-/// Compares that with the running count. Of a sealed election the count is what was decrypted; there is none before.
+/// Checks the recomputed tally against the state machine's and returns it. A sealed election has none until it is decrypted.
 fn recount(
     election: &ElectionState,
     counted: Recount,
@@ -222,7 +222,7 @@ fn check_labels(claimed: &ElectionReport, definition: &ElectionDefinition) -> Re
     Ok(())
 }
 
-/// No total exceeds what those who voted can give: for each option, and for whatever else is summed.
+/// Checks that no total exceeds the maximum that the recorded ballots allow.
 fn check_totals(claimed: &ElectionReport, recount: &ElectionTally, definition: &ElectionDefinition) -> Result<(), String> {
     for ((report, counted), contest) in claimed.contests.iter().zip(&recount.0).zip(&definition.contests) {
         let counts = &report.counts;
@@ -264,7 +264,7 @@ fn first_difference(claimed: &ElectionReport, recounted: &ElectionReport) -> Str
     format!("the result claims lots drawn by {}, they are drawn by {}", claimed.seed, recounted.seed)
 }
 
-/// Those of the ballots that count for their voters.
+/// Returns those of `ballots` that count for their voters.
 fn counting(replay: &Replay<'_>, ballots: &[BallotHash]) -> BTreeSet<BallotHash> {
     let wanted: BTreeSet<_> = ballots.iter().copied().collect();
     if wanted.is_empty() {

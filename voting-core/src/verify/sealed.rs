@@ -1,4 +1,4 @@
-//! Checks 2, 3, 4, 12 and 13 of sealed elections once more, from what the bundle says and without asking the state machine.
+//! Repeats checks 2, 3, 4, 12 and 13 for a sealed election, independently of the state machine.
 
 use std::sync::Arc;
 
@@ -17,7 +17,7 @@ use crate::sealed::{Aggregate, Decryption, PartialDecryption, SealVerifier, Seal
 use crate::state::{ElectionState, Seal, SealedState, roll_root};
 use crate::tally::ElectionTally;
 
-/// What a bundle says of a sealed election, noted on the way.
+/// The data of a sealed election, collected during the replay.
 #[derive(Default)]
 pub(super) struct SealedNotes {
     attempt: u32,
@@ -74,7 +74,7 @@ fn by_pseudonym(voters: &Records<PublicKey, Voter>, disk: Option<&Disk>) -> impl
     sorted.iter().map(|(pseudonym, (key, weight))| CertifiedVoter { pseudonym, key, weight })
 }
 
-/// The checks of a sealed election; its totals, if it was decrypted.
+/// Runs the checks for a sealed election. Returns its tally if it was decrypted.
 pub(super) fn check(
     replay: &Replay<'_>,
     election: &ElectionState,
@@ -100,7 +100,7 @@ pub(super) fn check(
     };
     let verifier = check_seal(replay, election, trustees, seal, at)?;
     done.pass_all(&all[..6]);
-    // Of the election that was recomputed: sums of another one differ.
+    // The sums must also belong to the recomputed election hash.
     let sums = recount.sums.clone().unwrap_or_else(|| Aggregate::new(*verifier.election(), verifier.contests()));
     if sealed.sums() != Some(&sums) || sums.election() != verifier.election() {
         return Err(Failure::new(Check::Aggregates, at, "adding up the ballots that count gives other sums than the running ones"));
@@ -114,7 +114,7 @@ pub(super) fn check(
     Ok(Some(ElectionTally::decrypted(election.definition(), &sums, &decrypted)))
 }
 
-/// Replays the ceremony and binds ballots once more; verifies for what came of it.
+/// Replays the ceremony and recomputes the election hash. Returns a verifier for the result.
 fn check_seal(
     replay: &Replay<'_>,
     election: &ElectionState,
@@ -148,7 +148,7 @@ fn check_seal(
     SealVerifier::new(recomputed.hash(), &outcome.key, contests).map_err(|error| Failure::new(Check::ElectionKey, at, error))
 }
 
-/// Combines the trustees' parts again.
+/// Combines the partial decryptions again and compares the totals.
 fn check_decryption(
     replay: &Replay<'_>,
     trustees: &Trustees,

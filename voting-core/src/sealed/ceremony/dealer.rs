@@ -1,4 +1,4 @@
-//! What a trustee does in a ceremony.
+//! A trustee's private side of the key ceremony.
 
 use std::fmt;
 
@@ -16,10 +16,10 @@ use crate::sealed::group::{Exponent, Point, Scalar};
 use crate::sealed::transcript::{SealedHash, Transcript};
 use crate::sealed::trustee::ShareOfKey;
 
-/// A trustee with its secrets. Everything that it draws comes from one secret seed of 32 bytes and the ceremony, so that it can be
-/// stopped, made again from the seed, and say the same again.
+/// A trustee with its secrets. All its randomness is derived from a secret 32-byte seed and the ceremony, so after a restart it
+/// produces the same messages.
 ///
-/// A seed serves one ceremony. After it, the seed is to be destroyed: what a trustee keeps is its [`ShareOfKey`].
+/// Use a seed for one ceremony only. Afterwards, destroy it and store the [`ShareOfKey`].
 pub struct Dealer {
     ceremony: SealedHash,
     index: u16,
@@ -32,7 +32,7 @@ pub struct Dealer {
     transport_key: ProvenPoint,
 }
 
-/// What a seed is used for.
+/// Separates the values that are derived from the seed.
 #[derive(Clone, Copy)]
 enum Purpose {
     Coefficient,
@@ -52,7 +52,7 @@ fn derive(ceremony: &SealedHash, seed: &[u8; 32], purpose: Purpose, number: u16)
 }
 
 impl Dealer {
-    /// The trustee that signs with this key. The seed is secret and random.
+    /// Creates the dealer for the trustee that signs with `key`. `seed` must be secret and random.
     ///
     /// # Errors
     /// [`DealerError::Setup`], or [`DealerError::NotATrustee`].
@@ -74,8 +74,8 @@ impl Dealer {
         Ok(Self { ceremony, index, key, polynomial, transport, coefficients, transport_key, seed })
     }
 
-    /// The trustee that signs with this key, whose seed is drawn from the key itself: who keeps the key and finds the ceremony on
-    /// the ledger needs no other backup.
+    /// Like [`Dealer::new`], but derives the seed from `key`. The key and the ceremony on the ledger are then the only backup
+    /// that the trustee needs.
     ///
     /// # Errors
     /// As [`Dealer::new`].
@@ -85,7 +85,7 @@ impl Dealer {
         Self::new(setup, key, *seed)
     }
 
-    /// What this trustee has to say now; none if the ceremony does not wait for it.
+    /// Returns this trustee's next message, or `None` if the ceremony is not waiting for it.
     ///
     /// # Errors
     /// [`DealerError`].
@@ -106,7 +106,7 @@ impl Dealer {
         }
     }
 
-    /// i, from 1.
+    /// The trustee's number i, starting at 1.
     #[must_use]
     pub const fn index(&self) -> u16 {
         self.index
@@ -126,14 +126,14 @@ impl Dealer {
         if ceremony.phase() == phase { Ok(()) } else { Err(DealerError::Phase(ceremony.phase())) }
     }
 
-    /// Commits to the points, before anyone shows theirs.
+    /// Commits to this trustee's points, before anyone reveals theirs.
     #[must_use]
     pub fn commit(&self) -> SignedMessage {
         let points: Vec<Point> = self.coefficients.iter().map(|proven| proven.point).collect();
         self.say(Step::Commit(commitment(&self.ceremony, self.index, &points, &self.transport_key.point)))
     }
 
-    /// Shows the points, once all have committed to theirs.
+    /// Reveals the points, after all trustees have committed.
     ///
     /// # Errors
     /// [`DealerError`].
@@ -142,7 +142,7 @@ impl Dealer {
         Ok(self.say(Step::Reveal { coefficients: self.coefficients.clone(), transport: self.transport_key }))
     }
 
-    /// A share for every other trustee that is left.
+    /// Encrypts a share for every other active trustee.
     ///
     /// # Errors
     /// [`DealerError`].
@@ -158,13 +158,13 @@ impl Dealer {
         Ok(self.say(Step::Deal(others.filter_map(seal).collect())))
     }
 
-    /// f_i(l).
+    /// Computes the share f_i(l) for trustee l.
     fn share_for(&self, recipient: u16) -> Zeroizing<Exponent> {
         let at = Exponent::from(recipient);
         Zeroizing::new(self.polynomial.iter().rev().fold(Exponent::ZERO, |sum, coefficient| sum * at + coefficient))
     }
 
-    /// f_i(l) from dealer i, if it was dealt or opened and fits the dealer's commitments.
+    /// Returns the share f_i(l) from dealer i, if it was dealt or opened and matches the dealer's commitments.
     fn share_from(&self, ceremony: &Ceremony, dealer: u16) -> Option<Zeroizing<Exponent>> {
         if dealer == self.index {
             return Some(self.share_for(self.index));
@@ -176,7 +176,7 @@ impl Dealer {
         opened.or_else(dealt).filter(|share| ceremony.share_fits(dealer, self.index, share))
     }
 
-    /// Decrypts the shares and complains of those that do not fit.
+    /// Decrypts the received shares and complains about the invalid ones.
     ///
     /// # Errors
     /// [`DealerError`].
@@ -186,7 +186,7 @@ impl Dealer {
         Ok(self.say(Step::Check(dealers.filter(|dealer| self.share_from(ceremony, *dealer).is_none()).collect())))
     }
 
-    /// Shows the shares that others complain about; `None` if nobody does.
+    /// Publishes the disputed shares. Returns `None` if there are no complaints.
     ///
     /// # Errors
     /// [`DealerError`].
@@ -197,7 +197,7 @@ impl Dealer {
         Ok((!shares.is_empty()).then(|| self.say(Step::Open(shares))))
     }
 
-    /// Signs the transcript, having all its shares.
+    /// Signs the transcript, after checking that this trustee has all its shares.
     ///
     /// # Errors
     /// [`DealerError`].
@@ -216,7 +216,7 @@ impl Dealer {
         Ok(ShareOfKey::new(ceremony.transcript(), self.index, self.add_up(ceremony)?))
     }
 
-    /// z_l = Σ f_i(l).
+    /// Computes the secret share z_l = Σ f_i(l).
     fn add_up(&self, ceremony: &Ceremony) -> Result<Zeroizing<Exponent>, DealerError> {
         let mut sum = Zeroizing::new(Exponent::ZERO);
         for dealer in ceremony.active() {

@@ -1,4 +1,4 @@
-//! Why a ceremony refuses.
+//! Errors of the key ceremony.
 
 use thiserror::Error;
 
@@ -11,15 +11,15 @@ use crate::sealed::params::ParametersError;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum SetupError {
-    /// t and n make no sense.
+    /// The threshold or the number of trustees is out of range.
     #[error(transparent)]
     Parameters(#[from] ParametersError),
-    /// Not as many keys as trustees.
+    /// The number of keys differs from the number of trustees.
     #[error("{actual} keys for {expected} trustees")]
     Trustees {
         /// Keys given.
         actual: usize,
-        /// n.
+        /// The number of trustees, n.
         expected: u16,
     },
     /// A key that cannot be used.
@@ -27,10 +27,10 @@ pub enum SetupError {
     Key {
         /// The trustee.
         index: u16,
-        /// What is wrong with it.
+        /// The cause.
         reason: KeyError,
     },
-    /// One key twice.
+    /// Two trustees have the same key.
     #[error("the key of trustee {index} is given twice")]
     SameKey {
         /// One of the trustees with this key.
@@ -48,27 +48,27 @@ pub enum CeremonyRefusal {
     /// No such trustee.
     #[error("there is no trustee {trustee}")]
     UnknownTrustee {
-        /// As it says.
+        /// The claimed sender.
         trustee: u16,
     },
     /// Not signed by the trustee's key.
     #[error("the message is not signed by trustee {trustee}")]
     Signature {
-        /// Whom it claims to be from.
+        /// The claimed sender.
         trustee: u16,
     },
-    /// From a trustee that was left out earlier.
+    /// The sender was excluded earlier.
     #[error("trustee {trustee} no longer takes part")]
     Excluded {
         /// The trustee.
         trustee: u16,
     },
-    /// Too early, or too late.
+    /// The message belongs to another phase.
     #[error("trustee {trustee}: this is not the time, the ceremony is at: {phase}")]
     Phase {
         /// The trustee.
         trustee: u16,
-        /// Where the ceremony stands.
+        /// The ceremony's phase.
         phase: CeremonyPhase,
     },
     /// A second message of one kind.
@@ -77,91 +77,91 @@ pub enum CeremonyRefusal {
         /// The trustee.
         trustee: u16,
     },
-    /// What is revealed is not what was committed to.
+    /// The revealed points do not match the commitment.
     #[error("trustee {trustee} reveals something else than it committed to")]
     Commitment {
         /// The culprit.
         trustee: u16,
     },
-    /// Not as many coefficients as the threshold.
+    /// The number of coefficients differs from the threshold.
     #[error("trustee {trustee} reveals {actual} coefficients, not {expected}")]
     Coefficients {
         /// The culprit.
         trustee: u16,
         /// Coefficients given.
         actual: usize,
-        /// t.
+        /// The threshold t.
         expected: u16,
     },
-    /// A point that is none, or the identity.
+    /// A point is invalid or the identity.
     #[error("trustee {trustee}: a point is {reason}")]
     Point {
         /// The culprit.
         trustee: u16,
-        /// What is wrong with it.
+        /// The cause.
         reason: PointError,
     },
-    /// A proof of knowledge does not hold.
+    /// A proof of knowledge is invalid.
     #[error("trustee {trustee} does not prove that it knows {}", coefficient.map_or("its transport key".to_owned(), |j| format!("coefficient {j}")))]
     Proof {
         /// The culprit.
         trustee: u16,
-        /// Which coefficient, from 0; none: the transport key.
+        /// Index of the coefficient, or `None` for the transport key.
         coefficient: Option<u16>,
     },
-    /// Shares for other trustees than those that take part.
+    /// The recipients are not exactly the other active trustees.
     #[error("trustee {trustee} does not deal one share to each of the others")]
     Recipients {
         /// The culprit.
         trustee: u16,
     },
-    /// Complaints about nobody, oneself, or out of order.
+    /// The complaints are unsorted, or name the sender or an inactive trustee.
     #[error("trustee {trustee} complains of dealers that are not there")]
     Complaints {
         /// The culprit.
         trustee: u16,
     },
-    /// Shows shares that were not asked for, or not all that were.
+    /// The opened shares are not exactly the disputed ones.
     #[error("trustee {trustee} does not open the shares complained about, all of them and no others")]
     Openings {
         /// The culprit.
         trustee: u16,
     },
-    /// The share shown does not fit the commitments.
+    /// An opened share does not match the commitments.
     #[error("the share of trustee {trustee} for trustee {recipient} does not fit its commitments")]
     Share {
         /// The culprit: the dealer.
         trustee: u16,
-        /// Whose share it is.
+        /// The share's recipient.
         recipient: u16,
     },
-    /// Signs another transcript.
+    /// The trustee signed a different transcript.
     #[error("trustee {trustee} signs another transcript")]
     Transcript {
         /// The culprit.
         trustee: u16,
     },
-    /// Too few are left.
+    /// Too few trustees remain active.
     #[error("{left} trustees are left, {needed} are needed")]
     TooFew {
-        /// Those left.
+        /// Number of active trustees.
         left: usize,
-        /// t.
+        /// The threshold t.
         needed: u16,
     },
-    /// Not all have signed.
+    /// Some trustees have not signed the transcript.
     #[error("the transcript is not signed by the trustees {missing:?}")]
     Unsigned {
-        /// Those missing.
+        /// The trustees who have not signed.
         missing: Vec<u16>,
     },
-    /// The key is the identity: with honest trustees, as likely as guessing it.
+    /// The key is the identity. With honest trustees, this is as unlikely as guessing the key.
     #[error("the coefficients add up to nothing")]
     NoKey,
 }
 
 impl CeremonyRefusal {
-    /// A stable code for programs.
+    /// A stable, machine-readable code.
     #[must_use]
     pub const fn code(&self) -> &'static str {
         match self {
@@ -186,7 +186,7 @@ impl CeremonyRefusal {
         }
     }
 
-    /// Whose fault it is, where it is one trustee's.
+    /// The trustee at fault, if there is a single one.
     #[must_use]
     pub const fn culprit(&self) -> Option<u16> {
         match self {
@@ -216,19 +216,19 @@ pub enum DealerError {
     /// The setup is not usable.
     #[error(transparent)]
     Setup(#[from] SetupError),
-    /// The signing key is none of the setup's.
+    /// The signing key is not a trustee's.
     #[error("this key is none of the trustees'")]
     NotATrustee,
-    /// The state is one of another ceremony.
+    /// The state belongs to another ceremony.
     #[error("this is another ceremony")]
     OtherCeremony,
-    /// Not now.
+    /// The ceremony is in another phase.
     #[error("this is not the time, the ceremony is at: {0}")]
     Phase(CeremonyPhase),
-    /// This trustee has been left out.
+    /// This trustee has been excluded.
     #[error("this trustee no longer takes part")]
     Excluded,
-    /// A dealer's share fits neither the commitments, nor was it opened: nothing to sign.
+    /// A dealer's share is invalid and no valid one was opened, so this trustee cannot sign.
     #[error("the share of trustee {dealer} does not fit its commitments")]
     Share {
         /// The dealer.

@@ -1,4 +1,4 @@
-//! What trustees say in a ceremony.
+//! The messages of the key ceremony.
 
 use borsh::{BorshDeserialize, BorshSerialize};
 use serde::{Deserialize, Serialize};
@@ -11,26 +11,26 @@ use crate::crypto::{Signature, SigningKey};
 use crate::sealed::group::{Point, Scalar};
 use crate::sealed::transcript::SealedHash;
 
-/// f_i(l), encrypted to trustee l: E = eG, then ChaCha20-Poly1305 under a key derived from e·κ_l.
+/// The share f_i(l), encrypted to trustee l with ChaCha20-Poly1305 under a key derived from e·κ_l.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct EncryptedShare {
-    /// l.
+    /// The recipient's number l.
     pub recipient: u16,
-    /// E.
+    /// The ephemeral key E = eG.
     pub ephemeral: Point,
     /// The encrypted scalar and its tag.
     #[serde(with = "sealed_bytes")]
     pub sealed: [u8; SEALED_SHARE_BYTES],
 }
 
-/// f_i(l) in clear, because trustee l complained.
+/// The share f_i(l) in plaintext, published because trustee l complained.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct OpenedShare {
-    /// l.
+    /// The recipient's number l.
     pub recipient: u16,
-    /// f_i(l).
+    /// The share f_i(l).
     pub share: Scalar,
 }
 
@@ -38,34 +38,34 @@ pub struct OpenedShare {
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Step {
-    /// H(C_i*, κ_i).
+    /// The commitment H(C_i*, κ_i).
     Commit(SealedHash),
     /// The points committed to.
     Reveal {
-        /// C_i0 … C_i,t−1.
+        /// The coefficient commitments C_i0 … C_i,t−1.
         coefficients: Vec<ProvenPoint>,
-        /// κ_i.
+        /// The transport key κ_i.
         transport: ProvenPoint,
     },
     /// A share for every other trustee that takes part, ascending.
     Deal(Vec<EncryptedShare>),
     /// Dealers whose shares do not fit their commitments, ascending; usually none.
     Check(Vec<u16>),
-    /// The shares complained about, ascending by recipient.
+    /// The disputed shares, ascending by recipient.
     Open(Vec<OpenedShare>),
-    /// Hash of everything before.
+    /// The hash of the transcript.
     Sign(SealedHash),
 }
 
-/// A trustee's message: what is signed.
+/// The content of a trustee's signed message.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct CeremonyMessage {
-    /// H_C.
+    /// The ceremony hash H_C.
     pub ceremony: SealedHash,
-    /// i, from 1.
+    /// The sender's number i, starting at 1.
     pub trustee: u16,
-    /// What it does.
+    /// The step.
     pub step: Step,
 }
 
@@ -98,7 +98,7 @@ impl Canonical for SignedMessage {
     const MAX_BYTES: usize = CeremonyMessage::MAX_BYTES + 64;
 }
 
-/// Something that happened in a ceremony.
+/// An event in the record of a ceremony.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum RecordEvent {
@@ -108,13 +108,13 @@ pub enum RecordEvent {
     Close,
 }
 
-/// A whole ceremony, to be replayed by anyone.
+/// The public record of a ceremony, which anyone can replay.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct CeremonyRecord {
-    /// Who took part.
+    /// The parameters and participants.
     pub setup: CeremonySetup,
-    /// What happened, in order.
+    /// The events, in order.
     pub events: Vec<RecordEvent>,
 }
 

@@ -1,4 +1,4 @@
-//! The key ceremony: t of n trustees make a key that none of them knows.
+//! The key ceremony: n trustees generate a key that none of them knows and that any t of them can use.
 //!
 //! ```text
 //!  commit ──▶ reveal ──▶ deal ──▶ check ──▶ (open) ──▶ sign ──▶ done
@@ -15,19 +15,20 @@
 //! z_l = Σ f_i(l), and everyone computes Z_l = z_l G from the C_ij. (Pedersen, *A Threshold Cryptosystem without a Trusted
 //! Party*, 1991.)
 //!
-//! * **No rushing, no rogue keys**: nobody shows a point before all have committed to theirs, and every point comes with a proof
-//!   of knowledge that is bound to this ceremony and its trustee.
-//! * **Who does not deliver is left out**, when the phase is closed, and its polynomial with it; with fewer than t trustees left the
-//!   ceremony fails. Dropping out after the reveals lets a trustee choose between two keys, which does not help against encryption
-//!   (Gennaro, Jarecki, Krawczyk and Rabin, *Secure Distributed Key Generation for Discrete-Log Based Cryptosystems*, 2007, section 5).
-//! * **Complaints cannot expose an honest dealer**: those who may lie are fewer than t, and the shares that they can make it
-//!   open are those that they have. A dealer of whom t or more complain has been accused by an honest one, and is left out at once.
-//! * **A refused message changes nothing**: a trustee may send a better one until the phase is closed.
+//! * **No rushing, no rogue keys**: nobody reveals a point before all have committed, and every point has a proof of knowledge
+//!   bound to this ceremony and its trustee.
+//! * **Unresponsive trustees are excluded**, with their polynomials, when the phase is closed. The ceremony fails if fewer than t
+//!   remain. By dropping out after the reveals, a trustee can choose between two keys, which does not weaken the encryption
+//!   (Gennaro, Jarecki, Krawczyk and Rabin, *Secure Distributed Key Generation for Discrete-Log Based Cryptosystems*, 2007,
+//!   section 5).
+//! * **Complaints cannot expose an honest dealer**: fewer than t trustees are dishonest, and they can force it to open only the
+//!   shares that they already have. Among t or more complaints at least one is honest, so that dealer is excluded at once.
+//! * **A refused message changes nothing**: the trustee may send a corrected one until the phase is closed.
 //!
-//! [`Ceremony`] is what everyone replays: authorities, trustees, verifiers. [`Dealer`] is what only a trustee has.
+//! [`Ceremony`] is the public state, which authorities, trustees and verifiers replay. [`Dealer`] holds one trustee's secrets.
 //!
-//! Everything is bound to H_C, which extends H_P by the election and the trustees' keys, so that nothing of one ceremony is of
-//! use in another with as many trustees.
+//! All messages and proofs are bound to H_C, which extends H_P with the election and the trustees' keys. They cannot be reused in
+//! another ceremony.
 
 mod dealer;
 mod error;
@@ -50,25 +51,25 @@ use super::transcript::{SealedHash, Transcript};
 use crate::crypto::PublicKey;
 use crate::ids::Digest;
 
-/// Who takes part, for which election.
+/// The election and the participants of a ceremony.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct CeremonySetup {
-    /// t and n.
+    /// The threshold t and the number of trustees n.
     pub parameters: Parameters,
     /// [`ElectionDefinition::context`](crate::election::ElectionDefinition::context): the definition in its chain.
     pub context: Digest,
-    /// Which ceremony of this definition: one that was given up is of no use in the next.
+    /// Distinguishes ceremonies for the same definition, so that messages of an abandoned one cannot be reused.
     pub attempt: u32,
-    /// The keys that trustees sign with; trustee l is the one at place l − 1.
+    /// The trustees' signing keys. Trustee l is at index l − 1.
     pub trustees: Vec<PublicKey>,
 }
 
 impl CeremonySetup {
-    /// Whether there are as many distinct usable keys as trustees.
+    /// Checks the parameters, and that each trustee has a distinct, valid key.
     ///
     /// # Errors
-    /// [`SetupError`] with the first thing wrong.
+    /// The first [`SetupError`] found.
     pub fn check(&self) -> Result<(), SetupError> {
         self.parameters.check()?;
         if self.trustees.len() != usize::from(self.parameters.trustees) {
@@ -83,7 +84,7 @@ impl CeremonySetup {
         Ok(())
     }
 
-    /// H_C: what messages and proofs of the ceremony are bound to.
+    /// Computes the ceremony hash H_C, to which all messages and proofs are bound.
     #[must_use]
     pub fn hash(&self) -> SealedHash {
         let start = Transcript::new("voting/sealed-ceremony-setup/v1").hash_of(&self.parameters.hash());

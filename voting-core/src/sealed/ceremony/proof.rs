@@ -9,11 +9,12 @@ use crate::sealed::group::{Exponent, Point, Scalar};
 use crate::sealed::key::times_base;
 use crate::sealed::transcript::{SealedHash, Transcript};
 
-/// X = xG with a proof that its owner knows x. It holds if R = vG + cX, with c the hash of ceremony, trustee, place, X and R.
+/// A point X = xG with a proof of knowledge of x. The proof is valid if R = vG + cX, where c is the hash of the ceremony, the
+/// trustee, the point's role, X and R.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ProvenPoint {
-    /// X.
+    /// The point X.
     pub point: Point,
     /// R: the commitment.
     pub commitment: Point,
@@ -21,7 +22,7 @@ pub struct ProvenPoint {
     pub response: Scalar,
 }
 
-/// Which point of which trustee: coefficient j, or the transport key.
+/// Identifies one of a trustee's points: coefficient j, or the transport key if `coefficient` is `None`.
 #[derive(Clone, Copy)]
 pub(super) struct Place {
     pub(super) trustee: u16,
@@ -44,7 +45,7 @@ impl ProvenPoint {
         Self { point, commitment, response: Scalar(u - c * x) }
     }
 
-    /// The point, if the proof holds.
+    /// Verifies the proof and returns the point.
     pub(super) fn verify(&self, ceremony: &SealedHash, place: Place) -> Result<RistrettoPoint, CeremonyRefusal> {
         let trustee = place.trustee;
         let refused = |reason| CeremonyRefusal::Point { trustee, reason };

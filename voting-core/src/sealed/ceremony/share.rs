@@ -1,4 +1,4 @@
-//! Shares on their way: hashed ElGamal (ECIES) over Ristretto255 with HKDF-SHA-512 and ChaCha20-Poly1305 (RFC 5869, RFC 8439).
+//! Encryption of shares: hashed ElGamal (ECIES) over Ristretto255 with HKDF-SHA-512 and ChaCha20-Poly1305 (RFC 5869, RFC 8439).
 //!
 //! ```text
 //! E = eG      key = HKDF(salt: none, secret: e·κ_l, info: prefix("voting/sealed-share-key/v1") ‖ H_C ‖ u16 i ‖ u16 l ‖ E ‖ κ_l), 32 bytes
@@ -23,13 +23,13 @@ use crate::sealed::transcript::SealedHash;
 /// A scalar and the tag of ChaCha20-Poly1305.
 pub(super) const SEALED_SHARE_BYTES: usize = 32 + 16;
 
-/// From whom to whom a share goes, in which ceremony.
+/// The ceremony, sender and recipient of a share.
 #[derive(Clone, Copy)]
 pub(super) struct Route<'a> {
     pub(super) ceremony: &'a SealedHash,
     pub(super) dealer: u16,
     pub(super) recipient: u16,
-    /// κ of the recipient.
+    /// The recipient's transport key κ.
     pub(super) transport: &'a Point,
 }
 
@@ -59,7 +59,7 @@ impl Route<'_> {
         EncryptedShare { recipient: self.recipient, ephemeral, sealed }
     }
 
-    /// Decrypts a share with the recipient's secret transport key; `None` if it is not what was encrypted for it.
+    /// Decrypts a share with the recipient's secret transport key. Returns `None` if authentication or decoding fails.
     pub(super) fn open(&self, share: &EncryptedShare, secret: &Exponent) -> Option<Zeroizing<Exponent>> {
         let ephemeral = share.ephemeral.decode_key().ok()?;
         let payload = Payload { msg: &share.sealed, aad: &self.associated_data() };

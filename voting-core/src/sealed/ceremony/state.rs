@@ -1,4 +1,4 @@
-//! The ceremony as everyone sees it: a state machine over signed messages.
+//! The public state of a key ceremony: a state machine over signed messages.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -20,23 +20,23 @@ use crate::sealed::params::Parameters;
 use crate::sealed::transcript::{SealedHash, Transcript};
 use crate::sealed::trustee::TrusteeKey;
 
-/// Where a ceremony stands: what it waits for.
+/// The phase of a key ceremony.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum CeremonyPhase {
-    /// Commitments.
+    /// Trustees commit to their points.
     Commit,
-    /// The points committed to.
+    /// Trustees reveal their points.
     Reveal,
-    /// Encrypted shares.
+    /// Trustees deal encrypted shares.
     Deal,
-    /// Complaints, or that there are none.
+    /// Trustees report which shares are invalid, if any.
     Check,
-    /// Shares complained about.
+    /// Dealers publish the disputed shares.
     Open,
-    /// Signatures of the transcript.
+    /// Trustees sign the transcript.
     Sign,
-    /// Nothing: there is a key.
+    /// The key is complete.
     Done,
 }
 
@@ -54,17 +54,17 @@ impl fmt::Display for CeremonyPhase {
     }
 }
 
-/// What a ceremony gives.
+/// The public result of a completed ceremony.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct CeremonyOutcome {
-    /// t and n as they began.
+    /// The threshold t and the initial number of trustees n.
     pub parameters: Parameters,
-    /// K.
+    /// The election key K.
     pub key: Point,
-    /// Hash of the transcript, signed by all who are left.
+    /// Hash of the transcript, signed by all active trustees.
     pub transcript: SealedHash,
-    /// Z_l of every trustee that is left, ascending.
+    /// The verification key Z_l of each active trustee, ascending.
     pub trustees: Vec<TrusteeKey>,
 }
 
@@ -77,18 +77,18 @@ struct Revealed {
     transport_element: RistrettoPoint,
 }
 
-/// A ceremony as everyone sees it. Whatever order the messages of a phase come in, the outcome is the same.
+/// The public state of a ceremony. The outcome does not depend on the order of messages within a phase.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Ceremony {
     setup: CeremonySetup,
     hash: SealedHash,
     phase: CeremonyPhase,
-    /// Those left.
+    /// The trustees who have not been excluded.
     active: BTreeSet<u16>,
     commitments: BTreeMap<u16, SealedHash>,
     revealed: BTreeMap<u16, Revealed>,
     dealt: BTreeMap<u16, Vec<EncryptedShare>>,
-    /// Complaints by who makes them.
+    /// The accused dealers, by complaining trustee.
     complaints: BTreeMap<u16, Vec<u16>>,
     opened: BTreeMap<u16, Vec<OpenedShare>>,
     signatures: BTreeMap<u16, Signature>,
@@ -96,7 +96,7 @@ pub struct Ceremony {
 }
 
 impl Ceremony {
-    /// A ceremony that nobody has said anything in.
+    /// Starts a ceremony.
     ///
     /// # Errors
     /// [`SetupError`].
@@ -120,7 +120,7 @@ impl Ceremony {
     /// Replays a whole ceremony.
     ///
     /// # Errors
-    /// The place of the first event that is refused, and why. The setup counts as the first of them.
+    /// The number of the first refused event, starting at 1, and the reason. Number 0 is the setup.
     pub fn replay(record: &CeremonyRecord) -> Result<Self, (usize, ReplayError)> {
         let mut ceremony = Self::new(record.setup.clone()).map_err(|reason| (0, ReplayError::Setup(reason)))?;
         for (at, event) in record.events.iter().enumerate() {
@@ -133,7 +133,7 @@ impl Ceremony {
         Ok(ceremony)
     }
 
-    /// Takes a message, or refuses it and changes nothing. When the last message of a phase is in, the next one begins.
+    /// Applies a message. The last message of a phase starts the next phase. A refused message changes nothing.
     ///
     /// # Errors
     /// [`CeremonyRefusal`] naming the culprit.
@@ -188,11 +188,11 @@ impl Ceremony {
         Ok(self.phase)
     }
 
-    /// Ends the phase: who has not delivered is left out.
+    /// Ends the phase and excludes the trustees who have not completed it.
     ///
     /// # Errors
-    /// [`CeremonyRefusal::TooFew`] when fewer than t would be left, [`CeremonyRefusal::Unsigned`] when signatures are missing: all who are
-    /// left must sign. Nothing changes then; the ceremony can wait, or be given up.
+    /// [`CeremonyRefusal::TooFew`] if fewer than t would remain, or [`CeremonyRefusal::Unsigned`] in the signing phase, which all
+    /// active trustees must complete. The ceremony is then unchanged.
     pub fn close(&mut self) -> Result<CeremonyPhase, CeremonyRefusal> {
         let missing = self.missing();
         match self.phase {
@@ -208,7 +208,7 @@ impl Ceremony {
         Ok(self.phase)
     }
 
-    /// Whom the phase waits for.
+    /// Returns the trustees that the current phase is waiting for.
     #[must_use]
     pub fn missing(&self) -> BTreeSet<u16> {
         let lacks = |delivered: &dyn Fn(&u16) -> bool| self.active.iter().copied().filter(|trustee| !delivered(trustee)).collect();
@@ -223,7 +223,7 @@ impl Ceremony {
         }
     }
 
-    /// Goes to the next phase that waits for somebody.
+    /// Moves to the next phase that needs messages.
     fn advance(&mut self) -> Result<(), CeremonyRefusal> {
         self.phase = match self.phase {
             CeremonyPhase::Commit => CeremonyPhase::Reveal,
@@ -252,7 +252,7 @@ impl Ceremony {
         Ok(())
     }
 
-    /// Those left who complain of a dealer that is left.
+    /// Returns the active trustees who complained about `dealer`.
     pub(super) fn complainers(&self, dealer: u16) -> Vec<u16> {
         let complains = |(by, of): (&u16, &Vec<u16>)| (self.active.contains(by) && of.contains(&dealer)).then_some(*by);
         self.complaints.iter().filter_map(complains).collect()
@@ -303,7 +303,7 @@ impl Ceremony {
         revealed.is_some_and(|revealed| times_base(share) == evaluate(&revealed.elements, recipient))
     }
 
-    /// K.
+    /// Computes the election key K.
     fn key(&self) -> RistrettoPoint {
         self.qualified().filter_map(|revealed| revealed.elements.first()).sum()
     }
@@ -312,7 +312,7 @@ impl Ceremony {
         self.active.iter().filter_map(|trustee| self.revealed.get(trustee))
     }
 
-    /// The hash that trustees sign: everything said before, by trustee, and who is left.
+    /// Computes the hash that trustees sign. It covers all earlier messages, ordered by trustee, and the set of active trustees.
     #[must_use]
     pub fn transcript(&self) -> SealedHash {
         let revealed: BTreeMap<u16, (&Vec<ProvenPoint>, &ProvenPoint)> =
@@ -326,7 +326,7 @@ impl Ceremony {
         input(input(hash, &self.opened), &self.active).hash()
     }
 
-    /// What came of it, once all have signed.
+    /// Returns the result, once all active trustees have signed.
     #[must_use]
     pub fn outcome(&self) -> Option<CeremonyOutcome> {
         if self.phase != CeremonyPhase::Done {
@@ -344,31 +344,31 @@ impl Ceremony {
         })
     }
 
-    /// The whole ceremony so far, to be replayed.
+    /// Returns the record of the ceremony so far, for [`Ceremony::replay`].
     #[must_use]
     pub fn record(&self) -> CeremonyRecord {
         CeremonyRecord { setup: self.setup.clone(), events: self.events.clone() }
     }
 
-    /// Where it stands.
+    /// The current phase.
     #[must_use]
     pub const fn phase(&self) -> CeremonyPhase {
         self.phase
     }
 
-    /// H_C.
+    /// The ceremony hash H_C.
     #[must_use]
     pub const fn hash(&self) -> &SealedHash {
         &self.hash
     }
 
-    /// The trustees that are left, ascending.
+    /// The trustees who have not been excluded.
     #[must_use]
     pub const fn active(&self) -> &BTreeSet<u16> {
         &self.active
     }
 
-    /// κ of a trustee, once revealed.
+    /// A trustee's transport key κ, once revealed.
     pub(super) fn transport(&self, trustee: u16) -> Option<(&Point, &RistrettoPoint)> {
         self.revealed.get(&trustee).map(|revealed| (&revealed.transport.point, &revealed.transport_element))
     }
@@ -396,7 +396,7 @@ pub enum ReplayError {
     Event(CeremonyRefusal),
 }
 
-/// H(C_i*, κ_i), bound to ceremony and trustee.
+/// Computes the commitment H(C_i*, κ_i), bound to the ceremony and the trustee.
 pub(super) fn commitment(ceremony: &SealedHash, trustee: u16, coefficients: &[Point], transport: &Point) -> SealedHash {
     let hash = Transcript::new("voting/sealed-commitment/v1").hash_of(ceremony).u16(trustee);
     hash.joined(coefficients.iter()).point(transport).hash()

@@ -1,4 +1,4 @@
-//! An election as its archive holds it.
+//! The archived form of an election's state.
 
 use std::io;
 use std::sync::Arc;
@@ -16,10 +16,10 @@ use crate::state::sealed::ArchivedSeal;
 use crate::tally::{ElectionReport, ElectionTally};
 use crate::time::Timestamp;
 
-/// Declares the stored form and both ways to it from one list, so that the compiler names a field that is forgotten.
+/// Generates the stored type and both conversions from one list of fields, so that a missing field is a compile error.
 macro_rules! archived_election {
     ($($copied:ident: $type:ty,)+) => {
-        /// [`ElectionState`] with an index in the place of each table of records.
+        /// [`ElectionState`] with each table of records replaced by its index.
         #[derive(BorshSerialize, BorshDeserialize)]
         pub(crate) struct ArchivedElection {
             $($copied: $type,)+
@@ -87,7 +87,7 @@ impl ElectionState {
         self.entries.is_archived()
     }
 
-    /// No record changes any more.
+    /// Marks all records as complete, so that they can be archived.
     pub(super) fn finish(&mut self) {
         self.voters.finish();
         self.keys.finish();
@@ -98,7 +98,7 @@ impl ElectionState {
         }
     }
 
-    /// Reads from where an equal election reads.
+    /// Switches all records to the archive of the same election.
     pub(crate) fn read_from(&self, archived: &Self) {
         if let Some((sealed, archived)) = self.sealed.as_ref().zip(archived.sealed.as_ref()) {
             sealed.read_from(archived);
@@ -106,6 +106,6 @@ impl ElectionState {
         self.voters.read_from(&archived.voters);
         self.keys.read_from(&archived.keys);
         self.ballots.read_from(&archived.ballots);
-        self.entries.read_from(&archived.entries); // last: it tells that all have moved
+        self.entries.read_from(&archived.entries); // last, because `is_archived` checks this table
     }
 }

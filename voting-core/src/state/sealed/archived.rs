@@ -1,4 +1,4 @@
-//! The sealed side of an election as its archive holds it.
+//! The archived form of [`SealedState`].
 
 use std::io;
 use std::sync::Arc;
@@ -20,7 +20,7 @@ pub(crate) struct ArchivedSeal {
     sums: Option<Sums>,
     challenged: Index<BallotHash>,
     parts: Vec<Arc<PartialDecryption>>,
-    /// The sums in clear, and the trustees who decrypted them.
+    /// The decrypted sums, and the trustees who decrypted them.
     decryption: Option<(Vec<Vec<u64>>, Vec<u16>)>,
 }
 
@@ -58,7 +58,7 @@ impl ArchivedSeal {
             challenged: Records::archived(self.challenged, reader),
             challenges: Records::default(),
             parts: self.parts,
-            // The ledger takes no part that does not hold.
+            // The ledger contains no invalid partial decryptions.
             decryption: self.decryption.map(|(totals, trustees)| Arc::new(Decryption { totals, trustees, refused: Vec::new() })),
         };
         if let Some(Sums { election, ballots, weight, ciphertexts }) = self.sums {
@@ -70,14 +70,14 @@ impl ArchivedSeal {
 }
 
 impl SealedState {
-    /// No ballot comes any more, so that what guards against new ones can go.
+    /// Drops the data that is only needed to validate new ballots.
     pub(crate) fn finish(&mut self) {
         self.seen = SeenCiphertexts::default();
         self.challenges = Records::default();
         self.challenged.finish();
     }
 
-    /// Reads from where an equal election reads.
+    /// Switches the records to the archive of the same election.
     pub(crate) fn read_from(&self, archived: &Self) {
         self.challenged.read_from(&archived.challenged);
     }

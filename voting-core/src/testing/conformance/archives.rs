@@ -1,4 +1,4 @@
-//! The promises of [`Archives`].
+//! The conformance suite for [`Archives`].
 
 use std::io;
 
@@ -8,7 +8,7 @@ use crate::seams::Archives;
 const ONE: ElectionId = ElectionId([1; 16]);
 const OTHER: ElectionId = ElectionId([2; 16]);
 
-/// Every case; `build` makes an empty backend, with a guard that keeps what it stands on.
+/// Runs every case. `build` returns a guard that owns the backend's resources, and an empty backend.
 pub fn run_all<G, A: Archives>(build: impl Fn() -> (G, A)) {
     for case in [what_was_never_written_is_not_there, files_are_apart_and_read_in_pieces, a_file_is_replaced_whole_or_not_at_all] {
         let (_guard, archives) = build();

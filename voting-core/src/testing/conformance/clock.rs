@@ -1,4 +1,4 @@
-//! The promises of [`Clock`].
+//! The conformance suite for [`Clock`].
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -7,20 +7,20 @@ use super::{Runtime, task};
 use crate::seams::Clock;
 use crate::time::Timestamp;
 
-/// Makes clocks that [`Runtime::pass`] moves.
+/// Builds clocks that [`Runtime::pass`] advances.
 pub trait ClockBuilder: Runtime {
-    /// A clock.
+    /// Builds a clock.
     fn build(&self) -> Arc<dyn Clock>;
 }
 
-/// Every case.
+/// Runs every case.
 pub async fn run_all<B: ClockBuilder>(builder: &B) {
     monotonic_time_never_goes_back(builder).await;
     monotonic_time_follows_the_passage_of_time(builder).await;
     wall_time_is_a_plausible_date(builder);
 }
 
-/// Neither in one task nor as seen by several.
+/// Monotonic time never decreases, even with concurrent readers.
 pub async fn monotonic_time_never_goes_back<B: ClockBuilder>(builder: &B) {
     let clock = builder.build();
     let readers = (0..4).map(|_| {
@@ -39,7 +39,7 @@ pub async fn monotonic_time_never_goes_back<B: ClockBuilder>(builder: &B) {
     assert!(clock.monotonic() >= before);
 }
 
-/// A timer set by it fires.
+/// Monotonic time advances by at least the time that has passed.
 pub async fn monotonic_time_follows_the_passage_of_time<B: ClockBuilder>(builder: &B) {
     let (clock, step) = (builder.build(), Duration::from_millis(20));
     let before = clock.monotonic();
@@ -48,7 +48,7 @@ pub async fn monotonic_time_follows_the_passage_of_time<B: ClockBuilder>(builder
     assert!(passed >= step, "{step:?} passed, the clock shows {passed:?}");
 }
 
-/// After 2020, before the end of what can be written, with an error that leaves it useful.
+/// Wall time lies between 2020 and [`Timestamp::MAX`], with an error bound below one minute.
 pub fn wall_time_is_a_plausible_date<B: ClockBuilder>(builder: &B) {
     let clock = builder.build();
     let reading = clock.read();

@@ -1,4 +1,4 @@
-//! The promises of [`Ledger`].
+//! The conformance suite for [`Ledger`].
 
 use std::sync::Arc;
 
@@ -13,16 +13,16 @@ use crate::ids::{AuthorityIndex, ChainId, Digest, Height, View};
 use crate::seams::{JournalRecord, Ledger, LedgerBatch, LedgerError, LedgerHead};
 use crate::time::Timestamp;
 
-/// Makes ledgers.
+/// Builds the ledgers under test.
 #[async_trait]
 pub trait LedgerBuilder: Runtime {
-    /// Keeps what a ledger stands on.
+    /// Owns the backend's resources for the duration of a case.
     type Guard: Send + Sync;
 
     /// A fresh ledger of a chain.
     async fn build(&self, chain: ChainId) -> (Self::Guard, Arc<dyn Ledger>);
 
-    /// Opens once more what the guard keeps, as the ledger of a chain; `None` where a ledger ends with its process.
+    /// Reopens the guard's ledger for `chain`. Returns `None` if the backend is not persistent.
     async fn open(&self, guard: &Self::Guard, chain: ChainId) -> Option<Result<Arc<dyn Ledger>, LedgerError>>;
 }
 
@@ -30,7 +30,7 @@ pub trait LedgerBuilder: Runtime {
 pub const CHAIN: ChainId = ChainId([7; 32]);
 const OTHER_CHAIN: ChainId = ChainId([8; 32]);
 
-/// Every case.
+/// Runs every case.
 pub async fn run_all<B: LedgerBuilder>(builder: &B) {
     a_fresh_ledger_is_empty(builder).await;
     blocks_are_read_as_written(builder).await;
@@ -53,8 +53,8 @@ pub async fn run_all<B: LedgerBuilder>(builder: &B) {
     a_ledger_of_another_chain_is_refused(builder).await;
 }
 
-/// A chain of blocks with consistent heights, views and parents; odd heights have a certificate.
-/// Their entries are not entries, and their signatures are none: a ledger looks at neither.
+/// Builds a chain with consistent heights, views and parents. Odd heights have a certificate. Entries and signatures are dummies,
+/// because a ledger checks neither.
 #[must_use]
 pub fn blocks(chain: ChainId, count: u64) -> Vec<FinalizedBlock> {
     let mut blocks: Vec<FinalizedBlock> = Vec::new();
@@ -120,7 +120,7 @@ async fn head(ledger: &Arc<dyn Ledger>) -> Option<LedgerHead> {
     ledger.head().await.expect("the head can be read")
 }
 
-/// No head, no blocks, no journal; and an empty batch keeps it so.
+/// A new ledger has no head, blocks or journal, and an empty batch does not change that.
 pub async fn a_fresh_ledger_is_empty<B: LedgerBuilder>(builder: &B) {
     let (_guard, ledger) = builder.build(CHAIN).await;
     for _ in 0..2 {
@@ -133,7 +133,7 @@ pub async fn a_fresh_ledger_is_empty<B: LedgerBuilder>(builder: &B) {
     }
 }
 
-/// One by one and several at a time, with certificate and without.
+/// Blocks round-trip, singly and in batches, with and without certificates.
 pub async fn blocks_are_read_as_written<B: LedgerBuilder>(builder: &B) {
     let (_guard, ledger) = builder.build(CHAIN).await;
     let blocks = blocks(CHAIN, 7);
@@ -152,7 +152,7 @@ pub async fn blocks_are_read_as_written<B: LedgerBuilder>(builder: &B) {
     assert_eq!(ledger.block(Height(u64::MAX)).await, Ok(None));
 }
 
-/// From any height, up to any number, fewer at the end only.
+/// Reads can start at any height, and only the last page is short.
 pub async fn blocks_are_read_in_pages<B: LedgerBuilder>(builder: &B) {
     let (_guard, ledger) = builder.build(CHAIN).await;
     let blocks = blocks(CHAIN, 25);
@@ -181,7 +181,7 @@ pub async fn the_largest_block_fits<B: LedgerBuilder>(builder: &B) {
     assert_eq!(ledger.block(Height(1)).await, Ok(Some(block)));
 }
 
-/// The order of writing, whatever their views; equal records are kept apart, empty ones are kept.
+/// The journal preserves write order regardless of views, including duplicate and empty records.
 pub async fn journal_records_keep_their_order<B: LedgerBuilder>(builder: &B) {
     let (_guard, ledger) = builder.build(CHAIN).await;
     let records = [record(5, "a"), record(3, "b"), record(9, ""), record(3, "b"), record(0, "c"), record(u64::MAX, "d")];
@@ -191,7 +191,7 @@ pub async fn journal_records_keep_their_order<B: LedgerBuilder>(builder: &B) {
     assert_eq!(journal(&ledger).await, records);
 }
 
-/// Views below are forgotten, the view itself and later ones stay, in order; also those of the same batch.
+/// Pruning removes exactly the earlier views, including records from the same batch.
 pub async fn pruned_views_are_forgotten<B: LedgerBuilder>(builder: &B) {
     let (_guard, ledger) = builder.build(CHAIN).await;
     write(&ledger, of_records(&[record(1, "a"), record(4, "b"), record(2, "c"), record(3, "d")])).await;
@@ -207,7 +207,7 @@ pub async fn pruned_views_are_forgotten<B: LedgerBuilder>(builder: &B) {
     assert_eq!(journal(&ledger).await, []);
 }
 
-/// Records, blocks and pruning of one batch together.
+/// The records, blocks and pruning of one batch all take effect.
 pub async fn a_batch_takes_effect_as_a_whole<B: LedgerBuilder>(builder: &B) {
     let (_guard, ledger) = builder.build(CHAIN).await;
     let blocks = blocks(CHAIN, 2);
@@ -218,8 +218,7 @@ pub async fn a_batch_takes_effect_as_a_whole<B: LedgerBuilder>(builder: &B) {
     assert_eq!(head(&ledger).await, blocks.last().map(head_of));
 }
 
-/// Alone, before new ones, and twice in one batch; with the rest of the batch taking effect. The same
-/// block with another certificate is not the same.
+/// Rewriting an identical block is ignored, and the rest of the batch takes effect. A different certificate is refused.
 pub async fn a_block_written_again_changes_nothing<B: LedgerBuilder>(builder: &B) {
     let (_guard, ledger) = builder.build(CHAIN).await;
     let blocks = blocks(CHAIN, 5);
@@ -237,7 +236,7 @@ pub async fn a_block_written_again_changes_nothing<B: LedgerBuilder>(builder: &B
     assert_eq!(all_blocks(&ledger).await, blocks);
 }
 
-/// A gap, a fork below the head, height 0.
+/// Gaps, forks and height 0 are refused.
 pub async fn a_block_that_is_not_next_is_refused<B: LedgerBuilder>(builder: &B) {
     let (_guard, ledger) = builder.build(CHAIN).await;
     let blocks = blocks(CHAIN, 5);
@@ -255,7 +254,7 @@ pub async fn a_block_that_is_not_next_is_refused<B: LedgerBuilder>(builder: &B) 
     assert_eq!(all_blocks(&ledger).await, blocks[..2]);
 }
 
-/// Neither another hash nor another view, and for the first block nothing but genesis.
+/// A block's parent must match the head's hash and view, or be the genesis for the first block.
 pub async fn a_block_with_another_parent_is_refused<B: LedgerBuilder>(builder: &B) {
     let (_guard, ledger) = builder.build(CHAIN).await;
     let blocks = blocks(CHAIN, 2);
@@ -282,7 +281,7 @@ pub async fn a_block_of_another_chain_is_refused<B: LedgerBuilder>(builder: &B) 
     assert_eq!(all_blocks(&ledger).await, own);
 }
 
-/// Neither its records, nor its good blocks, nor its pruning.
+/// A refused batch writes no records or blocks and prunes nothing.
 pub async fn a_refused_batch_leaves_nothing<B: LedgerBuilder>(builder: &B) {
     let (_guard, ledger) = builder.build(CHAIN).await;
     let blocks = blocks(CHAIN, 4);
@@ -297,7 +296,7 @@ pub async fn a_refused_batch_leaves_nothing<B: LedgerBuilder>(builder: &B) {
     assert_eq!(all_blocks(&ledger).await, blocks);
 }
 
-/// Each writer's records are all there, in its order; a block that all of them write is there once.
+/// Concurrent writers lose no records and keep their order. A block that all of them write is stored once.
 pub async fn writers_side_by_side_lose_nothing<B: LedgerBuilder>(builder: &B) {
     const WRITERS: u64 = 8;
     const EACH: u64 = 10;
@@ -323,7 +322,7 @@ pub async fn writers_side_by_side_lose_nothing<B: LedgerBuilder>(builder: &B) {
     }
 }
 
-/// Good batches beside refused ones take effect, although they may share a flush.
+/// Valid batches take effect even if they share a flush with refused ones.
 pub async fn a_refused_batch_does_not_harm_others<B: LedgerBuilder>(builder: &B) {
     let (_guard, ledger) = builder.build(CHAIN).await;
     let gap = blocks(CHAIN, 9).split_off(8);
@@ -345,7 +344,7 @@ pub async fn a_refused_batch_does_not_harm_others<B: LedgerBuilder>(builder: &B)
     assert_eq!(head(&ledger).await, None);
 }
 
-/// Dropped before it is done, a write has taken place or not; the ledger goes on either way.
+/// A cancelled write is atomic and leaves the ledger usable.
 pub async fn a_dropped_write_is_whole_or_absent<B: LedgerBuilder>(builder: &B) {
     let (_guard, ledger) = builder.build(CHAIN).await;
     let blocks = blocks(CHAIN, 20);
@@ -354,7 +353,7 @@ pub async fn a_dropped_write_is_whole_or_absent<B: LedgerBuilder>(builder: &B) {
         let mut dropped = Box::pin(ledger.write(batch));
         let _ = poll_once(&mut dropped).await;
         drop(dropped);
-        write(&ledger, of_records(&[record(n, "next")])).await; // in order: the dropped one is decided now
+        write(&ledger, of_records(&[record(n, "next")])).await; // writes are ordered, so the dropped one is over now
         let records = journal(&ledger).await;
         assert!(records.contains(&record(n, "next")));
         let is_there = ledger.block(block.block.header.height).await.expect("blocks can be read").is_some();
@@ -366,7 +365,7 @@ pub async fn a_dropped_write_is_whole_or_absent<B: LedgerBuilder>(builder: &B) {
     assert_eq!(all_blocks(&ledger).await, blocks);
 }
 
-/// Head, blocks and journal, several times, with writes in between.
+/// Head, blocks and journal survive repeated reopening.
 pub async fn everything_survives_reopening<B: LedgerBuilder>(builder: &B) {
     let (guard, mut ledger) = builder.build(CHAIN).await;
     let blocks = blocks(CHAIN, 9);
@@ -388,7 +387,7 @@ pub async fn everything_survives_reopening<B: LedgerBuilder>(builder: &B) {
     assert_eq!(journal(&ledger).await, records);
 }
 
-/// One writer; and the refusal does not disturb it.
+/// A second writer is refused without disturbing the first.
 pub async fn a_second_opener_is_refused<B: LedgerBuilder>(builder: &B) {
     let (guard, ledger) = builder.build(CHAIN).await;
     let blocks = blocks(CHAIN, 2);
@@ -399,7 +398,7 @@ pub async fn a_second_opener_is_refused<B: LedgerBuilder>(builder: &B) {
     assert_eq!(all_blocks(&ledger).await, blocks);
 }
 
-/// Also while others still hold the closed one, and reads of theirs are under way.
+/// A closed ledger can be reopened, even while old handles and unfinished reads exist.
 pub async fn closing_frees_the_ledger<B: LedgerBuilder>(builder: &B) {
     let (guard, ledger) = builder.build(CHAIN).await;
     let blocks = blocks(CHAIN, 3);
@@ -418,7 +417,7 @@ pub async fn closing_frees_the_ledger<B: LedgerBuilder>(builder: &B) {
     assert!(matches!(late, Err(LedgerError::Io(_))), "the closed one does not write beside it");
 }
 
-/// Also an empty one; and the owner still gets it afterwards.
+/// Even an empty ledger cannot be opened for another chain, and the attempt does no harm.
 pub async fn a_ledger_of_another_chain_is_refused<B: LedgerBuilder>(builder: &B) {
     let (guard, ledger) = builder.build(CHAIN).await;
     drop(ledger);

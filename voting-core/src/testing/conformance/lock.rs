@@ -1,4 +1,4 @@
-//! The promises of [`LockManager`].
+//! The conformance suite for [`LockManager`].
 
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -11,22 +11,22 @@ use super::{MOMENT, PATIENCE, Runtime, poll_once, task};
 use crate::seams::lock::MAX_LOCK_NAME_BYTES;
 use crate::seams::{FencingToken, Lease, LockError, LockManager};
 
-/// Makes lock managers.
+/// Builds the lock managers under test.
 #[async_trait]
 pub trait LockBuilder: Runtime {
-    /// Keeps what the locks stand on.
+    /// Owns the backend's resources for the duration of a case.
     type Guard: Send + Sync;
 
-    /// A manager of locks that nobody holds.
+    /// Builds a lock manager with all locks free.
     async fn build(&self) -> (Self::Guard, Arc<dyn LockManager>);
 }
 
 /// A lease that outlasts every case.
 const LONG: Duration = Duration::from_secs(600);
-/// A lease to wait for.
+/// A lease short enough to let it expire.
 const SHORT: Duration = Duration::from_secs(2);
 
-/// Every case.
+/// Runs every case.
 pub async fn run_all<B: LockBuilder>(builder: &B) {
     a_free_lock_is_acquired_at_once(builder).await;
     a_held_lock_is_waited_for_as_long_as_asked(builder).await;
@@ -65,7 +65,7 @@ fn lost(name: &str) -> Result<(), LockError> {
     Err(LockError::Lost { name: name.to_owned() })
 }
 
-/// Also without any patience, again after each release, with a higher token each time.
+/// A free lock is acquired even with a zero timeout, with a higher token each time.
 pub async fn a_free_lock_is_acquired_at_once<B: LockBuilder>(builder: &B) {
     let (_guard, locks) = builder.build().await;
     let mut last = None;
@@ -78,7 +78,7 @@ pub async fn a_free_lock_is_acquired_at_once<B: LockBuilder>(builder: &B) {
     }
 }
 
-/// The error names it.
+/// Acquiring a held lock waits for the full timeout, and the error names the lock.
 pub async fn a_held_lock_is_waited_for_as_long_as_asked<B: LockBuilder>(builder: &B) {
     let (_guard, locks) = builder.build().await;
     let lease = acquire(&locks, "a", LONG).await;
@@ -95,7 +95,7 @@ pub async fn a_held_lock_is_waited_for_as_long_as_asked<B: LockBuilder>(builder:
     assert!(!is_held(&locks, "a").await, "those who gave up stand in nobody's way");
 }
 
-/// Long before the lease or its patience ends.
+/// A release wakes a waiter long before the lease or the timeout ends.
 pub async fn a_release_wakes_a_waiter<B: LockBuilder>(builder: &B) {
     let (_guard, locks) = builder.build().await;
     let held = acquire(&locks, "a", LONG).await;
@@ -109,7 +109,7 @@ pub async fn a_release_wakes_a_waiter<B: LockBuilder>(builder: &B) {
     assert!(is_held(&locks, "a").await);
 }
 
-/// Not before; and the holder that overslept can neither renew nor release.
+/// A lock is held until its lease expires. The old holder can then neither renew nor release it.
 pub async fn the_end_of_a_lease_frees_the_lock<B: LockBuilder>(builder: &B) {
     let (_guard, locks) = builder.build().await;
     let overslept = acquire(&locks, "a", SHORT).await;
@@ -126,7 +126,7 @@ pub async fn the_end_of_a_lease_frees_the_lock<B: LockBuilder>(builder: &B) {
     locks.renew(&lease).await.expect("the new holder is not disturbed");
 }
 
-/// Without anybody releasing it, and soon after, not when its own patience ends.
+/// A waiter gets the lock soon after the lease expires, without a release.
 pub async fn a_waiter_gets_the_lock_when_the_lease_ends<B: LockBuilder>(builder: &B) {
     let (_guard, locks) = builder.build().await;
     let dead = acquire(&locks, "a", SHORT).await;
@@ -144,7 +144,7 @@ pub async fn a_waiter_gets_the_lock_when_the_lease_ends<B: LockBuilder>(builder:
     panic!("the lease has ended, but the waiter still waits");
 }
 
-/// By its duration from then on, again and again.
+/// Each renewal restarts the lease's full duration.
 pub async fn renewing_prolongs_the_lease<B: LockBuilder>(builder: &B) {
     let (_guard, locks) = builder.build().await;
     let lease = acquire(&locks, "a", SHORT).await;
@@ -158,7 +158,7 @@ pub async fn renewing_prolongs_the_lease<B: LockBuilder>(builder: &B) {
     assert!(!is_held(&locks, "a").await);
 }
 
-/// Whoever it is must know owner and token; and only once.
+/// Only the current lease can renew or release a lock, and it can release it only once.
 pub async fn only_the_owner_releases_and_renews<B: LockBuilder>(builder: &B) {
     let (_guard, locks) = builder.build().await;
     let lease = acquire(&locks, "a", LONG).await;
@@ -175,7 +175,7 @@ pub async fn only_the_owner_releases_and_renews<B: LockBuilder>(builder: &B) {
     assert!(!is_held(&locks, "a").await);
 }
 
-/// No name, too long a name, no duration. The longest name is possible.
+/// Empty names, overlong names and zero durations are refused. The longest valid name works.
 pub async fn impossible_locks_are_refused<B: LockBuilder>(builder: &B) {
     let (_guard, locks) = builder.build().await;
     for (name, lease) in [(String::new(), LONG), ("x".repeat(MAX_LOCK_NAME_BYTES + 1), LONG), ("a".to_owned(), Duration::ZERO)] {
@@ -186,7 +186,7 @@ pub async fn impossible_locks_are_refused<B: LockBuilder>(builder: &B) {
     release(&locks, &longest).await;
 }
 
-/// Whatever their names have in common.
+/// Locks with similar names are independent.
 pub async fn locks_do_not_disturb_each_other<B: LockBuilder>(builder: &B) {
     let (_guard, locks) = builder.build().await;
     let names = ["a", "A", "aa", "a:a", "a/b"];
@@ -201,8 +201,7 @@ pub async fn locks_do_not_disturb_each_other<B: LockBuilder>(builder: &B) {
     }
 }
 
-/// A counter that is read, left alone for a while and written back is right in the end: nobody else was
-/// there. Everybody gets a turn, and no two turns have the same token.
+/// A read-modify-write under the lock loses no update. Every task gets a turn, and all tokens are distinct.
 pub async fn no_update_is_lost_under_contention<B: LockBuilder>(builder: &B) {
     const TASKS: u64 = 8;
     const EACH: u64 = 10;
@@ -242,8 +241,7 @@ async fn yield_now() {
     .await;
 }
 
-/// A holder that sleeps beyond its lease between reading and writing would undo another's work; where the
-/// effect happens, its token is lower than one seen before.
+/// A holder that pauses beyond its lease has an outdated token, so the protected resource can reject its write.
 pub async fn tokens_fence_off_who_overslept<B: LockBuilder>(builder: &B) {
     struct Fenced {
         value: u64,
@@ -272,8 +270,7 @@ pub async fn tokens_fence_off_who_overslept<B: LockBuilder>(builder: &B) {
     assert_eq!(counter.value, 3);
 }
 
-/// Dropped while it waits, it takes nothing from those behind it; dropped after it was called, what it may
-/// have acquired ends with its lease.
+/// A cancelled `acquire` does not block later waiters. If it had already been granted, its lease expires.
 pub async fn a_dropped_acquire_holds_nothing<B: LockBuilder>(builder: &B) {
     let (_guard, locks) = builder.build().await;
     for was_called in [false, true] {

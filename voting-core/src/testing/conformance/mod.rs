@@ -1,15 +1,14 @@
-//! What every backend of a seam must do: one suite per trait, one public function per promise.
+//! Conformance suites for the seams: one module per trait, one public function per guarantee.
 //!
-//! A suite knows neither runtime nor backend. It takes a builder that makes fresh backends, each with
-//! a guard that keeps what it stands on (a folder, a server), and that lends the runtime:
+//! A suite is independent of runtime and backend. Its builder provides the runtime and creates fresh backends, each with a guard
+//! that owns its resources, such as a folder or a server:
 //!
 //! ```text
 //!  suite::run_all(&builder) ─▶ builder.build() ─▶ (guard, backend) ─▶ one case
 //! ```
 //!
-//! Cases panic when a promise is broken. They never wait for a fixed time in the hope that something
-//! has happened by then; where a promise is about time, they let time pass through [`Runtime::pass`],
-//! so that backends with a clock of their own are tested without delay.
+//! A case panics if its guarantee is broken. Cases never sleep in the hope that something has happened. Those about time use
+//! [`Runtime::pass`], so backends with a simulated clock are tested without delay.
 
 use std::future::{Future, poll_fn};
 use std::pin::{Pin, pin};
@@ -27,28 +26,28 @@ pub mod scratch;
 pub mod store;
 pub mod transport;
 
-/// A piece of work that runs beside others.
+/// A task that runs concurrently with others.
 pub type Task = Pin<Box<dyn Future<Output = ()> + Send>>;
 
-/// Longest that anything in a suite may take before it counts as hanging.
+/// The timeout after which an operation is considered to hang.
 const PATIENCE: Duration = Duration::from_secs(60);
-/// A moment that outlasts the time a call takes, on a slow machine too.
+/// A short time that is still longer than any single call, even on a slow machine.
 const MOMENT: Duration = Duration::from_millis(500);
 
-/// What suites need of the runtime they run on.
+/// The runtime services that the suites need.
 #[async_trait]
 pub trait Runtime: Send + Sync {
     /// Lets time pass, for this task and for the backend.
     async fn pass(&self, time: Duration);
 
-    /// Runs tasks side by side to their ends.
+    /// Runs tasks concurrently to completion.
     ///
     /// # Panics
-    /// When one of them does.
+    /// If a task panics.
     async fn together(&self, tasks: Vec<Task>);
 }
 
-/// Polls a future once: starts a call that is to wait.
+/// Polls a future once, to start a call that is expected to wait.
 async fn poll_once<F: Future + Unpin>(future: &mut F) -> Option<F::Output> {
     let mut future = pin!(future);
     poll_fn(|context| match future.as_mut().poll(context) {

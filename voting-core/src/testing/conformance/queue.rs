@@ -1,4 +1,4 @@
-//! The promises of [`BallotQueue`].
+//! The conformance suite for [`BallotQueue`].
 
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex};
@@ -13,17 +13,17 @@ use crate::ids::EntryHash;
 use crate::seams::queue::MAX_DELIVERIES;
 use crate::seams::{BallotQueue, Delivery, QueueError, Submitted};
 
-/// Makes queues.
+/// Builds the queues under test.
 #[async_trait]
 pub trait QueueBuilder: Runtime {
-    /// Keeps what a queue stands on.
+    /// Owns the backend's resources for the duration of a case.
     type Guard: Send + Sync;
 
-    /// An empty queue that holds so many entries.
+    /// Builds an empty queue with this capacity.
     async fn build(&self, capacity: usize) -> (Self::Guard, Arc<dyn BallotQueue>);
 }
 
-/// Every case.
+/// Runs every case.
 pub async fn run_all<B: QueueBuilder>(builder: &B) {
     entries_come_out_oldest_first(builder).await;
     what_is_there_is_taken_at_once(builder).await;
@@ -63,18 +63,18 @@ async fn acknowledge(queue: &Arc<dyn BallotQueue>, entries: impl IntoIterator<It
     queue.acknowledge(&hashes).await.expect("the queue can be written");
 }
 
-/// Waiting, taken.
+/// Returns the numbers of waiting and taken entries.
 async fn depth(queue: &Arc<dyn BallotQueue>) -> (usize, usize) {
     let depth = queue.depth().await.expect("the queue can be read");
     (depth.waiting, depth.taken)
 }
 
-/// The deliveries of these entries, all for the same time.
+/// The expected deliveries of these entries, all with the same attempt number.
 fn deliveries(entries: impl IntoIterator<Item = u64>, attempt: u32) -> Vec<Delivery> {
     entries.into_iter().map(|n| Delivery { hash: entry(n).hash(), entry: entry(n), attempt }).collect()
 }
 
-/// In portions of at most what is asked for; the depth follows.
+/// Entries are delivered oldest first, in batches of at most the requested size, and the depth reflects this.
 pub async fn entries_come_out_oldest_first<B: QueueBuilder>(builder: &B) {
     let (_guard, queue) = builder.build(100).await;
     assert_eq!(take(&queue, 10).await, []);
@@ -91,7 +91,7 @@ pub async fn entries_come_out_oldest_first<B: QueueBuilder>(builder: &B) {
     assert_eq!(queue.depth().await.map(|depth| (depth.dead, depth.capacity)), Ok((0, 100)));
 }
 
-/// Also by one who asks for a single entry and has no time to wait.
+/// A waiting entry is delivered even with a batch size of one and a zero timeout.
 pub async fn what_is_there_is_taken_at_once<B: QueueBuilder>(builder: &B) {
     let (_guard, queue) = builder.build(100).await;
     for n in 0..50 {
@@ -100,7 +100,7 @@ pub async fn what_is_there_is_taken_at_once<B: QueueBuilder>(builder: &B) {
     }
 }
 
-/// Empty, binary, of the largest size.
+/// Empty, binary and maximum-size entries round-trip.
 pub async fn any_entry_comes_out_as_it_went_in<B: QueueBuilder>(builder: &B) {
     let (_guard, queue) = builder.build(10).await;
     let entries = [vec![], vec![0, 0xff, b'\r', b'\n'], vec![7; MAX_ENTRY_BYTES]].map(EntryBytes::new);
@@ -111,7 +111,7 @@ pub async fn any_entry_comes_out_as_it_went_in<B: QueueBuilder>(builder: &B) {
     assert_eq!(taken, entries.map(|entry| (entry.hash(), entry)));
 }
 
-/// While it waits and while it is taken; after that it may come again.
+/// A waiting or taken entry is not queued again, but an acknowledged one is.
 pub async fn an_entry_is_queued_once<B: QueueBuilder>(builder: &B) {
     let (_guard, queue) = builder.build(10).await;
     submit(&queue, 1).await;
@@ -126,7 +126,7 @@ pub async fn an_entry_is_queued_once<B: QueueBuilder>(builder: &B) {
     assert_eq!(take(&queue, 10).await, deliveries([1], 1));
 }
 
-/// Side by side: one of them is told so.
+/// Exactly one of several concurrent submissions of an entry returns [`Submitted::Queued`].
 pub async fn many_who_submit_the_same_entry_queue_it_once<B: QueueBuilder>(builder: &B) {
     let (_guard, queue) = builder.build(100).await;
     let queued = Arc::new(Mutex::new(0));
@@ -145,7 +145,7 @@ pub async fn many_who_submit_the_same_entry_queue_it_once<B: QueueBuilder>(build
     assert_eq!(depth(&queue).await, (20, 0));
 }
 
-/// And then returns with nothing.
+/// On an empty queue, `take` returns nothing after its timeout.
 pub async fn take_waits_no_longer_than_asked<B: QueueBuilder>(builder: &B) {
     let (_guard, queue) = builder.build(10).await;
     assert_eq!(queue.take("a consumer", 5, MOMENT).await, Ok(Vec::new()));
@@ -153,7 +153,7 @@ pub async fn take_waits_no_longer_than_asked<B: QueueBuilder>(builder: &B) {
     assert_eq!(queue.take("a consumer", 5, PATIENCE).await, Ok(deliveries([1], 1)), "what waits is taken at once");
 }
 
-/// Long before it would give up.
+/// A submission wakes a waiting `take` long before its timeout.
 pub async fn take_is_woken_by_an_arrival<B: QueueBuilder>(builder: &B) {
     let (_guard, queue) = builder.build(10).await;
     let mut taking = Box::pin(queue.take("a consumer", 5, PATIENCE));
@@ -163,7 +163,7 @@ pub async fn take_is_woken_by_an_arrival<B: QueueBuilder>(builder: &B) {
     assert_eq!(taking.await, Ok(deliveries([1], 1)));
 }
 
-/// One arrival each.
+/// Each submission wakes one of several waiting consumers.
 pub async fn every_waiting_consumer_is_woken<B: QueueBuilder>(builder: &B) {
     const CONSUMERS: u64 = 5;
     let (_guard, queue) = builder.build(10).await;
@@ -186,7 +186,7 @@ pub async fn every_waiting_consumer_is_woken<B: QueueBuilder>(builder: &B) {
     assert_eq!(depth(&queue).await, (0, CONSUMERS as usize));
 }
 
-/// Of several who take side by side while entries come in; together they get all.
+/// Concurrent consumers together receive every entry exactly once.
 pub async fn an_entry_goes_to_one_consumer<B: QueueBuilder>(builder: &B) {
     const ENTRIES: u64 = 200;
     let (_guard, queue) = builder.build(ENTRIES as usize).await;
@@ -217,7 +217,7 @@ pub async fn an_entry_goes_to_one_consumer<B: QueueBuilder>(builder: &B) {
     assert_eq!(taken.iter().collect::<BTreeSet<_>>().len(), ENTRIES as usize, "an entry was handed out twice");
 }
 
-/// Waiting or taken, by whomever; unknown ones and repetitions do no harm.
+/// Acknowledging removes both waiting and taken entries. Unknown and repeated hashes are ignored.
 pub async fn acknowledged_entries_are_gone<B: QueueBuilder>(builder: &B) {
     let (_guard, queue) = builder.build(10).await;
     for n in 0..4 {
@@ -238,7 +238,7 @@ pub async fn acknowledged_entries_are_gone<B: QueueBuilder>(builder: &B) {
     assert_eq!(depth(&queue).await, (0, 0));
 }
 
-/// After they were idle for so long, and not before; then they are the new consumer's, for as long again.
+/// Entries can be reclaimed only after the idle time, and reclaiming restarts that time.
 pub async fn abandoned_entries_are_reclaimed<B: QueueBuilder>(builder: &B) {
     let (_guard, queue) = builder.build(10).await;
     for n in 0..3 {
@@ -255,7 +255,7 @@ pub async fn abandoned_entries_are_reclaimed<B: QueueBuilder>(builder: &B) {
     assert_eq!(take(&queue, 10).await, deliveries([2], 1), "what only waits is not reclaimed");
 }
 
-/// Those that were idle for longest first; several consumers get different ones.
+/// Reclaiming returns the longest-idle entries first, up to the limit, and each only once.
 pub async fn reclaiming_is_bounded_and_shared<B: QueueBuilder>(builder: &B) {
     let (_guard, queue) = builder.build(10).await;
     let idle = 4 * MOMENT;
@@ -271,7 +271,7 @@ pub async fn reclaiming_is_bounded_and_shared<B: QueueBuilder>(builder: &B) {
     assert_eq!(reclaim(&queue, 10, idle).await, []);
 }
 
-/// After [`MAX_DELIVERIES`]; they take no room then and can be submitted anew.
+/// After [`MAX_DELIVERIES`], an entry frees its slot and can be submitted again.
 pub async fn hopeless_entries_are_given_up<B: QueueBuilder>(builder: &B) {
     let (_guard, queue) = builder.build(1).await;
     submit(&queue, 1).await;
@@ -290,7 +290,7 @@ pub async fn hopeless_entries_are_given_up<B: QueueBuilder>(builder: &B) {
     assert_eq!(take(&queue, 1).await, deliveries([1], 1));
 }
 
-/// Waiting and taken entries count; what is present already is present still.
+/// Waiting and taken entries both use capacity. A full queue still recognizes duplicates.
 pub async fn a_full_queue_refuses_and_loses_nothing<B: QueueBuilder>(builder: &B) {
     let (_guard, queue) = builder.build(4).await;
     for n in 0..4 {
@@ -314,7 +314,7 @@ pub async fn a_full_queue_refuses_and_loses_nothing<B: QueueBuilder>(builder: &B
     assert_eq!(reclaim(&queue, 10, MOMENT).await.len(), 4);
 }
 
-/// Before anything came, and after it was woken: the entry still waits, or can be reclaimed.
+/// If `take` is cancelled before or after an entry arrives, the entry is still waiting or can be reclaimed.
 pub async fn a_dropped_take_loses_nothing<B: QueueBuilder>(builder: &B) {
     let (_guard, queue) = builder.build(100).await;
     for n in 0..20 {

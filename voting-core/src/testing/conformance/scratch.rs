@@ -1,4 +1,4 @@
-//! The promises of [`Scratch`].
+//! The conformance suite for [`Scratch`].
 
 use std::sync::Arc;
 
@@ -6,17 +6,17 @@ use crate::seams::Scratch;
 use crate::seams::scratch::Record;
 use crate::testing::MemoryScratch;
 
-/// Records of a table, more than fit into a page of a disk.
+/// Enough records to span several disk pages.
 const RECORDS: u32 = 3_000;
 
-/// Every case; `build` makes an empty disk.
+/// Runs every case. `build` returns an empty disk.
 pub fn run_all(build: &dyn Fn() -> Arc<dyn Scratch>) {
     what_was_never_written_is_empty(build().as_ref());
     tables_are_in_order_and_apart(build().as_ref());
     the_latest_value_counts(build().as_ref());
 }
 
-/// Keys that come in the order of their bytes, of several lengths.
+/// Returns keys of varying length that sort like their numbers.
 fn key(number: u32) -> Vec<u8> {
     let mut key = number.to_be_bytes().to_vec();
     key.extend(vec![7; number as usize % 5]);

@@ -1,4 +1,4 @@
-//! The promises of [`Store`].
+//! The conformance suite for [`Store`].
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -9,22 +9,22 @@ use super::{MOMENT, Runtime, task};
 use crate::seams::store::{MAX_BATCH_OPS, MAX_KEY_BYTES, MAX_LIST, MAX_VALUE_BYTES};
 use crate::seams::{Condition, KeyClass, Op, Store, StoreError, StoreKey, Versioned};
 
-/// Makes stores.
+/// Builds the stores under test.
 #[async_trait]
 pub trait StoreBuilder: Runtime {
-    /// Keeps what a store stands on.
+    /// Owns the backend's resources for the duration of a case.
     type Guard: Send + Sync;
 
     /// A fresh store.
     async fn build(&self) -> (Self::Guard, Arc<dyn Store>);
 
-    /// Opens once more what the guard keeps; `None` where a store ends with its process.
+    /// Reopens the guard's store. Returns `None` if the backend is not persistent.
     async fn open(&self, guard: &Self::Guard) -> Option<Result<Arc<dyn Store>, StoreError>>;
 }
 
 const CLASSES: [KeyClass; 4] = [KeyClass::Projection, KeyClass::Queue, KeyClass::Account, KeyClass::Ephemeral];
 
-/// Every case.
+/// Runs every case.
 pub async fn run_all<B: StoreBuilder>(builder: &B) {
     versions_count_the_writes(builder).await;
     any_bytes_are_a_value(builder).await;
@@ -86,7 +86,7 @@ async fn list(store: &Arc<dyn Store>, class: KeyClass, prefix: &str, after: Opti
     found.into_iter().map(|(key, _)| key.path().to_owned()).collect()
 }
 
-/// From 1, one by one, in every class; and reads see the caller's own writes.
+/// Versions start at 1 and increase with each write, in every class. Reads see the caller's writes.
 pub async fn versions_count_the_writes<B: StoreBuilder>(builder: &B) {
     let (_guard, store) = builder.build().await;
     for class in CLASSES {
@@ -99,7 +99,7 @@ pub async fn versions_count_the_writes<B: StoreBuilder>(builder: &B) {
     }
 }
 
-/// None at all, zeros, bytes that are not text.
+/// Empty and binary values round-trip.
 pub async fn any_bytes_are_a_value<B: StoreBuilder>(builder: &B) {
     let (_guard, store) = builder.build().await;
     for class in CLASSES {
@@ -111,7 +111,7 @@ pub async fn any_bytes_are_a_value<B: StoreBuilder>(builder: &B) {
     }
 }
 
-/// [`Condition::Absent`].
+/// [`Condition::Absent`] creates a key but never overwrites one.
 pub async fn absent_creates_and_never_overwrites<B: StoreBuilder>(builder: &B) {
     let (_guard, store) = builder.build().await;
     for class in CLASSES {
@@ -125,7 +125,7 @@ pub async fn absent_creates_and_never_overwrites<B: StoreBuilder>(builder: &B) {
     }
 }
 
-/// [`Condition::Version`].
+/// [`Condition::Version`] writes only if the version matches.
 pub async fn version_writes_only_over_that_version<B: StoreBuilder>(builder: &B) {
     let (_guard, store) = builder.build().await;
     for class in CLASSES {
@@ -143,7 +143,7 @@ pub async fn version_writes_only_over_that_version<B: StoreBuilder>(builder: &B)
     }
 }
 
-/// [`Condition::Height`]: forward only, without an error otherwise, and without harm to the rest of the batch.
+/// [`Condition::Height`] silently skips outdated writes, and the rest of the batch takes effect.
 pub async fn heights_never_go_back<B: StoreBuilder>(builder: &B) {
     let (_guard, store) = builder.build().await;
     for class in CLASSES {
@@ -171,7 +171,7 @@ pub async fn heights_never_go_back<B: StoreBuilder>(builder: &B) {
     }
 }
 
-/// At once, on the condition of a version too; and what was never there may be deleted under [`Condition::Any`].
+/// Deletion is immediate and respects versions. Under [`Condition::Any`], deleting a missing key succeeds.
 pub async fn deleted_keys_are_gone<B: StoreBuilder>(builder: &B) {
     let (_guard, store) = builder.build().await;
     for class in CLASSES {
@@ -192,7 +192,7 @@ pub async fn deleted_keys_are_gone<B: StoreBuilder>(builder: &B) {
     }
 }
 
-/// All or nothing, with several conditions broken: the first one in the order of the batch is named.
+/// A batch with failed preconditions changes nothing, and the error names the first such key.
 pub async fn a_conflict_names_the_first_key_and_changes_nothing<B: StoreBuilder>(builder: &B) {
     let (_guard, store) = builder.build().await;
     let keys = [
@@ -220,7 +220,7 @@ pub async fn a_conflict_names_the_first_key_and_changes_nothing<B: StoreBuilder>
     }
 }
 
-/// Writes and deletions of all classes of one tag.
+/// One batch can write and delete keys of all classes within a tag.
 pub async fn a_batch_spans_classes<B: StoreBuilder>(builder: &B) {
     let (_guard, store) = builder.build().await;
     for class in CLASSES {
@@ -237,7 +237,7 @@ pub async fn a_batch_spans_classes<B: StoreBuilder>(builder: &B) {
     store.batch(Vec::new()).await.expect("nothing to do is no error");
 }
 
-/// Over two tags, a key twice, too many operations, too large a value: whatever else is in it.
+/// A batch is refused as a whole if it spans tags, repeats a key or exceeds a size limit.
 pub async fn impossible_batches_are_refused<B: StoreBuilder>(builder: &B) {
     let (_guard, store) = builder.build().await;
     for class in CLASSES {
@@ -260,7 +260,7 @@ pub async fn impossible_batches_are_refused<B: StoreBuilder>(builder: &B) {
     }
 }
 
-/// Every bound itself is allowed.
+/// Keys, values and batches of exactly the maximum size are accepted.
 pub async fn the_largest_keys_values_and_batches_fit<B: StoreBuilder>(builder: &B) {
     let (_guard, store) = builder.build().await;
     for class in [KeyClass::Projection, KeyClass::Account] {
@@ -277,7 +277,7 @@ pub async fn the_largest_keys_values_and_batches_fit<B: StoreBuilder>(builder: &
     assert_eq!(get(&store, &odd).await, versioned("x", 1));
 }
 
-/// For reads, listings and conditions alike; the key is then new again.
+/// An expired key is absent for reads, listings and conditions, and its version restarts at 1.
 pub async fn keys_expire<B: StoreBuilder>(builder: &B) {
     let (_guard, store) = builder.build().await;
     let expiring = |key: &StoreKey, after: Duration| Op::Put {
@@ -304,7 +304,7 @@ pub async fn keys_expire<B: StoreBuilder>(builder: &B) {
     }
 }
 
-/// The last write decides when a key ends; one that changes nothing does not.
+/// The last effective write sets or clears a key's expiry.
 pub async fn a_write_without_end_lifts_the_end<B: StoreBuilder>(builder: &B) {
     let (_guard, store) = builder.build().await;
     for class in CLASSES {
@@ -322,7 +322,7 @@ pub async fn a_write_without_end_lifts_the_end<B: StoreBuilder>(builder: &B) {
     }
 }
 
-/// The same path elsewhere is another key, and listings do not mix them, prefixes of each other or not.
+/// Keys with different tags or classes are separate, even if one tag is a prefix of another.
 pub async fn tags_and_classes_are_separate<B: StoreBuilder>(builder: &B) {
     let (_guard, store) = builder.build().await;
     let keys: Vec<_> = ["e:1", "e:10", "e", "e:1:x"].iter().flat_map(|tag| CLASSES.map(|class| key_in(tag, class, "k"))).collect();
@@ -340,7 +340,7 @@ pub async fn tags_and_classes_are_separate<B: StoreBuilder>(builder: &B) {
     }
 }
 
-/// By the bytes of the path; with prefix, start and limit.
+/// Listings are sorted by the bytes of the path, and respect prefix, start and limit.
 pub async fn listings_are_ordered_and_paged<B: StoreBuilder>(builder: &B) {
     let (_guard, store) = builder.build().await;
     for class in CLASSES {
@@ -374,7 +374,7 @@ pub async fn listings_are_ordered_and_paged<B: StoreBuilder>(builder: &B) {
     }
 }
 
-/// [`MAX_LIST`] keys at most, whatever is asked for; the rest follows.
+/// A listing returns at most [`MAX_LIST`] keys, and the next page has the rest.
 pub async fn listings_are_bounded<B: StoreBuilder>(builder: &B) {
     let (_guard, store) = builder.build().await;
     let paths: Vec<_> = (0..MAX_LIST + 10).map(|n| format!("{n:06}")).collect();
@@ -388,7 +388,7 @@ pub async fn listings_are_bounded<B: StoreBuilder>(builder: &B) {
     }
 }
 
-/// Side by side, each increment on the condition of the version it read.
+/// Concurrent compare-and-set increments lose no update.
 pub async fn compare_and_set_loses_no_update<B: StoreBuilder>(builder: &B) {
     const TASKS: u64 = 8;
     const EACH: u64 = 25;
@@ -422,7 +422,7 @@ async fn increment(store: &Arc<dyn Store>, key: &StoreKey) {
     }
 }
 
-/// Of many who try at once.
+/// Exactly one of several concurrent attempts to create a key succeeds.
 pub async fn only_one_creates<B: StoreBuilder>(builder: &B) {
     let (_guard, store) = builder.build().await;
     for class in [KeyClass::Ephemeral, KeyClass::Account] {
@@ -441,7 +441,7 @@ pub async fn only_one_creates<B: StoreBuilder>(builder: &B) {
     }
 }
 
-/// A listing never shows half of a batch: all values of a tag are written together and are always equal.
+/// A listing never shows a partly applied batch.
 pub async fn batches_are_seen_whole<B: StoreBuilder>(builder: &B) {
     let (_guard, store) = builder.build().await;
     for class in [KeyClass::Projection, KeyClass::Account] {
@@ -464,7 +464,7 @@ pub async fn batches_are_seen_whole<B: StoreBuilder>(builder: &B) {
     }
 }
 
-/// With versions and ends; and deleted ones stay deleted.
+/// Values, versions, expiry times and deletions of account keys survive reopening.
 pub async fn accounts_survive_reopening<B: StoreBuilder>(builder: &B) {
     let (guard, store) = builder.build().await;
     let [kept, deleted, brief, long] = ["kept", "deleted", "brief", "long"].map(|path| key(KeyClass::Account, path));
@@ -490,7 +490,7 @@ pub async fn accounts_survive_reopening<B: StoreBuilder>(builder: &B) {
     assert_eq!(get(&store, &kept).await, versioned("y", 4));
 }
 
-/// Also while others still hold the closed one.
+/// A closed store can be reopened, even while old handles exist.
 pub async fn closing_frees_the_store<B: StoreBuilder>(builder: &B) {
     let (guard, store) = builder.build().await;
     let key = key(KeyClass::Account, "k");

@@ -1,4 +1,4 @@
-//! The promises of [`Transport`].
+//! The conformance suite for [`Transport`].
 
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex};
@@ -10,20 +10,19 @@ use super::{MOMENT, PATIENCE, Runtime, Task, poll_once, task};
 use crate::seams::transport::MAX_MESSAGE_BYTES;
 use crate::seams::{Envelope, MessageKind, NodeName, Transport, TransportError};
 
-/// Makes networks.
+/// Builds the networks under test.
 #[async_trait]
 pub trait TransportBuilder: Runtime {
-    /// Keeps what a network stands on.
+    /// Owns the backend's resources for the duration of a case.
     type Guard: Send + Sync;
 
-    /// A network of so many nodes, whose ends are connected.
+    /// Builds a network of `nodes` connected endpoints.
     async fn build(&self, nodes: usize) -> (Self::Guard, Vec<Arc<dyn Transport>>);
 
-    /// Shuts one end down.
+    /// Shuts down one endpoint.
     async fn close(&self, guard: &Self::Guard, name: &NodeName);
 
-    /// Messages that one end of [`TransportBuilder::build`] holds until they are received; `None`
-    /// where a sender does not learn that they are too many.
+    /// The capacity of an endpoint's inbox, or `None` if senders cannot detect a full inbox.
     fn inbox_messages(&self) -> Option<usize>;
 }
 
@@ -39,7 +38,7 @@ const KINDS: [MessageKind; 9] = [
     MessageKind::Clock,
 ];
 
-/// Every case.
+/// Runs every case.
 pub async fn run_all<B: TransportBuilder>(builder: &B) {
     a_message_arrives_as_it_was_sent(builder).await;
     a_broadcast_reaches_all_others(builder).await;
@@ -67,7 +66,7 @@ async fn send(from: &Arc<dyn Transport>, to: &Arc<dyn Transport>, message: &str)
     assert_eq!(from.send(to.name(), MessageKind::Consensus, text(message)).await, Ok(()));
 }
 
-/// Nothing has arrived at this end, and nothing is on its way.
+/// Asserts that no message has arrived or is in transit.
 async fn assert_nothing<B: TransportBuilder>(builder: &B, end: &Arc<dyn Transport>) {
     let mut receiving = Box::pin(end.receive());
     assert_eq!(poll_once(&mut receiving).await, None);
@@ -75,7 +74,7 @@ async fn assert_nothing<B: TransportBuilder>(builder: &B, end: &Arc<dyn Transpor
     assert_eq!(poll_once(&mut receiving).await, None);
 }
 
-/// Sender, kind and bytes; every kind; an empty one and the largest; and to nobody else.
+/// Messages of every kind and size reach only their receiver, with sender, kind and bytes intact.
 pub async fn a_message_arrives_as_it_was_sent<B: TransportBuilder>(builder: &B) {
     let (_guard, ends) = builder.build(3).await;
     let names: BTreeSet<_> = ends.iter().map(|end| end.name().clone()).collect();
@@ -93,7 +92,7 @@ pub async fn a_message_arrives_as_it_was_sent<B: TransportBuilder>(builder: &B) 
     assert_nothing(builder, &ends[2]).await;
 }
 
-/// And not the sender.
+/// A broadcast reaches every node except the sender.
 pub async fn a_broadcast_reaches_all_others<B: TransportBuilder>(builder: &B) {
     let (_guard, ends) = builder.build(4).await;
     for kind in KINDS {
@@ -105,7 +104,7 @@ pub async fn a_broadcast_reaches_all_others<B: TransportBuilder>(builder: &B) {
     assert_nothing(builder, &ends[0]).await;
 }
 
-/// Not before.
+/// A message is acknowledged only after the receiver has taken it.
 pub async fn an_acknowledgement_comes_when_the_message_is_taken<B: TransportBuilder>(builder: &B) {
     let (_guard, ends) = builder.build(2).await;
     let mut sending = Box::pin(ends[0].send_acknowledged(ends[1].name(), MessageKind::Entries, text("please"), PATIENCE));
@@ -116,7 +115,7 @@ pub async fn an_acknowledgement_comes_when_the_message_is_taken<B: TransportBuil
     assert_eq!(sending.await, Ok(()));
 }
 
-/// The sender waits as long as it said and names who was silent; the message may still arrive.
+/// Without an acknowledgement, the sender gets a timeout that names the receiver. The message may still arrive.
 pub async fn silence_is_not_an_acknowledgement<B: TransportBuilder>(builder: &B) {
     let (_guard, ends) = builder.build(2).await;
     match ends[0].send_acknowledged(ends[1].name(), MessageKind::Entries, text("please"), MOMENT).await {
@@ -129,7 +128,7 @@ pub async fn silence_is_not_an_acknowledgement<B: TransportBuilder>(builder: &B)
     assert_eq!(last, text("after"));
 }
 
-/// By both ways of sending to one.
+/// Sending to an unknown node fails with its name, with or without acknowledgement.
 pub async fn unknown_nodes_are_named<B: TransportBuilder>(builder: &B) {
     let (_guard, ends) = builder.build(2).await;
     let nobody = NodeName::from("nobody");
@@ -138,7 +137,7 @@ pub async fn unknown_nodes_are_named<B: TransportBuilder>(builder: &B) {
     assert_eq!(ends[0].send_acknowledged(&nobody, MessageKind::Consensus, text("x"), MOMENT).await, unknown);
 }
 
-/// [`MAX_MESSAGE_BYTES`], by every way of sending; nothing of it arrives.
+/// Every way of sending refuses messages above [`MAX_MESSAGE_BYTES`].
 pub async fn messages_are_bounded<B: TransportBuilder>(builder: &B) {
     let (_guard, ends) = builder.build(2).await;
     let bytes = Bytes::from(vec![0; MAX_MESSAGE_BYTES + 1]);
@@ -150,7 +149,7 @@ pub async fn messages_are_bounded<B: TransportBuilder>(builder: &B) {
     assert_nothing(builder, &ends[1]).await;
 }
 
-/// The sender does not wait; what was accepted arrives; then there is room again.
+/// Sending to a full inbox fails at once. Accepted messages still arrive, which frees the inbox.
 pub async fn a_full_receiver_is_named_and_keeps_what_it_has<B: TransportBuilder>(builder: &B) {
     let Some(bound) = builder.inbox_messages() else { return };
     let (_guard, ends) = builder.build(2).await;
@@ -171,7 +170,7 @@ pub async fn a_full_receiver_is_named_and_keeps_what_it_has<B: TransportBuilder>
     assert_eq!(ends[1].receive().await, envelope(&ends[0], kind, text("again")));
 }
 
-/// They get it, and the sender gets no error.
+/// A broadcast succeeds and reaches the other nodes even if one inbox is full.
 pub async fn a_full_receiver_does_not_keep_others_from_a_broadcast<B: TransportBuilder>(builder: &B) {
     let Some(bound) = builder.inbox_messages() else { return };
     let (_guard, ends) = builder.build(4).await;
@@ -184,7 +183,7 @@ pub async fn a_full_receiver_does_not_keep_others_from_a_broadcast<B: TransportB
     }
 }
 
-/// Dropped while it waits, and after it was woken.
+/// Cancelling `receive`, before or after a message arrives, loses nothing.
 pub async fn a_dropped_receive_loses_nothing<B: TransportBuilder>(builder: &B) {
     let (_guard, ends) = builder.build(2).await;
     for n in 0..20 {
@@ -201,7 +200,7 @@ pub async fn a_dropped_receive_loses_nothing<B: TransportBuilder>(builder: &B) {
     }
 }
 
-/// By several who receive at one end while several send to it.
+/// With concurrent senders and receivers, each message is received exactly once.
 pub async fn each_message_is_received_once<B: TransportBuilder>(builder: &B) {
     const EACH: usize = 40;
     let (_guard, ends) = builder.build(3).await;
@@ -221,7 +220,7 @@ pub async fn each_message_is_received_once<B: TransportBuilder>(builder: &B) {
         let (end, to) = (Arc::clone(end), ends[0].name().clone());
         tasks.push(task(async move {
             for n in 0..EACH {
-                // Acknowledged, so that no inbox is too small.
+                // Wait for acknowledgements, so that the inbox cannot overflow.
                 let sent = end.send_acknowledged(&to, MessageKind::Entries, text(&format!("{sender}/{n}")), PATIENCE).await;
                 assert_eq!(sent, Ok(()));
             }
@@ -233,7 +232,7 @@ pub async fn each_message_is_received_once<B: TransportBuilder>(builder: &B) {
     assert_eq!(received.iter().collect::<BTreeSet<_>>().len(), 2 * EACH);
 }
 
-/// To whoever waits for a message and to whoever sends one.
+/// After shutdown, sending and receiving fail with [`TransportError::Closed`].
 pub async fn a_closed_end_says_so<B: TransportBuilder>(builder: &B) {
     let (guard, ends) = builder.build(2).await;
     let mut receiving = Box::pin(ends[1].receive());
@@ -248,7 +247,7 @@ pub async fn a_closed_end_says_so<B: TransportBuilder>(builder: &B) {
     assert_nothing(builder, &ends[0]).await;
 }
 
-/// And who asks it for an acknowledgement gets none.
+/// A closed node does not affect a broadcast to the others, and acknowledges nothing.
 pub async fn an_absent_node_does_not_keep_others_from_a_broadcast<B: TransportBuilder>(builder: &B) {
     let (guard, ends) = builder.build(3).await;
     builder.close(&guard, ends[1].name()).await;

@@ -1,4 +1,4 @@
-//! Any bytes as the archive of the known election that is published.
+//! The fuzz target for archive files.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -8,7 +8,7 @@ use crate::archive::{Archive, OnFault};
 use crate::state::ElectionState;
 use crate::testing::MemoryArchives;
 
-/// An archive is refused, or reports a fault, or answers as the election does.
+/// Fuzzes the archive of the fixture's published election. It must fail to open, report a fault, or return correct data.
 pub fn archive(data: &[u8]) {
     let known = known();
     let truth = known.chain.state.elections().find(|election| election.phase().is_finished()).expect("one is published");

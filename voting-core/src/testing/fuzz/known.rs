@@ -1,4 +1,4 @@
-//! A network whose keys nobody else has: what the targets compare forgeries with.
+//! A fixed network whose keys the fuzzer lacks. Targets detect forgeries by comparing with its real data.
 
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
@@ -15,12 +15,12 @@ use crate::state::{ElectionSummary, LedgerState};
 use crate::testing::sealed::SealedChain;
 use crate::testing::{TestChain, ballot, definition, key};
 
-/// Voters of the known elections, with the keys [`key`]`(0..)`.
+/// Number of voters in the fixture, with the keys [`key`]`(0..)`.
 pub const KNOWN_VOTERS: u64 = 8;
-/// Trustees of the sealed one.
+/// Number of trustees in the fixture's sealed election.
 pub const KNOWN_TRUSTEES: u16 = 3;
 
-/// What the targets know to be true.
+/// The real chains, ballots and proofs that the fuzz targets compare with.
 #[derive(Debug)]
 pub struct Known {
     /// A chain with an open election, another that is published, and two changes of its authorities.
@@ -31,26 +31,26 @@ pub struct Known {
     pub receipts: Vec<Receipt>,
     /// Both elections as bundles.
     pub bundles: Vec<Vec<u8>>,
-    /// A chain with a sealed election that is open: two of three trustees, some ballots and a test of the seal.
+    /// A chain with a sealed election during voting: two of three trustees, some ballots and a challenge.
     pub sealed: SealedChain,
-    /// The same one, closed, with one part of the decryption.
+    /// The same election, closed, with one partial decryption.
     pub closed: SealedChain,
-    /// What can be proved of the elections of `chain`.
+    /// Proofs for the elections of `chain`.
     pub proofs: Vec<ElectionProof>,
-    /// What can be proved of the sealed election.
+    /// Proofs for the sealed election.
     pub sealed_proofs: Vec<ElectionProof>,
-    /// Everything that was ever certified of the elections of `chain`.
+    /// Every certified summary of the elections of `chain`.
     pub(super) summaries: Vec<ElectionSummary>,
-    /// The same of the sealed election.
+    /// Every certified summary of the sealed election.
     pub(super) sealed_summaries: Vec<ElectionSummary>,
-    /// The bundles without what two servers may have different ones of.
+    /// The bundles without their certificates.
     pub(super) contents: Vec<Content>,
 }
 
-/// Made once.
+/// Returns the fixture, building it on first use.
 ///
 /// # Panics
-/// If the rules of the ledger do not allow what is done here any more.
+/// If the ledger refuses one of its entries.
 pub fn known() -> &'static Known {
     static KNOWN: OnceLock<Known> = OnceLock::new();
     KNOWN.get_or_init(|| make().expect("elections by the rules"))
@@ -89,7 +89,7 @@ fn make() -> Result<Known, crate::state::Refusal> {
     Ok(Known { chain, ballots, receipts, bundles, contents, sealed, closed, proofs, sealed_proofs, summaries, sealed_summaries })
 }
 
-/// A sealed election that two voters of [`KNOWN_VOTERS`] have voted in; both chains are the same one as far as the shorter goes.
+/// Builds a sealed election with two ballots. The closed chain extends the one that is still open.
 fn sealed(is_closed: bool) -> Result<SealedChain, crate::state::Refusal> {
     let mut sealed = SealedChain::open(&definition(3, &["Yes", "No"]), 2, KNOWN_TRUSTEES, KNOWN_VOTERS)?;
     let marks = |place| [Selection::Marks(vec![place])];
@@ -102,7 +102,7 @@ fn sealed(is_closed: bool) -> Result<SealedChain, crate::state::Refusal> {
     Ok(sealed)
 }
 
-/// The newest proof of each election of a chain, and what was certified of it at any height.
+/// Returns the latest proof for each election of a chain, and its summaries at all heights.
 fn certified(chain: &TestChain) -> (Vec<ElectionProof>, Vec<ElectionSummary>) {
     let mut state = LedgerState::genesis(&chain.genesis, PartitionId(0));
     let (mut proofs, mut summaries) = (BTreeMap::new(), Vec::new());

@@ -1,6 +1,6 @@
-//! Whatever bytes come from outside: one function per family of decoders, which takes any bytes and panics only if a rule is
-//! broken. The programs in `fuzz/` call them with what a fuzzer makes up, ordinary tests with what [`corpus`] holds and with
-//! damaged variants of it.
+//! Fuzz targets, one per family of decoders. Each takes arbitrary bytes and panics only if an invariant is broken.
+//!
+//! The programs in `fuzz/` run them under a fuzzer. Ordinary tests run them on the [`corpus`] and on mutations of it.
 
 mod archive;
 pub mod corpus;
@@ -60,10 +60,10 @@ pub const TARGETS: [Target; 12] = [
     Target { name: "core_archive", run: archive, variants: 1_000 },
 ];
 
-/// Checks that bytes are refused or are the one encoding of a value, and that the value can be shown.
+/// Decodes `bytes`, and asserts that they are the value's canonical encoding if they are accepted.
 ///
 /// # Panics
-/// If they decode and are not.
+/// If non-canonical bytes are accepted.
 pub fn one_spelling<T: Canonical + Debug>(bytes: &[u8]) -> Option<T> {
     let value = T::from_canonical(bytes).ok()?;
     assert_eq!(value.to_canonical(), bytes, "another encoding of {value:?}");
@@ -75,7 +75,7 @@ pub fn one_spelling<T: Canonical + Debug>(bytes: &[u8]) -> Option<T> {
 
 macro_rules! canonical_types {
     ($($number:literal: $type:ty),+ $(,)?) => {
-        /// Any type with canonical bytes: the first byte says which, the rest is decoded.
+        /// Fuzzes the canonical decoders. The first byte selects the type.
         pub fn canonical(data: &[u8]) {
             let Some((number, bytes)) = data.split_first() else { return };
             match number {
@@ -107,8 +107,8 @@ canonical_types! {
     27: ElectionProof, 28: KeyReplacement,
 }
 
-/// An entry, verified and applied to chains with open elections and a sealed one, open and closed; and what it says once more, signed
-/// anew, so that a damaged proof is met by more than a signature that does not fit.
+/// Fuzzes entry verification and the state machine on the fixture's chains. Also re-signs the entry, so that mutated proofs get
+/// past the signature check.
 pub fn entry(data: &[u8]) {
     let known = known();
     for chain in [&known.chain, &known.sealed.chain, &known.closed.chain] {
@@ -122,7 +122,7 @@ pub fn entry(data: &[u8]) {
     }
 }
 
-/// The same, signed by whom it names, if that is a voter or trustee of the known elections.
+/// Re-signs an entry if its signer is one of the fixture's voters or trustees.
 fn signed_anew(entry: &Entry) -> Option<Entry> {
     let voter = |named: PublicKey| (0..KNOWN_VOTERS).map(key).find(|key| key.public() == named);
     let trustee = |named: PublicKey| (1..=KNOWN_TRUSTEES).map(trustee_key).find(|key| key.public() == named);
@@ -151,7 +151,7 @@ fn enter(chain: &TestChain, bytes: EntryBytes) {
     assert_ne!(seen(&draft.finish()), seen(&chain.state), "a header tells of what is applied");
 }
 
-/// A bundle without certificates, of which servers may hold different ones for the same block.
+/// A bundle without its certificates, which may differ between servers.
 #[derive(Debug, PartialEq, Eq)]
 struct Content {
     opening: Opening,
@@ -165,7 +165,7 @@ impl Content {
         let mut opening = reader.opening().clone();
         opening.handovers.iter_mut().for_each(|handover| {
             handover.certificate.signatures.clear();
-            handover.headers.truncate(1); // the tail, which is a matter of certificates as well
+            handover.headers.truncate(1); // the tail depends on the certificate
         });
         let mut blocks = Vec::new();
         while let Some(block) = reader.next_block().ok()? {
@@ -181,7 +181,7 @@ impl Content {
     }
 }
 
-/// A bundle: whatever holds under the genesis of a network whose keys nobody else has is a bundle of that network.
+/// Fuzzes the verifier. A bundle that is valid under the fixture's genesis must be one of its real bundles.
 pub fn bundle(data: &[u8]) {
     let content = Content::read(data);
     let unpinned = verify(data, &Options::default());
@@ -198,7 +198,7 @@ pub fn bundle(data: &[u8]) {
     }
 }
 
-/// A table from a file of any kind: rows in their order, each with something in it.
+/// Fuzzes the table reader. Rows must be in order, trimmed and non-empty.
 pub fn table(data: &[u8]) {
     let Ok(table) = Table::read(data, None) else { return };
     let mut line = 0;
@@ -210,7 +210,7 @@ pub fn table(data: &[u8]) {
     }
 }
 
-/// A receipt: whatever holds for the authorities of a network whose keys nobody else has says what its ledger says.
+/// Fuzzes receipts. A valid receipt must match the fixture's ledger.
 pub fn receipt(data: &[u8]) {
     let Some(receipt) = one_spelling::<Receipt>(data) else { return };
     let known = known();
@@ -230,7 +230,7 @@ pub fn receipt(data: &[u8]) {
     }
 }
 
-/// A proof of what is certified of an election: whatever holds for the authorities of a network whose keys nobody else has was so.
+/// Fuzzes election proofs. A valid proof must have a summary that the fixture really certified.
 pub fn proof(data: &[u8]) {
     let Some(proof) = one_spelling::<ElectionProof>(data) else { return };
     let known = known();
@@ -241,7 +241,7 @@ pub fn proof(data: &[u8]) {
     }
 }
 
-/// A handover: whatever a network whose keys nobody else has is said to hand over to, it handed over to.
+/// Fuzzes handovers. A valid handover must lead to the fixture's real next epoch.
 pub fn handover(data: &[u8]) {
     let Some(handover) = one_spelling::<Handover>(data) else { return };
     let known = known();
@@ -257,7 +257,7 @@ pub fn handover(data: &[u8]) {
     assert!(epochs.extend(&handover).is_err(), "there was no further change");
 }
 
-/// A BLT file: what is read is written, and read again as the same.
+/// Fuzzes the BLT parser. An accepted file must round-trip.
 pub fn blt(data: &[u8]) {
     match Blt::parse(data) {
         Ok(file) => {
@@ -270,7 +270,7 @@ pub fn blt(data: &[u8]) {
     }
 }
 
-/// A CSV file, of rankings or of scores.
+/// Fuzzes the CSV parsers for rankings and scores.
 pub fn csv(data: &[u8]) {
     match RankingsCsv::parse(data) {
         Ok(file) => {
@@ -289,7 +289,7 @@ pub fn csv(data: &[u8]) {
     }
 }
 
-/// Ballots in any format, read for several methods and counted.
+/// Fuzzes reading and counting ballot files of any format, with several methods.
 pub fn ballots(data: &[u8]) {
     for method in [CountMethodId::InstantRunoff, CountMethodId::Approval, CountMethodId::Score] {
         let reading = Reading { method: Some(method), ..Reading::default() };
@@ -311,7 +311,7 @@ pub fn ballots(data: &[u8]) {
     }
 }
 
-/// Whatever is read from a text is read as the same from what it is shown as.
+/// Asserts that a parsed value round-trips through `Display`.
 fn shown_as_read<T: FromStr + Display + PartialEq + Debug>(text: &str)
 where
     T::Err: Display,
@@ -325,7 +325,7 @@ where
     }
 }
 
-/// The texts that people and programs write for ids, times, amounts, rules and keys.
+/// Fuzzes the text parsers for ids, times, amounts, rules and keys.
 pub fn text(data: &[u8]) {
     let Ok(text) = std::str::from_utf8(data) else { return };
     shown_as_read::<Digest>(text);
