@@ -1,9 +1,5 @@
 //! Blocks, their headers, and the proof that a block is final.
 
-use std::fmt;
-use std::io;
-use std::sync::Arc;
-
 use borsh::{BorshDeserialize, BorshSerialize};
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
@@ -11,7 +7,7 @@ use thiserror::Error;
 use crate::certificate::{Certificate, Statement};
 use crate::codec::Canonical;
 use crate::crypto::merkle::{leaf_hash, merkle_root};
-use crate::entry::MAX_ENTRY_BYTES;
+pub use crate::entry::EntryBytes;
 use crate::ids::{BlockHash, ChainId, Digest, EntryHash, Height, View};
 use crate::preference::Preference;
 use crate::time::Timestamp;
@@ -112,57 +108,6 @@ impl BlockHeader {
             preference.begins_at(self.view, self.height, self.timestamp)
                 && Some(preference.term) == before.map_or(0, |before| before.term).checked_add(1)
         })
-    }
-}
-
-/// The undecoded canonical bytes of an [`Entry`]. Cheap to clone.
-#[derive(Clone, PartialEq, Eq, Hash)]
-pub struct EntryBytes(Arc<[u8]>);
-
-impl EntryBytes {
-    /// Wraps bytes without validating them.
-    #[must_use]
-    pub fn new(bytes: impl Into<Arc<[u8]>>) -> Self {
-        Self(bytes.into())
-    }
-
-    /// The bytes.
-    #[must_use]
-    pub fn as_slice(&self) -> &[u8] {
-        &self.0
-    }
-
-    /// The entry's identity: SHA-256 over the entry tag and the bytes.
-    #[must_use]
-    pub fn hash(&self) -> EntryHash {
-        EntryHash(Digest::of_parts(crate::entry::Entry::TAG, &[&self.0]).0)
-    }
-}
-
-impl fmt::Debug for EntryBytes {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "EntryBytes({} bytes)", self.0.len())
-    }
-}
-
-impl BorshSerialize for EntryBytes {
-    fn serialize<W: io::Write>(&self, writer: &mut W) -> io::Result<()> {
-        BorshSerialize::serialize(self.0.as_ref(), writer)
-    }
-}
-
-impl BorshDeserialize for EntryBytes {
-    fn deserialize_reader<R: io::Read>(reader: &mut R) -> io::Result<Self> {
-        let len = u32::deserialize_reader(reader)? as usize;
-        if len > MAX_ENTRY_BYTES {
-            return Err(io::Error::new(
-                io::ErrorKind::InvalidData,
-                format!("an entry of {len} bytes, at most {MAX_ENTRY_BYTES} are allowed"),
-            ));
-        }
-        let mut bytes = vec![0; len];
-        reader.read_exact(&mut bytes)?;
-        Ok(Self(bytes.into()))
     }
 }
 

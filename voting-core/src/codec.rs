@@ -15,6 +15,7 @@
 use borsh::{BorshDeserialize, BorshSerialize};
 use thiserror::Error;
 
+use crate::domain_tag::tag_prefix;
 use crate::ids::Digest;
 
 /// Why bytes could not be decoded.
@@ -86,16 +87,6 @@ pub trait Canonical: BorshSerialize + BorshDeserialize + Sized {
     fn digest(&self) -> Digest {
         Digest::of_tagged_bytes(&self.to_tagged())
     }
-}
-
-/// The prefix that separates domains: `u8` length of the tag, then the tag.
-#[must_use]
-pub(crate) fn tag_prefix(tag: &str) -> Vec<u8> {
-    debug_assert!(tag.len() < 256, "domain tags fit their one-byte length");
-    let mut bytes = Vec::with_capacity(256);
-    bytes.push(tag.len() as u8);
-    bytes.extend_from_slice(tag.as_bytes());
-    bytes
 }
 
 /// Encodes a value; writing to memory does not fail.

@@ -15,7 +15,8 @@
 //! [`VerifiedEntry::verify`] checks signatures and needs no state. [`crate::state::LedgerState`] then decides whether the signer
 //! may make this entry now.
 
-use std::sync::OnceLock;
+use std::sync::{Arc, OnceLock};
+use std::{fmt, io};
 
 use borsh::{BorshDeserialize, BorshSerialize};
 use rand_core::CryptoRng;
@@ -23,7 +24,6 @@ use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
 use crate::ballot::{Ballot, MAX_BALLOT_BYTES, SignedBallot};
-use crate::block::EntryBytes;
 use crate::codec::{Canonical, DecodeError};
 use crate::crypto::{PublicKey, Signature, SigningKey};
 use crate::election::{ElectionDefinition, Phase};
@@ -329,6 +329,57 @@ impl Entry {
     #[must_use]
     pub fn to_bytes(&self) -> EntryBytes {
         EntryBytes::new(self.to_canonical())
+    }
+}
+
+/// The undecoded canonical bytes of an [`Entry`]. Cheap to clone.
+#[derive(Clone, PartialEq, Eq, Hash)]
+pub struct EntryBytes(Arc<[u8]>);
+
+impl EntryBytes {
+    /// Wraps bytes without validating them.
+    #[must_use]
+    pub fn new(bytes: impl Into<Arc<[u8]>>) -> Self {
+        Self(bytes.into())
+    }
+
+    /// The bytes.
+    #[must_use]
+    pub fn as_slice(&self) -> &[u8] {
+        &self.0
+    }
+
+    /// The entry's identity: SHA-256 over the entry tag and the bytes.
+    #[must_use]
+    pub fn hash(&self) -> EntryHash {
+        EntryHash(Digest::of_parts(Entry::TAG, &[&self.0]).0)
+    }
+}
+
+impl fmt::Debug for EntryBytes {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "EntryBytes({} bytes)", self.0.len())
+    }
+}
+
+impl BorshSerialize for EntryBytes {
+    fn serialize<W: io::Write>(&self, writer: &mut W) -> io::Result<()> {
+        BorshSerialize::serialize(self.0.as_ref(), writer)
+    }
+}
+
+impl BorshDeserialize for EntryBytes {
+    fn deserialize_reader<R: io::Read>(reader: &mut R) -> io::Result<Self> {
+        let len = u32::deserialize_reader(reader)? as usize;
+        if len > MAX_ENTRY_BYTES {
+            return Err(io::Error::new(
+                io::ErrorKind::InvalidData,
+                format!("an entry of {len} bytes, at most {MAX_ENTRY_BYTES} are allowed"),
+            ));
+        }
+        let mut bytes = vec![0; len];
+        reader.read_exact(&mut bytes)?;
+        Ok(Self(bytes.into()))
     }
 }
 

@@ -9,7 +9,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use sha2::{Digest as _, Sha256};
 use thiserror::Error;
 
-use crate::codec::tag_prefix;
+use crate::domain_tag::tag_prefix;
 
 /// The error for a malformed identifier.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]

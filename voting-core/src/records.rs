@@ -3,16 +3,15 @@
 mod finished;
 
 use std::cmp::Ordering;
-use std::fmt::Debug;
 use std::io;
 use std::sync::atomic::{self, AtomicU32};
 use std::sync::{Arc, OnceLock};
 
-use borsh::{BorshDeserialize, BorshSerialize};
+use borsh::BorshDeserialize;
 use imbl::OrdMap;
 
-use crate::archive::{Index, Pages, Reader};
 use crate::codec::encode;
+use crate::paged::{Index, Pages, Reader, Stored};
 use crate::seams::Scratch;
 use finished::{Finished, Home};
 
@@ -58,12 +57,7 @@ struct Table {
     number: u32,
 }
 
-/// Bounds for stored keys and values. Keys on a scratch disk must sort like their encodings.
-pub(crate) trait Stored: Clone + Debug + BorshSerialize + BorshDeserialize + 'static {}
-
-impl<T: Clone + Debug + BorshSerialize + BorshDeserialize + 'static> Stored for T {}
-
-/// An ordered map. Cloning is O(1).
+/// An ordered map. Keys must sort like their encodings. Cloning is O(1).
 ///
 /// Clones share their table on a [`Disk`]. After one clone calls [`Records::settle`], the others must not be used.
 #[derive(Debug, Clone)]

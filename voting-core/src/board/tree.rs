@@ -4,9 +4,9 @@ use std::borrow::Cow;
 
 use super::consistency::ConsistencyProof;
 use super::tile::{TILE_WIDTH, TileId, TileLevel};
-use crate::archive::Pages;
 use crate::crypto::merkle::{InclusionProof, leaf_hash, merkle_root, node_hash, split};
 use crate::ids::Digest;
+use crate::paged::Pages;
 use crate::state::Position;
 
 /// Binary levels of a tree in one level of tiles.

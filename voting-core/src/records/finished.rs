@@ -1,11 +1,11 @@
 //! Immutable records. All clones share them, so one call moves them to an archive for every live state.
 
-use std::sync::{Arc, PoisonError, RwLock};
+use std::sync::Arc;
 
 use imbl::OrdMap;
+use parking_lot::RwLock;
 
-use super::Stored;
-use crate::archive::Pages;
+use crate::paged::{Pages, Stored};
 
 #[derive(Debug, Clone)]
 pub(super) struct Finished<K: Ord, V>(Arc<RwLock<Home<K, V>>>);
@@ -23,11 +23,11 @@ impl<K: Stored + Ord, V: Stored> Finished<K, V> {
     }
 
     pub(super) fn home(&self) -> Home<K, V> {
-        self.0.read().unwrap_or_else(PoisonError::into_inner).clone()
+        self.0.read().clone()
     }
 
     pub(super) fn move_to(&self, home: Home<K, V>) {
-        let former = std::mem::replace(&mut *self.0.write().unwrap_or_else(PoisonError::into_inner), home);
+        let former = std::mem::replace(&mut *self.0.write(), home);
         drop(former); // outside the lock: freeing millions of records takes a while
     }
 

@@ -14,7 +14,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use sha2::{Digest as _, Sha512};
 
 use super::group::{Exponent, Point};
-use crate::codec::tag_prefix;
+use crate::domain_tag::tag_prefix;
 use crate::ids::{ParseIdError, byte_id};
 
 byte_id!(

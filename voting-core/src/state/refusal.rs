@@ -2,7 +2,7 @@
 
 use thiserror::Error;
 
-use crate::ballot::BallotError;
+use crate::ballot::{BallotError, SelectionError};
 use crate::crypto::{KeyError, PublicKey};
 use crate::election::{DefinitionError, Phase};
 use crate::epoch::EpochError;
@@ -10,8 +10,7 @@ use crate::ids::{AuthorityIndex, BallotHash, Digest, ElectionId, Pseudonym};
 use crate::preference::MAX_PREFERRED_VIEWS;
 use crate::sealed::ceremony::{CeremonyPhase, CeremonyRefusal};
 use crate::sealed::{BallotRefusal, DecryptionError, OpeningError, PartialRefusal, Point, SealedElectionError, SumError};
-use crate::state::Position;
-use crate::state::sealed::MAX_CHALLENGES;
+use crate::state::{MAX_CHALLENGES, Position};
 use crate::tally::TallyError;
 use crate::text::TextError;
 use crate::time::Timestamp;
@@ -512,18 +511,18 @@ impl Refusal {
             Self::Context => "wrong_context",
             Self::Ballot(BallotError::Contests { .. }) => "wrong_contests",
             Self::Ballot(BallotError::Selection { reason, .. }) => match reason {
-                crate::ballot::SelectionError::Blank => "blank_not_allowed",
-                crate::ballot::SelectionError::Form { .. } => "wrong_form",
-                crate::ballot::SelectionError::Sealed => "sealed_ballot",
-                crate::ballot::SelectionError::Order => "marks_out_of_order",
-                crate::ballot::SelectionError::RankedTwice { .. } => "ranked_twice",
-                crate::ballot::SelectionError::SkippedRank => "rank_skipped",
-                crate::ballot::SelectionError::EqualRanks => "ranks_shared",
-                crate::ballot::SelectionError::Score { .. } => "score_too_high",
-                crate::ballot::SelectionError::Withdrawn { .. } => "option_withdrawn",
-                crate::ballot::SelectionError::UnknownOption { .. } => "unknown_option",
-                crate::ballot::SelectionError::Overvote { .. } => "overvote",
-                crate::ballot::SelectionError::Undervote { .. } => "undervote",
+                SelectionError::Blank => "blank_not_allowed",
+                SelectionError::Form { .. } => "wrong_form",
+                SelectionError::Sealed => "sealed_ballot",
+                SelectionError::Order => "marks_out_of_order",
+                SelectionError::RankedTwice { .. } => "ranked_twice",
+                SelectionError::SkippedRank => "rank_skipped",
+                SelectionError::EqualRanks => "ranks_shared",
+                SelectionError::Score { .. } => "score_too_high",
+                SelectionError::Withdrawn { .. } => "option_withdrawn",
+                SelectionError::UnknownOption { .. } => "unknown_option",
+                SelectionError::Overvote { .. } => "overvote",
+                SelectionError::Undervote { .. } => "undervote",
             },
             Self::AlreadyVoted { .. } => "already_voted",
             Self::Duplicate { .. } => "duplicate_ballot",

@@ -11,7 +11,7 @@ use std::sync::Arc;
 
 pub(super) use archived::ArchivedSeal;
 
-use super::Refusal;
+use super::{MAX_CHALLENGES, Position, Refusal};
 use crate::ballot::Ballot;
 use crate::crypto::PublicKey;
 use crate::crypto::merkle::{GrowingTree, leaf_hash};
@@ -24,11 +24,7 @@ use crate::sealed::{
     Aggregate, Ciphertext, Decryption, DecryptionError, MAX_TOTAL, PartialDecryption, SealVerifier, SealedElection,
     SeenCiphertexts, TrusteeKey, VerifiedBallot, combine, verify_partial,
 };
-use crate::state::Position;
 use crate::tally::ElectionTally;
-
-/// Maximum number of challenges per voter key. Each takes as much ledger space as a cast ballot.
-pub const MAX_CHALLENGES: u16 = 20;
 
 /// The key of a sealed election, with the parameters and verification keys that are fixed along with it.
 #[derive(Debug)]

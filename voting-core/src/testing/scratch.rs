@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 use std::io;
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::{Mutex, PoisonError};
+
+use parking_lot::Mutex;
 
 use crate::seams::Scratch;
 use crate::seams::scratch::Record;
@@ -35,17 +36,13 @@ impl MemoryScratch {
     /// Records written so far, in all tables.
     #[must_use]
     pub fn len(&self) -> usize {
-        self.on(|tables| tables.values().map(BTreeMap::len).sum())
+        self.tables.lock().values().map(BTreeMap::len).sum()
     }
 
     /// Whether nothing was written yet.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.len() == 0
-    }
-
-    fn on<T>(&self, work: impl FnOnce(&mut Tables) -> T) -> T {
-        work(&mut self.tables.lock().unwrap_or_else(PoisonError::into_inner))
     }
 }
 
@@ -55,23 +52,23 @@ impl Scratch for MemoryScratch {
     }
 
     fn get(&self, table: u32, key: &[u8]) -> io::Result<Option<Vec<u8>>> {
-        Ok(self.on(|tables| tables.get(&table)?.get(key).cloned()))
+        Ok(self.tables.lock().get(&table).and_then(|table| table.get(key).cloned()))
     }
 
     fn put(&self, table: u32, records: &mut dyn Iterator<Item = Record>) -> io::Result<()> {
         for (key, value) in records {
             let taken = self.room.fetch_update(Ordering::Relaxed, Ordering::Relaxed, |room| room.checked_sub(1));
             taken.map_err(|_| io::Error::from(io::ErrorKind::StorageFull))?;
-            self.on(|tables| tables.entry(table).or_default().insert(key, value));
+            self.tables.lock().entry(table).or_default().insert(key, value);
         }
         Ok(())
     }
 
     fn scan(&self, table: u32, from: &[u8], most: usize) -> io::Result<Vec<Record>> {
         let copied = |(key, value): (&Vec<u8>, &Vec<u8>)| (key.clone(), value.clone());
-        Ok(self.on(|tables| match tables.get(&table) {
+        Ok(match self.tables.lock().get(&table) {
             Some(table) => table.range(from.to_vec()..).take(most).map(copied).collect(),
             None => Vec::new(),
-        }))
+        })
     }
 }

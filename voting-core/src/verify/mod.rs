@@ -15,10 +15,11 @@
 //! Checks 2–4, 8, 9, 12, 13 and 15 apply only to sealed elections.
 
 mod check;
-mod ledger;
 mod recount;
+mod replay;
 mod result;
 mod sealed;
+mod sealed_history;
 
 use std::io;
 use std::sync::Arc;
@@ -219,7 +220,7 @@ fn run(
     done: &mut check::Done,
 ) -> Result<(Summary, Arc<ElectionState>), Failure> {
     let mut reader = BundleReader::open(input).map_err(|error| unread(Location::START, &error))?;
-    let mut replay = ledger::Replay::begin(reader.opening(), options, disk)?;
+    let mut replay = replay::Replay::begin(reader.opening(), options, disk)?;
     done.pass(Check::Genesis);
     loop {
         let at = reader.offset();

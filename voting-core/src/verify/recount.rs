@@ -2,18 +2,35 @@
 //!
 //! A ballot that cannot be replaced is tallied with its batch, so its content need not be stored.
 
-use std::sync::{Mutex, PoisonError};
-
 use borsh::{BorshDeserialize, BorshSerialize};
+use parking_lot::Mutex;
 
 use super::{Check, Failure, Location, Runner};
 use crate::ballot::{Ballot, Selection};
+use crate::ids::{BallotHash, Pseudonym};
 use crate::sealed::{Aggregate, Ciphertext, SealVerifier, ciphertexts};
 use crate::state::{ElectionState, SealedState};
 use crate::tally::ElectionTally;
 
 /// Sealed ballots that are added up as one job.
 const ADDED_AT_ONCE: usize = 1_024;
+
+/// A voter, tracked independently of the state machine.
+#[derive(Debug, Clone, BorshSerialize, BorshDeserialize)]
+pub(super) struct Voter {
+    pub(super) pseudonym: Pseudonym,
+    pub(super) weight: u64,
+    pub(super) counted: Option<Counted>,
+}
+
+/// The ballot that currently counts for a voter.
+#[derive(Debug, Clone, BorshSerialize, BorshDeserialize)]
+pub(super) struct Counted {
+    pub(super) hash: BallotHash,
+    pub(super) sequence: u32,
+    /// Its content, stored only if a later ballot may replace it. Otherwise it is tallied at once.
+    pub(super) said: Option<Said>,
+}
 
 /// A ballot's selections or ciphertexts.
 #[derive(Debug, Clone, BorshSerialize, BorshDeserialize)]
@@ -81,7 +98,7 @@ fn add_up(ballots: &[(u64, &Said)], verifier: &SealVerifier, runner: &Runner<'_>
             }
             Said::Open(_) => Err("an open ballot stands among sealed ones".to_owned()),
         });
-        let mut total = total.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut total = total.lock();
         if let Ok(all) = total.as_mut() {
             let merged = added.and_then(|()| all.merge(&sums).map_err(|error| error.to_string()));
             if let Err(error) = merged {
@@ -89,5 +106,5 @@ fn add_up(ballots: &[(u64, &Said)], verifier: &SealVerifier, runner: &Runner<'_>
             }
         }
     });
-    total.into_inner().unwrap_or_else(PoisonError::into_inner)
+    total.into_inner()
 }

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::check::Done;
-use super::ledger::Replay;
 use super::recount::Recount;
+use super::replay::Replay;
 use super::{AuthoritySummary, BallotFinding, Check, Failure, KnownBlock, Location, Options, Runner, Summary, sealed};
 use crate::block::BlockHeader;
 use crate::bundle::{Closing, Manifest};

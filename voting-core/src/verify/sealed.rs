@@ -1,78 +1,15 @@
 //! Repeats checks 2, 3, 4, 12 and 13 for a sealed election, independently of the state machine.
 
-use std::sync::Arc;
-
 use super::check::Done;
-use super::ledger::{Replay, Voter};
 use super::recount::Recount;
+use super::replay::Replay;
 use super::{Check, Failure, Location};
-use crate::crypto::PublicKey;
-use crate::election::{Phase, Trustees};
-use crate::entry::{Act, CertifiedVoter, Entry, TrusteeStep};
-use crate::epoch::Epoch;
+use crate::election::Trustees;
 use crate::ids::Digest;
-use crate::records::{Disk, Records};
-use crate::sealed::ceremony::{Ceremony, CeremonyRecord, RecordEvent};
-use crate::sealed::{Aggregate, Decryption, PartialDecryption, SealVerifier, SealedElection, combine};
-use crate::state::{ElectionState, Seal, SealedState, roll_root};
+use crate::sealed::ceremony::{Ceremony, CeremonyRecord};
+use crate::sealed::{Aggregate, Decryption, SealVerifier, SealedElection, combine};
+use crate::state::{ElectionState, Seal, SealedState};
 use crate::tally::ElectionTally;
-
-/// The data of a sealed election, collected during the replay.
-#[derive(Default)]
-pub(super) struct SealedNotes {
-    attempt: u32,
-    acts: u32,
-    events: Vec<RecordEvent>,
-    roll_root: Option<Digest>,
-    authorities: Option<Digest>,
-    parts: Vec<PartialDecryption>,
-}
-
-impl SealedNotes {
-    pub(super) fn note(
-        &mut self,
-        entry: &Entry,
-        election: &ElectionState,
-        voters: &Records<PublicKey, Voter>,
-        disk: Option<&Disk>,
-        epoch: &Arc<Epoch>,
-    ) {
-        match entry {
-            Entry::Act(signed) => {
-                self.acts += 1;
-                match &signed.content.act {
-                    Act::Advance { to: Phase::Ready } => {
-                        self.attempt = self.acts;
-                        self.events.clear();
-                    }
-                    Act::CloseCeremonyPhase => self.events.push(RecordEvent::Close),
-                    Act::Advance { to: Phase::Scheduled } if election.definition().secrecy.trustees().is_some() => {
-                        self.roll_root = Some(roll_root(by_pseudonym(voters, disk)));
-                        self.authorities = Some(crate::codec::Canonical::digest(epoch.as_ref()));
-                    }
-                    _ => {}
-                }
-            }
-            Entry::Trustee(signed) => match &signed.content.step {
-                TrusteeStep::Ceremony(message) => self.events.push(RecordEvent::Message(message.clone())),
-                TrusteeStep::Decrypt(part) => self.parts.push(part.clone()),
-            },
-            _ => {}
-        }
-    }
-}
-
-/// Voters in the order of their pseudonyms.
-fn by_pseudonym(voters: &Records<PublicKey, Voter>, disk: Option<&Disk>) -> impl Iterator<Item = CertifiedVoter> {
-    let mut sorted = Records::default();
-    for (key, Voter { pseudonym, weight, .. }) in voters.iter() {
-        sorted.add_new(pseudonym, (key, weight));
-        if let Some(disk) = disk {
-            sorted.settle(disk);
-        }
-    }
-    sorted.iter().map(|(pseudonym, (key, weight))| CertifiedVoter { pseudonym, key, weight })
-}
 
 /// Runs the checks for a sealed election. Returns its tally if it was decrypted.
 pub(super) fn check(

@@ -4,12 +4,13 @@ use std::fmt;
 
 use zeroize::Zeroizing;
 
-use super::CeremonySetup;
 use super::error::DealerError;
 use super::message::{CeremonyMessage, OpenedShare, SignedMessage, Step};
+use super::phase::CeremonyPhase;
 use super::proof::{Place, ProvenPoint};
+use super::setup::CeremonySetup;
 use super::share::Route;
-use super::state::{Ceremony, CeremonyPhase, commitment};
+use super::state::{Ceremony, commitment};
 use crate::crypto::SigningKey;
 use crate::ids::Digest;
 use crate::sealed::group::{Exponent, Point, Scalar};

@@ -2,7 +2,7 @@
 
 use thiserror::Error;
 
-use super::state::CeremonyPhase;
+use super::phase::CeremonyPhase;
 use crate::crypto::KeyError;
 use crate::sealed::group::PointError;
 use crate::sealed::params::ParametersError;
@@ -234,4 +234,16 @@ pub enum DealerError {
         /// The dealer.
         dealer: u16,
     },
+}
+
+/// Why a record cannot be replayed.
+#[derive(Debug, Clone, PartialEq, Eq, Error)]
+#[non_exhaustive]
+pub enum ReplayError {
+    /// The setup is not usable.
+    #[error(transparent)]
+    Setup(SetupError),
+    /// An event is refused.
+    #[error(transparent)]
+    Event(CeremonyRefusal),
 }

@@ -3,13 +3,15 @@
 use borsh::{BorshDeserialize, BorshSerialize};
 use serde::{Deserialize, Serialize};
 
-use super::CeremonySetup;
 use super::proof::ProvenPoint;
-use super::share::SEALED_SHARE_BYTES;
+use super::setup::CeremonySetup;
 use crate::codec::Canonical;
 use crate::crypto::{Signature, SigningKey};
 use crate::sealed::group::{Point, Scalar};
 use crate::sealed::transcript::SealedHash;
+
+/// A scalar and the tag of ChaCha20-Poly1305.
+const SEALED_SHARE_BYTES: usize = 32 + 16;
 
 /// The share f_i(l), encrypted to trustee l with ChaCha20-Poly1305 under a key derived from e·κ_l.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]

@@ -33,62 +33,16 @@
 mod dealer;
 mod error;
 mod message;
+mod phase;
 mod proof;
+mod setup;
 mod share;
 mod state;
 
 pub use dealer::Dealer;
-pub use error::{CeremonyRefusal, DealerError, SetupError};
+pub use error::{CeremonyRefusal, DealerError, ReplayError, SetupError};
 pub use message::{CeremonyMessage, CeremonyRecord, EncryptedShare, OpenedShare, RecordEvent, SignedMessage, Step};
+pub use phase::CeremonyPhase;
 pub use proof::ProvenPoint;
-pub use state::{Ceremony, CeremonyOutcome, CeremonyPhase, ReplayError};
-
-use borsh::{BorshDeserialize, BorshSerialize};
-use serde::{Deserialize, Serialize};
-
-use super::params::Parameters;
-use super::transcript::{SealedHash, Transcript};
-use crate::crypto::PublicKey;
-use crate::ids::Digest;
-
-/// The election and the participants of a ceremony.
-#[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct CeremonySetup {
-    /// The threshold t and the number of trustees n.
-    pub parameters: Parameters,
-    /// [`ElectionDefinition::context`](crate::election::ElectionDefinition::context): the definition in its chain.
-    pub context: Digest,
-    /// Distinguishes ceremonies for the same definition, so that messages of an abandoned one cannot be reused.
-    pub attempt: u32,
-    /// The trustees' signing keys. Trustee l is at index l − 1.
-    pub trustees: Vec<PublicKey>,
-}
-
-impl CeremonySetup {
-    /// Checks the parameters, and that each trustee has a distinct, valid key.
-    ///
-    /// # Errors
-    /// The first [`SetupError`] found.
-    pub fn check(&self) -> Result<(), SetupError> {
-        self.parameters.check()?;
-        if self.trustees.len() != usize::from(self.parameters.trustees) {
-            return Err(SetupError::Trustees { actual: self.trustees.len(), expected: self.parameters.trustees });
-        }
-        for (index, key) in (1..).zip(&self.trustees) {
-            key.check().map_err(|reason| SetupError::Key { index, reason })?;
-            if self.trustees.iter().filter(|other| *other == key).count() > 1 {
-                return Err(SetupError::SameKey { index });
-            }
-        }
-        Ok(())
-    }
-
-    /// Computes the ceremony hash H_C, to which all messages and proofs are bound.
-    #[must_use]
-    pub fn hash(&self) -> SealedHash {
-        let start = Transcript::new("voting/sealed-ceremony-setup/v1").hash_of(&self.parameters.hash());
-        let start = start.bytes(&self.context.0).u32(self.attempt);
-        self.trustees.iter().fold(start, |hash, key| hash.bytes(&key.0)).hash()
-    }
-}
+pub use setup::CeremonySetup;
+pub use state::{Ceremony, CeremonyOutcome};

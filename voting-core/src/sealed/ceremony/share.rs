@@ -15,13 +15,10 @@ use sha2::Sha512;
 use zeroize::Zeroizing;
 
 use super::message::EncryptedShare;
-use crate::codec::tag_prefix;
+use crate::domain_tag::tag_prefix;
 use crate::sealed::group::{Exponent, Point, Scalar};
 use crate::sealed::key::times_base;
 use crate::sealed::transcript::SealedHash;
-
-/// A scalar and the tag of ChaCha20-Poly1305.
-pub(super) const SEALED_SHARE_BYTES: usize = 32 + 16;
 
 /// The ceremony, sender and recipient of a share.
 #[derive(Clone, Copy)]

@@ -1,17 +1,17 @@
 //! The public state of a key ceremony: a state machine over signed messages.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fmt;
 
 use borsh::BorshSerialize;
 use curve25519_dalek::ristretto::RistrettoPoint;
 use curve25519_dalek::traits::{Identity as _, IsIdentity as _};
 use serde::{Deserialize, Serialize};
 
-use super::error::{CeremonyRefusal, SetupError};
-use super::message::{CeremonyRecord, EncryptedShare, OpenedShare, RecordEvent, SignedMessage, Step};
+use super::error::{CeremonyRefusal, ReplayError, SetupError};
+use super::message::{CeremonyMessage, CeremonyRecord, EncryptedShare, OpenedShare, RecordEvent, SignedMessage, Step};
+use super::phase::CeremonyPhase;
 use super::proof::{Place, ProvenPoint};
-use super::{CeremonySetup, message::CeremonyMessage};
+use super::setup::CeremonySetup;
 use crate::codec::{Canonical as _, encode};
 use crate::crypto::Signature;
 use crate::sealed::group::{Exponent, Point, Scalar};
@@ -19,40 +19,6 @@ use crate::sealed::key::times_base;
 use crate::sealed::params::Parameters;
 use crate::sealed::transcript::{SealedHash, Transcript};
 use crate::sealed::trustee::TrusteeKey;
-
-/// The phase of a key ceremony.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub enum CeremonyPhase {
-    /// Trustees commit to their points.
-    Commit,
-    /// Trustees reveal their points.
-    Reveal,
-    /// Trustees deal encrypted shares.
-    Deal,
-    /// Trustees report which shares are invalid, if any.
-    Check,
-    /// Dealers publish the disputed shares.
-    Open,
-    /// Trustees sign the transcript.
-    Sign,
-    /// The key is complete.
-    Done,
-}
-
-impl fmt::Display for CeremonyPhase {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Self::Commit => "commit",
-            Self::Reveal => "reveal",
-            Self::Deal => "deal",
-            Self::Check => "check",
-            Self::Open => "open",
-            Self::Sign => "sign",
-            Self::Done => "done",
-        })
-    }
-}
 
 /// The public result of a completed ceremony.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -382,18 +348,6 @@ impl Ceremony {
     pub(super) fn opened(&self, dealer: u16, recipient: u16) -> Option<&Scalar> {
         self.opened.get(&dealer)?.iter().find(|share| share.recipient == recipient).map(|share| &share.share)
     }
-}
-
-/// Why a record cannot be replayed.
-#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
-pub enum ReplayError {
-    /// The setup is not usable.
-    #[error(transparent)]
-    Setup(SetupError),
-    /// An event is refused.
-    #[error(transparent)]
-    Event(CeremonyRefusal),
 }
 
 /// Computes the commitment H(C_i*, κ_i), bound to the ceremony and the trustee.

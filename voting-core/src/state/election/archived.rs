@@ -6,11 +6,11 @@ use std::sync::Arc;
 use borsh::{BorshDeserialize, BorshSerialize};
 
 use super::{ActRecord, ElectionState, RollExtension, Withdrawal};
-use crate::archive::{Index, Reader, Writer};
 use crate::count::Outcome;
 use crate::crypto::PublicKey;
 use crate::election::{ElectionDefinition, Phase};
 use crate::ids::{BallotHash, ChainId, Digest, EntryHash, Height, Pseudonym};
+use crate::paged::{Index, Reader, Writer};
 use crate::records::Records;
 use crate::state::sealed::ArchivedSeal;
 use crate::tally::{ElectionReport, ElectionTally};

@@ -6,9 +6,9 @@ use std::sync::Arc;
 use borsh::{BorshDeserialize, BorshSerialize};
 
 use super::SealedState;
-use crate::archive::{Index, Reader, Writer, damaged};
 use crate::election::ElectionDefinition;
 use crate::ids::BallotHash;
+use crate::paged::{Index, Reader, Writer, damaged};
 use crate::records::Records;
 use crate::sealed::ceremony::{Ceremony, CeremonyRecord};
 use crate::sealed::{Aggregate, Ciphertext, Decryption, PartialDecryption, SealedElection, SeenCiphertexts};

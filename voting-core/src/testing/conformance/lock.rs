@@ -1,11 +1,12 @@
 //! The conformance suite for [`LockManager`].
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use async_trait::async_trait;
+use parking_lot::Mutex;
 
 use super::{MOMENT, PATIENCE, Runtime, poll_once, task};
 use crate::seams::lock::MAX_LOCK_NAME_BYTES;
@@ -218,14 +219,14 @@ pub async fn no_update_is_lost_under_contention<B: LockBuilder>(builder: &B) {
                     yield_now().await; // others run here, and would read the same
                 }
                 counter.store(read + 1, Ordering::SeqCst);
-                assert!(tokens.lock().expect("no task panicked").insert(lease.token), "a token was given twice");
+                assert!(tokens.lock().insert(lease.token), "a token was given twice");
                 release(&locks, &lease).await;
             }
         })
     });
     builder.together(tasks.collect()).await;
     assert_eq!(counter.load(Ordering::SeqCst), TASKS * EACH);
-    assert_eq!(tokens.lock().expect("no task panicked").len() as u64, TASKS * EACH);
+    assert_eq!(tokens.lock().len() as u64, TASKS * EACH);
 }
 
 /// Lets the other tasks run.

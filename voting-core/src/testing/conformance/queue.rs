@@ -1,10 +1,11 @@
 //! The conformance suite for [`BallotQueue`].
 
 use std::collections::BTreeSet;
-use std::sync::{Arc, Mutex};
+use std::sync::Arc;
 use std::time::Duration;
 
 use async_trait::async_trait;
+use parking_lot::Mutex;
 
 use super::{MOMENT, PATIENCE, Runtime, Task, poll_once, task};
 use crate::block::EntryBytes;
@@ -135,13 +136,13 @@ pub async fn many_who_submit_the_same_entry_queue_it_once<B: QueueBuilder>(build
         task(async move {
             for n in 0..20 {
                 if queue.submit(entry(n)).await.expect("there is room") == Submitted::Queued {
-                    *queued.lock().expect("no task panicked") += 1;
+                    *queued.lock() += 1;
                 }
             }
         })
     });
     builder.together(tasks.collect()).await;
-    assert_eq!(*queued.lock().expect("no task panicked"), 20);
+    assert_eq!(*queued.lock(), 20);
     assert_eq!(depth(&queue).await, (20, 0));
 }
 
@@ -195,10 +196,10 @@ pub async fn an_entry_goes_to_one_consumer<B: QueueBuilder>(builder: &B) {
         .map(|consumer| {
             let (queue, taken) = (Arc::clone(&queue), Arc::clone(&taken));
             task(async move {
-                while taken.lock().expect("no task panicked").len() < ENTRIES as usize {
+                while taken.lock().len() < ENTRIES as usize {
                     let some = queue.take(&format!("consumer {consumer}"), 7, MOMENT / 10).await.expect("the queue can be read");
                     assert!(some.len() <= 7 && some.iter().all(|delivery| delivery.attempt == 1));
-                    taken.lock().expect("no task panicked").extend(some.iter().map(|delivery| delivery.hash));
+                    taken.lock().extend(some.iter().map(|delivery| delivery.hash));
                 }
             })
         })
@@ -212,7 +213,7 @@ pub async fn an_entry_goes_to_one_consumer<B: QueueBuilder>(builder: &B) {
         }));
     }
     builder.together(tasks).await;
-    let taken = taken.lock().expect("no task panicked");
+    let taken = taken.lock();
     assert_eq!(taken.len(), ENTRIES as usize);
     assert_eq!(taken.iter().collect::<BTreeSet<_>>().len(), ENTRIES as usize, "an entry was handed out twice");
 }

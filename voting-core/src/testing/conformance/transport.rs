@@ -1,10 +1,11 @@
 //! The conformance suite for [`Transport`].
 
 use std::collections::BTreeSet;
-use std::sync::{Arc, Mutex};
+use std::sync::Arc;
 
 use async_trait::async_trait;
 use bytes::Bytes;
+use parking_lot::Mutex;
 
 use super::{MOMENT, PATIENCE, Runtime, Task, poll_once, task};
 use crate::seams::transport::MAX_MESSAGE_BYTES;
@@ -211,7 +212,7 @@ pub async fn each_message_is_received_once<B: TransportBuilder>(builder: &B) {
             task(async move {
                 for _ in 0..EACH {
                     let envelope = end.receive().await.expect("the end is open");
-                    received.lock().expect("no task panicked").push(envelope.bytes);
+                    received.lock().push(envelope.bytes);
                 }
             })
         })
@@ -227,7 +228,7 @@ pub async fn each_message_is_received_once<B: TransportBuilder>(builder: &B) {
         }));
     }
     builder.together(tasks).await;
-    let received = received.lock().expect("no task panicked");
+    let received = received.lock();
     assert_eq!(received.len(), 2 * EACH);
     assert_eq!(received.iter().collect::<BTreeSet<_>>().len(), 2 * EACH);
 }

@@ -4,7 +4,7 @@
 
 mod archive;
 pub mod corpus;
-mod known;
+mod fixture;
 
 use std::fmt::{Debug, Display};
 use std::io::Cursor;
@@ -12,7 +12,7 @@ use std::str::FromStr;
 
 pub use archive::archive;
 pub use corpus::{Seed, Target};
-pub use known::{KNOWN_TRUSTEES, KNOWN_VOTERS, Known, known};
+pub use fixture::{KNOWN_TRUSTEES, KNOWN_VOTERS, Known, known};
 
 use crate::ballot::{Ballot, SignedBallot};
 use crate::block::{Block, BlockHeader, EntryBytes, FinalizedBlock};

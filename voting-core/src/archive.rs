@@ -9,27 +9,19 @@
 //! archive's pages, and each machine archives independently. An archive is not evidence: only the ledger and a
 //! [bundle](crate::bundle) made from it are.
 
-mod file;
-mod pages;
-
+use std::io;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
-use std::{fmt, io};
 
 use borsh::{BorshDeserialize, BorshSerialize};
-
-pub(crate) use file::{Reader, Writer};
-pub(crate) use pages::{Index, Pages};
 
 use crate::board::{BoardTree, ElectionLog};
 use crate::crypto::merkle::InclusionProof;
 use crate::ids::{ChainId, Digest, ElectionId, Height};
+pub use crate::paged::OnFault;
+use crate::paged::{Index, Pages, Reader, Writer, damaged};
 use crate::seams::Archives;
 use crate::state::{ArchivedElection, ElectionState, LedgerState, Position};
-
-/// Called on the reading thread when a page cannot be read. The page's records appear to be missing, so that thread must discard
-/// the result of its query.
-pub type OnFault = Arc<dyn Fn(ElectionId, &io::Error) + Send + Sync>;
 
 /// A block whose state root includes a finished election. The election's bundle can end there, however long the ledger grows.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
@@ -166,6 +158,10 @@ impl Archive {
     }
 }
 
-pub(crate) fn damaged(reason: impl fmt::Display) -> io::Error {
-    io::Error::new(io::ErrorKind::InvalidData, reason.to_string())
+impl LedgerState {
+    /// Inserts an archived election into a state that was computed without its entries. Call this after the block that finished
+    /// the election, then check that the root matches the chain's.
+    pub fn restore(&mut self, archive: &Archive) {
+        self.insert_election(Arc::clone(archive.election()));
+    }
 }

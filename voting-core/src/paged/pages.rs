@@ -1,5 +1,6 @@
 //! Sorted records in an archive. Memory holds the first key of each page, so that a search reads one page.
 
+use std::fmt::Debug;
 use std::io;
 use std::marker::PhantomData;
 use std::sync::Arc;
@@ -8,10 +9,14 @@ use borsh::{BorshDeserialize, BorshSerialize};
 
 use super::file::{Extent, Reader, Writer};
 use crate::codec::encode;
-use crate::records::Stored;
 
 /// Records in every page but the last: 6 to 17 kB to read, and half a byte of memory for each record.
 const PAGE_RECORDS: usize = 128;
+
+/// Bounds for stored keys and values.
+pub(crate) trait Stored: Clone + Debug + BorshSerialize + BorshDeserialize + 'static {}
+
+impl<T: Clone + Debug + BorshSerialize + BorshDeserialize + 'static> Stored for T {}
 
 /// The in-memory index of a table.
 #[derive(Debug, PartialEq, Eq, BorshSerialize, BorshDeserialize)]

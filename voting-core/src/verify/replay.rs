@@ -3,10 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
 
-use borsh::{BorshDeserialize, BorshSerialize};
-
-use super::recount::{Recount, Said};
-use super::sealed::SealedNotes;
+use super::recount::{Counted, Recount, Said, Voter};
+use super::sealed_history::SealedNotes;
 use super::{Check, Failure, KnownBlock, Location, Options, Progress, Runner};
 use crate::ballot::Ballot;
 use crate::block::{BlockHeader, EntryBytes, MAX_BLOCK_ENTRIES, Parent, finalizes, payload_root};
@@ -17,7 +15,7 @@ use crate::crypto::{HashRng, PublicKey};
 use crate::election::RevoteRule;
 use crate::entry::{Entry, EntryError, VerifiedEntry};
 use crate::epoch::change::Epochs;
-use crate::ids::{BallotHash, ChainId, Digest, ElectionId, Height, Pseudonym};
+use crate::ids::{ChainId, Digest, ElectionId, Height};
 use crate::records::{Disk, Records};
 use crate::sealed::{BallotRefusal, Part};
 use crate::state::{LedgerState, Place, Refusal};
@@ -28,23 +26,6 @@ const BATCH_SIGNATURES: usize = 4_096;
 const SEALS_AT_ONCE: usize = 64;
 /// A batch is also full when its entries reach this size.
 const BATCH_BYTES: usize = 16 * 1024 * 1024;
-
-/// A voter, tracked independently of the state machine.
-#[derive(Debug, Clone, BorshSerialize, BorshDeserialize)]
-pub(super) struct Voter {
-    pub(super) pseudonym: Pseudonym,
-    pub(super) weight: u64,
-    pub(super) counted: Option<Counted>,
-}
-
-/// The ballot that currently counts for a voter.
-#[derive(Debug, Clone, BorshSerialize, BorshDeserialize)]
-pub(super) struct Counted {
-    pub(super) hash: BallotHash,
-    pub(super) sequence: u32,
-    /// Its content, stored only if a later ballot may replace it. Otherwise it is tallied at once.
-    pub(super) said: Option<Said>,
-}
 
 /// The number of replayed items of each kind.
 #[derive(Default)]

@@ -9,7 +9,6 @@ use std::{fmt, io};
 
 use borsh::{BorshDeserialize, BorshSerialize};
 
-use super::{OnFault, damaged};
 use crate::codec::encode;
 use crate::ids::{Digest, ElectionId};
 use crate::seams::Archives;
@@ -19,6 +18,15 @@ use crate::seams::Archives;
 const MAGIC: &str = "voting/archive/v1";
 const CHECKSUM_BYTES: usize = 16;
 const EXTENT_BYTES: u64 = 8 + 8 + CHECKSUM_BYTES as u64;
+
+/// Called on the reading thread when a page cannot be read. The page's records appear to be missing, so that thread must discard
+/// the result of its query.
+pub type OnFault = Arc<dyn Fn(ElectionId, &io::Error) + Send + Sync>;
+
+/// Builds the error for a corrupt or mismatched file.
+pub(crate) fn damaged(reason: impl fmt::Display) -> io::Error {
+    io::Error::new(io::ErrorKind::InvalidData, reason.to_string())
+}
 
 /// The location and checksum of a piece.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
@@ -40,7 +48,7 @@ pub(crate) struct Writer<'a> {
 }
 
 impl<'a> Writer<'a> {
-    pub(super) fn begin(out: &'a mut dyn io::Write) -> io::Result<Self> {
+    pub(crate) fn begin(out: &'a mut dyn io::Write) -> io::Result<Self> {
         out.write_all(MAGIC.as_bytes())?;
         Ok(Self { out, written: MAGIC.len() as u64 })
     }
@@ -53,7 +61,7 @@ impl<'a> Writer<'a> {
         Ok(extent)
     }
 
-    pub(super) fn finish(mut self, head: &impl BorshSerialize) -> io::Result<()> {
+    pub(crate) fn finish(mut self, head: &impl BorshSerialize) -> io::Result<()> {
         let extent = self.piece(head)?;
         self.out.write_all(&encode(&extent))
     }
@@ -69,7 +77,7 @@ pub(crate) struct Reader {
 }
 
 impl Reader {
-    pub(super) fn open(archives: Arc<dyn Archives>, election: ElectionId, on_fault: OnFault) -> io::Result<Self> {
+    pub(crate) fn open(archives: Arc<dyn Archives>, election: ElectionId, on_fault: OnFault) -> io::Result<Self> {
         let reader = Self { size: archives.size(election)?, archives, election, on_fault };
         if reader.bytes(0, MAGIC.len() as u64)? != MAGIC.as_bytes() {
             return Err(damaged("it is no archive of this version"));
@@ -77,7 +85,7 @@ impl Reader {
         Ok(reader)
     }
 
-    pub(super) fn head<T: BorshDeserialize>(&self) -> io::Result<T> {
+    pub(crate) fn head<T: BorshDeserialize>(&self) -> io::Result<T> {
         self.piece(&Extent::try_from_slice(&self.bytes(self.size.saturating_sub(EXTENT_BYTES), EXTENT_BYTES)?)?)
     }
 

@@ -1,0 +1,8 @@
+//! Immutable, checksummed files of sorted tables: the storage layer below [`crate::archive`].
+
+mod file;
+mod pages;
+
+pub use file::OnFault;
+pub(crate) use file::{Reader, Writer, damaged};
+pub(crate) use pages::{Index, Pages, Stored};

@@ -1,0 +1,221 @@
+//! The rules for officers' acts, which move an election through its life cycle.
+
+use std::sync::Arc;
+
+use super::ElectionState;
+use super::records::{ActRecord, RollExtension, Withdrawal};
+use crate::codec::Canonical as _;
+use crate::count::Roll;
+use crate::election::{ElectionDefinition, Phase, Timing};
+use crate::entry::{Act, MAX_REASON_BYTES, OfficerAct};
+use crate::ids::{ChainId, Digest, ElectionId, EntryHash};
+use crate::state::sealed::SealedState;
+use crate::state::{Position, Refusal};
+use crate::tally::ElectionTally;
+use crate::text::check_line;
+use crate::time::Timestamp;
+
+impl ElectionState {
+    /// Creates an election from its first [`Act::Define`].
+    pub(in crate::state) fn define(
+        chain: ChainId,
+        act: &OfficerAct,
+        definition: &ElectionDefinition,
+        entry: EntryHash,
+        position: Position,
+        timestamp: Timestamp,
+    ) -> Result<Self, Refusal> {
+        let mut election = Self::new(chain, definition);
+        election.act(act, entry, position, timestamp, Digest::ZERO)?;
+        Ok(election)
+    }
+
+    /// Applies an officer's act. `authorities` is the digest of the current epoch.
+    pub(in crate::state) fn act(
+        &mut self,
+        act: &OfficerAct,
+        entry: EntryHash,
+        position: Position,
+        now: Timestamp,
+        authorities: Digest,
+    ) -> Result<(), Refusal> {
+        let expected = self.acts.len() as u32 + 1;
+        if act.sequence != expected {
+            return Err(Refusal::ActSequence { actual: act.sequence, expected });
+        }
+        match &act.act {
+            Act::Define(definition) => self.set_definition(act.election, definition)?,
+            Act::SetRoll { size } => self.set_roll(Roll { voters: *size, weight: None })?,
+            Act::WeighRoll { size, weight } => self.set_roll(Roll { voters: *size, weight: Some(*weight) })?,
+            Act::Advance { to } => self.advance(*to, position, now, authorities)?,
+            Act::Tally { report } => self.certify_report(*report)?,
+            Act::Cancel { reason } => self.cancel(reason)?,
+            Act::FreezeRoll => self.freeze_roll()?,
+            Act::ExtendRoll { voters, weight, reason } => {
+                let extension =
+                    RollExtension { voters: *voters, weight: *weight, reason: reason.clone(), timestamp: now, position };
+                self.extend_roll(extension)?;
+            }
+            Act::Prolong { until } => self.prolong(*until, now)?,
+            Act::Withdraw { contest, option, reason } => {
+                let withdrawal =
+                    Withdrawal { contest: *contest, option: *option, reason: reason.clone(), timestamp: now, position };
+                self.withdraw(withdrawal)?;
+            }
+            Act::CloseCeremonyPhase => self.close_ceremony_phase()?,
+        }
+        self.acts.push(ActRecord { phase: self.phase, officer: act.officer, position, timestamp: now });
+        self.record(entry, position);
+        if self.phase.is_finished() {
+            self.finish();
+        }
+        Ok(())
+    }
+
+    /// Replaces the definition and returns to the draft phase. Discards any key ceremony.
+    fn set_definition(&mut self, id: ElectionId, definition: &ElectionDefinition) -> Result<(), Refusal> {
+        if !matches!(self.phase, Phase::Draft | Phase::Ready) {
+            return Err(self.wrong_phase("changing the definition"));
+        }
+        if definition.id != id {
+            return Err(Refusal::DefinitionId);
+        }
+        definition.check_acceptable()?;
+        if !self.voters.is_empty() && definition.registrar != self.definition.registrar {
+            return Err(self.wrong_phase("changing the registrar after voters were certified"));
+        }
+        self.context = definition.context(self.chain);
+        self.tally = ElectionTally::new(definition);
+        self.closes_at = definition.closes_at;
+        self.definition = Arc::new(definition.clone());
+        self.rules = Arc::clone(&self.definition);
+        self.sealed = None;
+        self.phase = Phase::Draft;
+        Ok(())
+    }
+
+    /// Moves to the next phase.
+    fn advance(&mut self, to: Phase, position: Position, now: Timestamp, authorities: Digest) -> Result<(), Refusal> {
+        let action = match to {
+            Phase::Ready => "marking it ready",
+            Phase::Scheduled => "scheduling it",
+            Phase::Open => "opening it",
+            Phase::Closed => "closing it",
+            Phase::Published => "publishing the result",
+            Phase::Draft | Phase::Tallied | Phase::Cancelled => "entering this phase by an advance",
+        };
+        if self.phase.next() != Some(to) || to == Phase::Tallied {
+            return Err(Refusal::Phase { phase: self.phase, action });
+        }
+        if to == Phase::Ready {
+            if self.roll_size == 0 {
+                return Err(Refusal::EmptyRoll);
+            }
+            self.check_roll(self.roll())?;
+        }
+        let not_before = match (self.definition.timing, to) {
+            (Timing::Fixed, Phase::Open) => self.definition.opens_at,
+            (Timing::Fixed, Phase::Closed) => self.closes_at,
+            _ => now,
+        };
+        if now < not_before {
+            return Err(Refusal::TooEarly { action, not_before, now });
+        }
+        let definition = Arc::clone(&self.definition);
+        if let Some(trustees) = definition.secrecy.trustees() {
+            match to {
+                Phase::Ready => {
+                    self.sealed = Some(SealedState::begin(trustees, self.context, self.acts.len() as u32 + 1)?);
+                }
+                Phase::Scheduled => self.fix_seal(authorities)?,
+                _ => {}
+            }
+        }
+        self.phase = to;
+        if to == Phase::Closed {
+            self.closed_height = Some(position.height);
+        }
+        Ok(())
+    }
+
+    /// Postpones the close.
+    fn prolong(&mut self, until: Timestamp, now: Timestamp) -> Result<(), Refusal> {
+        if !matches!(self.phase, Phase::Scheduled | Phase::Open) {
+            return Err(self.wrong_phase("letting voting go on for longer"));
+        }
+        // Once a fixed deadline has passed, voting cannot be reopened.
+        if self.definition.timing == Timing::Fixed && now >= self.closes_at {
+            return Err(Refusal::ClosePassed { closes_at: self.closes_at, now });
+        }
+        if until <= self.closes_at || until > Timestamp::MAX {
+            return Err(Refusal::CloseNotLater { until, closes_at: self.closes_at });
+        }
+        self.closes_at = until;
+        Ok(())
+    }
+
+    /// Excludes an option from the count. Recorded ballots are not changed.
+    fn withdraw(&mut self, withdrawal: Withdrawal) -> Result<(), Refusal> {
+        let rules = self.without(withdrawal.contest, withdrawal.option)?;
+        check_line(&withdrawal.reason, MAX_REASON_BYTES).map_err(Refusal::Reason)?;
+        self.rules = Arc::new(rules);
+        Arc::make_mut(&mut self.withdrawals).push(withdrawal);
+        Ok(())
+    }
+
+    /// Checks that an option can be withdrawn now.
+    ///
+    /// # Errors
+    /// The [`Refusal`] that the state machine would return.
+    pub fn check_withdrawal(&self, contest: u16, option: u16) -> Result<(), Refusal> {
+        self.without(contest, option).map(|_| ())
+    }
+
+    /// Returns the rules with one more option withdrawn. Until the close, enough options must remain for a valid ballot.
+    fn without(&self, contest: u16, option: u16) -> Result<ElectionDefinition, Refusal> {
+        let takes_ballots = match self.phase {
+            Phase::Scheduled | Phase::Open => true,
+            Phase::Closed => false,
+            phase => return Err(Refusal::Phase { phase, action: "leaving somebody out of the count" }),
+        };
+        let mut rules = ElectionDefinition::clone(&self.rules);
+        let asked = rules.contests.get_mut(usize::from(contest)).filter(|asked| usize::from(option) < asked.options.len());
+        let asked = asked.ok_or(Refusal::UnknownOption { contest, option })?;
+        let Err(at) = asked.withdrawn.binary_search(&option) else { return Err(Refusal::Withdrawn { contest, option }) };
+        asked.withdrawn.insert(at, option);
+        let (standing, needed) = (asked.options.len() - asked.withdrawn.len(), if takes_ballots { asked.min } else { 1 });
+        if standing < usize::from(needed) {
+            return Err(Refusal::TooFewStand { contest, standing, needed });
+        }
+        Ok(rules)
+    }
+
+    /// Counts the tally, and stores the report if it has the digest that the officer signed.
+    fn certify_report(&mut self, report: Digest) -> Result<(), Refusal> {
+        if self.phase != Phase::Closed {
+            return Err(self.wrong_phase("stating the count"));
+        }
+        let seed = self.lot_seed.ok_or(Refusal::ClosedInThisBlock)?;
+        self.check_decrypted()?;
+        let (counted, outcomes) = self.tally.count_for(self.roll(), &self.rules, seed);
+        let expected = counted.digest();
+        if report != expected {
+            return Err(Refusal::Report { actual: report, expected });
+        }
+        self.report = Some(Arc::new(counted));
+        self.outcomes = outcomes.into();
+        self.phase = Phase::Tallied;
+        Ok(())
+    }
+
+    /// Ends the election without a result.
+    fn cancel(&mut self, reason: &str) -> Result<(), Refusal> {
+        if !self.phase.can_cancel() {
+            return Err(self.wrong_phase("cancelling"));
+        }
+        check_line(reason, MAX_REASON_BYTES).map_err(Refusal::Reason)?;
+        self.cancel_reason = Some(reason.into());
+        self.phase = Phase::Cancelled;
+        Ok(())
+    }
+}

@@ -1,0 +1,205 @@
+//! The rules for the roll: its size and weight, and the certification of voters' keys.
+
+use std::sync::Arc;
+
+use super::ElectionState;
+use super::records::{RollExtension, VoterRecord};
+use crate::count::Roll;
+use crate::crypto::PublicKey;
+use crate::election::{MAX_WEIGHT, Phase, RevoteRule};
+use crate::entry::{Certification, KeyReplacement, MAX_CERTIFIED_PER_ENTRY, MAX_REASON_BYTES};
+use crate::ids::{EntryHash, Pseudonym};
+use crate::state::sealed::{self};
+use crate::state::{MAX_KEY_REPLACEMENTS, Position, Refusal};
+use crate::tally::TallyError;
+use crate::text::check_line;
+
+impl ElectionState {
+    /// Sets the size of the roll, and its total weight if given.
+    pub(super) fn set_roll(&mut self, roll: Roll) -> Result<(), Refusal> {
+        if !matches!(self.phase, Phase::Draft | Phase::Ready | Phase::Scheduled) {
+            return Err(self.wrong_phase("changing the roll"));
+        }
+        if self.frozen_roll.is_some() {
+            return Err(Refusal::RollFrozen);
+        }
+        let (size, certified) = (roll.voters, self.voters.len());
+        if size < certified {
+            return Err(Refusal::RollBelowCertified { size, certified });
+        }
+        if size == 0 && self.phase != Phase::Draft {
+            return Err(Refusal::EmptyRoll);
+        }
+        if let Some(weight) = roll.weight {
+            let least = self.certified_weight.saturating_add(size - certified);
+            if weight < least {
+                return Err(Refusal::RollBelowWeight { weight, least });
+            }
+            self.check_most_weight(weight)?;
+        }
+        if self.phase != Phase::Draft {
+            self.check_roll(roll)?;
+        }
+        (self.roll_size, self.roll_weight) = (size, roll.weight);
+        Ok(())
+    }
+
+    /// Permanently limits the roll to the voters certified so far.
+    pub(super) fn freeze_roll(&mut self) -> Result<(), Refusal> {
+        if !matches!(self.phase, Phase::Draft | Phase::Ready | Phase::Scheduled) {
+            return Err(self.wrong_phase("freezing the roll"));
+        }
+        if self.frozen_roll.is_some() {
+            return Err(Refusal::RollFrozen);
+        }
+        let certified = self.voters.len();
+        if certified == 0 {
+            return Err(Refusal::EmptyRoll);
+        }
+        let weight = self.roll_weight.map(|_| self.certified_weight);
+        self.check_roll(Roll { voters: certified, weight })?;
+        (self.roll_size, self.roll_weight) = (certified, weight);
+        self.frozen_roll = Some(self.roll_root());
+        Ok(())
+    }
+
+    /// Adds forgotten voters to the roll.
+    pub(super) fn extend_roll(&mut self, extension: RollExtension) -> Result<(), Refusal> {
+        if !matches!(self.phase, Phase::Scheduled | Phase::Open) {
+            return Err(self.wrong_phase("adding forgotten voters"));
+        }
+        if self.frozen_roll.is_some() {
+            return Err(Refusal::RollFrozen);
+        }
+        check_line(&extension.reason, MAX_REASON_BYTES).map_err(Refusal::Reason)?;
+        let RollExtension { voters, weight, .. } = extension;
+        if weight < voters || weight > voters.saturating_mul(MAX_WEIGHT) {
+            return Err(Refusal::ExtensionWeight { voters, weight });
+        }
+        let sum = |one: u64, other| one.checked_add(other).ok_or(Refusal::Tally(TallyError::Overflow));
+        let size = sum(self.roll_size, voters)?;
+        let weighed = self.roll_weight.map(|before| sum(before, weight)).transpose()?;
+        weighed.map_or(Ok(()), |weight| self.check_most_weight(weight))?;
+        (self.roll_size, self.roll_weight) = (size, weighed);
+        if voters > 0 {
+            Arc::make_mut(&mut self.extensions).push(extension);
+        }
+        Ok(())
+    }
+
+    /// Certifies voters, all or none. Possible until the close, so that late voters can still join.
+    pub(in crate::state) fn certify(
+        &mut self,
+        certification: &Certification,
+        entry: EntryHash,
+        position: Position,
+    ) -> Result<(), Refusal> {
+        if !matches!(self.phase, Phase::Draft | Phase::Ready | Phase::Scheduled | Phase::Open) {
+            return Err(self.wrong_phase("certifying voters"));
+        }
+        if certification.registrar != self.definition.registrar {
+            return Err(Refusal::NotTheRegistrar { key: certification.registrar });
+        }
+        if self.frozen_roll.is_some() {
+            return Err(Refusal::RollFrozen);
+        }
+        let actual = certification.voters.len();
+        if actual == 0 || actual > MAX_CERTIFIED_PER_ENTRY {
+            return Err(Refusal::CertificationSize { actual, max: MAX_CERTIFIED_PER_ENTRY });
+        }
+        if self.voters.len() + actual as u64 > self.roll_size {
+            return Err(Refusal::RollFull { size: self.roll_size });
+        }
+        let replaceable = if self.phase == Phase::Open { MAX_KEY_REPLACEMENTS } else { 0 };
+        let (mut voters, mut keys, mut weight) = (self.voters.clone(), self.keys.clone(), self.certified_weight);
+        for voter in &certification.voters {
+            if voter.weight == 0 || voter.weight > MAX_WEIGHT {
+                return Err(Refusal::Weight { voter: voter.pseudonym, weight: voter.weight, max: MAX_WEIGHT });
+            }
+            voter.key.check().map_err(|reason| Refusal::Key { voter: voter.pseudonym, reason })?;
+            let record = VoterRecord { key: voter.key, weight: voter.weight, replaceable, counted: None };
+            if !voters.add(voter.pseudonym, record) {
+                return Err(Refusal::AlreadyCertified { voter: voter.pseudonym });
+            }
+            if !keys.add(voter.key, voter.pseudonym) {
+                return Err(Refusal::KeyInUse { key: voter.key });
+            }
+            weight = weight.saturating_add(voter.weight);
+        }
+        let least = weight.saturating_add(self.roll_size - voters.len());
+        if let Some(stated) = self.roll_weight
+            && least > stated
+        {
+            return Err(Refusal::RollOutweighed { weight: stated, least });
+        }
+        self.check_most_weight(weight)?;
+        (self.voters, self.keys, self.certified_weight) = (voters, keys, weight);
+        self.record(entry, position);
+        Ok(())
+    }
+
+    /// Replaces a voter's key.
+    pub(in crate::state) fn replace_key(
+        &mut self,
+        replacement: &KeyReplacement,
+        entry: EntryHash,
+        position: Position,
+    ) -> Result<(), Refusal> {
+        let KeyReplacement { from, to, registrar, .. } = *replacement;
+        if self.phase != Phase::Open {
+            return Err(self.wrong_phase("replacing a voter's key"));
+        }
+        if registrar != self.definition.registrar {
+            return Err(Refusal::NotTheRegistrar { key: registrar });
+        }
+        let (voter, record) = self.certified_voter(from)?;
+        if let (Some(first), RevoteRule::FirstCounts) = (&record.counted, self.definition.revote) {
+            return Err(Refusal::AlreadyVoted { ballot: first.hash, at: first.timestamp, position: first.position });
+        }
+        let replaceable = record.replaceable.checked_sub(1).ok_or(Refusal::KeyStays { key: from })?;
+        to.check().map_err(|reason| Refusal::Key { voter, reason })?;
+        if !self.keys.add(to, voter) {
+            return Err(Refusal::KeyInUse { key: to });
+        }
+        self.voters.replace(voter, VoterRecord { key: to, replaceable, ..record });
+        self.record(entry, position);
+        Ok(())
+    }
+
+    /// Returns the voter whose current key is `key`.
+    pub(super) fn certified_voter(&self, key: PublicKey) -> Result<(Pseudonym, VoterRecord), Refusal> {
+        let found = self.keys.get(&key).and_then(|voter| Some((voter, self.voters.get(&voter)?)));
+        match found {
+            None => Err(Refusal::NotCertified { key }),
+            Some((_, record)) if record.key != key => Err(Refusal::KeyReplaced { key }),
+            Some(found) => Ok(found),
+        }
+    }
+
+    /// Checks that the definition works with this roll: it can reach the trustees' minimum number of ballots, its weight is known
+    /// if a contest needs it, its sums can be decrypted, and the required majorities are reachable.
+    pub(super) fn check_roll(&self, roll: Roll) -> Result<(), Refusal> {
+        if let Some(trustees) = self.definition.secrecy.trustees()
+            && roll.voters < trustees.min_ballots
+        {
+            return Err(Refusal::RollBelowMinBallots { roll: roll.voters, min: trustees.min_ballots });
+        }
+        match roll.weight {
+            Some(weight) => {
+                self.definition.check()?; // older ledgers contain unwinnable elections, but none of those declares a roll weight
+                self.check_most_weight(weight)
+            }
+            None if self.definition.contests.iter().any(|contest| contest.thresholds.needs_roll_weight()) => {
+                Err(Refusal::RollNotWeighed)
+            }
+            None => Ok(()),
+        }
+    }
+
+    /// In a sealed election, checks that sums with this total weight can be decrypted.
+    pub(super) fn check_most_weight(&self, weight: u64) -> Result<(), Refusal> {
+        let most = sealed::most_weight(&self.definition);
+        let is_sealed = self.definition.secrecy.trustees().is_some();
+        if is_sealed && weight > most { Err(Refusal::SealedWeight { weight, most }) } else { Ok(()) }
+    }
+}

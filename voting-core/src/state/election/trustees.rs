@@ -1,0 +1,60 @@
+//! The rules that connect a sealed election's key ceremony and decryption to its life cycle.
+
+use std::sync::Arc;
+
+use super::ElectionState;
+use crate::election::Phase;
+use crate::entry::{TrusteeAct, TrusteeStep};
+use crate::ids::{Digest, EntryHash};
+use crate::sealed::ceremony::CeremonyPhase;
+use crate::state::{Position, Refusal};
+
+impl ElectionState {
+    /// Applies a trustee's ceremony message or partial decryption.
+    pub(in crate::state) fn trustee(&mut self, act: &TrusteeAct, entry: EntryHash, position: Position) -> Result<(), Refusal> {
+        let definition = Arc::clone(&self.definition);
+        let trustees = definition.secrecy.trustees().ok_or(Refusal::NotSealed)?;
+        let (expected, action) = match act.step {
+            TrusteeStep::Ceremony(_) => (Phase::Ready, "a step of the key ceremony"),
+            TrusteeStep::Decrypt(_) => (Phase::Closed, "decrypting"),
+        };
+        if let Some(position) = self.entries.get(&entry) {
+            return Err(Refusal::Duplicate { position });
+        }
+        let sealed = self.sealed.as_mut().filter(|_| self.phase == expected);
+        let sealed = sealed.ok_or(Refusal::Phase { phase: self.phase, action })?;
+        sealed.step(act, trustees)?;
+        if let Some(tally) = sealed.tally(&self.definition) {
+            self.tally = tally;
+        }
+        self.record(entry, position);
+        Ok(())
+    }
+
+    /// Ends the ceremony's current phase without the trustees that it is waiting for.
+    pub(super) fn close_ceremony_phase(&mut self) -> Result<(), Refusal> {
+        let over = self.sealed.as_ref().is_some_and(|sealed| sealed.ceremony_phase() == CeremonyPhase::Done);
+        if self.phase != Phase::Ready || over {
+            return Err(self.wrong_phase("ending a phase of the ceremony"));
+        }
+        self.sealed.as_mut().ok_or(Refusal::NotSealed)?.close_ceremony_phase()
+    }
+
+    /// Fixes the key, roll and authorities that the ballots of a sealed election are bound to.
+    pub(super) fn fix_seal(&mut self, authorities: Digest) -> Result<(), Refusal> {
+        self.check_most_weight(self.certified_weight)?;
+        let roll_root = self.roll_root();
+        let Some(sealed) = &mut self.sealed else { return Ok(()) };
+        sealed.fix(&self.definition, self.context, roll_root, authorities)
+    }
+
+    /// In a sealed election, checks that the sums have been decrypted.
+    pub(super) fn check_decrypted(&self) -> Result<(), Refusal> {
+        match (&self.sealed, self.definition.secrecy.trustees()) {
+            (Some(sealed), Some(trustees)) if sealed.decryption().is_none() => {
+                Err(Refusal::NotDecrypted { valid: sealed.parts().len(), needed: trustees.threshold })
+            }
+            _ => Ok(()),
+        }
+    }
+}

@@ -1,0 +1,579 @@
+//! The state of a whole chain. Applies blocks, and passes each entry to its election or to the rules for authorities.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use imbl::OrdMap;
+use thiserror::Error;
+
+use super::{Applied, ElectionState, MAX_ELECTIONS, Position, Refusal};
+use crate::block::BlockHeader;
+use crate::codec::Canonical as _;
+use crate::crypto::PublicKey;
+use crate::crypto::merkle::{InclusionProof, leaf_hash, merkle_root};
+use crate::entry::{Act, Entry, VerifiedEntry};
+use crate::epoch::change::{ApprovedChange, Epochs, MAX_CHANGES};
+use crate::epoch::{Epoch, Genesis, LeaderPolicy};
+use crate::evidence::Accusation;
+use crate::ids::{AuthorityIndex, BlockHash, ChainId, Digest, ElectionId, EntryHash, Height, PartitionId, View};
+use crate::preference::{MAX_PREFERRED_VIEWS, PreferLeader, Preference};
+use crate::records::Disk;
+use crate::time::Timestamp;
+
+/// The header fields that the state machine needs to apply a block's entries.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Place {
+    /// Its height.
+    pub height: Height,
+    /// Hash of its parent.
+    pub parent: BlockHash,
+    /// Its timestamp.
+    pub timestamp: Timestamp,
+    /// View it was proposed in.
+    pub view: View,
+}
+
+impl Place {
+    /// Copies the fields from a header.
+    #[must_use]
+    pub const fn of(header: &BlockHeader) -> Self {
+        Self { height: header.height, parent: header.parent.hash, timestamp: header.timestamp, view: header.view }
+    }
+}
+
+/// Why a block cannot be applied to a state.
+#[derive(Debug, Clone, PartialEq, Eq, Error)]
+#[non_exhaustive]
+pub enum ApplyError {
+    /// Not the next height.
+    #[error("the block has height {actual}, the next is {expected}")]
+    Height {
+        /// Height given.
+        actual: Height,
+        /// The expected height.
+        expected: Height,
+    },
+    /// Not later than the block before.
+    #[error("the block's time {actual} is not later than {previous}, its parent's")]
+    Time {
+        /// Time given.
+        actual: Timestamp,
+        /// Time of the parent.
+        previous: Timestamp,
+    },
+    /// An entry is refused.
+    #[error("entry {index} is refused: {reason}")]
+    Entry {
+        /// Zero-based index in the block.
+        index: usize,
+        /// The cause.
+        reason: Refusal,
+    },
+    /// The header commits to another state.
+    #[error("the block's state root is {actual}, applying its entries gives {expected}")]
+    StateRoot {
+        /// Root in the header.
+        actual: Digest,
+        /// Root computed.
+        expected: Digest,
+    },
+    /// The block does not belong to the current epoch.
+    #[error("the block is of epoch {actual}, in force is epoch {expected}")]
+    Epoch {
+        /// Epoch in the header.
+        actual: u32,
+        /// The current epoch.
+        expected: u32,
+    },
+    /// The header names the wrong successor epoch.
+    #[error("the block's header names {actual:?} as the epoch to follow, its entries lead to {expected:?}")]
+    Successor {
+        /// Digest in the header.
+        actual: Option<Digest>,
+        /// Digest that follows from the entries.
+        expected: Option<Digest>,
+    },
+    /// A block in the tail of an epoch is not empty, or changes the state.
+    #[error("the epoch has ended: a block above its last one changes nothing")]
+    Ended,
+    /// The header states another preference.
+    #[error("the block's header prefers {actual:?} as leader, its entries lead to {expected:?}")]
+    Preference {
+        /// Preference in the header.
+        actual: Option<Box<Preference>>,
+        /// Preference computed.
+        expected: Option<Box<Preference>>,
+    },
+}
+
+/// A recorded equivocation by an authority.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Accused {
+    /// Number of the epoch.
+    pub epoch: u32,
+    /// The authority's index in that epoch.
+    pub authority: AuthorityIndex,
+    /// The view of the conflicting votes.
+    pub view: View,
+    /// The entry that proves it.
+    pub entry: EntryHash,
+    /// The position of that entry.
+    pub position: Position,
+}
+
+/// State of one chain after a block.
+#[derive(Debug, Clone)]
+pub struct LedgerState {
+    chain: ChainId,
+    partition: PartitionId,
+    partitions: u16,
+    officers: Arc<[PublicKey]>,
+    /// Every epoch with its first height; the last one decides on the next block.
+    epochs: Arc<Vec<(Height, Arc<Epoch>)>>,
+    /// The hash and position of each epoch change.
+    changes: Arc<Vec<(EntryHash, Position)>>,
+    /// At most one equivocation per epoch and authority.
+    accused: OrdMap<(u32, AuthorityIndex), Accused>,
+    /// Digest of the next epoch, if the last block ended its epoch.
+    successor: Option<Digest>,
+    height: Height,
+    timestamp: Timestamp,
+    elections: OrdMap<ElectionId, Arc<ElectionState>>,
+    /// The latest leader preference, and the entry that requested it.
+    preferred: Option<(Preference, EntryHash, Position)>,
+}
+
+impl LedgerState {
+    /// The state before the first block of a chain.
+    #[must_use]
+    pub fn genesis(genesis: &Genesis, partition: PartitionId) -> Self {
+        Self {
+            chain: genesis.chain_id(partition),
+            partition,
+            partitions: genesis.partitions,
+            officers: genesis.officers.iter().map(|officer| officer.key).collect(),
+            epochs: Arc::new(vec![(Height(1), Arc::new(genesis.epoch.clone()))]),
+            changes: Arc::default(),
+            accused: OrdMap::new(),
+            successor: None,
+            height: Height(0),
+            timestamp: genesis.founded_at,
+            elections: OrdMap::new(),
+            preferred: None,
+        }
+    }
+
+    /// Returns the starting state for replaying a single election that is defined at height `first`. It has all of `epochs` but
+    /// no elections, so its root differs from the chain's.
+    #[must_use]
+    pub fn replay(genesis: &Genesis, partition: PartitionId, first: Height, epochs: &Epochs) -> Self {
+        let epochs = Arc::new(epochs.iter().cloned().collect());
+        Self { height: Height(first.0.saturating_sub(1)), epochs, ..Self::genesis(genesis, partition) }
+    }
+
+    /// The chain's id.
+    #[must_use]
+    pub const fn chain(&self) -> ChainId {
+        self.chain
+    }
+
+    /// Height of the last block applied; 0 before the first.
+    #[must_use]
+    pub const fn height(&self) -> Height {
+        self.height
+    }
+
+    /// Timestamp of the last block applied.
+    #[must_use]
+    pub const fn timestamp(&self) -> Timestamp {
+        self.timestamp
+    }
+
+    /// The leader preference after the last block.
+    #[must_use]
+    pub fn preference(&self) -> Option<Preference> {
+        self.preferred.map(|(preference, ..)| preference)
+    }
+
+    /// The authorities that decide on the next block.
+    #[must_use]
+    pub fn epoch(&self) -> &Arc<Epoch> {
+        &self.epochs[self.epochs.len() - 1].1 // never empty
+    }
+
+    /// Every epoch so far with its first height; the last one decides on the next block.
+    #[must_use]
+    pub fn epochs(&self) -> &[(Height, Arc<Epoch>)] {
+        &self.epochs
+    }
+
+    /// The authorities that decide, or decided, on the block at a height.
+    fn epoch_at(&self, height: Height) -> &Arc<Epoch> {
+        let after = self.epochs.partition_point(|(first, _)| *first <= height);
+        &self.epochs[after.saturating_sub(1)].1 // never empty
+    }
+
+    /// Looks up the current or an earlier epoch by number.
+    #[must_use]
+    pub fn epoch_numbered(&self, number: u32) -> Option<&Arc<Epoch>> {
+        self.epochs.iter().map(|(_, epoch)| epoch).find(|epoch| epoch.number == number)
+    }
+
+    /// Digest of the epoch that follows, if the last block applied ends its epoch.
+    #[must_use]
+    pub const fn successor(&self) -> Option<Digest> {
+        self.successor
+    }
+
+    /// The recorded equivocations, ordered by epoch and authority.
+    pub fn accused(&self) -> impl Iterator<Item = &Accused> {
+        self.accused.values()
+    }
+
+    /// All elections, ordered by id.
+    pub fn elections(&self) -> impl Iterator<Item = &Arc<ElectionState>> {
+        self.elections.values()
+    }
+
+    /// One election.
+    #[must_use]
+    pub fn election(&self, id: ElectionId) -> Option<&Arc<ElectionState>> {
+        self.elections.get(&id)
+    }
+
+    /// Returns the entry's position if it is already in the ledger. Among leadership requests, only the latest is found.
+    #[must_use]
+    pub fn position_of(&self, entry: &VerifiedEntry) -> Option<Position> {
+        let Some(election) = entry.entry().election() else {
+            let wish = self.preferred.map(|(_, hash, position)| (hash, position));
+            let accused = self.accused.values().map(|accused| (accused.entry, accused.position));
+            let mut known = self.changes.iter().copied().chain(wish).chain(accused);
+            return known.find_map(|(hash, position)| (hash == entry.hash()).then_some(position));
+        };
+        let election = self.election(election)?;
+        match entry.ballot_hash() {
+            Some(ballot) => election.ballot_position(ballot),
+            None => election.entry_position(entry.hash()),
+        }
+    }
+
+    /// RFC 6962 root over the elections in order of their ids; a leaf is `id ‖ digest`.
+    #[must_use]
+    pub fn root(&self) -> Digest {
+        merkle_root(&self.leaves())
+    }
+
+    /// Proof that an election's digest is part of [`LedgerState::root`].
+    #[must_use]
+    pub fn prove_election(&self, id: ElectionId) -> Option<InclusionProof> {
+        let index = self.elections.keys().position(|other| *other == id)?;
+        InclusionProof::of(&self.leaves(), index)
+    }
+
+    /// Computes an election's leaf in the state tree.
+    #[must_use]
+    pub fn election_leaf(id: ElectionId, digest: Digest) -> Digest {
+        leaf_hash(&[id.0.as_slice(), digest.0.as_slice()].concat())
+    }
+
+    /// Starts a block on top of this state.
+    ///
+    /// # Errors
+    /// [`ApplyError::Height`] or [`ApplyError::Time`].
+    pub fn begin(&self, place: Place) -> Result<BlockDraft, ApplyError> {
+        let expected = self.height.next();
+        if place.height != expected {
+            return Err(ApplyError::Height { actual: place.height, expected });
+        }
+        if place.timestamp <= self.timestamp {
+            return Err(ApplyError::Time { actual: place.timestamp, previous: self.timestamp });
+        }
+        let mut state = self.clone();
+        // The hash of the block that closed an election seeds its lots. It is first known in the child block.
+        let closed_before: Vec<_> = state
+            .elections
+            .values()
+            .filter(|e| e.closed_height() == Some(self.height) && e.lot_seed().is_none())
+            .map(|e| e.id())
+            .collect();
+        for id in closed_before {
+            if let Some(election) = state.elections.get_mut(&id) {
+                Arc::make_mut(election).set_lot_seed(Digest(place.parent.0));
+            }
+        }
+        state.height = place.height;
+        state.timestamp = place.timestamp;
+        state.successor = None;
+        Ok(BlockDraft { state, view: place.view, parent_time: self.timestamp, next_index: 0 })
+    }
+
+    /// Adds an election, or replaces the one with the same id.
+    pub(crate) fn insert_election(&mut self, election: Arc<ElectionState>) {
+        self.elections.insert(election.id(), election);
+    }
+
+    /// Returns an election for modification, copying it first if another state shares it.
+    fn election_mut(&mut self, id: ElectionId) -> Result<&mut ElectionState, Refusal> {
+        self.elections.get_mut(&id).map(Arc::make_mut).ok_or(Refusal::UnknownElection { election: id })
+    }
+
+    /// Moves full batches of an election's records to a scratch disk. Earlier clones of this state must not be used afterwards.
+    pub(crate) fn settle(&mut self, id: ElectionId, disk: &Disk) {
+        if let Some(election) = self.elections.get_mut(&id) {
+            Arc::make_mut(election).settle(disk);
+        }
+    }
+
+    /// Checks whether a child of block `parent` could contain the entry, as far as that is known in advance.
+    ///
+    /// # Errors
+    /// The [`Refusal`] that the state machine would return.
+    pub fn could_follow(&self, parent: BlockHash, entry: &VerifiedEntry) -> Result<(), Refusal> {
+        self.could_follow_at(parent, self.timestamp, entry)
+    }
+
+    /// Like [`LedgerState::could_follow`], for a block built at `time`, or at the earliest valid time if that is later.
+    ///
+    /// # Errors
+    /// The [`Refusal`] that the state machine would return.
+    pub fn could_follow_at(&self, parent: BlockHash, time: Timestamp, entry: &VerifiedEntry) -> Result<(), Refusal> {
+        let timestamp = time.max(self.timestamp.saturating_add(Duration::from_millis(1)));
+        let place = Place { height: self.height.next(), parent, timestamp, view: View(0) }; // the view does not affect validity
+        match self.begin(place) {
+            Ok(mut draft) => draft.try_apply(entry).map(|_| ()),
+            Err(_) => Ok(()), // only at `Timestamp::MAX`; the proposer will get the error
+        }
+    }
+
+    /// Applies a whole block.
+    ///
+    /// # Errors
+    /// [`ApplyError`]; the state is then unchanged.
+    pub fn apply<E: AsRef<VerifiedEntry>>(&self, header: &BlockHeader, entries: &[E]) -> Result<(Vec<Applied>, Self), ApplyError> {
+        let (actual, expected) = (header.epoch, self.epoch().number);
+        if self.successor.is_some() && actual.checked_add(1) == Some(expected) {
+            return self.apply_tail(header).map(|state| (Vec::new(), state));
+        }
+        let above_tail = self.successor.is_some() && self.epochs.last().is_some_and(|(first, _)| header.height != *first);
+        if actual != expected || above_tail {
+            return Err(ApplyError::Epoch { actual, expected });
+        }
+        let mut draft = self.begin(Place::of(header))?;
+        let mut applied = Vec::with_capacity(entries.len());
+        for (index, entry) in entries.iter().enumerate() {
+            applied.push(draft.try_apply(entry.as_ref()).map_err(|reason| ApplyError::Entry { index, reason })?);
+        }
+        let state = draft.finish();
+        let (actual, expected) = (header.state_root, state.root());
+        if expected != actual {
+            return Err(ApplyError::StateRoot { actual, expected });
+        }
+        if header.preference != state.preference() {
+            let boxed = |preference: Option<Preference>| preference.map(Box::new);
+            return Err(ApplyError::Preference { actual: boxed(header.preference), expected: boxed(state.preference()) });
+        }
+        if header.successor != state.successor {
+            return Err(ApplyError::Successor { actual: header.successor, expected: state.successor });
+        }
+        Ok((applied, state))
+    }
+
+    /// Applies an empty block in the tail of an epoch. Only height and time change.
+    fn apply_tail(&self, header: &BlockHeader) -> Result<Self, ApplyError> {
+        let BlockDraft { state, .. } = self.begin(Place::of(header))?;
+        let changes_nothing = header.entries == 0
+            && header.state_root == self.root()
+            && header.preference == self.preference()
+            && header.successor == self.successor;
+        let (height, timestamp) = (state.height, state.timestamp);
+        if changes_nothing { Ok(Self { height, timestamp, ..self.clone() }) } else { Err(ApplyError::Ended) }
+    }
+
+    /// Records an authority's equivocation.
+    fn accuse(&mut self, accusation: &Accusation, (entry, position): (EntryHash, Position)) -> Result<Applied, Refusal> {
+        let Accusation { epoch, key, evidence, .. } = accusation;
+        let (epoch, authority) = (*epoch, evidence.authority());
+        let known = self.epoch_numbered(epoch).ok_or(Refusal::UnknownEpoch { epoch })?;
+        if known.authority(authority).is_none_or(|named| named.key != *key) {
+            return Err(Refusal::NotAnAuthority { key: *key });
+        }
+        if self.accused.contains_key(&(epoch, authority)) {
+            return Err(Refusal::AlreadyAccused { authority, epoch });
+        }
+        self.accused.insert((epoch, authority), Accused { epoch, authority, view: evidence.view(), entry, position });
+        Ok(Applied::Accused)
+    }
+
+    /// Hands over to another epoch.
+    fn change(&mut self, change: &ApprovedChange, (hash, position): (EntryHash, Position)) -> Result<Applied, Refusal> {
+        let (current, next) = (Arc::clone(self.epoch()), &change.content.epoch);
+        let expected = current.number.saturating_add(1);
+        if next.number != expected {
+            return Err(Refusal::EpochNumber { actual: next.number, expected });
+        }
+        if self.changes.len() >= MAX_CHANGES {
+            return Err(Refusal::TooManyChanges);
+        }
+        next.check().map_err(Refusal::Epoch)?;
+        if let Some((key, _)) = change.approvals.iter().find(|(key, _)| current.index_of(key).is_none()) {
+            return Err(Refusal::NotAnAuthority { key: *key });
+        }
+        let (actual, quorum) = (change.approvals.len(), current.quorum);
+        if actual < usize::from(quorum) {
+            return Err(Refusal::Approvals { actual, quorum });
+        }
+        self.successor = Some(next.digest());
+        Arc::make_mut(&mut self.changes).push((hash, position));
+        Arc::make_mut(&mut self.epochs).push((self.height.next(), Arc::new(next.clone())));
+        Ok(Applied::Changed)
+    }
+
+    /// Applies a leadership request in a block of `view` with this state's height and time.
+    fn prefer(
+        &mut self,
+        wish: &PreferLeader,
+        (hash, position): (EntryHash, Position),
+        view: View,
+        parent_time: Timestamp,
+    ) -> Result<Applied, Refusal> {
+        if self.epoch().leader != LeaderPolicy::Elected {
+            return Err(Refusal::LeadersNotElected);
+        }
+        let leader = self.epoch().index_of(&wish.authority).ok_or(Refusal::NotAnAuthority { key: wish.authority })?;
+        if !(1..=MAX_PREFERRED_VIEWS).contains(&wish.views) {
+            return Err(Refusal::PreferredViews { actual: wish.views });
+        }
+        let last = self.preference();
+        let expected = last.map_or(0, |last| last.term).saturating_add(1);
+        if wish.term != expected {
+            return Err(Refusal::PreferenceTerm { actual: wish.term, expected });
+        }
+        // Use the parent's time, so that validity is known before the block is built. Otherwise a request that becomes valid
+        // later could keep proposers busy.
+        if let Some(not_before) = last.map(|last| last.next_at()).filter(|next| parent_time < *next) {
+            return Err(Refusal::PreferredTooSoon { not_before, now: parent_time });
+        }
+        let preference = Preference {
+            term: wish.term,
+            leader,
+            since: view,
+            height: self.height,
+            at: self.timestamp,
+            until: View(view.0.saturating_add(u64::from(wish.views))),
+        };
+        self.preferred = Some((preference, hash, position));
+        Ok(Applied::Preferred)
+    }
+
+    fn leaves(&self) -> Vec<Digest> {
+        self.elections.values().map(|election| Self::election_leaf(election.id(), election.digest())).collect()
+    }
+}
+
+/// A block that is being built or validated on top of a state.
+#[derive(Debug, Clone)]
+pub struct BlockDraft {
+    state: LedgerState,
+    view: View,
+    parent_time: Timestamp,
+    next_index: u32,
+}
+
+impl BlockDraft {
+    /// Applies the next entry; a refused entry leaves the draft as it was.
+    ///
+    /// # Errors
+    /// The [`Refusal`] of the entry.
+    pub fn try_apply(&mut self, entry: &VerifiedEntry) -> Result<Applied, Refusal> {
+        let position = Position { height: self.state.height, index: self.next_index };
+        let applied = self.dispatch(entry, position)?;
+        self.next_index += 1;
+        Ok(applied)
+    }
+
+    /// Sets the index of the next entry, skipping entries with unknown content, such as those of other elections in a bundle.
+    pub fn skip_to(&mut self, index: u32) {
+        self.next_index = self.next_index.max(index);
+    }
+
+    /// An election's state after the entries applied so far.
+    #[must_use]
+    pub fn election(&self, id: ElectionId) -> Option<&Arc<ElectionState>> {
+        self.state.election(id)
+    }
+
+    /// Number of entries, including skipped ones.
+    #[must_use]
+    pub const fn len(&self) -> u32 {
+        self.next_index
+    }
+
+    /// Whether no entry has been applied.
+    #[must_use]
+    pub const fn is_empty(&self) -> bool {
+        self.next_index == 0
+    }
+
+    /// The state after the block.
+    #[must_use]
+    pub fn finish(self) -> LedgerState {
+        self.state
+    }
+
+    fn dispatch(&mut self, entry: &VerifiedEntry, position: Position) -> Result<Applied, Refusal> {
+        let state = &mut self.state;
+        if state.successor.is_some() {
+            return Err(Refusal::EpochEnds);
+        }
+        match entry.entry() {
+            Entry::Act(signed) => {
+                let act = &signed.content;
+                let id = act.election;
+                if !state.officers.contains(&act.officer) {
+                    return Err(Refusal::NotAnOfficer { key: act.officer });
+                }
+                if let (Act::Define(definition), None) = (&act.act, state.elections.get(&id)) {
+                    if state.elections.len() >= MAX_ELECTIONS {
+                        return Err(Refusal::TooManyElections);
+                    }
+                    let election = ElectionState::define(state.chain, act, definition, entry.hash(), position, state.timestamp)?;
+                    state.insert_election(Arc::new(election));
+                    return Ok(Applied::Acted);
+                }
+                let (timestamp, authorities) = (state.timestamp, state.epoch_at(position.height).digest());
+                state.election_mut(id)?.act(act, entry.hash(), position, timestamp, authorities)?;
+                Ok(Applied::Acted)
+            }
+            Entry::Certify(signed) => {
+                let (partition, partitions) = (state.partition, state.partitions);
+                let election = state.election_mut(signed.content.election)?;
+                for voter in &signed.content.voters {
+                    if PartitionId::of_voter(&voter.pseudonym, partitions) != partition {
+                        return Err(Refusal::OtherPartition { voter: voter.pseudonym });
+                    }
+                }
+                election.certify(&signed.content, entry.hash(), position)?;
+                Ok(Applied::Certified)
+            }
+            Entry::Replace(signed) => {
+                state.election_mut(signed.content.election)?.replace_key(&signed.content, entry.hash(), position)?;
+                Ok(Applied::Certified)
+            }
+            Entry::Cast(signed) => {
+                let timestamp = state.timestamp;
+                state.election_mut(signed.ballot.election)?.cast(&signed.ballot, entry, position, timestamp)
+            }
+            Entry::Trustee(signed) => {
+                state.election_mut(signed.content.election)?.trustee(&signed.content, entry.hash(), position)?;
+                Ok(Applied::Trustee)
+            }
+            Entry::Challenge(signed) => {
+                state.election_mut(signed.content.ballot.election)?.challenge(&signed.content, entry.hash(), position)?;
+                Ok(Applied::Challenged)
+            }
+            Entry::Prefer(signed) => state.prefer(&signed.content, (entry.hash(), position), self.view, self.parent_time),
+            Entry::Change(change) => state.change(change, (entry.hash(), position)),
+            Entry::Accuse(accusation) => state.accuse(accusation, (entry.hash(), position)),
+        }
+    }
+}

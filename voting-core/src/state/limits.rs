@@ -1,0 +1,10 @@
+//! Limits that the state machine enforces. They are consensus rules: changing one changes which blocks are valid.
+
+/// Maximum number of elections in a chain. Bounds the cost of computing the state root.
+pub const MAX_ELECTIONS: usize = 100_000;
+
+/// Maximum number of key replacements per voter: enough for every device of a large household, but too few to flood the ledger.
+pub const MAX_KEY_REPLACEMENTS: u8 = 20;
+
+/// Maximum number of challenges per voter key. Each takes as much ledger space as a cast ballot.
+pub const MAX_CHALLENGES: u16 = 20;
