@@ -1,9 +1,9 @@
 //! A whole sealed election in one process, with figures:
 //! `cargo run --release -p voting-core --features testing --example sealed_election [BALLOTS]`.
 //!
-//! Five options, one mark or blank; first preferences are drawn so that some options are liked better. Every hundredth voter tests the
-//! seal first. Three of five trustees decrypt: one is absent, and one cheats and is refused. The result is compared with a count of
-//! what the voters chose, the bundle is verified on all cores, and then with a flipped bit at many places, which must be found.
+//! The contest has five options and allows one mark or a blank; the random votes favour some options. Every hundredth voter
+//! challenges a ballot first. Three of five trustees decrypt: one is absent, and one cheats and is refused. The result is
+//! compared with the voters' choices. The bundle is then verified on all cores, and must fail whenever a bit is flipped.
 
 #![allow(clippy::print_stdout, clippy::unwrap_used, reason = "it prints figures, and ends where something is wrong")]
 
@@ -23,7 +23,7 @@ use voting_core::verify::{Options, verify_with};
 
 /// Ballots in a block.
 const BLOCK: usize = 500;
-/// Places of the bundle at which a bit is flipped.
+/// Number of single-bit corruptions to try.
 const FLIPS: usize = 40;
 
 fn main() {
@@ -71,7 +71,7 @@ fn main() {
     sealed.advance(Phase::Closed).unwrap();
     let ((), seconds) = timed(|| {
         for trustee in [1, 4, 3, 5] {
-            let mut part = sealed.part(trustee); // trustee 2 does not come
+            let mut part = sealed.part(trustee); // trustee 2 is absent
             if trustee == 4 {
                 part.contests[0][1].share = part.contests[0][2].share;
             }
@@ -87,7 +87,7 @@ fn main() {
     assert_eq!((&tally.0[0].options, tally.0[0].blank), (&expected, count(None)), "the sums are what the voters chose");
     println!("the sums are what the voters chose: {expected:?} and {} blank", count(None));
 
-    sealed.chain.count_election(sealed.id).unwrap();
+    sealed.chain.certify_and_publish(sealed.id).unwrap();
     let mut writer = BundleWriter::begin(Vec::new(), &sealed.chain.genesis, PartitionId(0), &[], sealed.id).unwrap();
     sealed.chain.blocks.iter().for_each(|block| writer.block(block).unwrap());
     let bundle = writer.finish(&sealed.chain.state).unwrap();
@@ -113,7 +113,7 @@ fn main() {
     println!("{found} of {FLIPS} flipped bits were found, in {seconds:.0} s");
 }
 
-/// A block's entries with their signatures checked and the proofs of its ballots verified, as an authority does it.
+/// Verifies a block's signatures and proofs as an authority does.
 fn verify_block(sealed: &SealedChain, block: &[voting_core::block::EntryBytes]) -> Vec<VerifiedEntry> {
     let chain = sealed.chain.chain();
     let verified: Vec<_> = block.par_iter().map(|bytes| VerifiedEntry::verify(bytes.clone(), chain).unwrap()).collect();

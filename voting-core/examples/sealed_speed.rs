@@ -1,8 +1,9 @@
-//! How long sealed ballots take, beside the crate elastic-elgamal on the same curve arithmetic:
+//! Benchmarks sealed ballots against the elastic-elgamal crate, which uses the same curve arithmetic:
 //! `cargo run --release -p voting-core --example sealed_speed [BALLOTS]`.
 //!
-//! One question, one mark, no blank: what both can do. Both prove that every option is 0 or 1 and that their sum is 1. Ours reads
-//! points from their bytes when it verifies; elastic-elgamal keeps them decoded, and verifies one ballot at a time. One thread.
+//! Runs on one thread, with a contest that both support: exactly one mark, no blank. Both prove that every option is 0 or 1 and
+//! that the sum is 1. Our verification includes decoding the points; elastic-elgamal keeps them decoded and verifies one ballot
+//! at a time.
 
 #![allow(clippy::print_stdout, reason = "it prints figures")]
 
@@ -20,7 +21,7 @@ use voting_core::sealed::{Point, SealVerifier, SealedContest, SealedHash, Sealer
 
 /// Ballots that are verified together.
 const BATCH: usize = 256;
-/// Every figure is the best of so many runs, taken in turn: what else runs on the machine then matters less.
+/// Each figure is the best of this many interleaved runs, to reduce noise from other processes.
 const RUNS: usize = 7;
 
 fn main() {
@@ -46,8 +47,7 @@ fn main() {
     println!("\nverifying the voter's signature: {:.0} a second", signatures(ballots));
 }
 
-/// Time that this thread has had on a processor, where the system tells, so that what else runs there does not count; or else
-/// time that has passed.
+/// Returns this thread's CPU time if the system reports it, or else the elapsed time.
 fn now() -> f64 {
     static STARTED: LazyLock<Instant> = LazyLock::new(Instant::now);
     let ran = std::fs::read_to_string("/proc/thread-self/schedstat").ok();
@@ -101,7 +101,7 @@ fn theirs(options: u16, count: usize) -> [f64; 3] {
     [sealing, per_second(count, started), 0.0]
 }
 
-/// What each ballot takes besides.
+/// Measures the additional cost of a ballot's signature.
 fn signatures(count: usize) -> f64 {
     let key = SigningKey::from_seed([1; 32]);
     let signature = key.sign(&[7; 700]);

@@ -81,7 +81,7 @@ impl BlockHeader {
             && parent.height.0.checked_add(1) == Some(self.height.0)
             && self.view > parent.view
             && self.timestamp > parent.timestamp
-            && (self.preference == parent.preference || self.prefers_anew(parent.preference))
+            && (self.preference == parent.preference || self.introduces_preference_after(parent.preference))
             && match parent.successor {
                 None => self.epoch == parent.epoch,
                 Some(_) => self.begins_epoch_after(parent) || self.is_tail_of(parent),
@@ -103,7 +103,7 @@ impl BlockHeader {
             && self.preference == parent.preference
     }
 
-    fn prefers_anew(&self, before: Option<Preference>) -> bool {
+    fn introduces_preference_after(&self, before: Option<Preference>) -> bool {
         self.preference.is_some_and(|preference| {
             preference.begins_at(self.view, self.height, self.timestamp)
                 && Some(preference.term) == before.map_or(0, |before| before.term).checked_add(1)

@@ -307,8 +307,8 @@ impl Entry {
 
     /// Signs a leadership request. `key` must be that of the authority named in it.
     #[must_use]
-    pub fn prefer(wish: PreferLeader, key: &SigningKey) -> Self {
-        Self::Prefer(Signed::sign(wish, key))
+    pub fn prefer(request: PreferLeader, key: &SigningKey) -> Self {
+        Self::Prefer(Signed::sign(request, key))
     }
 
     /// Returns the entry's election, or `None` if the entry concerns the network itself.
@@ -446,7 +446,7 @@ impl VerifiedEntry {
             }
             // A ballot names its chain through its context, which the state machine compares.
             Entry::Cast(ballot) => (ballot.verify(), chain, "ballot"),
-            Entry::Prefer(wish) => (wish.verify(&wish.content.authority), wish.content.chain, "wish to lead"),
+            Entry::Prefer(request) => (request.verify(&request.content.authority), request.content.chain, "wish to lead"),
             Entry::Change(change) => (change.verify(), change.content.chain, "change of the authorities"),
             Entry::Accuse(accusation) => (accusation.verify(), accusation.chain, "accusation"),
             Entry::Trustee(act) => (act.verify(&act.content.trustee), act.content.chain, "trustee's act"),
@@ -505,7 +505,7 @@ impl VerifiedEntry {
     }
 
     /// Returns the verified ciphertexts of a sealed ballot, from the cache if possible.
-    pub(crate) fn sealed(&self, ballot: &Ballot, verifier: &SealVerifier) -> Result<VerifiedBallot, BallotRefusal> {
+    pub(crate) fn verified_ciphertexts(&self, ballot: &Ballot, verifier: &SealVerifier) -> Result<VerifiedBallot, BallotRefusal> {
         if self.certified {
             return verifier.read_verified(ballot);
         }

@@ -17,7 +17,7 @@ use std::time::Duration;
 use crate::crypto::PublicKey;
 use crate::entry::{Entry, VerifiedEntry};
 use crate::ids::{BlockHash, ElectionId, EntryHash};
-use crate::state::{Applied, BlockDraft, LedgerState, Refusal};
+use crate::state::{BlockDraft, EntryEffect, LedgerState, Refusal};
 use crate::time::Timestamp;
 
 /// Capacity for ready and held entries together: about 15 MB of ballots, or several seconds of work.
@@ -27,9 +27,13 @@ pub const MAX_HELD: usize = 5_000;
 /// Capacity for epoch changes. Only one can take effect; the others are then refused.
 const MAX_CHANGES_WAITING: usize = 4;
 /// How long an entry may be held: many times the time to finality.
-pub const HOLD: Duration = Duration::from_millis(1_000);
+pub const MAX_HOLD_TIME: Duration = Duration::from_millis(1_000);
 /// Extra delay before rechecking an act that is due: the agreed time may run slightly slower than monotonic time.
-const DUE: Duration = Duration::from_millis(2);
+const DUE_MARGIN: Duration = Duration::from_millis(2);
+
+/// The former name of [`MAX_HOLD_TIME`].
+#[deprecated(note = "renamed to `MAX_HOLD_TIME`")]
+pub const HOLD: Duration = MAX_HOLD_TIME;
 
 /// The block that the next block builds on, and the state after it.
 #[derive(Debug, Clone)]
@@ -66,7 +70,7 @@ pub struct Mempool {
     held: BTreeSet<(Duration, EntryHash)>,
     by_voter: HashMap<(ElectionId, PublicKey), Vec<EntryHash>>,
     /// At most one leadership request per authority, so that a faulty one cannot fill the pool.
-    wishes: HashMap<PublicKey, EntryHash>,
+    lead_requests: HashMap<PublicKey, EntryHash>,
     /// At most one accusation per epoch and authority.
     accused: HashMap<(u32, PublicKey), EntryHash>,
     /// Changes of the authorities.
@@ -86,8 +90,14 @@ struct Slot {
 impl Mempool {
     /// Sets the timestamp that a block built now would have. It decides whether scheduled acts are due. Until the first call, the
     /// pool uses the time of the last block.
-    pub const fn tell_time(&mut self, now: Timestamp) {
+    pub const fn set_time(&mut self, now: Timestamp) {
         self.time = now;
+    }
+
+    /// The former name of [`Self::set_time`].
+    #[deprecated(note = "renamed to `set_time`")]
+    pub const fn tell_time(&mut self, now: Timestamp) {
+        self.set_time(now);
     }
 
     /// Validates an entry against the finalized state and adds it. `now` is monotonic time.
@@ -101,19 +111,19 @@ impl Mempool {
         if self.entries.len() >= MAX_ENTRIES {
             return Admission::Full;
         }
-        let held_until = match judge(&entry, tip, self.time) {
+        let held_until = match validate(&entry, tip, self.time) {
             Ok(()) => None,
-            Err(refusal) => match patience(&entry, &refusal) {
+            Err(refusal) => match hold_time(&entry, &refusal) {
                 None => return Admission::Refused(refusal),
                 Some(_) if self.held.len() >= MAX_HELD => return Admission::Full,
-                Some(patience) => Some(now + patience),
+                Some(hold_time) => Some(now + hold_time),
             },
         };
-        if let Entry::Prefer(wish) = entry.entry() {
-            if self.wishes.contains_key(&wish.content.authority) {
+        if let Entry::Prefer(request) = entry.entry() {
+            if self.lead_requests.contains_key(&request.content.authority) {
                 return Admission::Full;
             }
-            self.wishes.insert(wish.content.authority, entry.hash());
+            self.lead_requests.insert(request.content.authority, entry.hash());
         }
         if let Entry::Accuse(accusation) = entry.entry() {
             let accused = (accusation.epoch, accusation.key);
@@ -178,7 +188,12 @@ impl Mempool {
     }
 
     /// Applies ready entries to a draft, oldest first, until a limit is reached. Returns the entries and their effects.
-    pub fn fill(&self, draft: &mut BlockDraft, max_entries: usize, max_bytes: usize) -> (Vec<Arc<VerifiedEntry>>, Vec<Applied>) {
+    pub fn fill(
+        &self,
+        draft: &mut BlockDraft,
+        max_entries: usize,
+        max_bytes: usize,
+    ) -> (Vec<Arc<VerifiedEntry>>, Vec<EntryEffect>) {
         let (mut chosen, mut effects, mut bytes) = (Vec::new(), Vec::new(), 0);
         for entry in self.ready.values() {
             let size = entry.bytes().as_slice().len();
@@ -217,12 +232,12 @@ impl Mempool {
                     let affected = self.ready.values().filter(|e| e.entry().election() == election && (acted || !is_ballot(e)));
                     suspects.extend(affected.map(|entry| entry.hash()));
                 }
-                Entry::Prefer(_) => suspects.extend(self.wishes.values()),
-                Entry::Change(_) => suspects.extend(self.changes.iter().chain(self.wishes.values())),
+                Entry::Prefer(_) => suspects.extend(self.lead_requests.values()),
+                Entry::Change(_) => suspects.extend(self.changes.iter().chain(self.lead_requests.values())),
                 Entry::Accuse(_) => suspects.extend(self.accused.values()),
             }
         }
-        let mut refused = self.judge_again(suspects, tip, now);
+        let mut refused = self.revalidate(suspects, tip, now);
         refused.extend(self.expire(tip, now));
         refused
     }
@@ -230,7 +245,7 @@ impl Mempool {
     /// Revalidates the held entries. Removes and returns those that are refused or past their deadline.
     pub fn expire(&mut self, tip: &Tip, now: Duration) -> Vec<(EntryHash, Refusal)> {
         let held: Vec<_> = self.held.iter().map(|(_, hash)| *hash).collect();
-        self.judge_again(held, tip, now)
+        self.revalidate(held, tip, now)
     }
 
     /// The earliest deadline of a held entry, at which to call [`Mempool::expire`].
@@ -239,16 +254,16 @@ impl Mempool {
         self.held.first().map(|(until, _)| *until)
     }
 
-    fn judge_again(&mut self, suspects: Vec<EntryHash>, tip: &Tip, now: Duration) -> Vec<(EntryHash, Refusal)> {
+    fn revalidate(&mut self, suspects: Vec<EntryHash>, tip: &Tip, now: Duration) -> Vec<(EntryHash, Refusal)> {
         let mut refused = Vec::new();
         for hash in suspects {
             let Some(slot) = self.entries.get_mut(&hash) else { continue };
-            let held_until = match judge(&slot.entry, tip, self.time) {
+            let held_until = match validate(&slot.entry, tip, self.time) {
                 Ok(()) => None,
-                Err(refusal) => match (patience(&slot.entry, &refusal), slot.held_until) {
+                Err(refusal) => match (hold_time(&slot.entry, &refusal), slot.held_until) {
                     // The due time is known, and replaces any earlier deadline.
-                    (Some(patience), _) if matches!(refusal, Refusal::TooEarly { .. }) => Some(now + patience),
-                    (Some(patience), None) => Some(now + patience),
+                    (Some(hold_time), _) if matches!(refusal, Refusal::TooEarly { .. }) => Some(now + hold_time),
+                    (Some(hold_time), None) => Some(now + hold_time),
                     (Some(_), Some(until)) if now < until => continue,
                     _ => {
                         self.remove(&hash);
@@ -276,7 +291,7 @@ impl Mempool {
             Some(until) => drop(self.held.remove(&(until, *hash))),
         }
         match slot.entry.entry() {
-            Entry::Prefer(wish) => drop(self.wishes.remove(&wish.content.authority)),
+            Entry::Prefer(request) => drop(self.lead_requests.remove(&request.content.authority)),
             Entry::Change(_) => drop(self.changes.remove(hash)),
             Entry::Accuse(accusation) => drop(self.accused.remove(&(accusation.epoch, accusation.key))),
             Entry::Act(_) | Entry::Certify(_) | Entry::Replace(_) | Entry::Cast(_) | Entry::Trustee(_) | Entry::Challenge(_) => {}
@@ -293,7 +308,7 @@ impl Mempool {
 }
 
 /// Checks that a block built on `tip` at `time` could contain the entry.
-fn judge(entry: &VerifiedEntry, tip: &Tip, time: Timestamp) -> Result<(), Refusal> {
+fn validate(entry: &VerifiedEntry, tip: &Tip, time: Timestamp) -> Result<(), Refusal> {
     if let Entry::Cast(signed) = entry.entry() {
         let election = signed.ballot.election;
         return tip.state.election(election).ok_or(Refusal::UnknownElection { election })?.check_entry(entry);
@@ -302,13 +317,15 @@ fn judge(entry: &VerifiedEntry, tip: &Tip, time: Timestamp) -> Result<(), Refusa
 }
 
 /// Returns how long to hold a refused entry, or `None` if the refusal is permanent or lasts longer than [`MAX_HOLD_TIME`].
-fn patience(entry: &VerifiedEntry, refusal: &Refusal) -> Option<Duration> {
+fn hold_time(entry: &VerifiedEntry, refusal: &Refusal) -> Option<Duration> {
     match refusal {
         // The sequence number was accepted, so no other act can come first, and only acts change the phase.
         Refusal::Phase { .. } if matches!(entry.entry(), Entry::Act(_)) => None,
-        Refusal::TooEarly { not_before, now, .. } => Some(not_before.since(*now) + DUE).filter(|wait| *wait <= HOLD),
+        Refusal::TooEarly { not_before, now, .. } => {
+            Some(not_before.since(*now) + DUE_MARGIN).filter(|wait| *wait <= MAX_HOLD_TIME)
+        }
         refusal if refusal.is_permanent() => None,
-        _ => Some(HOLD),
+        _ => Some(MAX_HOLD_TIME),
     }
 }
 
@@ -328,7 +345,7 @@ mod tests {
     use crate::entry::{Act, KeyReplacement};
     use crate::ids::View;
     use crate::preference::PreferLeader;
-    use crate::state::Place;
+    use crate::state::BlockContext;
     use crate::testing::chain::pseudonym;
     use crate::testing::{TestChain, ballot, definition, key};
 
@@ -387,8 +404,8 @@ mod tests {
         let mut pool = Mempool::default();
         pool.admit(verified(&chain, &vote(&chain, &election, 0, 0)), &tip(&chain), NOW);
         assert!(pool.expire(&tip(&chain), NOW).is_empty());
-        assert_eq!(pool.next_expiry(), Some(NOW + HOLD));
-        assert!(matches!(pool.expire(&tip(&chain), NOW + HOLD).as_slice(), [(_, Refusal::UnknownElection { .. })]));
+        assert_eq!(pool.next_expiry(), Some(NOW + MAX_HOLD_TIME));
+        assert!(matches!(pool.expire(&tip(&chain), NOW + MAX_HOLD_TIME).as_slice(), [(_, Refusal::UnknownElection { .. })]));
     }
 
     #[test]
@@ -401,25 +418,25 @@ mod tests {
         let before = |wait| Timestamp::from_millis(election.closes_at.as_millis() - wait).unwrap();
 
         let mut pool = Mempool::default();
-        pool.tell_time(before(60_000));
+        pool.set_time(before(60_000));
         let answer = pool.admit(Arc::clone(&close), &tip, NOW);
         assert!(matches!(&answer, Admission::Refused(Refusal::TooEarly { not_before, .. }) if *not_before == election.closes_at));
         assert!(pool.is_empty() && !pool.has_work(), "no leader could propose it");
 
-        pool.tell_time(before(300));
+        pool.set_time(before(300));
         assert_eq!(pool.admit(Arc::clone(&close), &tip, NOW), Admission::Held);
         assert!(!pool.has_work());
         let due = pool.next_expiry().unwrap();
         assert!((300..310).contains(&(due - NOW).as_millis()), "{due:?}");
-        pool.tell_time(before(1));
+        pool.set_time(before(1));
         assert!(pool.expire(&tip, due).is_empty() && !pool.has_work(), "a clock that was set back a little");
-        pool.tell_time(before(0));
+        pool.set_time(before(0));
         assert!(pool.expire(&tip, pool.next_expiry().unwrap()).is_empty());
         assert!(pool.has_work() && pool.next_expiry().is_none());
 
         // Setting the clock far back removes the entry again.
-        pool.tell_time(before(60_000));
-        assert!(matches!(pool.judge_again(vec![close.hash()], &tip, NOW).as_slice(), [(_, Refusal::TooEarly { .. })]));
+        pool.set_time(before(60_000));
+        assert!(matches!(pool.revalidate(vec![close.hash()], &tip, NOW).as_slice(), [(_, Refusal::TooEarly { .. })]));
         assert!(pool.is_empty());
     }
 
@@ -479,18 +496,18 @@ mod tests {
     #[test]
     fn an_authority_has_one_wish_to_lead_at_a_time_and_none_in_vain() {
         let mut chain = TestChain::electing(4);
-        let wish = |chain: &TestChain, who: usize, term, views| {
+        let request = |chain: &TestChain, who: usize, term, views| {
             let key = &chain.authorities[who];
             Entry::prefer(PreferLeader { chain: chain.chain(), term, views, authority: key.public() }, key)
         };
         let mut pool = Mempool::default();
-        let first = wish(&chain, 0, 1, 10);
+        let first = request(&chain, 0, 1, 10);
         assert_eq!(pool.admit(verified(&chain, &first), &tip(&chain), NOW), Admission::Ready);
         for views in 11..20 {
-            assert_eq!(pool.admit(verified(&chain, &wish(&chain, 0, 1, views)), &tip(&chain), NOW), Admission::Full);
+            assert_eq!(pool.admit(verified(&chain, &request(&chain, 0, 1, views)), &tip(&chain), NOW), Admission::Full);
         }
-        assert_eq!(pool.admit(verified(&chain, &wish(&chain, 1, 1, 10)), &tip(&chain), NOW), Admission::Ready, "of another");
-        let place = Place {
+        assert_eq!(pool.admit(verified(&chain, &request(&chain, 1, 1, 10)), &tip(&chain), NOW), Admission::Ready, "of another");
+        let place = BlockContext {
             height: chain.state.height().next(),
             parent: BlockHash::GENESIS,
             timestamp: chain.state.timestamp().saturating_add(NOW),
@@ -504,11 +521,11 @@ mod tests {
         let refused = pool.finalized(&block, &tip(&chain), NOW);
         assert!(matches!(refused.as_slice(), [(_, Refusal::PreferenceTerm { actual: 1, expected: 2 })]), "{refused:?}");
         assert!(pool.is_empty());
-        let next = verified(&chain, &wish(&chain, 0, 2, 10));
+        let next = verified(&chain, &request(&chain, 0, 2, 10));
         assert_eq!(pool.admit(next, &tip(&chain), NOW), Admission::Held, "there is room again, but it is too soon");
         assert!(!pool.has_work(), "nobody is kept busy with it");
-        assert!(matches!(pool.expire(&tip(&chain), NOW + HOLD).as_slice(), [(_, Refusal::PreferredTooSoon { .. })]));
-        assert!(pool.is_empty() && pool.wishes.is_empty());
+        assert!(matches!(pool.expire(&tip(&chain), NOW + MAX_HOLD_TIME).as_slice(), [(_, Refusal::PreferredTooSoon { .. })]));
+        assert!(pool.is_empty() && pool.lead_requests.is_empty());
     }
 
     #[test]
@@ -519,7 +536,7 @@ mod tests {
             pool.admit(verified(&chain, &vote(&chain, &election, voter, 0)), &tip(&chain), NOW);
             pool.admit(verified(&chain, &vote(&chain, &election, voter, 1)), &tip(&chain), NOW);
         }
-        let place = Place {
+        let place = BlockContext {
             height: chain.state.height().next(),
             parent: chain.head().unwrap().hash,
             timestamp: chain.state.timestamp().saturating_add(NOW),

@@ -112,7 +112,7 @@ impl ElectionProof {
 
 /// The facts that a valid receipt proves.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct Recorded {
+pub struct VerifiedReceipt {
     /// Height of the ballot's block.
     pub height: Height,
     /// Zero-based index in that block.
@@ -124,6 +124,10 @@ pub struct Recorded {
     /// Whether the entry was compared with the signed ballot. If not, the election and the ballot hash are unverified.
     pub ballot_checked: bool,
 }
+
+/// The former name of [`VerifiedReceipt`].
+#[deprecated(note = "renamed to `VerifiedReceipt`")]
+pub type Recorded = VerifiedReceipt;
 
 /// Why there is no receipt for a position.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
@@ -281,7 +285,7 @@ impl Receipt {
     ///
     /// # Errors
     /// The first [`ReceiptError`] found.
-    pub fn verify(&self, epochs: &Epochs, expected: Option<&SignedBallot>) -> Result<Recorded, ReceiptError> {
+    pub fn verify(&self, epochs: &Epochs, expected: Option<&SignedBallot>) -> Result<VerifiedReceipt, ReceiptError> {
         let (first, epoch) = check_headers(&self.headers, epochs)?;
         let same_place = self.position.height == first.height
             && self.proof.index == u64::from(self.position.index)
@@ -296,7 +300,7 @@ impl Receipt {
         if let Some(ballot) = expected {
             self.check_ballot(ballot)?;
         }
-        Ok(Recorded {
+        Ok(VerifiedReceipt {
             height: first.height,
             index: self.position.index,
             timestamp: first.timestamp,

@@ -11,19 +11,19 @@ use borsh::BorshDeserialize;
 use imbl::OrdMap;
 
 use crate::codec::encode;
-use crate::paged::{Index, Pages, Reader, Stored};
+use crate::paged::{Index, Pages, Reader, Storable};
 use crate::seams::Scratch;
-use finished::{Finished, Home};
+use finished::{FinishedRecords, Storage};
 
 /// Number of records per disk read during a full scan.
-const SCANNED_AT_ONCE: usize = 1_024;
+const SCAN_BATCH_RECORDS: usize = 1_024;
 
 /// The scratch disk of one verification, with its first error.
 #[derive(Debug, Clone)]
-pub(crate) struct Disk(Arc<Shared>);
+pub(crate) struct Disk(Arc<DiskState>);
 
 #[derive(Debug)]
-struct Shared {
+struct DiskState {
     scratch: Arc<dyn Scratch>,
     tables: AtomicU32,
     fault: OnceLock<String>,
@@ -31,7 +31,7 @@ struct Shared {
 
 impl Disk {
     pub(crate) fn new(scratch: Arc<dyn Scratch>) -> Self {
-        Self(Arc::new(Shared { scratch, tables: AtomicU32::new(0), fault: OnceLock::new() }))
+        Self(Arc::new(DiskState { scratch, tables: AtomicU32::new(0), fault: OnceLock::new() }))
     }
 
     /// The first I/O error. After it, records appear to be missing, so every result based on them must be discarded.
@@ -39,7 +39,7 @@ impl Disk {
         self.0.fault.get().map(String::as_str)
     }
 
-    fn try_to<T: Default>(&self, work: impl FnOnce(&dyn Scratch) -> io::Result<T>) -> T {
+    fn access<T: Default>(&self, work: impl FnOnce(&dyn Scratch) -> io::Result<T>) -> T {
         if self.0.fault.get().is_some() {
             return T::default();
         }
@@ -64,15 +64,15 @@ struct Table {
 pub(crate) struct Records<K: Ord, V> {
     /// Recent writes, which take precedence over settled records.
     recent: OrdMap<K, V>,
-    settled: Option<Settled<K, V>>,
+    settled: Option<SettledRecords<K, V>>,
     len: u64,
 }
 
 /// The storage of all records that are not recent.
 #[derive(Debug, Clone)]
-enum Settled<K: Ord, V> {
+enum SettledRecords<K: Ord, V> {
     Scratch(Table),
-    Finished(Finished<K, V>),
+    Finished(FinishedRecords<K, V>),
 }
 
 impl<K: Ord, V> Default for Records<K, V> {
@@ -81,11 +81,15 @@ impl<K: Ord, V> Default for Records<K, V> {
     }
 }
 
-impl<K: Stored + Ord, V: Stored> Records<K, V> {
+impl<K: Storable + Ord, V: Storable> Records<K, V> {
     /// The records of a table in an archive.
     pub(crate) fn archived(index: Index<K>, reader: &Reader) -> Self {
         let pages = Pages::new(index, reader);
-        Self { recent: OrdMap::new(), len: pages.len(), settled: Some(Settled::Finished(Finished::new(Home::Archive(pages)))) }
+        Self {
+            recent: OrdMap::new(),
+            len: pages.len(),
+            settled: Some(SettledRecords::Finished(FinishedRecords::new(Storage::Archive(pages)))),
+        }
     }
 
     pub(crate) const fn len(&self) -> u64 {
@@ -105,8 +109,8 @@ impl<K: Stored + Ord, V: Stored> Records<K, V> {
     }
 
     /// False only if no key begins with the same four bytes. Reads no disk.
-    pub(crate) fn may_have(&self, key: &K) -> bool {
-        self.pages().is_none_or(|pages| pages.may_have(key))
+    pub(crate) fn may_contain(&self, key: &K) -> bool {
+        self.pages().is_none_or(|pages| pages.may_contain(key))
     }
 
     /// Inserts a record unless the key exists. Returns whether it was inserted.
@@ -167,22 +171,25 @@ impl<K: Stored + Ord, V: Stored> Records<K, V> {
         if self.recent.len() < disk.0.scratch.batch() {
             return;
         }
-        let new = || Settled::Scratch(Table { disk: disk.clone(), number: disk.0.tables.fetch_add(1, atomic::Ordering::Relaxed) });
-        let Settled::Scratch(table) = self.settled.get_or_insert_with(new) else { return };
+        let new =
+            || SettledRecords::Scratch(Table { disk: disk.clone(), number: disk.0.tables.fetch_add(1, atomic::Ordering::Relaxed) });
+        let SettledRecords::Scratch(table) = self.settled.get_or_insert_with(new) else { return };
         let recent = std::mem::take(&mut self.recent);
         let mut records = recent.iter().map(|(key, value)| (encode(key), encode(value)));
-        table.disk.try_to(|scratch| scratch.put(table.number, &mut records));
+        table.disk.access(|scratch| scratch.put(table.number, &mut records));
     }
 
     /// Marks the records as complete, so that an archive can replace them. Records on a scratch disk stay there.
     pub(crate) fn finish(&mut self) {
-        self.settled.get_or_insert_with(|| Settled::Finished(Finished::new(Home::Memory(std::mem::take(&mut self.recent)))));
+        self.settled.get_or_insert_with(|| {
+            SettledRecords::Finished(FinishedRecords::new(Storage::Memory(std::mem::take(&mut self.recent))))
+        });
     }
 
     /// Switches this map, and all clones made since [`Records::finish`], to an archive with the same records.
     pub(crate) fn read_from(&self, archived: &Self) {
-        if let (Some(Settled::Finished(finished)), Some(pages)) = (&self.settled, archived.pages()) {
-            finished.move_to(Home::Archive(pages));
+        if let (Some(SettledRecords::Finished(finished)), Some(pages)) = (&self.settled, archived.pages()) {
+            finished.move_to(Storage::Archive(pages));
         }
     }
 
@@ -191,13 +198,13 @@ impl<K: Stored + Ord, V: Stored> Records<K, V> {
     }
 
     fn pages(&self) -> Option<Pages<K, V>> {
-        let Some(Settled::Finished(finished)) = &self.settled else { return None };
-        let Home::Archive(pages) = finished.home() else { return None };
+        let Some(SettledRecords::Finished(finished)) = &self.settled else { return None };
+        let Storage::Archive(pages) = finished.storage() else { return None };
         Some(pages)
     }
 }
 
-impl<K: Stored + Ord, V: Stored> Settled<K, V> {
+impl<K: Storable + Ord, V: Storable> SettledRecords<K, V> {
     fn get(&self, key: &K) -> Option<V> {
         match self {
             Self::Scratch(table) => table.get(key),
@@ -214,31 +221,31 @@ impl<K: Stored + Ord, V: Stored> Settled<K, V> {
 
     fn iter(&self) -> Box<dyn Iterator<Item = (K, V)>> {
         match self {
-            Self::Scratch(table) => Box::new(table.scan(Vec::new(), SCANNED_AT_ONCE)),
+            Self::Scratch(table) => Box::new(table.scan(Vec::new(), SCAN_BATCH_RECORDS)),
             Self::Finished(finished) => finished.iter(),
         }
     }
 }
 
-fn first_in<K: Stored + Ord, V: Stored>(records: &OrdMap<K, V>, from: &K) -> Option<(K, V)> {
+fn first_in<K: Storable + Ord, V: Storable>(records: &OrdMap<K, V>, from: &K) -> Option<(K, V)> {
     records.range(from.clone()..).next().map(|(key, value)| (key.clone(), value.clone()))
 }
 
 impl Table {
-    fn get<K: Stored, V: Stored>(&self, key: &K) -> Option<V> {
-        self.disk.try_to(|scratch| scratch.get(self.number, &encode(key))?.map(|value| value_of(&value)).transpose())
+    fn get<K: Storable, V: Storable>(&self, key: &K) -> Option<V> {
+        self.disk.access(|scratch| scratch.get(self.number, &encode(key))?.map(|value| decode(&value)).transpose())
     }
 
     /// Iterates over the records at or after `from`, reading them in batches.
-    fn scan<K: Stored, V: Stored>(&self, from: Vec<u8>, at_once: usize) -> impl Iterator<Item = (K, V)> + use<K, V> {
+    fn scan<K: Storable, V: Storable>(&self, from: Vec<u8>, batch_len: usize) -> impl Iterator<Item = (K, V)> + use<K, V> {
         let (disk, number) = (self.disk.clone(), self.number);
         let mut next = Some(from);
         let records = std::iter::from_fn(move || {
             let from = next.take()?;
-            let found = disk.try_to(|scratch| {
-                let found = scratch.scan(number, &from, at_once)?;
-                next = found.last().filter(|_| found.len() == at_once).map(|(key, _)| [key.as_slice(), &[0]].concat());
-                found.iter().map(|(key, value)| Ok((value_of(key)?, value_of(value)?))).collect::<io::Result<Vec<_>>>()
+            let found = disk.access(|scratch| {
+                let found = scratch.scan(number, &from, batch_len)?;
+                next = found.last().filter(|_| found.len() == batch_len).map(|(key, _)| [key.as_slice(), &[0]].concat());
+                found.iter().map(|(key, value)| Ok((decode(key)?, decode(value)?))).collect::<io::Result<Vec<_>>>()
             });
             Some(found)
         });
@@ -246,7 +253,7 @@ impl Table {
     }
 }
 
-fn value_of<T: BorshDeserialize>(bytes: &[u8]) -> io::Result<T> {
+fn decode<T: BorshDeserialize>(bytes: &[u8]) -> io::Result<T> {
     T::try_from_slice(bytes)
 }
 

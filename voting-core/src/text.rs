@@ -80,16 +80,30 @@ fn check(text: &str, max_bytes: usize, line_feeds: bool) -> Result<(), TextError
 /// Makes untrusted text safe to display. Replaces bidirectional overrides, and control characters other than line feeds, with
 /// U+FFFD.
 #[must_use]
-pub fn harmless(text: &str) -> String {
+pub fn sanitize(text: &str) -> String {
     let harmful = |c: char| (c.is_control() && c != '\n') || matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
     text.chars().map(|c| if harmful(c) { char::REPLACEMENT_CHARACTER } else { c }).collect()
 }
 
+/// The former name of [`sanitize`].
+#[deprecated(note = "renamed to `sanitize`")]
+#[must_use]
+pub fn harmless(text: &str) -> String {
+    sanitize(text)
+}
+
 /// Formats a number with a singular or plural noun: `1 vote`, `2 votes`.
 #[must_use]
-pub fn count(number: impl Into<u64>, one: &str, many: &str) -> String {
+pub fn pluralize(number: impl Into<u64>, one: &str, many: &str) -> String {
     let number = number.into();
     format!("{number} {}", if number == 1 { one } else { many })
+}
+
+/// The former name of [`pluralize`].
+#[deprecated(note = "renamed to `pluralize`")]
+#[must_use]
+pub fn count(number: impl Into<u64>, one: &str, many: &str) -> String {
+    pluralize(number, one, many)
 }
 
 /// Normalizes an imported line for use in an election: converts to NFC, collapses white space and removes invisible characters.

@@ -1,4 +1,4 @@
-//! An archived election answers every question as it did from memory.
+//! Queries on an archived election give the same results as in memory.
 
 use std::io::ErrorKind;
 use std::sync::Arc;
@@ -15,10 +15,10 @@ use voting_core::testing::sealed::{SealedChain, trustees};
 use voting_core::testing::{MemoryArchives, TestChain, ballot, definition, key};
 use voting_core::{BallotHash, BlockHash, ElectionId};
 
-/// More than a tile of the board, and than two pages.
+/// Enough for more than one board tile and more than two pages.
 const VOTERS: u64 = 300;
 
-/// Ranked, with a ballot that is replaced, a voter who stays away and a candidate who withdraws.
+/// A ranked election with a replaced ballot, an absent voter and a withdrawn candidate.
 fn published() -> (TestChain, ElectionId) {
     let contests = vec![Contest::new("Who?", CountMethodId::InstantRunoff, ["Ada", "Bob", "Cyd"])];
     let election = ElectionDefinition { contests, revote: RevoteRule::LastCounts, ..definition(1, &[]) };
@@ -110,7 +110,7 @@ fn a_sealed_election_answers_as_before_however_it_ended() {
     sealed.decrypt(1).unwrap();
     cancelled(sealed.chain.clone());
     sealed.decrypt(3).unwrap();
-    sealed.chain.count_election(election.id).unwrap();
+    sealed.chain.certify_and_publish(election.id).unwrap();
     assert_answers_stay(&sealed.chain, election.id);
 }
 

@@ -1,4 +1,4 @@
-//! The board read by programs that know nothing of this one: `signed_note` for checkpoints, `tlog_tiles` for trees and tiles.
+//! Independent libraries can read the board: `signed_note` for checkpoints, `tlog_tiles` for trees and tiles.
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
@@ -13,7 +13,7 @@ use voting_core::testing::{TestChain, ballot, definition, key};
 
 const BALLOTS: u64 = 1_300;
 
-/// A board as files: what a web server would hand out.
+/// A board as the files that a web server would serve.
 struct Files {
     files: BTreeMap<String, Vec<u8>>,
     read: RefCell<Vec<String>>,

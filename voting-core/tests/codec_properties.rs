@@ -1,5 +1,5 @@
-//! The codec of every canonical type: what is encoded decodes to itself, and whatever decodes is the one encoding of its
-//! value. Bytes from outside, damaged or invented, never panic and never make the decoder take memory that they only claim.
+//! Property tests for the codec of every canonical type. Values round-trip, and only canonical bytes decode. Damaged or arbitrary
+//! input never causes a panic, or an allocation based on a claimed length.
 
 use std::fmt::Debug;
 
@@ -33,7 +33,7 @@ use voting_core::state::Position;
 use voting_core::tally::{ContestReport, Counts, ElectionReport, OptionResult};
 use voting_core::time::Timestamp;
 
-// Values of every kind, also those that no rule accepts: the codec knows bytes, not rules.
+// Strategies for all values, including invalid ones: the codec does not apply the ledger's rules.
 
 fn bytes32() -> impl Strategy<Value = [u8; 32]> {
     any::<[u8; 32]>()
@@ -382,7 +382,7 @@ fn bundle_block() -> impl Strategy<Value = BundleBlock> {
 
 fn closing() -> impl Strategy<Value = Closing> {
     let step = prop_oneof![digest().prop_map(PathStep::Left), digest().prop_map(PathStep::Right)];
-    // A path is made by the library alone; from outside it comes as bytes or as JSON.
+    // A path has no public constructor, so build it from JSON.
     let path = vec(step, 0..5).prop_map(|steps| serde_json::from_value(serde_json::to_value(steps).unwrap()).unwrap());
     (any::<[u64; 9]>(), phase(), path, prop::option::of(report())).prop_map(|(counts, phase, path, report)| {
         let [blocks, certificates, foreign, acts, certifications, ballots, roll_size, certified, voted] = counts;
@@ -392,7 +392,7 @@ fn closing() -> impl Strategy<Value = Closing> {
     })
 }
 
-/// What happens to bytes on their way.
+/// A mutation of encoded bytes.
 #[derive(Debug, Clone)]
 enum Damage {
     Flip(Index, u8),
@@ -439,7 +439,7 @@ fn write_claim(bytes: &mut [u8], at: usize, claim: u32) {
     bytes.iter_mut().skip(at).zip(claim.to_le_bytes()).for_each(|(byte, part)| *byte = part);
 }
 
-/// Bytes either decode to a value whose only encoding they are, or are refused; with and without the library's own comparison.
+/// Checks that the bytes are refused or canonical, with and without the library's own re-encoding check.
 fn one_spelling<T: Canonical + Debug>(bytes: &[u8]) -> Result<(), TestCaseError> {
     let strict = T::from_canonical(bytes);
     let plain = T::try_from_slice(bytes);
@@ -530,7 +530,7 @@ macro_rules! codec {
             assert_eq!(tags.len(), all);
         }
 
-        /// Length and count fields stand somewhere in the bytes; every place gets a claim of four thousand million.
+        /// Writes `u32::MAX` at every offset, so that it hits every length field.
         #[cfg(target_os = "linux")]
         #[test]
         fn claims_take_no_memory() {
@@ -553,7 +553,7 @@ macro_rules! codec {
 #[cfg(target_os = "linux")]
 const CLAIM_GROWTH_KIB_MAX: u64 = 1024 * 1024;
 
-/// The most address space this process ever had. Memory that is claimed but never touched counts too.
+/// The peak address space of this process, including memory that was allocated but never touched.
 #[cfg(target_os = "linux")]
 fn address_space_peak_kib() -> u64 {
     let status = std::fs::read_to_string("/proc/self/status").unwrap();

@@ -1,4 +1,4 @@
-//! Authorities that change: what the ledger accepts, and what someone who trusts the genesis alone can verify.
+//! Epoch changes: the ledger's rules for them, and their verification from the genesis alone.
 
 use voting_core::ballot::SignedBallot;
 use voting_core::block::{BlockHeader, FinalizedBlock, MAX_TAIL, Parent};
@@ -81,7 +81,7 @@ fn receipts_and_bundles_hold_across_changes() {
         let recorded = receipt.verify(&epochs, Some(ballot)).unwrap();
         let quorum = expected[voter].2.split(' ').take(usize::from(expected[voter].1));
         assert_eq!(recorded.signers, quorum.collect::<Vec<_>>());
-        // Who has not heard of the change believes nobody but those that he knows.
+        // A verifier that lacks a handover rejects the later authorities.
         for heard in 0..voter {
             let earlier = Epochs::proved(&world.chain.genesis, PartitionId(0), &world.chain.handovers()[..heard]).unwrap();
             assert_eq!(receipt.verify(&earlier, None), Err(ReceiptError::Chain(receipt.position.height)));
@@ -197,7 +197,7 @@ fn only_a_quorum_in_force_changes_the_authorities() {
     let twice = Epoch { authorities: vec![next.authorities[0].clone(); 4], ..next.clone() };
     assert!(matches!(refusal(approved(&twice, &[0, 1, 2])), Some(Refusal::Epoch(EpochError::Duplicate { .. }))));
 
-    // What the signatures do not cover, or cover elsewhere.
+    // Changes that the signatures do not cover.
     let verified = |change: &ApprovedChange| VerifiedEntry::verify(Entry::Change(change.clone()).to_bytes(), chain.chain()).is_ok();
     let good = approved(&next, &[0, 1, 2]);
     assert!(verified(&good));
@@ -211,7 +211,7 @@ fn only_a_quorum_in_force_changes_the_authorities() {
     elsewhere.content.chain = ChainId([9; 32]);
     assert!([altered, repeated, unordered, elsewhere].iter().all(|change| !verified(change)));
 
-    // Nothing stands after a change in its block, and it counts once.
+    // No entry may follow a change in its block, and a change applies only once.
     let change = Entry::Change(good);
     let election = definition(1, &["Ada", "Bob"]);
     let define = chain.act(election.id, voting_core::entry::Act::Define(election.clone()));
@@ -274,7 +274,7 @@ fn above_the_last_block_of_an_epoch_nothing_happens_but_the_next() {
     assert!(!skipping.follows(&last));
     assert_eq!(apply(&state, &skipping).err(), Some(ApplyError::Epoch { actual: 2, expected: 1 }));
 
-    // Headers and entries say the same.
+    // The header must agree with the entries.
     let silent = BlockHeader { successor: None, ..last.clone() };
     let entries: Vec<_> = chain.blocks[0].block.entries.clone();
     let entries: Vec<_> = entries.into_iter().map(|bytes| VerifiedEntry::verify(bytes, chain.chain()).unwrap()).collect();
@@ -354,26 +354,26 @@ fn whoever_contradicts_itself_stands_in_the_ledger_once() {
     let entry = VerifiedEntry::verify(accuse(accusation(id, 0, 3)).to_bytes(), id).unwrap();
     assert_eq!((first.entry, chain.state.position_of(&entry)), (entry.hash(), Some(first.position)));
 
-    // Once, whatever the proof is.
+    // A second accusation is refused, even with different evidence.
     let statement = |block| Statement::Finalize { view: View(9), block: BlockHash([block; 32]) };
     let vote = |block| Vote::sign(id, 0, statement(block), AuthorityIndex(3), &authority_key(3));
     let again = Accusation { evidence: Evidence::new(vote(1), vote(2)).unwrap(), ..accusation(id, 0, 3) };
     let refusal = chain.append(&[accuse(again)]).err().unwrap();
     assert_eq!((refusal.code(), refusal.is_permanent()), ("already_accused", true), "{refusal}");
-    // What the key is, the epoch says.
+    // The key must be the one that the epoch lists.
     let impostor = Accusation { evidence: accusation(id, 0, 2).evidence, ..accusation(id, 0, 2) };
     let other_place = Accusation { key: authority_key(9).public(), ..impostor };
     assert!(VerifiedEntry::verify(accuse(other_place).to_bytes(), id).is_err(), "not signed under that key");
     let stranger = accusation(id, 0, 9);
     assert_eq!(chain.append(&[accuse(stranger)]).err(), Some(Refusal::NotAnAuthority { key: authority_key(9).public() }));
-    // An epoch to come may come.
+    // Evidence for a future epoch is refused, but not permanently.
     let early = accuse(accusation(id, 1, 2));
     let refusal = chain.append(std::slice::from_ref(&early)).err().unwrap();
     assert_eq!((&refusal, refusal.code(), refusal.is_permanent()), (&Refusal::UnknownEpoch { epoch: 1 }, "unknown_epoch", false));
     let change = chain.change(chain.next_epoch(&[0, 1, 2]));
     chain.append(&[change]).unwrap();
     chain.append(&[early]).unwrap();
-    // Those that have left are still accused of what they did.
+    // Former authorities can still be accused.
     chain.append(&[accuse(accusation(id, 0, 2))]).unwrap();
     let accused: Vec<_> = chain.state.accused().map(|accused| (accused.epoch, accused.authority.0)).collect();
     assert_eq!(accused, [(0, 2), (0, 3), (1, 2)]);

@@ -1,5 +1,5 @@
-//! Runs the fuzz targets of this crate on their corpus, and on damaged variants of each file in it.
-//! `VOTING_BLESS=1 cargo test -p voting-core --all-features --test it fuzz::` writes the seeds anew.
+//! Runs this crate's fuzz targets on their corpus and on mutations of it.
+//! `VOTING_BLESS=1 cargo test -p voting-core --all-features --test it fuzz::` regenerates the seeds.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
@@ -15,14 +15,14 @@ use voting_core::sealed::{
     BallotOpening, Branch, Ciphertext, OpenedOption, Point, RangeProof, Scalar, SealedOption, SealedSelection,
 };
 use voting_core::testing::chain::authority_key;
-use voting_core::testing::fuzz::{CANONICAL_TYPES, Seed, TARGETS, canonical_input, known};
+use voting_core::testing::fuzz::{CANONICAL_TYPES, Seed, TARGETS, canonical_input, fixture};
 use voting_core::testing::sealed::{dealers, trustee_key};
 use voting_core::testing::workbooks::{Value as Cell, ods, xlsx};
 use voting_core::testing::{MemoryArchives, ballot, definition, key};
 use voting_core::time::Timestamp;
 use voting_core::{Canonical, ChainId};
 
-/// Every value with canonical bytes in the test vectors; of each type a few.
+/// Seeds from the test vectors, a few per canonical type.
 fn vectors() -> Vec<Seed> {
     const OF_EACH_TYPE: usize = 12;
     let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/vectors");
@@ -40,7 +40,7 @@ fn vectors() -> Vec<Seed> {
             }
         }
     }
-    let epoch: &Epoch = known().chain.state.epoch();
+    let epoch: &Epoch = fixture().chain.state.epoch();
     seeds.push(Seed::new("core_canonical", "epoch-1", canonical_input(Epoch::TAG, &epoch.to_canonical()).unwrap()));
     seeds
 }
@@ -59,7 +59,7 @@ fn scalar(number: u8) -> Scalar {
     Scalar::from_bytes(bytes).unwrap()
 }
 
-/// Of one option, well formed and wrong.
+/// A well-formed but invalid selection with one option.
 fn sealed_selection() -> Selection {
     let point = Point([0; 32]);
     let branch = Branch { a: point, b: point, challenge: scalar(1), response: scalar(2) };
@@ -68,12 +68,12 @@ fn sealed_selection() -> Selection {
     Selection::Sealed(SealedSelection { options: vec![option], limit: Some(range) })
 }
 
-/// What the known network has, and what it would take and refuse.
+/// Seeds from the fixture: its recorded data, and new entries that it would accept or refuse.
 fn of_the_network() -> Vec<Seed> {
-    let known = known();
-    let chain = &known.chain;
+    let fixture = fixture();
+    let chain = &fixture.chain;
     let mut seeds = Vec::new();
-    for (at, bytes) in known.bundles.iter().enumerate() {
+    for (at, bytes) in fixture.bundles.iter().enumerate() {
         seeds.push(Seed::new("core_bundle", format!("known-{at}"), bytes.as_slice()));
     }
     seeds.push(Seed::new("core_bundle", "vector", include_bytes!("vectors/election.bundle").as_slice()));
@@ -81,13 +81,13 @@ fn of_the_network() -> Vec<Seed> {
     let archives = MemoryArchives::default();
     chain.archive(definition(2, &[]).id, &archives).unwrap();
     seeds.extend(archives.files().values().map(|bytes| Seed::new("core_archive", "known", bytes.as_slice())));
-    for (at, receipt) in known.receipts.iter().enumerate() {
+    for (at, receipt) in fixture.receipts.iter().enumerate() {
         seeds.push(Seed::new("core_receipt", format!("known-{at}"), receipt.to_canonical()));
     }
-    for (at, proof) in known.proofs.iter().chain(&known.sealed_proofs).enumerate() {
+    for (at, proof) in fixture.proofs.iter().chain(&fixture.sealed_proofs).enumerate() {
         seeds.push(Seed::new("core_proof", format!("known-{at}"), proof.to_canonical()));
     }
-    let proof = known.sealed_proofs[0].to_canonical();
+    let proof = fixture.sealed_proofs[0].to_canonical();
     seeds.push(Seed::new("core_canonical", "election-proof-1", canonical_input(ElectionProof::TAG, &proof).unwrap()));
     for (at, handover) in chain.handovers().iter().enumerate() {
         seeds.push(Seed::new("core_handover", format!("known-{at}"), handover.to_canonical()));
@@ -135,7 +135,7 @@ fn of_the_network() -> Vec<Seed> {
         ("replace", Entry::replace(replacement, &chain.registrar)),
         ("certify", chain.certification(election.id, std::iter::once((voting_core::testing::chain::pseudonym(9), u64::MAX, 9)))),
     ];
-    let (open, closed) = (&known.sealed, &known.closed);
+    let (open, closed) = (&fixture.sealed, &fixture.closed);
     let marks = |place| [Selection::Marks(vec![place])];
     let of_sealed = [
         ("sealed-cast", open.cast(5, 1, &marks(0))),
@@ -176,7 +176,7 @@ fn files() -> Vec<Seed> {
     texts.extend([Amount::new(1_234_567, 5).to_string(), Amount::new(u128::MAX, 38).to_string(), "0.5".to_owned()]);
     texts.extend(["byzantine", "majority", "7", "fixed", "elected", "round-robin:7", "schulze"].map(str::to_owned));
     texts.extend(["Škoda", "山田 太郎", "A\u{202E}da", "e\u{0301}", "one\ntwo", " x"].map(str::to_owned));
-    let hash = known().ballots[0].hash();
+    let hash = fixture().ballots[0].hash();
     texts.extend([
         hash.code(),
         hash.to_string(),

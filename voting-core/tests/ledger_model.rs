@@ -1,5 +1,5 @@
-//! Random histories, applied to the state machine and to a clerk's paper: the same entries are accepted,
-//! the rest refused with the same code, and the same is counted, at every block.
+//! Applies random histories to the state machine and to a reference model. At every block, both must accept the same entries,
+//! give the same refusal codes and have the same tally.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -27,24 +27,24 @@ use crate::common::model::{Model, Verdict};
 use crate::common::recount::recount;
 use crate::common::{Ledger, block_hash, certified, everything, marks};
 
-/// Two partitions, of which the ledger is the first, so that some voters are at the wrong address.
+/// The ledger is the first of two partitions, so that some voters belong to the other one.
 const PARTITIONS: u16 = 2;
 /// Versions of each election that officers may write.
 const VERSIONS: u8 = 6;
-/// Number of the key of someone without office, but registrar in one version.
+/// The key number of a signer who is no officer, but is the registrar in one version.
 const STRANGER: u64 = 500;
 
-/// One thing that happens, in terms of whatever is the case then.
+/// One event of a history, interpreted against the current state.
 #[derive(Debug, Clone)]
 enum Step {
-    /// The block is full; the next one comes so many milliseconds later.
+    /// Ends the block and starts the next one this many milliseconds later.
     Block(u64),
     /// Someone acts under the next sequence number, or one off.
     Act {
         election: u8,
         signer: Signer,
         off: i64,
-        deed: Deed,
+        deed: ActKind,
     },
     /// Someone certifies voters, each with the key of a voter and a weight; places in [`VOTERS`].
     Certify {
@@ -68,7 +68,7 @@ enum Step {
         selections: [usize; 3],
         surplus: isize,
     },
-    /// Someone does what is done in sealed elections only: acts as a trustee, or opens a ballot.
+    /// An entry that requires a sealed election: a trustee's act or a challenge.
     Trustee {
         election: u8,
     },
@@ -89,7 +89,7 @@ enum Signer {
 }
 
 #[derive(Debug, Clone)]
-enum Deed {
+enum ActKind {
     /// Writes a version, for this election or with the id of another.
     Define {
         version: u8,
@@ -98,7 +98,7 @@ enum Deed {
     SetRoll(u64),
     /// A number of voters, and what they weigh beyond one each.
     WeighRoll(u64, u64),
-    /// Voting goes on until so many milliseconds after the founding.
+    /// Postpones the close to this many milliseconds after the genesis.
     Prolong(u64),
     /// A number of forgotten voters, and what they weigh beyond one each.
     ExtendRoll {
@@ -106,13 +106,13 @@ enum Deed {
         more: i64,
         with_reason: bool,
     },
-    /// Place of a contest and of an option in it, whether or not there are such.
+    /// Withdraws an option, which may not exist.
     Withdraw {
         contest: u16,
         option: u16,
         with_reason: bool,
     },
-    /// Whatever follows: an advance, or the count.
+    /// The next act of the life cycle: an advance, or the certification of the report.
     Next,
     To(usize),
     WrongCount,
@@ -133,19 +133,19 @@ fn steps() -> impl Strategy<Value = Vec<Step>> {
     let off = prop_oneof![10 => Just(0i64), 1 => Just(-1), 1 => Just(1)];
     let forgotten = (0u64..4, prop_oneof![8 => 0i64..3, 1 => Just(-1)], prop::bool::weighted(0.9));
     let deed = prop_oneof![
-        3 => (0..VERSIONS, prop::bool::weighted(0.1)).prop_map(|(version, misplaced)| Deed::Define { version, misplaced }),
-        4 => (0u64..9).prop_map(Deed::SetRoll),
-        3 => (3u64..9, 0u64..5).prop_map(|(size, more)| Deed::WeighRoll(size, more)),
-        4 => forgotten.prop_map(|(voters, more, with_reason)| Deed::ExtendRoll { voters, more, with_reason }),
-        2 => (15_000u64..60_000).prop_map(Deed::Prolong),
+        3 => (0..VERSIONS, prop::bool::weighted(0.1)).prop_map(|(version, misplaced)| ActKind::Define { version, misplaced }),
+        4 => (0u64..9).prop_map(ActKind::SetRoll),
+        3 => (3u64..9, 0u64..5).prop_map(|(size, more)| ActKind::WeighRoll(size, more)),
+        4 => forgotten.prop_map(|(voters, more, with_reason)| ActKind::ExtendRoll { voters, more, with_reason }),
+        2 => (15_000u64..60_000).prop_map(ActKind::Prolong),
         1 => (prop_oneof![6 => Just(0u16), 1 => Just(1)], 0u16..4, prop::bool::weighted(0.9))
-            .prop_map(|(contest, option, with_reason)| Deed::Withdraw { contest, option, with_reason }),
-        4 => Just(Deed::Next),
-        2 => (0usize..8).prop_map(Deed::To),
-        1 => Just(Deed::WrongCount),
-        1 => any::<bool>().prop_map(|with_reason| Deed::Cancel { with_reason }),
-        1 => Just(Deed::CloseCeremonyPhase),
-        1 => Just(Deed::FreezeRoll),
+            .prop_map(|(contest, option, with_reason)| ActKind::Withdraw { contest, option, with_reason }),
+        4 => Just(ActKind::Next),
+        2 => (0usize..8).prop_map(ActKind::To),
+        1 => Just(ActKind::WrongCount),
+        1 => any::<bool>().prop_map(|with_reason| ActKind::Cancel { with_reason }),
+        1 => Just(ActKind::CloseCeremonyPhase),
+        1 => Just(ActKind::FreezeRoll),
     ];
     let weight = prop_oneof![8 => Just(1u64), 4 => 2..5u64, 1 => Just(MAX_WEIGHT), 1 => Just(0), 1 => Just(MAX_WEIGHT + 1)];
     let voter = (prop_oneof![12 => 0usize..8, 1 => Just(8)], prop::option::weighted(0.3, 0usize..9), weight)
@@ -178,9 +178,9 @@ fn prelude(version: u8) -> Vec<Step> {
     let act = |deed| Step::Act { election: 1, signer: Signer::Officer, off: 0, deed };
     let signer = if version == 4 { Signer::Stranger } else { Signer::Registrar };
     let voters = (0..5).map(|voter| (voter, voter, 1 + voter as u64 % 3)).collect();
-    let mut steps = vec![act(Deed::Define { version, misplaced: false }), act(Deed::SetRoll(7))];
+    let mut steps = vec![act(ActKind::Define { version, misplaced: false }), act(ActKind::SetRoll(7))];
     steps.push(Step::Certify { election: 1, signer, voters });
-    steps.extend([act(Deed::Next), act(Deed::Next), Step::Block(19_000), act(Deed::Next)]);
+    steps.extend([act(ActKind::Next), act(ActKind::Next), Step::Block(19_000), act(ActKind::Next)]);
     steps
 }
 
@@ -190,10 +190,10 @@ static VOTERS: LazyLock<Vec<u64>> = LazyLock::new(|| {
     (0..).filter(of(0)).take(8).chain((0..).filter(of(1)).take(1)).collect()
 });
 
-/// What a voter may do to a contest, sensible or not.
+/// Possible marks in a contest, valid and invalid.
 const CHOICES: [&[u16]; 12] = [&[], &[0], &[1], &[2], &[0], &[1], &[2], &[0, 1], &[1, 2], &[1, 0], &[3], &[0, 1, 2]];
 
-/// A version of an election: rules that change what the ledger has to do.
+/// One of several definitions that exercise different rules.
 fn version(election: u8, version: u8) -> ElectionDefinition {
     let plain = definition(election, &["Ada", "Bob", "Cyd"]);
     let approval = Contest { method: CountMethodId::Approval, seats: 2, max: 2, allow_blank: false, ..plain.contests[0].clone() };
@@ -211,7 +211,7 @@ fn at(millis: u64) -> Timestamp {
     TestChain::FOUNDED.saturating_add(Duration::from_millis(millis))
 }
 
-/// A ledger, the clerk's paper, and what became of every entry.
+/// A ledger, its model, and statistics about the entries.
 struct History {
     /// Writes and signs entries, and keeps the finished blocks.
     ledger: Ledger,
@@ -220,7 +220,7 @@ struct History {
     in_block: Vec<VerifiedEntry>,
     sent: Vec<Entry>,
     refused_for_good: Vec<VerifiedEntry>,
-    /// How often each code was met; `accepted` for none.
+    /// The frequency of each refusal code, and of `accepted`.
     seen: BTreeMap<&'static str, u32>,
 }
 
@@ -264,7 +264,7 @@ impl History {
         }
     }
 
-    /// The entry that a step comes to, as things stand.
+    /// Builds the entry for a step in the current state.
     fn entry(&self, step: &Step) -> Option<Entry> {
         Some(match step {
             Step::Block(_) => return None,
@@ -306,7 +306,7 @@ impl History {
         })
     }
 
-    /// A voter's ballot as a test of its seal, which it does not have.
+    /// A challenge of a ballot that is not sealed.
     fn challenge(&self, election: u8, voter: usize) -> Entry {
         let Entry::Cast(signed) = self.ledger.cast(&version(election, 0), VOTERS[voter], 1, &[marks(&[0])]) else {
             unreachable!("it casts a ballot")
@@ -323,7 +323,7 @@ impl History {
         Entry::trustee(act, &key)
     }
 
-    fn act(&self, election: u8, deed: &Deed) -> Act {
+    fn act(&self, election: u8, deed: &ActKind) -> Act {
         const PHASES: [Phase; 8] = [
             Phase::Draft,
             Phase::Ready,
@@ -336,38 +336,40 @@ impl History {
         ];
         let sheet = self.model.sheet(ElectionId([election; 16]));
         match deed {
-            Deed::Define { version: number, misplaced } => {
+            ActKind::Define { version: number, misplaced } => {
                 Act::Define(version(if *misplaced { election + 1 } else { election }, *number))
             }
-            Deed::SetRoll(size) => Act::SetRoll { size: *size },
-            Deed::WeighRoll(size, more) => Act::WeighRoll { size: *size, weight: size + more },
-            Deed::Prolong(until) => Act::Prolong { until: at(*until) },
-            Deed::ExtendRoll { voters, more, with_reason } => Act::ExtendRoll {
+            ActKind::SetRoll(size) => Act::SetRoll { size: *size },
+            ActKind::WeighRoll(size, more) => Act::WeighRoll { size: *size, weight: size + more },
+            ActKind::Prolong(until) => Act::Prolong { until: at(*until) },
+            ActKind::ExtendRoll { voters, more, with_reason } => Act::ExtendRoll {
                 voters: *voters,
                 weight: voters.saturating_add_signed(*more),
                 reason: if *with_reason { "Forgotten".to_owned() } else { String::new() },
             },
-            Deed::Withdraw { contest, option, with_reason } => Act::Withdraw {
+            ActKind::Withdraw { contest, option, with_reason } => Act::Withdraw {
                 contest: *contest,
                 option: *option,
                 reason: if *with_reason { "Deceased".to_owned() } else { String::new() },
             },
-            Deed::Next => match sheet.map_or(Phase::Draft, |sheet| sheet.phase) {
+            ActKind::Next => match sheet.map_or(Phase::Draft, |sheet| sheet.phase) {
                 Phase::Closed => {
                     let report = sheet.and_then(|sheet| sheet.count());
                     Act::Tally { report: report.map_or(Digest::ZERO, |report| report.digest()) }
                 }
                 phase => Act::Advance { to: phase.next().unwrap_or(Phase::Published) },
             },
-            Deed::To(phase) => Act::Advance { to: PHASES[*phase] },
-            Deed::WrongCount => Act::Tally { report: Digest([7; 32]) },
-            Deed::Cancel { with_reason } => Act::Cancel { reason: if *with_reason { "Because".to_owned() } else { String::new() } },
-            Deed::CloseCeremonyPhase => Act::CloseCeremonyPhase,
-            Deed::FreezeRoll => Act::FreezeRoll,
+            ActKind::To(phase) => Act::Advance { to: PHASES[*phase] },
+            ActKind::WrongCount => Act::Tally { report: Digest([7; 32]) },
+            ActKind::Cancel { with_reason } => {
+                Act::Cancel { reason: if *with_reason { "Because".to_owned() } else { String::new() } }
+            }
+            ActKind::CloseCeremonyPhase => Act::CloseCeremonyPhase,
+            ActKind::FreezeRoll => Act::FreezeRoll,
         }
     }
 
-    /// Gives an entry to both, and compares what they say.
+    /// Applies an entry to the ledger and the model, and compares the results.
     fn offer(&mut self, entry: Entry) {
         let verified = VerifiedEntry::verify(entry.to_bytes(), self.ledger.chain()).expect("signed by the key that it names");
         let (before, root) = (self.draft.len(), self.draft.clone().finish().root());
@@ -398,7 +400,7 @@ impl History {
         self.sent.push(entry);
     }
 
-    /// Finishes the block, compares all that is known, and begins the next.
+    /// Finishes the block, compares the states, and starts the next block.
     fn next_block(&mut self, millis: u64) {
         for entry in &self.refused_for_good {
             assert!(self.draft.clone().try_apply(entry).is_err(), "refused for good, and accepted later: {entry:?}");
@@ -414,12 +416,12 @@ impl History {
         self.ledger.blocks.push((self.ledger.header(place, &entries), entries));
         let place = self.ledger.place(self.model.now.saturating_add(Duration::from_millis(millis)));
         assert_eq!(place.parent, block_hash(height));
-        self.model.turn_page(place.parent, place.timestamp);
+        self.model.begin_block(place.parent, place.timestamp);
         self.draft = self.ledger.state.begin(place).expect("the next height, a later time");
     }
 }
 
-/// Everything that the clerk's paper says is what the state says.
+/// Asserts that the state matches the model.
 fn compare(state: &LedgerState, model: &Model) {
     assert_eq!(state.elections().count(), model.elections.len());
     assert_eq!(state.root(), model.root());
@@ -463,7 +465,7 @@ proptest! {
     #[test]
     fn the_state_machine_does_what_the_clerk_does(steps in steps()) {
         let history = History::of(&steps);
-        // The blocks, applied by one who was not there, give all of the same state.
+        // Replaying the blocks from the genesis gives the same state.
         let replayed = history.ledger.replayed();
         prop_assert_eq!(everything(&replayed), everything(&history.ledger.state));
         prop_assert_eq!(replayed.root(), history.ledger.state.root());
@@ -471,7 +473,7 @@ proptest! {
     }
 }
 
-/// The histories are worth comparing: in a few hundred of them, always the same, almost every refusal occurs.
+/// Checks the generator: a few hundred fixed histories trigger almost every refusal.
 #[test]
 fn histories_meet_every_refusal_within_reach() {
     let mut runner = TestRunner::deterministic();

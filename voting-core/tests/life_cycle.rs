@@ -1,4 +1,4 @@
-//! The life of an election: what is possible in which phase, when, by whom and how often.
+//! The life cycle of an election: the entries that each phase allows, their timing and their signers.
 
 use std::time::Duration;
 
@@ -8,7 +8,7 @@ use voting_core::codec::Canonical;
 use voting_core::election::{ContestOption, ElectionDefinition, MAX_WEIGHT, Phase, RevoteRule, Timing};
 use voting_core::entry::{Act, Entry, VerifiedEntry};
 use voting_core::ids::{Digest, ElectionId, Height, PartitionId, Pseudonym};
-use voting_core::state::{Applied, LedgerState, MAX_KEY_REPLACEMENTS, Position, Refusal};
+use voting_core::state::{EntryEffect, LedgerState, MAX_KEY_REPLACEMENTS, Position, Refusal};
 use voting_core::tally::ElectionTally;
 use voting_core::testing::chain::pseudonym;
 use voting_core::testing::{TestChain, definition, key};
@@ -58,7 +58,7 @@ fn to(phase: Phase) -> Act {
     Act::Advance { to: phase }
 }
 
-/// A moment so many milliseconds after the chain was founded.
+/// The time `millis` milliseconds after the genesis.
 fn at(millis: u64) -> Timestamp {
     TestChain::FOUNDED.saturating_add(Duration::from_millis(millis))
 }
@@ -69,7 +69,7 @@ fn opened(definition: &ElectionDefinition, voters: u64) -> Ledger {
     ledger
 }
 
-/// The running count, which there always is of open ballots.
+/// The running tally, which an open election always has.
 fn tally(ledger: &Ledger) -> &ElectionTally {
     ledger.election(id()).tally().expect("open ballots are counted as they come")
 }
@@ -239,7 +239,7 @@ fn fixed_times_bind_to_the_millisecond_by_the_time_of_the_block() {
     let open = ledger.act(id(), to(Phase::Open));
     let refused = ledger.block_at(at(59_999), std::slice::from_ref(&open));
     assert_eq!(refused, Err(Refusal::TooEarly { action: "opening it", not_before: at(60_000), now: at(59_999) }));
-    // The very same entry, in a block whose time has come: nothing but the block says what time it is.
+    // The same entry succeeds in a later block: only the block's time matters.
     ledger.block_at(at(60_000), &[open]).expect("the time has come");
     ledger.block_at(at(60_001), &[ledger.cast(&election, 0, 1, &[marks(&[0])])]).expect("open");
 
@@ -247,7 +247,7 @@ fn fixed_times_bind_to_the_millisecond_by_the_time_of_the_block() {
     let refused = ledger.block_at(at(119_999), std::slice::from_ref(&close));
     assert_eq!(refused, Err(Refusal::TooEarly { action: "closing it", not_before: at(120_000), now: at(119_999) }));
     ledger.block_at(at(119_999), &[ledger.cast(&election, 1, 1, &[marks(&[0])])]).expect("still open");
-    // The close entry ends it, not the clock: a ballot that stands before it counts, whatever the hour.
+    // The close entry ends voting, not the clock: every ballot before that entry counts.
     let [before, after] = [2, 3].map(|voter| ledger.cast(&election, voter, 1, &[marks(&[1])]));
     let late = ledger.clone().block_at(at(120_000), &[before.clone(), close.clone(), after]);
     assert_eq!(late, Err(Refusal::Phase { phase: Phase::Closed, action: "casting a ballot" }));
@@ -321,7 +321,7 @@ fn where_the_last_counts_each_ballot_replaces_the_one_before() {
     let mut last = None;
     for (sequence, mark, expected) in [(1, 0, [1, 0, 0]), (2, 1, [0, 1, 0]), (9, 1, [0, 1, 0]), (u32::MAX, 2, [0, 0, 1])] {
         let applied = ledger.apply(ledger.cast(&election, 0, sequence, &[marks(&[mark])])).expect("a higher number");
-        let Applied::Cast { voter, ballot, replaced } = applied else { panic!("{applied:?} of a ballot") };
+        let EntryEffect::Cast { voter, ballot, replaced } = applied else { panic!("{applied:?} of a ballot") };
         assert_eq!((voter, replaced), (pseudonym(0), last), "what it replaces is said");
         assert_eq!(votes(&ledger), expected);
         last = Some(ballot);
@@ -330,7 +330,7 @@ fn where_the_last_counts_each_ballot_replaces_the_one_before() {
     assert!(matches!(ledger.apply(blank), Err(Refusal::BallotSequence { actual: u32::MAX, last: u32::MAX, .. })));
     let state = ledger.election(id());
     assert_eq!((state.voted(), state.ballots(), tally(&ledger).0[0].ballots), (1, 4, 1), "four on record, one counts");
-    // A replaced ballot stays on record: resent, it is a duplicate, not a vote to come back.
+    // Resending a replaced ballot is a duplicate and does not restore it.
     let first = ledger.apply(ledger.cast(&election, 0, 1, &[marks(&[0])]));
     assert!(matches!(first, Err(Refusal::Duplicate { .. })));
     assert_eq!(votes(&ledger), [0, 0, 1]);
@@ -570,7 +570,7 @@ fn elections_know_nothing_of_each_others_voters() {
     ledger.apply(ledger.cast(&other, 0, 1, &[marks(&[2])])).expect("has not voted in this one");
 }
 
-/// A pseudonym as unlike a test's own numbers as a registrar's: any 32 bytes.
+/// An arbitrary pseudonym, as a registrar would produce.
 fn any_pseudonym() -> impl Strategy<Value = Pseudonym> {
     any::<[u8; 32]>().prop_map(Pseudonym)
 }
@@ -686,7 +686,7 @@ fn three_histories() -> (Ledger, Vec<Vec<Entry>>) {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(50))]
 
-    /// What happens to one election is nothing to another: any interleaving, in any blocks, gives one root.
+    /// Elections are independent: any interleaving, in any blocks, gives the same root.
     #[test]
     fn elections_do_not_touch_each_other(
         turns in Just((0..27usize).map(|turn| turn % 3).collect::<Vec<_>>()).prop_shuffle(), size in 1usize..10,

@@ -1,6 +1,6 @@
-//! Two verifiers that share no code reach the same verdict: the library's, and `peer/verify_bundle.py`, which was
-//! written from `docs/SPEC.md`. For whole bundles, for damaged and forged ones, and for those of a lying quorum, they name the
-//! same first check that fails.
+//! Compares the library's verifier with `peer/verify_bundle.py`, which was written from `docs/SPEC.md` and shares no code with
+//! it. Both must report the same first failure for damaged and forged bundles and for those of a dishonest quorum, and none for
+//! valid ones.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -61,7 +61,7 @@ fn library_verdict(bundle: &[u8], options: &Options) -> Option<String> {
     verify(bundle, options).failure.map(|failure| failure.check.code().to_owned())
 }
 
-/// Both verifiers say `expected`.
+/// Asserts that both verifiers report `expected`.
 #[track_caller]
 fn agree(name: &str, bundle: &[u8], expected: Option<&str>) {
     let file = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(format!("peer-{name}.bundle"));
@@ -70,7 +70,7 @@ fn agree(name: &str, bundle: &[u8], expected: Option<&str>) {
     assert_eq!(peer_verdict(&file, &[]).as_deref(), expected, "{name}: the peer");
 }
 
-/// A bundle taken apart, to be changed and put together again with right lengths.
+/// A decoded bundle that tests modify and re-encode.
 #[derive(Clone)]
 struct Parts {
     opening: Opening,
@@ -174,7 +174,7 @@ fn damaged_files_fail_alike() {
     agree("two-openings", &[&bundle[..opening], &bundle[MAGIC..]].concat(), Some("format"));
     let claim = [&bundle[..opening + 1], &u32::MAX.to_le_bytes(), &bundle[opening + 5..]].concat();
     agree("giant-frame", &claim, Some("format"));
-    // Bits all over the file, whatever they mean: only agreement is asked for.
+    // Flip bits throughout the file. The verifiers only have to agree.
     for n in 0..24 {
         let at = MAGIC + (bundle.len() - MAGIC) * n / 24 + n % 7;
         let mut flipped = bundle.clone();
@@ -284,7 +284,7 @@ fn every_method_is_counted_alike() {
     assert!(lots > 12, "lots are compared too: {lots}");
 }
 
-/// Everybody votes as the numbers say, and both count it.
+/// Casts random ballots and checks that both verifiers get the same count.
 #[track_caller]
 fn counted_alike(
     name: &str,
@@ -305,7 +305,7 @@ fn counted_alike(
     ElectionReport::clone(chain.state.election(election.id).unwrap().report().unwrap())
 }
 
-/// A roll that was weighed, voters of different weights, and contests of one election.
+/// An election with these contests, weighted voters and a declared roll weight.
 fn weighed(number: u8, contests: Vec<Contest>, weights: &[u64]) -> (TestChain, ElectionDefinition) {
     let election = ElectionDefinition { contests, ..definition(number, &["unused"]) };
     let mut chain = TestChain::new(4);
@@ -517,7 +517,7 @@ fn frozen_rolls_are_judged_alike() {
     agree("frozen-and-certified", &bundle, Some("voter_keys"));
 }
 
-/// Forgotten voters are added, and voters go on on other devices, also after a vote: both verifiers know whose ballot counts.
+/// Both verifiers agree on which ballots count after roll extensions and key replacements.
 #[test]
 fn changed_rolls_and_keys_are_judged_alike() {
     for revote in [RevoteRule::FirstCounts, RevoteRule::LastCounts] {
@@ -562,7 +562,7 @@ fn changed_rolls_and_keys_are_judged_alike() {
     }
 }
 
-/// Who withdraws after the opening is left out by both verifiers; they miss a decision that is hidden, and see one that is not allowed.
+/// Both verifiers apply late withdrawals, and detect hidden or invalid ones.
 #[test]
 fn late_withdrawals_are_judged_alike() {
     let gone = |option, reason: &str| Act::Withdraw { contest: 0, option, reason: reason.to_owned() };
@@ -624,7 +624,7 @@ fn late_withdrawals_are_judged_alike() {
     collude("withdrawn-untold", "life_cycle", true, |chain, election| chain.act(election.id, gone(0, "")));
 }
 
-/// The peer leaves the curve to others, and does not pretend otherwise.
+/// The Python verifier does not support sealed elections, and reports that.
 #[test]
 fn the_peer_says_that_it_does_not_verify_sealed_elections() {
     let sealed = SealedChain::open(&definition(7, &["Ada", "Bob"]), 1, 1, 2).unwrap();
@@ -652,8 +652,7 @@ fn the_peer_judges_signatures_the_same() {
     assert!(made.stdout == committed, "tests/vectors/ed25519.json is not what tests/peer/make_ed25519_cases.py prints");
 }
 
-/// The authorities change during the election, once with a tail: everything that can be wrong with that.
-/// What is done to a bundle, the check that fails for it, and how it is done.
+/// A test case: its name, the check that should fail, and the change to the bundle.
 type Case<'a> = (&'a str, Option<&'a str>, &'a dyn Fn(&mut Parts));
 
 fn shorten<T>(list: &mut Vec<T>) {

@@ -1,4 +1,4 @@
-//! Key ceremonies among trustees who lie, cheat, or leave: each is refused with a code that names it, and the others go on.
+//! Key ceremonies with dishonest or absent trustees. Each refusal names the culprit, and the others continue.
 
 use curve25519_dalek::constants::RISTRETTO_BASEPOINT_POINT as G;
 use curve25519_dalek::ristretto::RistrettoPoint;
@@ -9,7 +9,7 @@ use voting_core::sealed::ceremony::{
     SetupError, SignedMessage, Step,
 };
 use voting_core::sealed::{Aggregate, Point, SealedHash, ShareOfKey, combine};
-use voting_core::testing::sealed::{carry_through, dealers, honest, trustee_key};
+use voting_core::testing::sealed::{complete_ceremony, dealers, honest_message, trustee_key};
 use voting_core::testing::{Draws, key};
 
 use crate::common::sealed::{decode, encode, exponent, hash, scalar};
@@ -17,11 +17,11 @@ use crate::common::sealed::{decode, encode, exponent, hash, scalar};
 const IDENTITY: Point = Point([0; 32]);
 const NOT_CANONICAL: Point = Point([1; 32]);
 
-/// Carries a ceremony on until it is in a phase.
+/// Runs a ceremony until it reaches `phase`.
 fn until(phase: CeremonyPhase, ceremony: &mut Ceremony, dealers: &[Dealer]) {
     while ceremony.phase() < phase {
         let dealer = dealers.iter().find(|dealer| ceremony.missing().contains(&dealer.index())).unwrap();
-        ceremony.apply(&honest(ceremony, dealer).unwrap()).unwrap();
+        ceremony.apply(&honest_message(ceremony, dealer).unwrap()).unwrap();
     }
 }
 
@@ -37,7 +37,7 @@ fn say(ceremony: &Ceremony, trustee: u16, step: Step) -> SignedMessage {
     CeremonyMessage { ceremony: *ceremony.hash(), trustee, step }.sign(&trustee_key(trustee))
 }
 
-/// A message of another trustee's or another content, signed by whom it names.
+/// Modifies a message and re-signs it as the trustee that it then names.
 fn with(message: &SignedMessage, change: impl FnOnce(&mut CeremonyMessage)) -> SignedMessage {
     let mut message = message.message.clone();
     change(&mut message);
@@ -81,10 +81,10 @@ fn hold(shares: &[&ShareOfKey], key: &Point) -> bool {
 fn any_t_trustees_hold_the_key_and_fewer_do_not() {
     for (threshold, trustees) in [(1, 1), (1, 3), (2, 3), (3, 5), (4, 4)] {
         let (mut ceremony, dealers) = at(CeremonyPhase::Commit, threshold, trustees);
-        carry_through(&mut ceremony, &dealers);
+        complete_ceremony(&mut ceremony, &dealers);
         let outcome = ceremony.outcome().unwrap();
         let shares: Vec<_> = dealers.iter().map(|dealer| dealer.finish(&ceremony).unwrap()).collect();
-        assert!(shares.iter().zip(&outcome.trustees).all(|(share, key)| share.opens(key)));
+        assert!(shares.iter().zip(&outcome.trustees).all(|(share, key)| share.matches(key)));
         let (first, last): (Vec<_>, Vec<_>) =
             (shares.iter().take(threshold.into()).collect(), shares.iter().rev().take(threshold.into()).collect());
         assert!(hold(&first, &outcome.key) && hold(&last, &outcome.key), "{threshold} of {trustees}");
@@ -96,9 +96,9 @@ fn any_t_trustees_hold_the_key_and_fewer_do_not() {
 fn the_order_within_a_phase_does_not_matter_and_a_record_replays() {
     let (setup, dealers) = dealers(2, 4, 1);
     let (mut forth, mut back) = (Ceremony::new(setup.clone()).unwrap(), Ceremony::new(setup).unwrap());
-    carry_through(&mut forth, &dealers);
+    complete_ceremony(&mut forth, &dealers);
     let reversed: Vec<Dealer> = dealers.into_iter().rev().collect();
-    carry_through(&mut back, &reversed);
+    complete_ceremony(&mut back, &reversed);
     assert_eq!(forth.outcome(), back.outcome());
     let record = CeremonyRecord::from_canonical(&forth.record().to_canonical()).unwrap();
     assert_eq!(Ceremony::replay(&record).unwrap(), forth);
@@ -168,7 +168,7 @@ fn nobody_can_choose_points_after_seeing_the_others() {
     refused(&mut ceremony, &other, "ceremony_commitment", Some(3));
 }
 
-/// A trustee that commits to whatever it reveals: what it reveals must still be proved.
+/// Commits to modified points and reveals them. Returns the refusal.
 fn reveals(change: impl Fn(&mut Vec<ProvenPoint>, &mut ProvenPoint, &SignedMessage)) -> CeremonyRefusal {
     let (probe, dealers) = at(CeremonyPhase::Reveal, 2, 3);
     let (victim, own) = (dealers[0].reveal(&probe).unwrap(), dealers[2].reveal(&probe).unwrap());
@@ -229,7 +229,7 @@ fn shares_go_to_everyone_once() {
     refused(&mut ceremony, &deal(&|shares| shares[1].ephemeral = NOT_CANONICAL), "sealed_point", Some(1));
 }
 
-/// A ceremony of 2 of 4 at its complaints, after trustee 1 dealt something else than it should.
+/// A ceremony of four trustees after trustee 1 has dealt invalid shares.
 fn dealt_badly(threshold: u16, change: impl Fn(&mut [voting_core::sealed::ceremony::EncryptedShare])) -> (Ceremony, Vec<Dealer>) {
     let (mut ceremony, dealers) = at(CeremonyPhase::Deal, threshold, 4);
     let bad = with(&dealers[0].deal(&ceremony).unwrap(), |message| match &mut message.step {
@@ -266,7 +266,7 @@ fn a_wrong_share_is_complained_about_and_opened() {
     refused(&mut ceremony, &open(&|shares| add_one(&mut shares[0].share)), "ceremony_share", Some(1));
     // The dealer opens the right one: it stays, and the complainer uses what was opened.
     ceremony.apply(&opening).unwrap();
-    carry_through(&mut ceremony, &dealers);
+    complete_ceremony(&mut ceremony, &dealers);
     let outcome = ceremony.outcome().unwrap();
     let shares: Vec<_> = dealers.iter().map(|dealer| dealer.finish(&ceremony).unwrap()).collect();
     assert_eq!(outcome.trustees.len(), 4);
@@ -287,7 +287,7 @@ fn a_dealer_that_does_not_open_is_left_out() {
     let late = say(&ceremony, 1, Step::Sign(ceremony.transcript()));
     refused(&mut ceremony, &late, "ceremony_excluded", Some(1));
     assert_eq!(dealers[0].sign(&ceremony), Err(DealerError::Excluded));
-    carry_through(&mut ceremony, &dealers);
+    complete_ceremony(&mut ceremony, &dealers);
     let outcome = ceremony.outcome().unwrap();
     let shares: Vec<_> = dealers[1..].iter().map(|dealer| dealer.finish(&ceremony).unwrap()).collect();
     assert!(hold(&shares.iter().collect::<Vec<_>>(), &outcome.key));
@@ -302,7 +302,7 @@ fn a_dealer_accused_by_as_many_as_the_threshold_is_left_out_at_once() {
     let (mut ceremony, dealers) = dealt_badly(2, |shares| shares.iter_mut().take(2).for_each(|share| share.sealed[47] ^= 0x80));
     until(CeremonyPhase::Sign, &mut ceremony, &dealers);
     assert!(!ceremony.active().contains(&1), "its shares would be opened to more than may know them");
-    carry_through(&mut ceremony, &dealers);
+    complete_ceremony(&mut ceremony, &dealers);
     assert!(ceremony.outcome().is_some());
 }
 
@@ -313,12 +313,12 @@ fn who_withholds_is_left_out_and_too_few_are_too_few() {
         let silent = dealers.remove(1);
         until_closed(&mut ceremony, &dealers);
         assert_eq!(silent.reveal(&ceremony), Err(DealerError::Excluded));
-        carry_through(&mut ceremony, &dealers);
+        complete_ceremony(&mut ceremony, &dealers);
         let shares: Vec<_> = dealers.iter().map(|dealer| dealer.finish(&ceremony).unwrap()).collect();
         assert!(hold(&[&shares[0], &shares[1]], &ceremony.outcome().unwrap().key), "silent from {silent_from}");
         // With another one silent there is no key.
         let (mut ceremony, _) = at(silent_from, 2, 3);
-        ceremony.apply(&honest(&ceremony, &dealers[0]).unwrap()).unwrap();
+        ceremony.apply(&honest_message(&ceremony, &dealers[0]).unwrap()).unwrap();
         assert_eq!(ceremony.close(), Err(CeremonyRefusal::TooFew { left: 1, needed: 2 }));
         assert_eq!(ceremony.phase(), silent_from);
     }
@@ -326,7 +326,7 @@ fn who_withholds_is_left_out_and_too_few_are_too_few() {
 
 fn until_closed(ceremony: &mut Ceremony, dealers: &[Dealer]) {
     for dealer in dealers {
-        ceremony.apply(&honest(ceremony, dealer).unwrap()).unwrap();
+        ceremony.apply(&honest_message(ceremony, dealer).unwrap()).unwrap();
     }
     ceremony.close().unwrap();
 }
@@ -339,12 +339,12 @@ fn all_who_are_left_sign_the_same_transcript() {
     ceremony.apply(&dealers[0].sign(&ceremony).unwrap()).unwrap();
     assert_eq!(ceremony.close(), Err(CeremonyRefusal::Unsigned { missing: vec![2, 3] }));
     assert_eq!((ceremony.outcome(), dealers[0].finish(&ceremony).is_err()), (None, true));
-    carry_through(&mut ceremony, &dealers);
+    complete_ceremony(&mut ceremony, &dealers);
     assert_eq!(ceremony.close(), Ok(CeremonyPhase::Done));
     // Shares of one ceremony do not decrypt for another.
     let (setup, others) = voting_core::testing::sealed::dealers(2, 3, 2);
     let mut other = Ceremony::new(setup).unwrap();
-    carry_through(&mut other, &others);
+    complete_ceremony(&mut other, &others);
     let aggregate = Aggregate::new(SealedHash([1; 64]), &[voting_core::sealed::SealedContest::marks(1, 1, 1, false).unwrap()]);
     let mut draws = Draws::new("other ceremony");
     let parts = others.iter().map(|dealer| dealer.finish(&other).unwrap().decrypt(&aggregate, 0, &mut draws).unwrap());

@@ -1,5 +1,5 @@
-//! Forged ballots and decryptions: every field changed, every proof carried elsewhere. Each is refused with its code, alone and in
-//! a batch alike, and its neighbours are not.
+//! Forged ballots and decryptions: every field is modified and every proof is moved. Each forgery is refused with its code, alone
+//! and in a batch, without affecting the valid ballots of the batch.
 
 use std::sync::OnceLock;
 
@@ -16,9 +16,9 @@ use voting_core::sealed::{
 use voting_core::testing::sealed::TestSeal;
 use voting_core::testing::{Draws, key};
 
-use crate::common::sealed::{Contests as _, Place, decode, encode, exponent, scalar};
+use crate::common::sealed::{Contests as _, RangeStatement, decode, encode, exponent, scalar};
 
-/// A second spelling of nothing: an odd field element.
+/// An invalid point encoding: an odd field element.
 const NOT_CANONICAL: Point = Point([1; 32]);
 const IDENTITY: Point = Point([0; 32]);
 
@@ -54,7 +54,7 @@ fn refused(forged: &Ballot, code: &str) -> BallotRefusal {
     let verdicts = verifier.verify_batch(&batch, &mut Draws::new("weights"));
     assert!(verdicts[0].is_ok() && verdicts[2].is_ok(), "a neighbour is refused");
     assert_eq!(verdicts[1], Err(alone));
-    // Who relies on a quorum for the proofs refuses what cannot have been verified for this election, for the same reason.
+    // `read_verified` skips the proofs, but must give the same errors for everything that it does check.
     match verifier.read_verified(forged) {
         Err(trusting) => assert_eq!(trusting, alone),
         Ok(_) => assert!(matches!(alone, BallotRefusal::Proof { .. } | BallotRefusal::Point { .. }), "{alone}"),
@@ -233,7 +233,7 @@ fn nothing_is_answered_in_clear() {
     }
     let all = with(|forged| forged.selections.fill(Selection::Blank));
     assert_eq!(refused(&all, "sealed_open"), BallotRefusal::Open { contest: 0 });
-    // What is said first is found first.
+    // Errors are reported in the order of the fields.
     let elsewhere = Ballot { context: voting_core::Digest([0; 32]), ..all.clone() };
     refused(&elsewhere, "sealed_election");
     let fewer = Ballot { selections: all.selections[..2].to_vec(), ..all };
@@ -282,7 +282,7 @@ fn an_opening_opens_its_ballot_only() {
 fn an_opened_ballot_must_hold_a_choice() {
     // A voter encrypts what the contest does not allow. It opens, and is still no choice.
     let Scene { seal, verifier, ballot, .. } = scene();
-    let place = Place { key: &seal.election.key, ballot: SealedHash([0; 64]), contest: 0, option: 0, high: 1 };
+    let place = RangeStatement { key: &seal.election.key, ballot: SealedHash([0; 64]), contest: 0, option: 0, high: 1 };
     let opened = |values: [u16; 3]| {
         let (mut forged, mut opening) = (ballot.clone(), BallotOpening { contests: Vec::new() });
         for contest in 0..3 {
@@ -331,14 +331,14 @@ fn the_form_is_the_contests() {
 fn what_is_out_of_range_cannot_be_proved() {
     let Scene { seal, ballot, .. } = scene();
     let mut draws = Draws::new("cheats");
-    let place = Place {
+    let place = RangeStatement {
         key: &seal.election.key,
         ballot: proof_hash(&seal.hash(), &ballot.voter, ballot.sequence),
         contest: 2,
         option: 0,
         high: 2,
     };
-    // The textbook's proof of what is true is accepted.
+    // A textbook proof of a true statement is accepted.
     for m in 0..=2 {
         let honest = with(|forged| forged.contest_mut(2).options[0] = place.prove(m, &mut draws));
         assert!(scene().verifier.verify(&honest).is_ok());
@@ -349,7 +349,7 @@ fn what_is_out_of_range_cannot_be_proved() {
         refused(&with(|forged| forged.contest_mut(2).options[0] = place.simulate_all_but_one(m, &mut draws)), "sealed_range");
     }
     // In range, but the marks are two where one is allowed.
-    let place = Place { contest: 0, high: 1, ..place };
+    let place = RangeStatement { contest: 0, high: 1, ..place };
     let refusal = refused(&with(|forged| forged.contest_mut(0).options[0] = place.prove(1, &mut draws)), "sealed_limit");
     assert_eq!(refusal, BallotRefusal::Proof { contest: 0, part: Part::Limit });
 }

@@ -1,5 +1,4 @@
-//! Sealed elections on a ledger: from the trustees' ceremony to a bundle that proves the result, and everything that is refused
-//! on the way.
+//! Sealed elections on a ledger, from the ceremony to a verified bundle, including the refusals at each step.
 
 use std::sync::Arc;
 
@@ -15,7 +14,7 @@ use voting_core::sealed::{MAX_TOTAL, PartialRefusal};
 use voting_core::seams::Scratch;
 use voting_core::state::{MAX_CHALLENGES, Refusal};
 use voting_core::testing::chain::pseudonym;
-use voting_core::testing::sealed::{SealedChain, honest, trustee_key, trustees};
+use voting_core::testing::sealed::{SealedChain, honest_message, trustee_key, trustees};
 use voting_core::testing::{MemoryScratch, TestChain, definition, key};
 use voting_core::verify::{Check, Options, Outcome, one_by_one, verify, verify_election};
 
@@ -234,8 +233,9 @@ fn trustees_act_in_their_turn_and_for_themselves() {
     let definition = ElectionDefinition { secrecy: Secrecy::Sealed(trustees(2, 3, 1)), ..questions() };
     let mut sealed = SealedChain::ready(TestChain::new(4), &definition, 3).unwrap();
     assert_eq!(code(sealed.advance(Phase::Scheduled)), "ceremony_unfinished");
-    let commit =
-        |sealed: &SealedChain, index: u16| honest(sealed.sealed().ceremony(), &sealed.dealers[usize::from(index) - 1]).unwrap();
+    let commit = |sealed: &SealedChain, index: u16| {
+        honest_message(sealed.sealed().ceremony(), &sealed.dealers[usize::from(index) - 1]).unwrap()
+    };
     // Under another trustee's name, or as nobody.
     let foreign = sealed.trustee(2, TrusteeStep::Ceremony(Box::new(commit(&sealed, 1))));
     assert_eq!(code(sealed.chain.append(&[foreign])), "not_a_trustee");
@@ -254,7 +254,7 @@ fn trustees_act_in_their_turn_and_for_themselves() {
     let second = sealed.trustee(2, TrusteeStep::Ceremony(Box::new(commit(&sealed, 2))));
     sealed.chain.append(&[second]).unwrap();
 
-    // Trustee 3 does not come: the officer goes on without it, and fewer than two cannot be.
+    // Trustee 3 is absent. The officer can exclude it, but at least two must remain.
     let close = sealed.chain.act(sealed.id, Act::CloseCeremonyPhase);
     sealed.chain.append(&[close]).unwrap();
     assert_eq!(sealed.sealed().ceremony_phase(), CeremonyPhase::Reveal);
@@ -304,7 +304,7 @@ fn trustees_act_in_their_turn_and_for_themselves() {
 fn a_changed_definition_needs_a_new_ceremony() {
     let definition = ElectionDefinition { secrecy: Secrecy::Sealed(trustees(2, 2, 1)), ..questions() };
     let mut sealed = SealedChain::ready(TestChain::new(4), &definition, 3).unwrap();
-    let old = honest(sealed.sealed().ceremony(), &sealed.dealers[0]).unwrap();
+    let old = honest_message(sealed.sealed().ceremony(), &sealed.dealers[0]).unwrap();
     let old = sealed.trustee(1, TrusteeStep::Ceremony(Box::new(old)));
     for act in [Act::Define(definition), Act::Advance { to: Phase::Ready }] {
         let entry = sealed.chain.act(sealed.id, act);
@@ -348,7 +348,7 @@ fn small_rolls_large_weights_and_few_ballots_are_refused() {
     let mut sealed = SealedChain::ready(TestChain::new(4), &definition, 3).unwrap();
     let shrink = sealed.chain.act(sealed.id, Act::SetRoll { size: 2 });
     assert_eq!(code(sealed.chain.append(&[shrink])), "roll_below_min_ballots");
-    // Scores go up to 3: sums of MAX_TOTAL can be found, of weights that is a third.
+    // With scores up to 3, the total weight is limited to a third of MAX_TOTAL.
     let heavy = sealed.chain.certification(sealed.id, [(pseudonym(0), MAX_TOTAL / 3 + 1, 0)].into_iter());
     assert_eq!(code(sealed.chain.append(&[heavy])), "sealed_weight");
     let allowed = sealed.chain.certification(sealed.id, [(pseudonym(0), MAX_TOTAL / 3 - 1, 0), (pseudonym(1), 1, 1)].into_iter());

@@ -29,7 +29,7 @@ fn selections(numbers: &mut Numbers) -> Vec<Selection> {
     vec![one, any, some, Selection::Scores(vec![(0, below(6)), (1, below(6))])]
 }
 
-/// What a selection adds to the totals.
+/// Adds a weighted ballot to the expected totals.
 fn count(totals: &mut [Vec<u64>], selections: &[Selection], weight: u64) {
     for (totals, selection) in totals.iter_mut().zip(selections) {
         match selection {
@@ -118,7 +118,7 @@ fn a_challenged_ballot_shows_what_it_held() {
     let again = sealer.seal(voter, 1, &chosen, &mut rng).unwrap();
     assert_ne!(again.hash().code(), noted);
     assert_eq!(verifier.open(again.ballot(), &opening).unwrap_err().code(), "sealed_opening");
-    // What is cast is what was noted.
+    // The cast ballot has the code that the voter noted.
     let noted = again.hash().code();
     assert_eq!(again.cast(&key(0)).hash().code(), noted);
 }
@@ -142,8 +142,8 @@ fn a_trustee_proves_its_backup() {
     let seal = TestSeal::new(2, 3, contests());
     for (share, key) in seal.shares.iter().zip(&seal.outcome.trustees) {
         let loaded = ShareOfKey::from_canonical(&share.to_canonical()).unwrap();
-        assert!(loaded.opens(key));
+        assert!(loaded.matches(key));
         assert_eq!(&loaded, share);
     }
-    assert!(!seal.shares[0].opens(&seal.outcome.trustees[1]));
+    assert!(!seal.shares[0].matches(&seal.outcome.trustees[1]));
 }

@@ -1,5 +1,5 @@
-//! Sealed ballots of any kind: whatever may be chosen can be sealed, verified, opened and added up; damaged batches get the verdicts
-//! that their ballots get alone; and there is one encoding of everything.
+//! Property tests for sealed ballots. Every valid selection can be sealed, verified, opened and summed. Batch and single
+//! verification agree, and every value has one encoding.
 
 use std::fmt::Debug;
 
@@ -55,9 +55,9 @@ fn parties(contests: Vec<SealedContest>) -> (Sealer, SealVerifier) {
     )
 }
 
-/// What may happen to a ballot.
+/// A possible corruption of a ballot.
 #[derive(Debug, Clone)]
-enum Fate {
+enum Corruption {
     Whole,
     Voter,
     Context,
@@ -66,30 +66,30 @@ enum Fate {
     Flip(Index, u8),
 }
 
-fn fate() -> impl Strategy<Value = Fate> {
+fn fate() -> impl Strategy<Value = Corruption> {
     prop_oneof![
-        3 => Just(Fate::Whole),
-        1 => Just(Fate::Voter),
-        1 => Just(Fate::Context),
-        1 => Just(Fate::Open),
-        1 => (any::<Index>(), any::<Index>()).prop_map(|(a, b)| Fate::Swap(a, b)),
-        4 => (any::<Index>(), 0u8..8).prop_map(|(at, bit)| Fate::Flip(at, bit)),
+        3 => Just(Corruption::Whole),
+        1 => Just(Corruption::Voter),
+        1 => Just(Corruption::Context),
+        1 => Just(Corruption::Open),
+        1 => (any::<Index>(), any::<Index>()).prop_map(|(a, b)| Corruption::Swap(a, b)),
+        4 => (any::<Index>(), 0u8..8).prop_map(|(at, bit)| Corruption::Flip(at, bit)),
     ]
 }
 
-fn befall(ballot: Ballot, fate: &Fate) -> Ballot {
+fn befall(ballot: Ballot, fate: &Corruption) -> Ballot {
     let mut damaged = ballot.clone();
     match fate {
-        Fate::Whole => {}
-        Fate::Voter => damaged.voter = key(99).public(),
-        Fate::Context => damaged.context.0[7] ^= 1,
-        Fate::Open => damaged.selections[0] = Selection::Blank,
-        Fate::Swap(a, b) => {
+        Corruption::Whole => {}
+        Corruption::Voter => damaged.voter = key(99).public(),
+        Corruption::Context => damaged.context.0[7] ^= 1,
+        Corruption::Open => damaged.selections[0] = Selection::Blank,
+        Corruption::Swap(a, b) => {
             let options = &mut damaged.contest_mut(0).options;
             let (a, b) = (a.index(options.len()), b.index(options.len()));
             options.swap(a, b);
         }
-        Fate::Flip(at, bit) => {
+        Corruption::Flip(at, bit) => {
             let mut bytes = ballot.to_canonical();
             let at = at.index(bytes.len());
             bytes[at] ^= 1 << bit;
@@ -99,7 +99,7 @@ fn befall(ballot: Ballot, fate: &Fate) -> Ballot {
     damaged
 }
 
-/// Bytes decode to the value and to nothing else, and no flipped bit is a second spelling of it.
+/// Checks that the value round-trips, and that no flipped bit gives another encoding of it.
 fn one_encoding<T: Canonical + PartialEq + Debug>(value: &T, flips: &[(Index, u8)]) -> Result<(), TestCaseError> {
     let bytes = value.to_canonical();
     prop_assert!(bytes.len() <= T::MAX_BYTES);
@@ -166,7 +166,7 @@ proptest! {
         let alone: Vec<_> = batch.iter().map(|ballot| verifier.verify(ballot)).collect();
         prop_assert_eq!(&verifier.verify_batch(&batch.iter().collect::<Vec<_>>(), &mut draws), &alone);
         prop_assert_eq!(&verifier.verify_batch(&batch, &mut draws), &alone);
-        // Whose proofs hold is read as it was verified; what cannot be of this election is refused all the same.
+        // `read_verified` agrees on valid ballots, and still refuses those of another election.
         for (ballot, alone) in batch.iter().zip(alone) {
             match (verifier.read_verified(ballot), alone) {
                 (Ok(read), Ok(verified)) => prop_assert_eq!(read, verified),
@@ -213,7 +213,7 @@ proptest! {
             sums[usize::from(side)].add(&verified, weight).unwrap();
             whole.add(&verified, weight).unwrap();
             expected = [expected[0] + u64::from(first) * weight, expected[1] + u64::from(second) * weight];
-            // What is taken back again was never there, whichever came in between.
+            // Removing a ballot undoes adding it, regardless of other additions.
             let mut back = whole.clone();
             back.remove(&verified, weight).unwrap();
             prop_assert_eq!(&back, &before);
@@ -225,7 +225,7 @@ proptest! {
         left.merge(&right).unwrap();
         prop_assert_eq!(&left, &whole);
         prop_assert_eq!(left.hash(), other_way.hash());
-        // In the order in which they came, not in the reverse one: any is as good.
+        // Remove in insertion order, to show that the order does not matter.
         for (verified, weight) in &added {
             left.remove(verified, *weight).unwrap();
         }
@@ -273,7 +273,7 @@ proptest! {
     }
 }
 
-/// The largest ballot that may be sealed of contests that grow with a number, and the largest number.
+/// Finds the largest size for which `contests` can be sealed.
 fn largest(contests: impl Fn(u16) -> Option<Vec<SealedContest>>) -> (Sealer, SealVerifier, u16) {
     let (election, key) = (SealedHash([9; 64]), KEY.parse::<Point>().unwrap());
     let sealer = |number: u16| Sealer::new(ElectionId([8; 16]), election, &key, contests(number)?).ok();

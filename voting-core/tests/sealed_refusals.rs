@@ -1,4 +1,5 @@
-//! Every refusal that only sealed elections know, provoked: with its code, for good or for now, and without a trace in the state.
+//! Triggers every refusal that is specific to sealed elections, and checks its code, its permanence and that the state is
+//! unchanged.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -9,9 +10,9 @@ use voting_core::entry::{Act, Challenge, Entry, OfficerAct, TrusteeAct, TrusteeS
 use voting_core::ids::{Digest, View};
 use voting_core::sealed::ceremony::{CeremonyPhase, CeremonyRefusal, Step};
 use voting_core::sealed::{BallotRefusal, DecryptionError, MAX_TOTAL, OpeningError, PartialRefusal};
-use voting_core::state::{MAX_CHALLENGES, Place, Refusal};
+use voting_core::state::{BlockContext, MAX_CHALLENGES, Refusal};
 use voting_core::testing::chain::pseudonym;
-use voting_core::testing::sealed::{SealedChain, honest, trustee_key, trustees};
+use voting_core::testing::sealed::{SealedChain, honest_message, trustee_key, trustees};
 use voting_core::testing::{TestChain, definition, key};
 
 use crate::common::REFUSED_IN_SEALED_ELECTIONS;
@@ -34,12 +35,12 @@ fn ready_with(threshold: u16, min_ballots: u64) -> SealedChain {
     SealedChain::ready(TestChain::new(4), &ElectionDefinition { secrecy, ..question() }, 3).unwrap()
 }
 
-/// One that is open, with two trustees of three needed and three voters.
+/// An election during voting, with two of three trustees needed and three voters.
 fn open() -> SealedChain {
     SealedChain::open(&question(), 2, 3, 3).unwrap()
 }
 
-/// One that is closed, with the ballots of all three.
+/// A closed election with three ballots.
 fn closed() -> SealedChain {
     let mut sealed = open();
     let ballots: Vec<_> = (0..3).map(|voter| sealed.cast(voter, 1, &ada())).collect();
@@ -48,9 +49,9 @@ fn closed() -> SealedChain {
     sealed
 }
 
-/// What an honest trustee says now.
+/// An honest trustee's next step.
 fn says(sealed: &SealedChain, index: u16) -> TrusteeStep {
-    let message = honest(sealed.sealed().ceremony(), &sealed.dealers[usize::from(index) - 1]).unwrap();
+    let message = honest_message(sealed.sealed().ceremony(), &sealed.dealers[usize::from(index) - 1]).unwrap();
     TrusteeStep::Ceremony(Box::new(message))
 }
 
@@ -59,14 +60,14 @@ fn challenge(sealed: &SealedChain, voter: u64, sequence: u32) -> Challenge {
     Challenge { ballot, opening }
 }
 
-/// Gives an entry to the next block, which refuses it and is as it was before.
+/// Asserts that the next block refuses the entry without any change, and returns the refusal.
 #[track_caller]
 fn refused(sealed: &SealedChain, entry: &Entry) -> Refusal {
     let chain = &sealed.chain;
     let entry = VerifiedEntry::verify(entry.to_bytes(), chain.chain()).unwrap();
     let head = chain.head().unwrap();
     let timestamp = chain.state.timestamp().saturating_add(Duration::from_secs(1));
-    let place = Place { height: head.height.next(), parent: head.hash, timestamp, view: View(head.view.0 + 1) };
+    let place = BlockContext { height: head.height.next(), parent: head.hash, timestamp, view: View(head.view.0 + 1) };
     let mut draft = chain.state.begin(place).unwrap();
     let before = draft.clone().finish();
     let refusal = draft.try_apply(&entry).expect_err("it is accepted");
@@ -131,7 +132,7 @@ fn cases() -> Vec<Case> {
         case!(Refusal::NotSealed, "not_sealed", permanent: false, || {
             in_an_open_election(Phase::Open, |_| Entry::challenge(challenge(&open(), 0, 1), &key(0)))
         }),
-        // Under another's name: for the next definition, which is not there yet, it may be the right one.
+        // Signed by another trustee. A later definition could make this valid.
         case!(Refusal::NotATrustee { .. }, "not_a_trustee", permanent: false, || {
             let sealed = ready();
             refused(&sealed, &sealed.trustee(4, says(&sealed, 1)))
@@ -173,7 +174,7 @@ fn cases() -> Vec<Case> {
             let sealed = ready();
             refused(&sealed, &sealed.chain.act(sealed.id, Act::CloseCeremonyPhase))
         }),
-        // Nobody is left out at the end: who has dealt a share knows a part of the key.
+        // Nobody can be excluded at the end: each dealer has contributed to the key.
         case!(Refusal::Ceremony(CeremonyRefusal::Unsigned { .. }), "ceremony_unsigned", permanent: true, || {
             let mut sealed = ready();
             while sealed.sealed().ceremony_phase() != CeremonyPhase::Sign {
@@ -301,7 +302,7 @@ fn cases() -> Vec<Case> {
     ]
 }
 
-/// What cannot be provoked, and why.
+/// Refusals that cannot be triggered, with the reasons.
 const OUT_OF_REACH: [&str; 2] = [
     "SealedElection", // the contests were checked with the definition, the key by the ceremony
     "Sum",            // weights that a count can hold were checked with the certification
@@ -327,7 +328,7 @@ fn no_refusal_is_forgotten() {
     assert_eq!(provoked, REFUSED_IN_SEALED_ELECTIONS.map(str::to_owned).into());
 }
 
-/// What a node hears of too early it keeps, and offers again.
+/// A node holds entries that arrive too early and retries them.
 #[test]
 fn what_only_came_too_early_is_accepted_later() {
     let accepted_after = |sealed: &mut SealedChain, early: Entry, code: &str, meanwhile: &[Entry]| {

@@ -1,7 +1,8 @@
 //! Sealed ballots, pinned byte for byte: `tests/vectors/sealed.json` has everything that another implementation needs to make the
 //! same hashes, ceremonies, ballots, sums and decryptions, and ballots that it must refuse, with the codes.
 //!
-//! `VOTING_BLESS=1 cargo test -p voting-core --all-features --test it sealed_vectors::` writes the file anew, on purpose only.
+//! To change the format deliberately, regenerate the file:
+//! `VOTING_BLESS=1 cargo test -p voting-core --all-features --test it sealed_vectors::`.
 
 use std::path::PathBuf;
 use std::sync::OnceLock;
@@ -24,10 +25,10 @@ use voting_core::sealed::{
     Aggregate, BallotOpening, PartialDecryption, Point, SUITE, SealVerifier, SealedContest, SealedElection, SealedHash, Sealer,
     ShareOfKey, combine, proof_hash,
 };
-use voting_core::testing::sealed::{SealedChain, TestSeal, carry_through, dealers, honest, trustee_key, trustees};
+use voting_core::testing::sealed::{SealedChain, TestSeal, complete_ceremony, dealers, honest_message, trustee_key, trustees};
 use voting_core::testing::{Draws, Numbers, TestChain, definition, key};
 
-use crate::common::sealed::{Contests as _, Place, decode, encode, exponent, hash, scalar};
+use crate::common::sealed::{Contests as _, RangeStatement, decode, encode, exponent, hash, scalar};
 
 /// The election of all ballots here.
 const ID: ElectionId = ElectionId([6; 16]);
@@ -44,7 +45,7 @@ fn path() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/vectors/sealed.json")
 }
 
-/// What the library makes now.
+/// The vectors that the library currently produces.
 fn made() -> &'static [Value] {
     static MADE: OnceLock<Vec<Value>> = OnceLock::new();
     MADE.get_or_init(|| {
@@ -126,7 +127,7 @@ impl Shape {
     }
 }
 
-/// What ballots are made for: every kind of contest and its edges.
+/// Contests of every kind, including edge cases.
 fn shapes() -> Vec<Vec<Shape>> {
     vec![
         vec![marks(1, 1, 1, false)],
@@ -148,7 +149,7 @@ fn shapes() -> Vec<Vec<Shape>> {
     ]
 }
 
-/// Ballots of each.
+/// Number of ballots per shape.
 const BALLOTS: u64 = 7;
 
 fn seal() -> TestSeal {
@@ -178,7 +179,7 @@ fn ceremonies() -> Vec<Value> {
     let drawn: Vec<[u8; 32]> = (0..4).map(|_| draws.bytes::<32>()).collect();
     let (setup, honest_dealers) = dealers(2, 3, 1);
     let mut plain = Ceremony::new(setup).unwrap();
-    carry_through(&mut plain, &honest_dealers);
+    complete_ceremony(&mut plain, &honest_dealers);
 
     let (setup, dealers) = dealers(2, 4, 1);
     let mut troubled = Ceremony::new(setup).unwrap();
@@ -197,13 +198,13 @@ fn ceremonies() -> Vec<Value> {
     troubled.apply(&bad.sign(&trustee_key(1))).unwrap();
     while troubled.phase() != CeremonyPhase::Done {
         let next = dealers.iter().find(|dealer| troubled.missing().contains(&dealer.index())).unwrap();
-        troubled.apply(&honest(&troubled, next).unwrap()).unwrap();
+        troubled.apply(&honest_message(&troubled, next).unwrap()).unwrap();
     }
 
     let setup = plain.record().setup;
     let of_keys: Vec<_> = (1..=3).map(|index| Dealer::of_key(&setup, trustee_key(index)).unwrap()).collect();
     let mut kept = Ceremony::new(setup).unwrap();
-    carry_through(&mut kept, &of_keys);
+    complete_ceremony(&mut kept, &of_keys);
     let of_key = |index| Digest::of_parts("voting/sealed-dealer-seed/v1", &[&trustee_key(index).to_seed()]).0;
     vec![
         ceremony("no incident", &plain, &honest_dealers, &drawn[..3]),
@@ -262,14 +263,14 @@ fn invalid() -> Vec<Value> {
     let chosen = [Selection::Marks(vec![0]), Selection::Scores(vec![(0, 3)])];
     let (good, _) = seal.sealer().seal(key(1).public(), 1, &chosen, &mut Draws::new("invalid")).unwrap().challenge();
     let next = |point: &Point| encode(&(decode(point) + curve25519_dalek::constants::RISTRETTO_BASEPOINT_POINT));
-    let place = Place {
+    let place = RangeStatement {
         key: &seal.election.key,
         ballot: proof_hash(&seal.hash(), &good.voter, good.sequence),
         contest: 0,
         option: 1,
         high: 1,
     };
-    let scored = Place { contest: 1, option: 0, high: 5, ..place };
+    let scored = RangeStatement { contest: 1, option: 0, high: 5, ..place };
     let draws = || Draws::new("forger");
     let plus = |value: &mut voting_core::sealed::Scalar| *value = scalar(&(exponent(value) + Exponent::ONE));
     let changes: Vec<(&str, Change<'_>, &str)> = vec![
@@ -382,7 +383,7 @@ fn decryption() -> Value {
         "totals": opened.totals })
 }
 
-/// What a quorum has certified of a sealed election whose key is fixed: its ballots' context stands under the state root.
+/// The proof that the state root covers a sealed election's ballot context.
 fn election_proof() -> Value {
     let election = definition(6, &["Ada", "Bob"]);
     let mut sealed = SealedChain::open(&election, 2, 3, 3).unwrap();
@@ -398,7 +399,7 @@ fn election_proof() -> Value {
         "sealed_election": seal.election(), "election": seal.election().hash(), "chain": chain.chain() })
 }
 
-/// One value of every canonical type and of everything that sealed elections add to one, for whoever wants bytes to damage.
+/// One value of every canonical type that sealed elections use, as seeds for fuzzing.
 fn encodings() -> Vec<Value> {
     fn encoding<T: Canonical>(value: &T) -> Value {
         json!({ "kind": "encoding", "name": T::TAG, "type": T::TAG, "hex": hex(value.to_canonical()) })
@@ -481,7 +482,7 @@ fn proved(vector: &Value) {
     assert_eq!(proof.verify(&foreign).unwrap_err().code(), "other_chain");
 }
 
-/// What a sealed ballot's vector says beside its bytes.
+/// Checks the fields of a ballot's vector other than its bytes.
 fn shown(vector: &Value, verifier: &SealVerifier, ballot: &Ballot) {
     let said = |value: Value, field: &str| assert_eq!(value, vector[field], "{field} of {}", vector["name"]);
     said(json!(ballot.election), "id");

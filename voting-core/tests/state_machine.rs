@@ -1,5 +1,5 @@
-//! Every refusal of the ledger state machine, provoked: the right one, with its code, for good or for now, and
-//! without a trace in the state. The ledger fixture compares all of the state around every refusal.
+//! Triggers every refusal of the state machine, and checks its variant, code and permanence. The ledger fixture asserts that each
+//! refusal leaves the state unchanged.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -20,7 +20,7 @@ use voting_core::ids::{AuthorityIndex, ChainId, Digest, ElectionId, Height, View
 use voting_core::preference::{MAX_PREFERRED_VIEWS, PreferLeader, Preference};
 use voting_core::ranking::Ranking;
 use voting_core::sealed::{MAX_TRUSTEES, SealedSelection};
-use voting_core::state::{Applied, ApplyError, MAX_ELECTIONS, Place, Position, Refusal};
+use voting_core::state::{ApplyError, BlockContext, EntryEffect, MAX_ELECTIONS, Position, Refusal};
 use voting_core::tally::TallyError;
 use voting_core::testing::chain::pseudonym;
 use voting_core::testing::sealed::trustees;
@@ -30,7 +30,7 @@ use voting_core::time::Timestamp;
 use crate::common;
 use crate::common::{Ledger, REFUSED_IN_SEALED_ELECTIONS, authority, certified, marks};
 
-/// One way to be refused.
+/// A test case for one refusal.
 struct Case {
     variant: &'static str,
     code: &'static str,
@@ -90,7 +90,7 @@ fn certify_one(ledger: &mut Ledger, voter: CertifiedVoter) -> Entry {
     ledger.certify_by(&ledger.registrar, id(), vec![voter])
 }
 
-/// Seals the ballots, with trustees of whom something is changed.
+/// Makes the definition sealed, with modified trustees.
 fn seal(definition: &mut ElectionDefinition, change: impl FnOnce(&mut Trustees)) {
     let mut trustees = trustees(2, 3, 1);
     change(&mut trustees);
@@ -135,7 +135,7 @@ fn cases() -> Vec<Case> {
             bring(l, &election(), Phase::Cancelled);
             l.certify(id(), [(2, 1)])
         }),
-        // Ballots and certificates of voters' keys name the registrar's work; it cannot change hands under them.
+        // The registrar cannot change once it has certified voters.
         case!(Phase {}, "wrong_phase", permanent: false, |l| {
             bring(l, &election(), Phase::Draft);
             define(l, ElectionDefinition { registrar: key(5).public(), ..election() })
@@ -406,7 +406,7 @@ fn cases() -> Vec<Case> {
             l.apply(first.clone()).expect("the first ballot");
             first
         }),
-        // Found before the phase: who resends after the close hears that the ballot is recorded.
+        // Checked before the phase, so that a voter who resends after the close learns that the ballot is recorded.
         case!(Duplicate {}, "duplicate_ballot", permanent: true, |l| {
             let first = open_and_cast(l, &election(), &[marks(&[0])]);
             l.apply(first.clone()).expect("the first ballot");
@@ -495,7 +495,7 @@ fn no_refusal_is_forgotten() {
         named.entry(case.code).or_default().insert(case.variant);
     }
     let shared: Vec<_> = named.iter().filter(|(_, variants)| variants.len() > 1).map(|(code, _)| *code).collect();
-    // An option can be missing, or have withdrawn, for who votes and for who leaves it out.
+    // Ballots and withdrawals share the codes for unknown and withdrawn options.
     let expected = ["invalid_definition", "option_withdrawn", "stale_sequence", "unknown_option"];
     assert_eq!(shared, expected, "every other code says exactly one thing");
 
@@ -575,7 +575,7 @@ fn a_chain_holds_so_many_elections_and_no_more() {
     let refusal = draft.try_apply(&define(MAX_ELECTIONS)).expect_err("there is no room");
     assert_eq!(refusal, Refusal::TooManyElections);
     assert_eq!((refusal.code(), refusal.is_permanent()), ("too_many_elections", true));
-    // Those that there are go on.
+    // Existing elections still accept acts.
     let set_roll =
         OfficerAct { chain: ledger.chain(), election: ElectionId([0; 16]), sequence: 2, act: Act::SetRoll { size: 1 }, officer };
     assert_eq!(draft.clone().finish().root(), root);
@@ -786,7 +786,7 @@ fn a_wish_to_lead_stands_in_every_header_until_the_next() {
     ledger.apply(ledger.act(id(), Act::Define(election()))).expect("a draft");
     assert_eq!(ledger.state.preference(), None);
     let wish = ledger.wish(&authority(1), 1, MAX_PREFERRED_VIEWS);
-    assert_eq!(ledger.apply(wish.clone()), Ok(Applied::Preferred));
+    assert_eq!(ledger.apply(wish.clone()), Ok(EntryEffect::Preferred));
     let (at, place) = (ledger.state.timestamp(), ledger.blocks[1].0.clone());
     let until = View(place.view.0 + u64::from(MAX_PREFERRED_VIEWS));
     let first = Preference { term: 1, leader: AuthorityIndex(1), since: place.view, height: Height(2), at, until };
@@ -838,14 +838,14 @@ fn a_block_must_follow_the_one_before_in_height_time_and_root() {
     ledger.apply(define(&ledger, election())).expect("a draft");
     let (state, time) = (&ledger.state, ledger.state.timestamp());
     let place = ledger.place(time.saturating_add(Duration::from_millis(1)));
-    let begin = |place: Place| state.begin(place).map(|draft| draft.finish().height());
+    let begin = |place: BlockContext| state.begin(place).map(|draft| draft.finish().height());
     assert_eq!(begin(place), Ok(Height(2)));
     for actual in [Height(0), Height(1), Height(3), Height(u64::MAX)] {
-        assert_eq!(begin(Place { height: actual, ..place }), Err(ApplyError::Height { actual, expected: Height(2) }));
+        assert_eq!(begin(BlockContext { height: actual, ..place }), Err(ApplyError::Height { actual, expected: Height(2) }));
     }
     for earlier in [0, 1_000] {
         let actual = time.saturating_sub(Duration::from_millis(earlier));
-        assert_eq!(begin(Place { timestamp: actual, ..place }), Err(ApplyError::Time { actual, previous: time }));
+        assert_eq!(begin(BlockContext { timestamp: actual, ..place }), Err(ApplyError::Time { actual, previous: time }));
     }
     let expected = state.root();
     let header = ledger.header(place, &[]);

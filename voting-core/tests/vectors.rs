@@ -1,7 +1,7 @@
-//! The bytes of version 1, pinned: what the library makes now is compared with the files in `tests/vectors/`.
+//! Pins the bytes of version 1: compares the library's output with the files in `tests/vectors/`.
 //!
-//! The files are test data for other implementations of `docs/SPEC.md`. They change only on purpose:
-//! `VOTING_BLESS=1 cargo test -p voting-core --all-features --test it vectors::` writes them anew.
+//! The files are test data for other implementations of `docs/SPEC.md`. To change them deliberately, run
+//! `VOTING_BLESS=1 cargo test -p voting-core --all-features --test it vectors::`.
 
 pub(crate) mod world;
 
@@ -260,7 +260,7 @@ fn definitions_and_entries() {
     pinned("entries.json", &Value::Array(all));
 }
 
-/// What contests demand, the act that weighs a roll, and the result of such contests with that roll: majorities, quorums and ties.
+/// Vectors for majorities, turnout quorums and ties: the contests, the act that declares the roll's weight, and the report.
 #[test]
 fn motions() {
     let mut numbers = Numbers::new(7);
@@ -291,8 +291,7 @@ fn motions() {
     pinned("motions.json", &json!([vector("definition", &election), vector("signed content of an act", &act), counted]));
 }
 
-/// A ballot of every form, signed. What they are bound to is the election of this world; whether it would accept them does
-/// not matter here.
+/// A signed ballot of every form. They are bound to the sample election, but need not be valid in it.
 #[test]
 fn ballots() {
     let World { chain, election, .. } = world();
@@ -647,7 +646,7 @@ fn the_specification_lists_every_type_and_check() {
     }
 }
 
-/// A number as the specification writes it: thousands apart.
+/// Formats a number with thousands separators, as the specification does.
 fn grouped(number: usize) -> String {
     let digits = number.to_string();
     let mut text = String::new();

@@ -93,7 +93,7 @@ fn world() -> &'static World {
     WORLD.get_or_init(|| build().expect("an election by the rules"))
 }
 
-/// The same is found where nearly everything that is remembered goes to a disk.
+/// Returns the failed check, and asserts that verifying with a scratch disk gives the same result.
 fn failed_check(bundle: &[u8], options: &Options) -> Option<&'static str> {
     let report = verify(bundle, options);
     let scratch = Arc::new(MemoryScratch::new(2));
@@ -103,7 +103,7 @@ fn failed_check(bundle: &[u8], options: &Options) -> Option<&'static str> {
     report.failure.as_ref().map(|failure| failure.check.code())
 }
 
-/// A bundle taken apart, to be changed and put together again with right lengths.
+/// A decoded bundle that tests modify and re-encode.
 struct Parts {
     opening: Opening,
     blocks: Vec<BundleBlock>,
@@ -390,7 +390,7 @@ proptest! {
     }
 }
 
-/// Places are those in the ledger, entries of other elections between them included.
+/// Positions refer to the whole block, including entries of other elections.
 #[test]
 fn ballots_are_found_at_their_places_in_blocks_of_several_elections() {
     let world = world();

@@ -1,4 +1,4 @@
-//! Who withdraws or dies after the publication is left out of the count, whatever the method.
+//! Every count method excludes options that are withdrawn after the election is scheduled.
 
 use voting_core::ballot::Selection;
 use voting_core::count::{Majority, Thresholds};
@@ -25,8 +25,8 @@ fn leave_out(ledger: &Ledger, definition: &ElectionDefinition, option: u16) -> E
     ledger.act(definition.id, Act::Withdraw { contest: 0, option, reason: "Has died".to_owned() })
 }
 
-/// What a voter with these preferences says; without anybody, blank.
-fn said(form: BallotForm, preferences: &[u16]) -> Selection {
+/// The selection for these preferences; blank if there are none.
+fn selection_for(form: BallotForm, preferences: &[u16]) -> Selection {
     match (form, preferences) {
         (_, []) => Selection::Blank,
         (BallotForm::Marks, [first, ..]) => Selection::Marks(vec![*first]),
@@ -35,7 +35,7 @@ fn said(form: BallotForm, preferences: &[u16]) -> Selection {
     }
 }
 
-/// The result of an election in which voters have these preferences, and somebody is left out in a phase.
+/// Runs an election with these preferences, withdrawing an option in the given phase.
 fn counted(definition: &ElectionDefinition, voters: &[&[u16]], gone: Option<(u16, Phase)>) -> ContestReport {
     let (mut ledger, form) = (Ledger::new(), definition.contests[0].method.form());
     ledger.bring(definition, Phase::Scheduled, 20, voters.len() as u64).expect("an election by the rules");
@@ -46,7 +46,7 @@ fn counted(definition: &ElectionDefinition, voters: &[&[u16]], gone: Option<(u16
     };
     ledger.advance(definition.id, &[Phase::Open]).expect("scheduled");
     for (voter, preferences) in (0..).zip(voters) {
-        ledger.apply(ledger.cast(definition, voter, 1, &[said(form, preferences)])).expect("a ballot by the rules");
+        ledger.apply(ledger.cast(definition, voter, 1, &[selection_for(form, preferences)])).expect("a ballot by the rules");
     }
     withdraw(&mut ledger, Phase::Open);
     ledger.advance(definition.id, &[Phase::Closed]).expect("open");
@@ -143,7 +143,7 @@ fn sealed_votes_for_them_are_decrypted_and_elect_nobody() {
     let act = sealed.chain.act(sealed.id, Act::Withdraw { contest: 0, option: ADA, reason: "Has died".to_owned() });
     sealed.chain.append(&[act]).expect("nobody has counted yet");
     (1..=2).for_each(|trustee| sealed.decrypt(trustee).expect("the sums are the same"));
-    sealed.chain.count_election(sealed.id).expect("decrypted");
+    sealed.chain.certify_and_publish(sealed.id).expect("decrypted");
     let report = sealed.election().report().expect("counted").contests[0].clone();
     assert_eq!((elected(&report), report.options[2].votes), (vec![1], 3));
     assert!(matches!(sealed.election().definition().secrecy, Secrecy::Sealed(_)));

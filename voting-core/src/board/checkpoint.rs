@@ -122,7 +122,7 @@ impl FromStr for Checkpoint {
 
 /// A witness that has seen a checkpoint.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Cosigned {
+pub struct Cosigner {
     /// Its name.
     pub name: String,
     /// Unix time in seconds, as stated by the witness.
@@ -251,7 +251,7 @@ impl SignedCheckpoint {
     ///
     /// # Errors
     /// [`CheckpointError::Witnesses`], or [`CheckpointError::Note`] if one of their cosignatures is invalid.
-    pub fn verify_witnesses(&self, witnesses: &[VerifierKey], needed: usize) -> Result<Vec<Cosigned>, CheckpointError> {
+    pub fn verify_witnesses(&self, witnesses: &[VerifierKey], needed: usize) -> Result<Vec<Cosigner>, CheckpointError> {
         let mut cosigned = Vec::new();
         for (index, witness) in witnesses.iter().enumerate() {
             let is_known = witnesses[..index].iter().any(|known| known.key() == witness.key());
@@ -259,7 +259,7 @@ impl SignedCheckpoint {
                 && !is_known
                 && let Some(seconds) = self.note.signed_at(witness)?
             {
-                cosigned.push(Cosigned { name: witness.name().to_owned(), seconds });
+                cosigned.push(Cosigner { name: witness.name().to_owned(), seconds });
             }
         }
         let actual = cosigned.len();

@@ -23,7 +23,7 @@ mod proof;
 mod tile;
 mod tree;
 
-pub use checkpoint::{Checkpoint, CheckpointError, Cosigned, MAX_EXTENSION_LINES, Origin, SignedCheckpoint};
+pub use checkpoint::{Checkpoint, CheckpointError, Cosigner, MAX_EXTENSION_LINES, Origin, SignedCheckpoint};
 pub use consistency::ConsistencyProof;
 pub use copy::{CopyError, read_entries, read_tree};
 pub use log::ElectionLog;
@@ -31,3 +31,7 @@ pub use note::{MAX_NOTE_BYTES, MAX_NOTE_SIGNATURES, Note, NoteError, NoteSignatu
 pub use proof::{LogProof, LogProofError, MAX_EXTRA_BYTES};
 pub use tile::{EntryBundle, TILE_WIDTH, TileError, TileId, TileLevel, tiles_of};
 pub use tree::BoardTree;
+
+/// The former name of [`Cosigner`].
+#[deprecated(note = "renamed to `Cosigner`")]
+pub type Cosigned = Cosigner;

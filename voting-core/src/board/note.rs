@@ -15,7 +15,7 @@ pub const MAX_NOTE_BYTES: usize = 256 * 1024;
 /// Maximum number of signatures: enough for the largest epoch and as many witnesses.
 pub const MAX_NOTE_SIGNATURES: usize = 256;
 /// Prefix of a signature line.
-const DASH: &str = "\u{2014} ";
+const SIGNATURE_PREFIX: &str = "\u{2014} ";
 
 /// Why a note or a verifier key is malformed or invalid.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
@@ -197,13 +197,13 @@ impl NoteSignature {
     /// [`NoteError::Name`].
     pub fn cosign(name: &str, text: &str, seconds: u64, key: &SigningKey) -> Result<Self, NoteError> {
         let verifier = VerifierKey::new(name, SignatureKind::Cosignature, key.public())?;
-        let signature = key.sign(cosigned(text, seconds).as_bytes());
+        let signature = key.sign(cosignature_message(text, seconds).as_bytes());
         let bytes = [seconds.to_be_bytes().as_slice(), signature.0.as_slice()].concat();
         Ok(Self { key_id: verifier.id(), name: verifier.name, signature: bytes })
     }
 
     fn parse(line: &str) -> Result<Self, &'static str> {
-        let rest = line.strip_prefix(DASH).ok_or("it does not begin with an em dash and a space")?;
+        let rest = line.strip_prefix(SIGNATURE_PREFIX).ok_or("it does not begin with an em dash and a space")?;
         let (name, encoded) = rest.split_once(' ').ok_or("there is no space between name and signature")?;
         if !is_name(name) {
             return Err("the name is empty or contains spaces or `+`");
@@ -216,12 +216,12 @@ impl NoteSignature {
 
 impl fmt::Display for NoteSignature {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{DASH}{} {}", self.name, BASE64.encode(&[self.key_id.as_slice(), &self.signature].concat()))
+        write!(f, "{SIGNATURE_PREFIX}{} {}", self.name, BASE64.encode(&[self.key_id.as_slice(), &self.signature].concat()))
     }
 }
 
 /// Builds the message that a cosignature covers.
-fn cosigned(text: &str, seconds: u64) -> String {
+fn cosignature_message(text: &str, seconds: u64) -> String {
     format!("cosignature/v1\ntime {seconds}\n{text}")
 }
 
@@ -277,13 +277,13 @@ impl Note {
                 }
             };
             let signature = Signature(signature.try_into().map_err(|_| wrong())?);
-            let holds = match key.kind {
+            let is_valid = match key.kind {
                 SignatureKind::Text => key.key.verify(self.text.as_bytes(), &signature),
                 SignatureKind::Cosignature => {
-                    seconds <= i64::MAX as u64 && key.key.verify(cosigned(&self.text, seconds).as_bytes(), &signature)
+                    seconds <= i64::MAX as u64 && key.key.verify(cosignature_message(&self.text, seconds).as_bytes(), &signature)
                 }
             };
-            if !holds {
+            if !is_valid {
                 return Err(wrong());
             }
             signed = Some(seconds);

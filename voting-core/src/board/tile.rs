@@ -85,7 +85,7 @@ impl TileId {
 
     /// Whether a log of `size` entries has all the data of this tile.
     #[must_use]
-    pub fn is_of(self, size: u64) -> bool {
+    pub fn exists_at_size(self, size: u64) -> bool {
         let height = match self.level {
             TileLevel::Entries => 0,
             TileLevel::Hashes(level) => u32::from(level) * 8,
@@ -93,6 +93,13 @@ impl TileId {
         let hashes = size.checked_shr(height).unwrap_or(0);
         let first = self.index.checked_mul(TILE_WIDTH as u64);
         first.and_then(|first| first.checked_add(u64::from(self.width))).is_some_and(|end| end <= hashes)
+    }
+
+    /// The former name of [`Self::exists_at_size`].
+    #[deprecated(note = "renamed to `exists_at_size`")]
+    #[must_use]
+    pub fn is_of(self, size: u64) -> bool {
+        self.exists_at_size(size)
     }
 }
 
@@ -256,8 +263,12 @@ mod tests {
         assert_eq!(tiles_of(0).count(), 0);
         let of_256: Vec<_> = tiles_of(256).map(|tile| tile.to_string()).collect();
         assert_eq!(of_256, ["tile/entries/000", "tile/0/000", "tile/1/000.p/1"]);
-        assert!(tiles_of(70_000).all(|tile| tile.is_of(70_000)));
-        assert!(hashes(0, 273, 111).is_of(70_000) && !hashes(0, 273, 113).is_of(70_000) && !hashes(63, 0, 1).is_of(u64::MAX));
+        assert!(tiles_of(70_000).all(|tile| tile.exists_at_size(70_000)));
+        assert!(
+            hashes(0, 273, 111).exists_at_size(70_000)
+                && !hashes(0, 273, 113).exists_at_size(70_000)
+                && !hashes(63, 0, 1).exists_at_size(u64::MAX)
+        );
     }
 
     proptest! {

@@ -75,13 +75,13 @@ impl BoardTree {
     /// Returns the root. For an empty tree, that is SHA-256 of the empty string.
     #[must_use]
     pub fn root(&self) -> Digest {
-        self.range(0, self.size()).unwrap_or_else(|| merkle_root(&[]))
+        self.range_root(0, self.size()).unwrap_or_else(|| merkle_root(&[]))
     }
 
     /// Returns the root over the first `size` leaves, or `None` if the tree is smaller.
     #[must_use]
     pub fn root_at(&self, size: u64) -> Option<Digest> {
-        if size == 0 { Some(merkle_root(&[])) } else { self.range(0, size) }
+        if size == 0 { Some(merkle_root(&[])) } else { self.range_root(0, size) }
     }
 
     /// Hash of a leaf.
@@ -100,7 +100,7 @@ impl BoardTree {
         while end - begin > 1 {
             let middle = begin + split(end - begin);
             let (sibling, half) = if index < middle { ((middle, end), (begin, middle)) } else { ((begin, middle), (middle, end)) };
-            hashes.push(self.range(sibling.0, sibling.1)?);
+            hashes.push(self.range_root(sibling.0, sibling.1)?);
             (begin, end) = half;
         }
         hashes.reverse();
@@ -119,16 +119,16 @@ impl BoardTree {
         while end > old {
             let middle = begin + split(end - begin);
             if old <= middle {
-                hashes.push(self.range(middle, end)?);
+                hashes.push(self.range_root(middle, end)?);
                 end = middle;
             } else {
-                hashes.push(self.range(begin, middle)?);
+                hashes.push(self.range_root(begin, middle)?);
                 begin = middle;
                 is_whole = false;
             }
         }
         if !is_whole {
-            hashes.push(self.range(begin, end)?);
+            hashes.push(self.range_root(begin, end)?);
         }
         hashes.reverse();
         Some(ConsistencyProof { old, new, hashes })
@@ -144,30 +144,30 @@ impl BoardTree {
     }
 
     /// Root over leaves `begin..end`, a subtree of some tree that this one contains.
-    fn range(&self, begin: u64, end: u64) -> Option<Digest> {
+    fn range_root(&self, begin: u64, end: u64) -> Option<Digest> {
         let length = end.checked_sub(begin).filter(|length| *length > 0)?;
         if length.is_power_of_two() && begin.is_multiple_of(length) {
-            return self.complete(length.trailing_zeros(), begin / length);
+            return self.subtree_root(length.trailing_zeros(), begin / length);
         }
         let middle = begin + split(length);
-        Some(node_hash(&self.range(begin, middle)?, &self.range(middle, end)?))
+        Some(node_hash(&self.range_root(begin, middle)?, &self.range_root(middle, end)?))
     }
 
     /// The `index`-th complete subtree of 2^height leaves.
-    fn complete(&self, height: u32, index: u64) -> Option<Digest> {
+    fn subtree_root(&self, height: u32, index: u64) -> Option<Digest> {
         let (level, within) = (height / TILE_HEIGHT, height % TILE_HEIGHT);
         let first = usize::try_from(index.checked_shl(within)?).ok()?;
         Some(merkle_root(&self.hashes(level as usize, first, 1 << within)?))
     }
 
     /// Returns consecutive hashes of a level, or `None` if any is missing.
-    fn hashes(&self, level: usize, first: usize, count: usize) -> Option<Cow<'_, [Digest]>> {
+    fn hashes(&self, level: usize, first: usize, len: usize) -> Option<Cow<'_, [Digest]>> {
         match &self.archived {
             Some(leaves) if level == 0 => {
-                let read: Vec<_> = leaves.starting_at(first).take(count).map(|(_, leaf)| leaf).collect();
-                (read.len() == count).then_some(Cow::Owned(read))
+                let read: Vec<_> = leaves.starting_at(first).take(len).map(|(_, leaf)| leaf).collect();
+                (read.len() == len).then_some(Cow::Owned(read))
             }
-            _ => self.levels.get(level)?.get(first..first.checked_add(count)?).map(Cow::Borrowed),
+            _ => self.levels.get(level)?.get(first..first.checked_add(len)?).map(Cow::Borrowed),
         }
     }
 }

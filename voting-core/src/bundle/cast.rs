@@ -16,7 +16,7 @@ use crate::state::ElectionState;
 pub fn ballots_that_count(
     mut bundle: BundleReader<impl io::Read>,
     election: &ElectionState,
-    mut see: impl FnMut(Ballot, u64),
+    mut visit: impl FnMut(Ballot, u64),
 ) -> Result<(), ReadBundleError> {
     while let Some(block) = bundle.next_block()? {
         for item in block.items {
@@ -25,7 +25,7 @@ pub fn ballots_that_count(
             let Ok(Entry::Cast(cast)) = Entry::from_canonical(bytes.as_slice()) else { continue };
             let Some((_, voter)) = election.voter_of_key(&cast.ballot.voter) else { continue };
             if voter.counted.is_some_and(|counted| counted.hash == cast.hash()) {
-                see(cast.ballot, voter.weight);
+                visit(cast.ballot, voter.weight);
             }
         }
     }

@@ -57,12 +57,12 @@ impl From<io::Error> for WriteBundleError {
 pub struct BundleWriter<W> {
     out: W,
     election: ElectionId,
-    counts: Counts,
+    counts: Counters,
     last: Option<(BlockHeader, bool)>,
 }
 
 #[derive(Debug, Default)]
-struct Counts {
+struct Counters {
     blocks: u64,
     certificates: u64,
     foreign: u64,
@@ -83,7 +83,7 @@ impl<W: io::Write> BundleWriter<W> {
     ) -> Result<Self, WriteBundleError> {
         out.write_all(MAGIC)?;
         out.write_all(VERSION)?;
-        let mut writer = Self { out, election, counts: Counts::default(), last: None };
+        let mut writer = Self { out, election, counts: Counters::default(), last: None };
         writer
             .frame(FrameKind::Opening, &Opening { genesis: genesis.clone(), partition, handovers: handovers.to_vec(), election })?;
         Ok(writer)
@@ -176,7 +176,7 @@ impl<W: io::Write> BundleWriter<W> {
     }
 }
 
-impl Counts {
+impl Counters {
     fn manifest(&self, election: &ElectionState) -> Manifest {
         Manifest {
             blocks: self.blocks,

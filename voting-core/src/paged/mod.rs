@@ -5,4 +5,4 @@ mod pages;
 
 pub use file::OnFault;
 pub(crate) use file::{Reader, Writer, damaged};
-pub(crate) use pages::{Index, Pages, Stored};
+pub(crate) use pages::{Index, Pages, Storable};

@@ -14,9 +14,9 @@ use crate::codec::encode;
 const PAGE_RECORDS: usize = 128;
 
 /// Bounds for stored keys and values.
-pub(crate) trait Stored: Clone + Debug + BorshSerialize + BorshDeserialize + 'static {}
+pub(crate) trait Storable: Clone + Debug + BorshSerialize + BorshDeserialize + 'static {}
 
-impl<T: Clone + Debug + BorshSerialize + BorshDeserialize + 'static> Stored for T {}
+impl<T: Clone + Debug + BorshSerialize + BorshDeserialize + 'static> Storable for T {}
 
 /// The in-memory index of a table.
 #[derive(Debug, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
@@ -33,9 +33,9 @@ fn prefix(key: &impl BorshSerialize) -> Prefix {
     encode(key).first_chunk().copied().unwrap_or_default()
 }
 
-impl<K: Stored> Index<K> {
+impl<K: Storable> Index<K> {
     /// Writes records, which must be sorted by key.
-    pub(crate) fn write<V: Stored>(out: &mut Writer<'_>, mut records: impl Iterator<Item = (K, V)>) -> io::Result<Self> {
+    pub(crate) fn write<V: Storable>(out: &mut Writer<'_>, mut records: impl Iterator<Item = (K, V)>) -> io::Result<Self> {
         let mut index = Self { len: 0, pages: Vec::new(), prefixes: None };
         loop {
             let page: Vec<_> = records.by_ref().take(PAGE_RECORDS).collect();
@@ -47,7 +47,7 @@ impl<K: Stored> Index<K> {
 
     /// Like [`Index::write`], but also indexes key prefixes, so that most misses need no read. For hashes that are looked up in
     /// every election.
-    pub(crate) fn write_filtered<V: Stored>(out: &mut Writer<'_>, records: impl Iterator<Item = (K, V)>) -> io::Result<Self> {
+    pub(crate) fn write_filtered<V: Storable>(out: &mut Writer<'_>, records: impl Iterator<Item = (K, V)>) -> io::Result<Self> {
         let mut prefixes = Vec::new();
         let index = Self::write(out, records.inspect(|(key, _)| prefixes.push(prefix(key))))?;
         prefixes.sort_unstable();
@@ -63,7 +63,7 @@ pub(crate) struct Pages<K, V> {
     values: PhantomData<fn() -> V>,
 }
 
-impl<K: Stored + Ord, V: Stored> Pages<K, V> {
+impl<K: Storable + Ord, V: Storable> Pages<K, V> {
     pub(crate) fn new(index: Index<K>, reader: &Reader) -> Self {
         Self { index: Arc::new(index), reader: reader.clone(), values: PhantomData }
     }
@@ -73,13 +73,13 @@ impl<K: Stored + Ord, V: Stored> Pages<K, V> {
     }
 
     /// False if no key begins with the same four bytes. Reads nothing.
-    pub(crate) fn may_have(&self, key: &K) -> bool {
+    pub(crate) fn may_contain(&self, key: &K) -> bool {
         self.index.prefixes.as_ref().is_none_or(|prefixes| prefixes.binary_search(&prefix(key)).is_ok())
     }
 
     /// Returns the zero-based index and the value of the record with this key.
     pub(crate) fn find(&self, key: &K) -> Option<(u64, V)> {
-        let number = self.may_have(key).then(|| self.page_of(key))?;
+        let number = self.may_contain(key).then(|| self.page_of(key))?;
         let mut page = self.page(number)?;
         let at = page.binary_search_by(|(other, _)| other.cmp(key)).ok()?;
         Some(((number * PAGE_RECORDS + at) as u64, page.swap_remove(at).1))
@@ -146,7 +146,7 @@ mod tests {
             for key in 0..=600 {
                 prop_assert_eq!(pages.find(&key), model.get(&key).map(|value| (model.range(..key).count() as u64, *value)));
                 prop_assert_eq!(pages.first_from(&key), model.range(key..).next().map(|(key, value)| (*key, *value)));
-                prop_assert_eq!(pages.may_have(&key), !is_filtered || model.contains_key(&key));
+                prop_assert_eq!(pages.may_contain(&key), !is_filtered || model.contains_key(&key));
             }
         }
     }

@@ -14,7 +14,7 @@ pub const MAX_TOTAL: u64 = 100_000_000;
 /// Maximum number of table entries, about 3 MB. With a full table, [`MAX_TOTAL`] takes 1,526 giant steps.
 const MAX_BABY_STEPS: u64 = 1 << 16;
 /// Giant steps that are encoded together.
-const GIANT_STEPS_AT_ONCE: usize = 64;
+const GIANT_STEPS_PER_BATCH: usize = 64;
 
 /// Finds exponents up to a bound.
 ///
@@ -43,7 +43,7 @@ impl DiscreteLog {
         let mut from = *point;
         let mut skipped = 0;
         while skipped <= self.bound {
-            let points = progression(from, self.giant, GIANT_STEPS_AT_ONCE);
+            let points = progression(from, self.giant, GIANT_STEPS_PER_BATCH);
             from = points.last().map_or(from, |last| last + self.giant);
             for key in keys(&points) {
                 if let Some(found) = self.baby.get(&key).map(|baby| skipped + u64::from(*baby))

@@ -62,7 +62,7 @@ pub(super) struct Witness {
 }
 
 /// The prover's state after the commitments and before the challenge.
-pub(super) struct Committed {
+pub(super) struct PendingProof {
     witness: Witness,
     /// s_j, one per value.
     s: Zeroizing<Vec<Exponent>>,
@@ -74,7 +74,7 @@ pub(super) struct Committed {
 
 impl Witness {
     /// Chooses s_low … s_high, then the challenges of the values other than m, ascending; computes the commitments.
-    pub(super) fn commit(self, key: &ElectionKey, halves: &mut Halves, rng: &mut impl CryptoRng) -> Committed {
+    pub(super) fn commit(self, key: &ElectionKey, halves: &mut Halves, rng: &mut impl CryptoRng) -> PendingProof {
         let values = self.high - self.low + 1;
         let s: Zeroizing<Vec<_>> = Zeroizing::new((0..values).map(|_| *random_exponent(rng)).collect());
         let others: Zeroizing<Vec<_>> = Zeroizing::new((1..values).map(|_| *random_exponent(rng)).collect());
@@ -93,7 +93,7 @@ impl Witness {
             halves.push(key.times(&half) + pick(&shifts, j, m, RistrettoPoint::identity()));
             first.get_or_insert(a);
         }
-        Committed { witness: self, s, others, first: first.unwrap_or_default() }
+        PendingProof { witness: self, s, others, first: first.unwrap_or_default() }
     }
 }
 
@@ -106,7 +106,7 @@ fn pick<T: ConditionallySelectable>(others: &[T], j: u32, m: u32, own: T) -> T {
     T::conditional_select(&picked, &own, j.ct_eq(&m))
 }
 
-impl Committed {
+impl PendingProof {
     /// The commitments a_j and b_j among the encodings.
     fn commitments<'a>(&self, encodings: &'a [Point]) -> &'a [Point] {
         encodings.get(self.first..self.first + 2 * self.s.len()).unwrap_or_default()

@@ -27,7 +27,7 @@ use super::contest::{SealedContest, UnsealableContest, check_contests};
 use super::group::{Exponent, Point, PointError, Scalar, random_exponent};
 use super::key::{ElectionKey, times_base};
 use super::params::proof_hash;
-use super::range::{Committed, Halves, Witness, limit_statement, option_statement};
+use super::range::{Halves, PendingProof, Witness, limit_statement, option_statement};
 use super::transcript::SealedHash;
 use crate::ballot::{Ballot, BallotError, Selection, SelectionError, SignedBallot};
 use crate::codec::Canonical;
@@ -112,7 +112,7 @@ impl Sealer {
         open((&self.election, &self.key, &self.contests), ballot, opening)
     }
 
-    fn commit(&self, rules: &SealedContest, values: &[u16], halves: &mut Halves, rng: &mut impl CryptoRng) -> CommittedContest {
+    fn commit(&self, rules: &SealedContest, values: &[u16], halves: &mut Halves, rng: &mut impl CryptoRng) -> PendingContest {
         let (mut options, mut opened) = (Vec::with_capacity(values.len()), Vec::with_capacity(values.len()));
         let (mut sum, mut randomness) = (Zeroizing::new(0), Zeroizing::new(Exponent::ZERO));
         for (option, value) in values.iter().enumerate() {
@@ -132,7 +132,7 @@ impl Sealer {
             let witness = Witness { value: sum, randomness, low: *limit.start(), high: *limit.end() };
             witness.commit(&self.key, halves, rng)
         });
-        CommittedContest { options, limit, opened }
+        PendingContest { options, limit, opened }
     }
 
     fn respond(
@@ -140,7 +140,7 @@ impl Sealer {
         ballot: &SealedHash,
         contest: u16,
         rules: &SealedContest,
-        parts: &CommittedContest,
+        parts: &PendingContest,
         encodings: &[Point],
     ) -> SealedSelection {
         let point = |at: usize| encodings.get(at).copied().unwrap_or(Point([0; 32]));
@@ -211,10 +211,10 @@ fn half_message(value: u16, high: u16) -> RistrettoPoint {
 }
 
 /// The prover's state for one contest, after the commitments and before the challenges.
-struct CommittedContest {
+struct PendingContest {
     /// For each option, the index of α among the encodings (β follows it) and the pending range proof.
-    options: Vec<(usize, Committed)>,
-    limit: Option<Committed>,
+    options: Vec<(usize, PendingProof)>,
+    limit: Option<PendingProof>,
     opened: Vec<OpenedOption>,
 }
 

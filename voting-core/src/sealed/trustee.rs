@@ -62,8 +62,15 @@ impl ShareOfKey {
 
     /// Whether this share matches a trustee's verification key.
     #[must_use]
-    pub fn opens(&self, key: &TrusteeKey) -> bool {
+    pub fn matches(&self, key: &TrusteeKey) -> bool {
         self.index == key.index && self.public == key.public
+    }
+
+    /// The former name of [`Self::matches`].
+    #[deprecated(note = "renamed to `matches`")]
+    #[must_use]
+    pub fn opens(&self, key: &TrusteeKey) -> bool {
+        self.matches(key)
     }
 }
 

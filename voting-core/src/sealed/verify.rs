@@ -32,7 +32,7 @@ use crate::ballot::{Ballot, Selection};
 use crate::ids::Digest;
 
 /// Up to this size, checking each ballot of a failed batch is cheaper than bisecting further.
-const SINGLY: usize = 4;
+const MAX_UNSPLIT_BATCH: usize = 4;
 
 /// Verifies ballots of one election.
 #[derive(Debug)]
@@ -101,8 +101,8 @@ impl SealVerifier {
         rng: &mut impl CryptoRng,
     ) -> Vec<Result<VerifiedBallot, BallotRefusal>> {
         let decoded: Vec<_> = ballots.iter().map(|ballot| self.decode(ballot.borrow())).collect();
-        let sound: Vec<&Decoded> = decoded.iter().filter_map(|decoded| decoded.as_ref().ok()).collect();
-        let mut sums = Sums::default();
+        let sound: Vec<&DecodedBallot> = decoded.iter().filter_map(|decoded| decoded.as_ref().ok()).collect();
+        let mut sums = BatchEquation::default();
         sound.iter().for_each(|decoded| self.weigh(decoded, &mut sums, rng));
         let mut verdicts = vec![Ok(()); sound.len()];
         self.search(&sound, &sums, 0, &mut verdicts);
@@ -115,12 +115,12 @@ impl SealVerifier {
 
     /// Bisects a part of a batch to find the invalid ballots. The part starts at `from` and has one slot in `verdicts` per
     /// ballot.
-    fn search(&self, decoded: &[&Decoded], sums: &Sums, from: usize, verdicts: &mut [Result<(), BallotRefusal>]) {
+    fn search(&self, decoded: &[&DecodedBallot], sums: &BatchEquation, from: usize, verdicts: &mut [Result<(), BallotRefusal>]) {
         let to = from + verdicts.len();
         if self.vanishes(sums, from, to) {
             return;
         }
-        if verdicts.len() <= SINGLY {
+        if verdicts.len() <= MAX_UNSPLIT_BATCH {
             for (decoded, verdict) in decoded[from..to].iter().zip(verdicts) {
                 *verdict = self.check(decoded);
             }
@@ -133,7 +133,7 @@ impl SealVerifier {
     }
 
     /// Whether the weighted equations of the ballots in `from..to` sum to zero.
-    fn vanishes(&self, sums: &Sums, from: usize, to: usize) -> bool {
+    fn vanishes(&self, sums: &BatchEquation, from: usize, to: usize) -> bool {
         let ballots = &sums.ballots[from..to];
         let (Some(first), Some(last)) = (ballots.first(), ballots.last()) else {
             return true;
@@ -214,17 +214,17 @@ impl SealVerifier {
     }
 
     /// Checks everything except the equations: shape, points and challenges. Decompresses each point once.
-    fn decode(&self, ballot: &Ballot) -> Result<Decoded, BallotRefusal> {
+    fn decode(&self, ballot: &Ballot) -> Result<DecodedBallot, BallotRefusal> {
         self.decode_with(ballot, &Point::decode)
     }
 
     /// Like [`Self::decode`], with a custom decoder for the commitments.
-    fn decode_with(&self, ballot: &Ballot, read: &Read) -> Result<Decoded, BallotRefusal> {
+    fn decode_with(&self, ballot: &Ballot, read: &CommitmentDecoder) -> Result<DecodedBallot, BallotRefusal> {
         let sealed = self.check_frame(ballot)?;
         let hash = proof_hash(&self.election, &ballot.voter, ballot.sequence);
         let contests = (0..).zip(sealed.into_iter().zip(&self.contests));
         let contests = contests.map(|(contest, (selection, rules))| self.decode_contest(&hash, contest, selection, rules, read));
-        Ok(Decoded { election: self.election, contests: contests.collect::<Result<_, _>>()? })
+        Ok(DecodedBallot { election: self.election, contests: contests.collect::<Result<_, _>>()? })
     }
 
     fn decode_contest(
@@ -233,7 +233,7 @@ impl SealVerifier {
         contest: u16,
         selection: &SealedSelection,
         rules: &SealedContest,
-        read: &Read,
+        read: &CommitmentDecoder,
     ) -> Result<DecodedContest, BallotRefusal> {
         let mut ciphertexts = Vec::with_capacity(selection.options.len());
         let mut proofs = Vec::with_capacity(selection.options.len() + 1);
@@ -255,7 +255,7 @@ impl SealVerifier {
     }
 
     /// Checks each equation individually.
-    fn check(&self, decoded: &Decoded) -> Result<(), BallotRefusal> {
+    fn check(&self, decoded: &DecodedBallot) -> Result<(), BallotRefusal> {
         for (contest, proof, [alpha, beta]) in decoded.statements() {
             let holds = |(branch, value): (&DecodedBranch, u32)| {
                 let DecodedBranch { a, b, c, v } = branch;
@@ -271,7 +271,7 @@ impl SealVerifier {
 
     /// Adds a ballot's weighted equations to the batch. The equations are negated so that the commitments are multiplied by the
     /// short weights themselves, which halves the work.
-    fn weigh(&self, decoded: &Decoded, sums: &mut Sums, rng: &mut impl CryptoRng) {
+    fn weigh(&self, decoded: &DecodedBallot, sums: &mut BatchEquation, rng: &mut impl CryptoRng) {
         let (start, mut g, mut k) = (sums.scalars.len(), Exponent::ZERO, Exponent::ZERO);
         for contest in &decoded.contests {
             let mut on_ciphertexts = vec![[Exponent::ZERO; 2]; contest.ciphertexts.len()];
@@ -301,7 +301,7 @@ impl SealVerifier {
                 sums.push(on_beta, *beta);
             }
         }
-        sums.ballots.push(BallotSum { g, k, terms: start..sums.scalars.len() });
+        sums.ballots.push(BallotTerms { g, k, terms: start..sums.scalars.len() });
     }
 }
 
@@ -331,7 +331,7 @@ fn check_form(contest: u16, selection: &SealedSelection, rules: &SealedContest) 
 }
 
 /// Decodes a commitment.
-type Read = dyn Fn(&Point) -> Result<RistrettoPoint, PointError>;
+type CommitmentDecoder = dyn Fn(&Point) -> Result<RistrettoPoint, PointError>;
 
 fn decode_proof(
     contest: u16,
@@ -339,7 +339,7 @@ fn decode_proof(
     statement: Transcript,
     proof: &RangeProof,
     low: u32,
-    read: &Read,
+    read: &CommitmentDecoder,
 ) -> Result<DecodedProof, BallotRefusal> {
     let refused = |reason| BallotRefusal::Point { contest, part, reason };
     let commitments = proof.branches.iter().flat_map(|branch| [&branch.a, &branch.b]);
@@ -356,7 +356,7 @@ fn decode_proof(
 }
 
 /// A ballot whose form, points and challenges are right.
-struct Decoded {
+struct DecodedBallot {
     election: SealedHash,
     contests: Vec<DecodedContest>,
 }
@@ -370,7 +370,7 @@ struct DecodedContest {
     proofs: Vec<DecodedProof>,
 }
 
-impl Decoded {
+impl DecodedBallot {
     /// Every proof with its contest and the ciphertext it is about, in order.
     fn statements(&self) -> impl Iterator<Item = (u16, &DecodedProof, [RistrettoPoint; 2])> {
         let of =
@@ -404,8 +404,8 @@ struct DecodedBranch {
     v: Exponent,
 }
 
-impl From<Decoded> for VerifiedBallot {
-    fn from(decoded: Decoded) -> Self {
+impl From<DecodedBallot> for VerifiedBallot {
+    fn from(decoded: DecodedBallot) -> Self {
         let contests = decoded.contests.into_iter().map(|contest| contest.ciphertexts).collect();
         Self { election: decoded.election, contests }
     }
@@ -413,14 +413,14 @@ impl From<Decoded> for VerifiedBallot {
 
 /// The weighted equations of a batch, as the terms of one multiscalar multiplication.
 #[derive(Default)]
-struct Sums {
-    ballots: Vec<BallotSum>,
+struct BatchEquation {
+    ballots: Vec<BallotTerms>,
     scalars: Vec<Exponent>,
     points: Vec<RistrettoPoint>,
 }
 
 /// One ballot's contribution to a batch.
-struct BallotSum {
+struct BallotTerms {
     /// The coefficient of G.
     g: Exponent,
     /// The coefficient of K.
@@ -429,7 +429,7 @@ struct BallotSum {
     terms: Range<usize>,
 }
 
-impl Sums {
+impl BatchEquation {
     fn push(&mut self, scalar: Exponent, point: RistrettoPoint) {
         self.scalars.push(scalar);
         self.points.push(point);

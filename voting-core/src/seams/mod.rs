@@ -16,7 +16,11 @@ pub use archives::Archives;
 pub use clock::{Clock, ClockReading, ManualClock};
 pub use ledger::{JournalRecord, Ledger, LedgerBatch, LedgerError, LedgerHead};
 pub use lock::{FencingToken, Lease, LockError, LockManager};
-pub use queue::{BallotQueue, Delivery, QueueDepth, QueueError, Submitted};
+pub use queue::{BallotQueue, Delivery, QueueDepth, QueueError, SubmitOutcome};
 pub use scratch::Scratch;
 pub use store::{Condition, KeyClass, Op, Store, StoreError, StoreKey, Versioned};
 pub use transport::{Envelope, MessageKind, NodeName, Transport, TransportError};
+
+/// The former name of [`SubmitOutcome`].
+#[deprecated(note = "renamed to `SubmitOutcome`")]
+pub use SubmitOutcome as Submitted;

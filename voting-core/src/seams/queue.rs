@@ -10,12 +10,16 @@ use crate::ids::EntryHash;
 
 /// The result of [`BallotQueue::submit`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Submitted {
+pub enum SubmitOutcome {
     /// The entry was added.
     Queued,
     /// The same entry is in the queue already, waiting or taken.
     Present,
 }
+
+/// The former name of [`SubmitOutcome`].
+#[deprecated(note = "renamed to `SubmitOutcome`")]
+pub use SubmitOutcome as Submitted;
 
 /// An entry handed to a consumer.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -72,7 +76,7 @@ pub trait BallotQueue: Send + Sync + 'static {
     ///
     /// # Errors
     /// [`QueueError::Full`], [`QueueError::Unavailable`].
-    async fn submit(&self, entry: EntryBytes) -> Result<Submitted, QueueError>;
+    async fn submit(&self, entry: EntryBytes) -> Result<SubmitOutcome, QueueError>;
 
     /// Takes up to `max` entries, oldest first; waits up to `wait` for the first one.
     ///

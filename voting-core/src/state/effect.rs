@@ -4,7 +4,7 @@ use crate::ids::{BallotHash, Pseudonym};
 
 /// The effect of an entry, for hooks and projections.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Applied {
+pub enum EntryEffect {
     /// An officer's act took effect.
     Acted,
     /// Voters were certified, or a voter's key was replaced.

@@ -98,13 +98,13 @@ impl Canonical for ElectionSummary {
 impl ElectionState {
     /// Creates an empty draft. The definition is not validated yet.
     fn new(chain: ChainId, definition: &ElectionDefinition) -> Self {
-        let stated = Arc::new(definition.clone());
+        let shared = Arc::new(definition.clone());
         Self {
             chain,
             context: definition.context(chain),
             tally: ElectionTally::new(definition),
-            definition: Arc::clone(&stated),
-            rules: stated,
+            definition: Arc::clone(&shared),
+            rules: shared,
             phase: Phase::Draft,
             acts: Vec::new(),
             cancel_reason: None,
@@ -343,7 +343,7 @@ impl ElectionState {
     /// Looks up a ballot's hash and position by its code.
     #[must_use]
     pub fn ballot_of_code(&self, code: BallotCode) -> Option<(BallotHash, Position)> {
-        let hashes = Some(code.hashes()).filter(|hashes| self.ballots.may_have(hashes.start()))?;
+        let hashes = Some(code.hashes()).filter(|hashes| self.ballots.may_contain(hashes.start()))?;
         self.ballots.first_from(hashes.start()).filter(|(hash, _)| hashes.contains(hash))
     }
 

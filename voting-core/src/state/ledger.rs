@@ -6,7 +6,7 @@ use std::time::Duration;
 use imbl::OrdMap;
 use thiserror::Error;
 
-use super::{Applied, ElectionState, MAX_ELECTIONS, Position, Refusal};
+use super::{ElectionState, EntryEffect, MAX_ELECTIONS, Position, Refusal};
 use crate::block::BlockHeader;
 use crate::codec::Canonical as _;
 use crate::crypto::PublicKey;
@@ -22,7 +22,7 @@ use crate::time::Timestamp;
 
 /// The header fields that the state machine needs to apply a block's entries.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Place {
+pub struct BlockContext {
     /// Its height.
     pub height: Height,
     /// Hash of its parent.
@@ -33,7 +33,7 @@ pub struct Place {
     pub view: View,
 }
 
-impl Place {
+impl BlockContext {
     /// Copies the fields from a header.
     #[must_use]
     pub const fn of(header: &BlockHeader) -> Self {
@@ -108,7 +108,7 @@ pub enum ApplyError {
 
 /// A recorded equivocation by an authority.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Accused {
+pub struct Equivocation {
     /// Number of the epoch.
     pub epoch: u32,
     /// The authority's index in that epoch.
@@ -133,7 +133,7 @@ pub struct LedgerState {
     /// The hash and position of each epoch change.
     changes: Arc<Vec<(EntryHash, Position)>>,
     /// At most one equivocation per epoch and authority.
-    accused: OrdMap<(u32, AuthorityIndex), Accused>,
+    accused: OrdMap<(u32, AuthorityIndex), Equivocation>,
     /// Digest of the next epoch, if the last block ended its epoch.
     successor: Option<Digest>,
     height: Height,
@@ -226,7 +226,7 @@ impl LedgerState {
     }
 
     /// The recorded equivocations, ordered by epoch and authority.
-    pub fn accused(&self) -> impl Iterator<Item = &Accused> {
+    pub fn accused(&self) -> impl Iterator<Item = &Equivocation> {
         self.accused.values()
     }
 
@@ -245,9 +245,9 @@ impl LedgerState {
     #[must_use]
     pub fn position_of(&self, entry: &VerifiedEntry) -> Option<Position> {
         let Some(election) = entry.entry().election() else {
-            let wish = self.preferred.map(|(_, hash, position)| (hash, position));
+            let request = self.preferred.map(|(_, hash, position)| (hash, position));
             let accused = self.accused.values().map(|accused| (accused.entry, accused.position));
-            let mut known = self.changes.iter().copied().chain(wish).chain(accused);
+            let mut known = self.changes.iter().copied().chain(request).chain(accused);
             return known.find_map(|(hash, position)| (hash == entry.hash()).then_some(position));
         };
         let election = self.election(election)?;
@@ -280,13 +280,13 @@ impl LedgerState {
     ///
     /// # Errors
     /// [`ApplyError::Height`] or [`ApplyError::Time`].
-    pub fn begin(&self, place: Place) -> Result<BlockDraft, ApplyError> {
+    pub fn begin(&self, context: BlockContext) -> Result<BlockDraft, ApplyError> {
         let expected = self.height.next();
-        if place.height != expected {
-            return Err(ApplyError::Height { actual: place.height, expected });
+        if context.height != expected {
+            return Err(ApplyError::Height { actual: context.height, expected });
         }
-        if place.timestamp <= self.timestamp {
-            return Err(ApplyError::Time { actual: place.timestamp, previous: self.timestamp });
+        if context.timestamp <= self.timestamp {
+            return Err(ApplyError::Time { actual: context.timestamp, previous: self.timestamp });
         }
         let mut state = self.clone();
         // The hash of the block that closed an election seeds its lots. It is first known in the child block.
@@ -298,13 +298,13 @@ impl LedgerState {
             .collect();
         for id in closed_before {
             if let Some(election) = state.elections.get_mut(&id) {
-                Arc::make_mut(election).set_lot_seed(Digest(place.parent.0));
+                Arc::make_mut(election).set_lot_seed(Digest(context.parent.0));
             }
         }
-        state.height = place.height;
-        state.timestamp = place.timestamp;
+        state.height = context.height;
+        state.timestamp = context.timestamp;
         state.successor = None;
-        Ok(BlockDraft { state, view: place.view, parent_time: self.timestamp, next_index: 0 })
+        Ok(BlockDraft { state, view: context.view, parent_time: self.timestamp, next_index: 0 })
     }
 
     /// Adds an election, or replaces the one with the same id.
@@ -338,8 +338,8 @@ impl LedgerState {
     /// The [`Refusal`] that the state machine would return.
     pub fn could_follow_at(&self, parent: BlockHash, time: Timestamp, entry: &VerifiedEntry) -> Result<(), Refusal> {
         let timestamp = time.max(self.timestamp.saturating_add(Duration::from_millis(1)));
-        let place = Place { height: self.height.next(), parent, timestamp, view: View(0) }; // the view does not affect validity
-        match self.begin(place) {
+        let context = BlockContext { height: self.height.next(), parent, timestamp, view: View(0) }; // the view does not affect validity
+        match self.begin(context) {
             Ok(mut draft) => draft.try_apply(entry).map(|_| ()),
             Err(_) => Ok(()), // only at `Timestamp::MAX`; the proposer will get the error
         }
@@ -349,7 +349,11 @@ impl LedgerState {
     ///
     /// # Errors
     /// [`ApplyError`]; the state is then unchanged.
-    pub fn apply<E: AsRef<VerifiedEntry>>(&self, header: &BlockHeader, entries: &[E]) -> Result<(Vec<Applied>, Self), ApplyError> {
+    pub fn apply<E: AsRef<VerifiedEntry>>(
+        &self,
+        header: &BlockHeader,
+        entries: &[E],
+    ) -> Result<(Vec<EntryEffect>, Self), ApplyError> {
         let (actual, expected) = (header.epoch, self.epoch().number);
         if self.successor.is_some() && actual.checked_add(1) == Some(expected) {
             return self.apply_tail(header).map(|state| (Vec::new(), state));
@@ -358,7 +362,7 @@ impl LedgerState {
         if actual != expected || above_tail {
             return Err(ApplyError::Epoch { actual, expected });
         }
-        let mut draft = self.begin(Place::of(header))?;
+        let mut draft = self.begin(BlockContext::of(header))?;
         let mut applied = Vec::with_capacity(entries.len());
         for (index, entry) in entries.iter().enumerate() {
             applied.push(draft.try_apply(entry.as_ref()).map_err(|reason| ApplyError::Entry { index, reason })?);
@@ -380,7 +384,7 @@ impl LedgerState {
 
     /// Applies an empty block in the tail of an epoch. Only height and time change.
     fn apply_tail(&self, header: &BlockHeader) -> Result<Self, ApplyError> {
-        let BlockDraft { state, .. } = self.begin(Place::of(header))?;
+        let BlockDraft { state, .. } = self.begin(BlockContext::of(header))?;
         let changes_nothing = header.entries == 0
             && header.state_root == self.root()
             && header.preference == self.preference()
@@ -390,7 +394,7 @@ impl LedgerState {
     }
 
     /// Records an authority's equivocation.
-    fn accuse(&mut self, accusation: &Accusation, (entry, position): (EntryHash, Position)) -> Result<Applied, Refusal> {
+    fn accuse(&mut self, accusation: &Accusation, (entry, position): (EntryHash, Position)) -> Result<EntryEffect, Refusal> {
         let Accusation { epoch, key, evidence, .. } = accusation;
         let (epoch, authority) = (*epoch, evidence.authority());
         let known = self.epoch_numbered(epoch).ok_or(Refusal::UnknownEpoch { epoch })?;
@@ -400,12 +404,12 @@ impl LedgerState {
         if self.accused.contains_key(&(epoch, authority)) {
             return Err(Refusal::AlreadyAccused { authority, epoch });
         }
-        self.accused.insert((epoch, authority), Accused { epoch, authority, view: evidence.view(), entry, position });
-        Ok(Applied::Accused)
+        self.accused.insert((epoch, authority), Equivocation { epoch, authority, view: evidence.view(), entry, position });
+        Ok(EntryEffect::Accused)
     }
 
     /// Hands over to another epoch.
-    fn change(&mut self, change: &ApprovedChange, (hash, position): (EntryHash, Position)) -> Result<Applied, Refusal> {
+    fn change(&mut self, change: &ApprovedChange, (hash, position): (EntryHash, Position)) -> Result<EntryEffect, Refusal> {
         let (current, next) = (Arc::clone(self.epoch()), &change.content.epoch);
         let expected = current.number.saturating_add(1);
         if next.number != expected {
@@ -425,28 +429,28 @@ impl LedgerState {
         self.successor = Some(next.digest());
         Arc::make_mut(&mut self.changes).push((hash, position));
         Arc::make_mut(&mut self.epochs).push((self.height.next(), Arc::new(next.clone())));
-        Ok(Applied::Changed)
+        Ok(EntryEffect::Changed)
     }
 
     /// Applies a leadership request in a block of `view` with this state's height and time.
     fn prefer(
         &mut self,
-        wish: &PreferLeader,
+        request: &PreferLeader,
         (hash, position): (EntryHash, Position),
         view: View,
         parent_time: Timestamp,
-    ) -> Result<Applied, Refusal> {
+    ) -> Result<EntryEffect, Refusal> {
         if self.epoch().leader != LeaderPolicy::Elected {
             return Err(Refusal::LeadersNotElected);
         }
-        let leader = self.epoch().index_of(&wish.authority).ok_or(Refusal::NotAnAuthority { key: wish.authority })?;
-        if !(1..=MAX_PREFERRED_VIEWS).contains(&wish.views) {
-            return Err(Refusal::PreferredViews { actual: wish.views });
+        let leader = self.epoch().index_of(&request.authority).ok_or(Refusal::NotAnAuthority { key: request.authority })?;
+        if !(1..=MAX_PREFERRED_VIEWS).contains(&request.views) {
+            return Err(Refusal::PreferredViews { actual: request.views });
         }
         let last = self.preference();
         let expected = last.map_or(0, |last| last.term).saturating_add(1);
-        if wish.term != expected {
-            return Err(Refusal::PreferenceTerm { actual: wish.term, expected });
+        if request.term != expected {
+            return Err(Refusal::PreferenceTerm { actual: request.term, expected });
         }
         // Use the parent's time, so that validity is known before the block is built. Otherwise a request that becomes valid
         // later could keep proposers busy.
@@ -454,15 +458,15 @@ impl LedgerState {
             return Err(Refusal::PreferredTooSoon { not_before, now: parent_time });
         }
         let preference = Preference {
-            term: wish.term,
+            term: request.term,
             leader,
             since: view,
             height: self.height,
             at: self.timestamp,
-            until: View(view.0.saturating_add(u64::from(wish.views))),
+            until: View(view.0.saturating_add(u64::from(request.views))),
         };
         self.preferred = Some((preference, hash, position));
-        Ok(Applied::Preferred)
+        Ok(EntryEffect::Preferred)
     }
 
     fn leaves(&self) -> Vec<Digest> {
@@ -484,7 +488,7 @@ impl BlockDraft {
     ///
     /// # Errors
     /// The [`Refusal`] of the entry.
-    pub fn try_apply(&mut self, entry: &VerifiedEntry) -> Result<Applied, Refusal> {
+    pub fn try_apply(&mut self, entry: &VerifiedEntry) -> Result<EntryEffect, Refusal> {
         let position = Position { height: self.state.height, index: self.next_index };
         let applied = self.dispatch(entry, position)?;
         self.next_index += 1;
@@ -520,7 +524,7 @@ impl BlockDraft {
         self.state
     }
 
-    fn dispatch(&mut self, entry: &VerifiedEntry, position: Position) -> Result<Applied, Refusal> {
+    fn dispatch(&mut self, entry: &VerifiedEntry, position: Position) -> Result<EntryEffect, Refusal> {
         let state = &mut self.state;
         if state.successor.is_some() {
             return Err(Refusal::EpochEnds);
@@ -538,11 +542,11 @@ impl BlockDraft {
                     }
                     let election = ElectionState::define(state.chain, act, definition, entry.hash(), position, state.timestamp)?;
                     state.insert_election(Arc::new(election));
-                    return Ok(Applied::Acted);
+                    return Ok(EntryEffect::Acted);
                 }
                 let (timestamp, authorities) = (state.timestamp, state.epoch_at(position.height).digest());
-                state.election_mut(id)?.act(act, entry.hash(), position, timestamp, authorities)?;
-                Ok(Applied::Acted)
+                state.election_mut(id)?.apply_act(act, entry.hash(), position, timestamp, authorities)?;
+                Ok(EntryEffect::Acted)
             }
             Entry::Certify(signed) => {
                 let (partition, partitions) = (state.partition, state.partitions);
@@ -553,23 +557,23 @@ impl BlockDraft {
                     }
                 }
                 election.certify(&signed.content, entry.hash(), position)?;
-                Ok(Applied::Certified)
+                Ok(EntryEffect::Certified)
             }
             Entry::Replace(signed) => {
                 state.election_mut(signed.content.election)?.replace_key(&signed.content, entry.hash(), position)?;
-                Ok(Applied::Certified)
+                Ok(EntryEffect::Certified)
             }
             Entry::Cast(signed) => {
                 let timestamp = state.timestamp;
                 state.election_mut(signed.ballot.election)?.cast(&signed.ballot, entry, position, timestamp)
             }
             Entry::Trustee(signed) => {
-                state.election_mut(signed.content.election)?.trustee(&signed.content, entry.hash(), position)?;
-                Ok(Applied::Trustee)
+                state.election_mut(signed.content.election)?.apply_trustee_act(&signed.content, entry.hash(), position)?;
+                Ok(EntryEffect::Trustee)
             }
             Entry::Challenge(signed) => {
                 state.election_mut(signed.content.ballot.election)?.challenge(&signed.content, entry.hash(), position)?;
-                Ok(Applied::Challenged)
+                Ok(EntryEffect::Challenged)
             }
             Entry::Prefer(signed) => state.prefer(&signed.content, (entry.hash(), position), self.view, self.parent_time),
             Entry::Change(change) => state.change(change, (entry.hash(), position)),

@@ -5,7 +5,7 @@
 //! clone in O(1), so authorities can hold one for each block that is not final yet.
 //!
 //! ```text
-//!  state ──begin(place)──▶ BlockDraft ──try_apply(entry)…──▶ finish() ──▶ next state, root
+//!  state ──begin(context)──▶ BlockDraft ──try_apply(entry)…──▶ finish() ──▶ next state, root
 //! ```
 
 mod effect;
@@ -16,12 +16,24 @@ mod position;
 mod refusal;
 mod sealed;
 
-pub use effect::Applied;
+pub use effect::EntryEffect;
 pub(crate) use election::ArchivedElection;
 pub use election::{ActRecord, CountedBallot, ElectionState, ElectionSummary, RollExtension, VoterRecord, Withdrawal};
-pub use ledger::{Accused, ApplyError, BlockDraft, LedgerState, Place};
+pub use ledger::{ApplyError, BlockContext, BlockDraft, Equivocation, LedgerState};
 pub use limits::{MAX_CHALLENGES, MAX_ELECTIONS, MAX_KEY_REPLACEMENTS};
 pub use position::Position;
 pub use refusal::Refusal;
 pub(crate) use sealed::roll_root;
 pub use sealed::{Seal, SealedState};
+
+/// The former name of [`BlockContext`].
+#[deprecated(note = "renamed to `BlockContext`")]
+pub type Place = BlockContext;
+
+/// The former name of [`Equivocation`].
+#[deprecated(note = "renamed to `Equivocation`")]
+pub type Accused = Equivocation;
+
+/// The former name of [`EntryEffect`].
+#[deprecated(note = "renamed to `EntryEffect`")]
+pub use EntryEffect as Applied;

@@ -69,7 +69,7 @@ pub struct SealedState {
 }
 
 /// A ballot's ciphertexts, stored while a later ballot may replace it.
-pub(super) type Kept = Arc<[Ciphertext]>;
+pub(super) type BallotCiphertexts = Arc<[Ciphertext]>;
 
 impl SealedState {
     /// Starts a ceremony.
@@ -115,7 +115,7 @@ impl SealedState {
     }
 
     /// Binds all ballots to the key, the voters certified so far and the authorities, so that none of them can change unnoticed.
-    pub(super) fn fix(
+    pub(super) fn fix_key(
         &mut self,
         definition: &ElectionDefinition,
         context: Digest,
@@ -153,7 +153,7 @@ impl SealedState {
     pub(super) fn verify(&self, ballot: &Ballot, entry: Option<&VerifiedEntry>) -> Result<VerifiedBallot, Refusal> {
         let seal = self.seal.as_deref().ok_or(Refusal::Context)?;
         let verdict = match entry {
-            Some(entry) => entry.sealed(ballot, &seal.verifier),
+            Some(entry) => entry.verified_ciphertexts(ballot, &seal.verifier),
             None => seal.verifier.verify(ballot),
         };
         verdict.map_err(Refusal::Sealed)
@@ -165,12 +165,12 @@ impl SealedState {
         ballot: &Ballot,
         verified: &VerifiedBallot,
         weight: u64,
-        replaced: Option<&Kept>,
+        replaced: Option<&BallotCiphertexts>,
     ) -> Result<(), Refusal> {
         let seal = self.seal.as_deref().ok_or(Refusal::Context)?;
         let mut sums = self.sums.clone().ok_or(Refusal::Context)?;
-        if let Some(kept) = replaced {
-            let old = seal.verifier.read(&mut kept.iter()).map_err(Refusal::Sealed)?;
+        if let Some(ciphertexts) = replaced {
+            let old = seal.verifier.read(&mut ciphertexts.iter()).map_err(Refusal::Sealed)?;
             sums.remove(&old, weight)?;
         }
         sums.add(verified, weight)?;
@@ -294,7 +294,7 @@ impl SealedState {
 }
 
 /// The largest total voter weight for which the sums can still be decrypted.
-pub(super) fn most_weight(definition: &ElectionDefinition) -> u64 {
+pub(super) fn max_total_weight(definition: &ElectionDefinition) -> u64 {
     let highest = definition.contests.iter().map(|contest| u64::from(contest.max_score.max(1))).max();
     MAX_TOTAL / highest.unwrap_or(1)
 }

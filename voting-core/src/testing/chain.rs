@@ -13,7 +13,7 @@ use crate::epoch::change::{ApprovedChange, EpochChange, Epochs, Handover};
 use crate::epoch::{Authority, Epoch, Genesis, LeaderPolicy, Officer, QuorumRule, Timers};
 use crate::ids::{AuthorityIndex, ChainId, Digest, ElectionId, PartitionId, Pseudonym, View};
 use crate::seams::ledger::LedgerHead;
-use crate::state::{LedgerState, Place, Refusal};
+use crate::state::{BlockContext, LedgerState, Refusal};
 use crate::time::Timestamp;
 
 /// A key from a number: the same number gives the same key.
@@ -160,7 +160,7 @@ impl TestChain {
     /// # Errors
     /// As [`TestChain::append`].
     pub fn append_verified(&mut self, entries: &[VerifiedEntry]) -> Result<&FinalizedBlock, Refusal> {
-        self.seal_and_certify(entries, true)
+        self.append_block(entries, true)
     }
 
     fn verify(&self, entries: &[Entry]) -> Vec<VerifiedEntry> {
@@ -174,16 +174,16 @@ impl TestChain {
     /// If an entry's signature or chain is wrong.
     pub fn append_unchecked(&mut self, entries: &[Entry]) {
         let verified = self.verify(entries);
-        self.seal_and_certify(&verified, false).expect("nothing is refused");
+        self.append_block(&verified, false).expect("nothing is refused");
     }
 
-    fn seal_and_certify(&mut self, entries: &[VerifiedEntry], checked: bool) -> Result<&FinalizedBlock, Refusal> {
+    fn append_block(&mut self, entries: &[VerifiedEntry], checked: bool) -> Result<&FinalizedBlock, Refusal> {
         let epoch = Arc::clone(self.state.epoch());
-        let block = self.seal(entries, checked)?;
+        let block = self.build_block(entries, checked)?;
         let (view, hash) = (block.header.view, block.hash());
         let certificate = self.certify_as(&epoch, Statement::Finalize { view, block: hash });
         self.blocks.push(FinalizedBlock { block, certificate: Some(certificate), tail: Vec::new() });
-        self.take_office(epoch);
+        self.update_authority_keys(epoch);
         Ok(self.blocks.last().expect("just pushed"))
     }
 
@@ -272,18 +272,18 @@ impl TestChain {
     }
 
     /// Switches to the new authorities' keys if the epoch has changed.
-    fn take_office(&mut self, before: Arc<Epoch>) {
+    fn update_authority_keys(&mut self, before: Arc<Epoch>) {
         let epoch = self.state.epoch();
         if epoch.number != before.number {
             self.authorities = keys_of(epoch);
         }
     }
 
-    fn seal(&mut self, entries: &[VerifiedEntry], checked: bool) -> Result<Block, Refusal> {
+    fn build_block(&mut self, entries: &[VerifiedEntry], checked: bool) -> Result<Block, Refusal> {
         let parent = self.head().map_or(Parent::GENESIS, |head| Parent { view: head.view, hash: head.hash });
         let timestamp = self.state.timestamp().saturating_add(Duration::from_secs(1));
         let view = View(parent.view.0 + 1);
-        let place = Place { height: self.state.height().next(), parent: parent.hash, timestamp, view };
+        let place = BlockContext { height: self.state.height().next(), parent: parent.hash, timestamp, view };
         let mut draft = self.state.begin(place).expect("the next height, a later time");
         let bytes: Vec<_> = entries.iter().map(|entry| entry.bytes().clone()).collect();
         for (index, entry) in (0..).zip(entries) {
@@ -356,7 +356,7 @@ impl TestChain {
     pub fn finish_election(&mut self, id: ElectionId) -> Result<(), Refusal> {
         let close = self.act(id, Act::Advance { to: Phase::Closed });
         self.append(&[close])?;
-        self.count_election(id)
+        self.certify_and_publish(id)
     }
 
     /// Certifies the report of a closed election and publishes it.
@@ -366,7 +366,7 @@ impl TestChain {
     ///
     /// # Panics
     /// If the election was not closed in a block of this chain.
-    pub fn count_election(&mut self, id: ElectionId) -> Result<(), Refusal> {
+    pub fn certify_and_publish(&mut self, id: ElectionId) -> Result<(), Refusal> {
         let election = self.state.election(id).ok_or(Refusal::UnknownElection { election: id })?;
         let closing = self.blocks.iter().find(|block| Some(block.block.header.height) == election.closed_height());
         let seed = Digest(closing.expect("it was closed here").block.hash().0);
@@ -375,6 +375,12 @@ impl TestChain {
         self.append(&[tally])?;
         let publish = self.act(id, Act::Advance { to: Phase::Published });
         self.append(&[publish]).map(|_| ())
+    }
+
+    /// The former name of [`Self::certify_and_publish`].
+    #[deprecated(note = "renamed to `certify_and_publish`")]
+    pub fn count_election(&mut self, id: ElectionId) -> Result<(), Refusal> {
+        self.certify_and_publish(id)
     }
 }
 

@@ -36,7 +36,7 @@ impl TestSeal {
     pub fn new(threshold: u16, trustees: u16, contests: Vec<SealedContest>) -> Self {
         let (setup, dealers) = dealers(threshold, trustees, 1);
         let mut ceremony = Ceremony::new(setup).expect("the setup is usable");
-        carry_through(&mut ceremony, &dealers);
+        complete_ceremony(&mut ceremony, &dealers);
         let outcome = ceremony.outcome().expect("all have signed");
         let shares = dealers.iter().map(|dealer| dealer.finish(&ceremony).expect("the ceremony is done")).collect();
         let election = SealedElection {
@@ -105,25 +105,38 @@ pub fn dealers(threshold: u16, trustees: u16, secrets: u64) -> (CeremonySetup, V
 /// # Panics
 /// If the trustee no longer takes part.
 #[must_use]
-pub fn honest(ceremony: &Ceremony, dealer: &Dealer) -> Option<crate::sealed::ceremony::SignedMessage> {
+pub fn honest_message(ceremony: &Ceremony, dealer: &Dealer) -> Option<crate::sealed::ceremony::SignedMessage> {
     dealer.next_step(ceremony).expect("an honest trustee takes part")
+}
+
+/// The former name of [`honest_message`].
+#[deprecated(note = "renamed to `honest_message`")]
+#[must_use]
+pub fn honest(ceremony: &Ceremony, dealer: &Dealer) -> Option<crate::sealed::ceremony::SignedMessage> {
+    honest_message(ceremony, dealer)
 }
 
 /// Runs a ceremony to completion with its active trustees.
 ///
 /// # Panics
 /// If it refuses an honest message.
-pub fn carry_through(ceremony: &mut Ceremony, dealers: &[Dealer]) {
+pub fn complete_ceremony(ceremony: &mut Ceremony, dealers: &[Dealer]) {
     while ceremony.phase() != CeremonyPhase::Done {
         let phase = ceremony.phase();
         for dealer in dealers.iter().filter(|dealer| ceremony.missing().contains(&dealer.index())).collect::<Vec<_>>() {
             if ceremony.phase() == phase
-                && let Some(message) = honest(ceremony, dealer)
+                && let Some(message) = honest_message(ceremony, dealer)
             {
                 ceremony.apply(&message).expect("an honest message is accepted");
             }
         }
     }
+}
+
+/// The former name of [`complete_ceremony`].
+#[deprecated(note = "renamed to `complete_ceremony`")]
+pub fn carry_through(ceremony: &mut Ceremony, dealers: &[Dealer]) {
+    complete_ceremony(ceremony, dealers);
 }
 
 /// The trustees of a sealed election, with the keys [`trustee_key`]`(1..)`.
@@ -202,7 +215,7 @@ impl SealedChain {
     /// The first [`Refusal`].
     pub fn carry_out_ceremony(&mut self) -> Result<(), Refusal> {
         while let Some(index) = self.sealed().ceremony().missing().first().copied() {
-            let message = honest(self.sealed().ceremony(), &self.dealers[usize::from(index) - 1]);
+            let message = honest_message(self.sealed().ceremony(), &self.dealers[usize::from(index) - 1]);
             let Some(message) = message else { break };
             let entry = self.trustee(index, TrusteeStep::Ceremony(Box::new(message)));
             self.chain.append(&[entry])?;

@@ -318,9 +318,9 @@ pub struct CheckResult {
 
 /// The outcomes of the checks completed so far.
 #[derive(Debug, Default)]
-pub(super) struct Done(Vec<(Check, Outcome)>);
+pub(super) struct Checklist(Vec<(Check, Outcome)>);
 
-impl Done {
+impl Checklist {
     pub(super) fn pass(&mut self, check: Check) {
         self.0.push((check, Outcome::Passed));
     }

@@ -196,18 +196,20 @@ pub fn verify_election(
     runner: &Runner<'_>,
     progress: &mut dyn FnMut(Progress),
 ) -> (Report, Option<Arc<ElectionState>>) {
-    let mut done = check::Done::default();
+    let mut checklist = check::Checklist::default();
     let disk = options.scratch.clone().map(Disk::new);
-    let outcome = run(input, options, disk.clone(), runner, progress, &mut done);
+    let outcome = run(input, options, disk.clone(), runner, progress, &mut checklist);
     let fault = disk.as_ref().and_then(Disk::fault);
     let fault = fault.map(|fault| Failure::of_machine(Location::START, format!("the scratch disk failed: {fault}")));
     match fault.map_or(outcome, Err) {
-        Ok((summary, election)) => (Report { checks: done.results(None), summary: Some(summary), failure: None }, Some(election)),
-        Err(failure) => (Report { checks: done.results(Some(&failure)), summary: None, failure: Some(failure) }, None),
+        Ok((summary, election)) => {
+            (Report { checks: checklist.results(None), summary: Some(summary), failure: None }, Some(election))
+        }
+        Err(failure) => (Report { checks: checklist.results(Some(&failure)), summary: None, failure: Some(failure) }, None),
     }
 }
 
-fn unread(at: Location, error: &ReadBundleError) -> Failure {
+fn read_failure(at: Location, error: &ReadBundleError) -> Failure {
     if matches!(error, ReadBundleError::Io(_)) { Failure::of_machine(at, error) } else { Failure::new(Check::Format, at, error) }
 }
 
@@ -217,17 +219,17 @@ fn run(
     disk: Option<Disk>,
     runner: &Runner<'_>,
     progress: &mut dyn FnMut(Progress),
-    done: &mut check::Done,
+    checklist: &mut check::Checklist,
 ) -> Result<(Summary, Arc<ElectionState>), Failure> {
-    let mut reader = BundleReader::open(input).map_err(|error| unread(Location::START, &error))?;
+    let mut reader = BundleReader::open(input).map_err(|error| read_failure(Location::START, &error))?;
     let mut replay = replay::Replay::begin(reader.opening(), options, disk)?;
-    done.pass(Check::Genesis);
+    checklist.pass(Check::Genesis);
     loop {
         let at = reader.offset();
         let accepted = match reader.next_block() {
             Ok(None) => break,
             Ok(Some(block)) => replay.accept(block, at),
-            Err(error) => Err(unread(Location::byte(reader.offset()), &error)),
+            Err(error) => Err(read_failure(Location::byte(reader.offset()), &error)),
         };
         if accepted.is_err() || replay.batch_is_full() {
             replay.flush(runner)?; // errors in earlier blocks are reported first
@@ -237,10 +239,10 @@ fn run(
     }
     replay.flush(runner)?;
     progress(replay.progress(reader.offset()));
-    done.pass_all(&Check::STREAMED);
+    checklist.pass_all(&Check::STREAMED);
     let at = reader.offset();
     let closing = reader.closing().ok_or_else(|| Failure::new(Check::Format, Location::byte(at), "there is no closing frame"))?;
-    result::finish(replay, closing, options, runner, done, at)
+    result::finish(replay, closing, options, runner, checklist, at)
 }
 
 #[cfg(test)]

@@ -13,33 +13,33 @@ use crate::state::{ElectionState, SealedState};
 use crate::tally::ElectionTally;
 
 /// Sealed ballots that are added up as one job.
-const ADDED_AT_ONCE: usize = 1_024;
+const BALLOTS_PER_JOB: usize = 1_024;
 
 /// A voter, tracked independently of the state machine.
 #[derive(Debug, Clone, BorshSerialize, BorshDeserialize)]
 pub(super) struct Voter {
     pub(super) pseudonym: Pseudonym,
     pub(super) weight: u64,
-    pub(super) counted: Option<Counted>,
+    pub(super) counted: Option<CountedBallot>,
 }
 
 /// The ballot that currently counts for a voter.
 #[derive(Debug, Clone, BorshSerialize, BorshDeserialize)]
-pub(super) struct Counted {
+pub(super) struct CountedBallot {
     pub(super) hash: BallotHash,
     pub(super) sequence: u32,
     /// Its content, stored only if a later ballot may replace it. Otherwise it is tallied at once.
-    pub(super) said: Option<Said>,
+    pub(super) content: Option<BallotContent>,
 }
 
 /// A ballot's selections or ciphertexts.
 #[derive(Debug, Clone, BorshSerialize, BorshDeserialize)]
-pub(super) enum Said {
+pub(super) enum BallotContent {
     Open(Vec<Selection>),
     Sealed(Box<[Ciphertext]>),
 }
 
-impl Said {
+impl BallotContent {
     pub(super) fn of(ballot: &Ballot) -> Self {
         let sealed: Box<[_]> = ciphertexts(ballot).copied().collect();
         if sealed.is_empty() { Self::Open(ballot.selections.clone()) } else { Self::Sealed(sealed) }
@@ -50,7 +50,7 @@ impl Said {
 #[derive(Default)]
 pub(super) struct Recount {
     /// Weights and contents of the ballots to tally with the next batch.
-    pub(super) waiting: Vec<(u64, Said)>,
+    pub(super) waiting: Vec<(u64, BallotContent)>,
     /// The tally of an open election.
     pub(super) tally: Option<ElectionTally>,
     /// The encrypted sums of a sealed election.
@@ -61,7 +61,7 @@ impl Recount {
     /// Tallies weighted ballots. Sealed ones are added up on `runner`.
     pub(super) fn add<'s>(
         &mut self,
-        ballots: impl Iterator<Item = (u64, &'s Said)>,
+        ballots: impl Iterator<Item = (u64, &'s BallotContent)>,
         election: &ElectionState,
         runner: &Runner<'_>,
         at: Location,
@@ -69,8 +69,8 @@ impl Recount {
         let definition = election.definition();
         let Some(seal) = election.sealed().and_then(SealedState::seal) else {
             let tally = self.tally.get_or_insert_with(|| ElectionTally::new(definition));
-            for (weight, said) in ballots {
-                let Said::Open(selections) = said else {
+            for (weight, content) in ballots {
+                let BallotContent::Open(selections) = content else {
                     return Err(Failure::new(Check::LastVote, at, "a sealed ballot stands among open ones"));
                 };
                 tally.add(definition, selections, weight).map_err(|error| Failure::new(Check::LastVote, at, error))?;
@@ -85,18 +85,18 @@ impl Recount {
 }
 
 /// Computes the encrypted sums of sealed ballots.
-fn add_up(ballots: &[(u64, &Said)], verifier: &SealVerifier, runner: &Runner<'_>) -> Result<Aggregate, String> {
+fn add_up(ballots: &[(u64, &BallotContent)], verifier: &SealVerifier, runner: &Runner<'_>) -> Result<Aggregate, String> {
     let nothing = || Aggregate::new(*verifier.election(), verifier.contests());
-    let parts: Vec<_> = ballots.chunks(ADDED_AT_ONCE).collect();
+    let parts: Vec<_> = ballots.chunks(BALLOTS_PER_JOB).collect();
     let total = Mutex::new(Ok(nothing()));
     runner(parts.len(), &|index| {
         let mut sums = nothing();
-        let added = parts.get(index).into_iter().copied().flatten().try_for_each(|(weight, said)| match said {
-            Said::Sealed(ciphertexts) => {
+        let added = parts.get(index).into_iter().copied().flatten().try_for_each(|(weight, content)| match content {
+            BallotContent::Sealed(ciphertexts) => {
                 let read = verifier.read(&mut ciphertexts.iter()).map_err(|error| error.to_string())?;
                 sums.add(&read, *weight).map_err(|error| error.to_string())
             }
-            Said::Open(_) => Err("an open ballot stands among sealed ones".to_owned()),
+            BallotContent::Open(_) => Err("an open ballot stands among sealed ones".to_owned()),
         });
         let mut total = total.lock();
         if let Ok(all) = total.as_mut() {

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
 
-use super::recount::{Counted, Recount, Said, Voter};
-use super::sealed_history::SealedNotes;
+use super::recount::{BallotContent, CountedBallot, Recount, Voter};
+use super::sealed_history::SealedHistory;
 use super::{Check, Failure, KnownBlock, Location, Options, Progress, Runner};
 use crate::ballot::Ballot;
 use crate::block::{BlockHeader, EntryBytes, MAX_BLOCK_ENTRIES, Parent, finalizes, payload_root};
@@ -18,18 +18,18 @@ use crate::epoch::change::Epochs;
 use crate::ids::{ChainId, Digest, ElectionId, Height};
 use crate::records::{Disk, Records};
 use crate::sealed::{BallotRefusal, Part};
-use crate::state::{LedgerState, Place, Refusal};
+use crate::state::{BlockContext, LedgerState, Refusal};
 
 /// Signatures per batch: enough to keep many cores busy, but few enough to finish quickly.
 const BATCH_SIGNATURES: usize = 4_096;
 /// Sealed ballots whose proofs are verified as one batch.
-const SEALS_AT_ONCE: usize = 64;
+const PROOF_BATCH_BALLOTS: usize = 64;
 /// A batch is also full when its entries reach this size.
 const BATCH_BYTES: usize = 16 * 1024 * 1024;
 
 /// The number of replayed items of each kind.
 #[derive(Default)]
-pub(super) struct Replayed {
+pub(super) struct Counters {
     pub(super) blocks: u64,
     pub(super) certificates: u64,
     pub(super) foreign: u64,
@@ -51,25 +51,25 @@ pub(super) struct Replay<'a> {
     pub(super) chain: ChainId,
     pub(super) epochs: Epochs,
     pub(super) state: LedgerState,
-    pub(super) counts: Replayed,
+    pub(super) counts: Counters,
     /// Number of certificates signed, by authority key.
     pub(super) signatures: BTreeMap<PublicKey, u64>,
     pub(super) voters: Records<PublicKey, Voter>,
     /// Overflow storage for large tables.
     pub(super) disk: Option<Disk>,
-    pub(super) sealed: SealedNotes,
+    pub(super) sealed: SealedHistory,
     pub(super) recount: Recount,
     pub(super) first: Option<BlockHeader>,
     pub(super) last: Option<(BlockHeader, bool)>,
     known: &'a [KnownBlock],
     randomness: Option<[u8; 32]>,
-    pending: Vec<Pending>,
+    pending: Vec<PendingBlock>,
     pending_signatures: usize,
     pending_bytes: usize,
 }
 
 /// A well-formed block whose signatures are not verified yet.
-struct Pending {
+struct PendingBlock {
     header: BlockHeader,
     certificate: Option<Certificate>,
     foreign: u64,
@@ -106,12 +106,12 @@ impl<'a> Replay<'a> {
             chain: genesis.chain_id(opening.partition),
             genesis: digest,
             state: LedgerState::genesis(genesis, opening.partition),
-            counts: Replayed::default(),
+            counts: Counters::default(),
             signatures: names.into_iter().map(|key| (key, 0)).collect(),
             epochs,
             voters: Records::default(),
             disk,
-            sealed: SealedNotes::default(),
+            sealed: SealedHistory::default(),
             recount: Recount::default(),
             randomness: options.randomness,
             first: None,
@@ -147,7 +147,7 @@ impl<'a> Replay<'a> {
         self.pending_signatures += own.len();
         self.pending_bytes += own.iter().map(|(_, bytes)| bytes.as_slice().len()).sum::<usize>();
         let foreign = if own.is_empty() { 0 } else { u64::from(header.entries) - own.len() as u64 };
-        self.pending.push(Pending { header, certificate, foreign, own, at });
+        self.pending.push(PendingBlock { header, certificate, foreign, own, at });
         Ok(())
     }
 
@@ -216,7 +216,7 @@ impl<'a> Replay<'a> {
                 _ => None,
             })
             .collect();
-        let batches: Vec<_> = entries.chunks(SEALS_AT_ONCE).collect();
+        let batches: Vec<_> = entries.chunks(PROOF_BATCH_BALLOTS).collect();
         runner(batches.len(), &|index| {
             let Some(batch) = batches.get(index) else { return };
             match &self.randomness {
@@ -230,7 +230,7 @@ impl<'a> Replay<'a> {
         true
     }
 
-    fn replay(&mut self, block: &Pending, verdicts: &mut impl Iterator<Item = Option<Verdict>>) -> Result<(), Failure> {
+    fn replay(&mut self, block: &PendingBlock, verdicts: &mut impl Iterator<Item = Option<Verdict>>) -> Result<(), Failure> {
         if let Some(certificate) = &block.certificate {
             let verdict = match verdicts.next() {
                 Some(Some(Verdict::Certificate(verdict))) => verdict,
@@ -246,7 +246,8 @@ impl<'a> Replay<'a> {
             self.counts.certificates += 1;
         }
         let header = &block.header;
-        let mut draft = self.state.begin(Place::of(header)).map_err(|error| Failure::new(Check::Parents, block.at, error))?;
+        let mut draft =
+            self.state.begin(BlockContext::of(header)).map_err(|error| Failure::new(Check::Parents, block.at, error))?;
         for (index, bytes) in &block.own {
             let at = block.at.entry(*index);
             let verdict = match verdicts.next() {
@@ -258,13 +259,13 @@ impl<'a> Replay<'a> {
                 return Err(Failure::new(Check::Entries, at, "the entry belongs to another election"));
             }
             draft.skip_to(*index);
-            draft.try_apply(&entry).map_err(|refusal| Failure::new(check_of(&entry, &refusal), at, refusal))?;
+            draft.try_apply(&entry).map_err(|refusal| Failure::new(check_of_refusal(&entry, &refusal), at, refusal))?;
             if let Some(election) = draft.election(self.opening.election) {
                 let epoch = self.epochs.at(header.height);
                 let revote = election.definition().revote;
-                let final_one = note(&mut self.voters, &mut self.counts, entry.entry(), revote);
+                let final_one = track(&mut self.voters, &mut self.counts, entry.entry(), revote);
                 self.recount.waiting.extend(final_one);
-                self.sealed.note(entry.entry(), election, &self.voters, self.disk.as_ref(), epoch);
+                self.sealed.track(entry.entry(), election, &self.voters, self.disk.as_ref(), epoch);
             }
         }
         self.state = draft.finish();
@@ -281,11 +282,11 @@ impl<'a> Replay<'a> {
     fn recount_final(&mut self, runner: &Runner<'_>, at: Location) -> Result<(), Failure> {
         let waiting = std::mem::take(&mut self.recount.waiting);
         let Some(election) = self.state.election(self.opening.election).filter(|_| !waiting.is_empty()) else { return Ok(()) };
-        self.recount.add(waiting.iter().map(|(weight, said)| (*weight, said)), election, runner, at)
+        self.recount.add(waiting.iter().map(|(weight, content)| (*weight, content)), election, runner, at)
     }
 
     pub(super) fn progress(&self, bytes: u64) -> Progress {
-        let Replayed { blocks, acts, certifications, replaced, ballots, sealed, .. } = self.counts;
+        let Counters { blocks, acts, certifications, replaced, ballots, sealed, .. } = self.counts;
         Progress { bytes, blocks, entries: acts + certifications + replaced + ballots + sealed }
     }
 
@@ -319,7 +320,7 @@ fn check_items(items: Vec<BundleItem>, header: &BlockHeader, first: bool, at: Lo
 }
 
 /// Verifies certificates and entries on `runner`. Returns the results in block order.
-fn run_jobs(pending: &[Pending], epochs: &Epochs, runner: &Runner<'_>) -> Vec<Option<Verdict>> {
+fn run_jobs(pending: &[PendingBlock], epochs: &Epochs, runner: &Runner<'_>) -> Vec<Option<Verdict>> {
     let jobs: Vec<_> = pending
         .iter()
         .flat_map(|block| {
@@ -343,7 +344,12 @@ fn run_jobs(pending: &[Pending], epochs: &Epochs, runner: &Runner<'_>) -> Vec<Op
 
 /// Tracks voters and ballots for the recount, independently of the state machine. Returns the weight and content of a ballot that
 /// counts and cannot be replaced.
-fn note(voters: &mut Records<PublicKey, Voter>, counts: &mut Replayed, entry: &Entry, revote: RevoteRule) -> Option<(u64, Said)> {
+fn track(
+    voters: &mut Records<PublicKey, Voter>,
+    counts: &mut Counters,
+    entry: &Entry,
+    revote: RevoteRule,
+) -> Option<(u64, BallotContent)> {
     match entry {
         Entry::Act(_) => counts.acts += 1,
         Entry::Certify(signed) => {
@@ -368,10 +374,10 @@ fn note(voters: &mut Records<PublicKey, Voter>, counts: &mut Replayed, entry: &E
                     Some(counted) => revote == RevoteRule::LastCounts && ballot.sequence > counted.sequence,
                 };
                 if replaces {
-                    let (said, is_final) = (Said::of(ballot), revote == RevoteRule::FirstCounts);
-                    let (kept, counted) = if is_final { (None, Some((voter.weight, said))) } else { (Some(said), None) };
+                    let (content, is_final) = (BallotContent::of(ballot), revote == RevoteRule::FirstCounts);
+                    let (kept, counted) = if is_final { (None, Some((voter.weight, content))) } else { (Some(content), None) };
                     counts.voted += u64::from(voter.counted.is_none());
-                    voter.counted = Some(Counted { hash: ballot.hash(), sequence: ballot.sequence, said: kept });
+                    voter.counted = Some(CountedBallot { hash: ballot.hash(), sequence: ballot.sequence, content: kept });
                     voters.replace(ballot.voter, voter);
                     return counted;
                 }
@@ -392,7 +398,7 @@ const fn check_of_error(error: &EntryError) -> Check {
 }
 
 /// Maps a refusal of the state machine to the check that it fails.
-const fn check_of(entry: &VerifiedEntry, refusal: &Refusal) -> Check {
+const fn check_of_refusal(entry: &VerifiedEntry, refusal: &Refusal) -> Check {
     match (entry.entry(), refusal) {
         (_, Refusal::Report { .. }) => Check::Recount,
         (_, Refusal::Ceremony(_) | Refusal::CeremonyUnfinished { .. } | Refusal::NotATrustee { .. }) => Check::Ceremony,

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use super::check::Done;
+use super::check::Checklist;
 use super::recount::Recount;
 use super::replay::Replay;
 use super::{AuthoritySummary, BallotFinding, Check, Failure, KnownBlock, Location, Options, Runner, Summary, sealed};
@@ -18,7 +18,7 @@ use crate::state::{ElectionState, LedgerState, SealedState};
 use crate::tally::{ElectionReport, ElectionTally};
 
 /// Number of stored ballots to load and tally at a time, in elections that allow re-voting.
-const COUNTED_AT_ONCE: usize = 1 << 14;
+const TALLY_BATCH_BALLOTS: usize = 1 << 14;
 
 /// Runs the checks that follow the replay of the last block.
 pub(super) fn finish(
@@ -26,7 +26,7 @@ pub(super) fn finish(
     closing: &Closing,
     options: &Options,
     runner: &Runner<'_>,
-    done: &mut Done,
+    checklist: &mut Checklist,
     byte: u64,
 ) -> Result<(Summary, Arc<ElectionState>), Failure> {
     let at = Location::byte(byte);
@@ -38,22 +38,22 @@ pub(super) fn finish(
     if !certified {
         return Err(Failure::new(Check::Certificates, at_last, "the last block has no certificate"));
     }
-    done.pass(Check::Certificates);
+    checklist.pass(Check::Certificates);
     let election = replay.state.election(replay.election());
     let election = election.ok_or_else(|| Failure::new(Check::LifeCycle, at, "the election is never defined"))?;
 
     check_complete(&replay, closing, election, last, at_last)?;
-    done.pass(Check::Complete);
-    check_extends(options, first, last, at_last, done)?;
+    checklist.pass(Check::Complete);
+    check_extends(options, first, last, at_last, checklist)?;
     check_counts(&replay, closing, election, at)?;
-    done.pass(Check::Counts);
+    checklist.pass(Check::Counts);
     check_codes(election, at)?;
-    done.pass(Check::Codes);
-    let counted = count(counted, &replay, election, runner, at)?;
-    let decrypted = sealed::check(&replay, election, &counted, at, done)?;
-    let recount = recount(election, counted, decrypted, at)?;
-    done.pass(Check::LastVote);
-    let report = check_report(closing, election, recount.as_ref(), at, done)?;
+    checklist.pass(Check::Codes);
+    let counted = tally_last_ballots(counted, &replay, election, runner, at)?;
+    let decrypted = sealed::check(&replay, election, &counted, at, checklist)?;
+    let recount = check_tally(election, counted, decrypted, at)?;
+    checklist.pass(Check::LastVote);
+    let report = check_report(closing, election, recount.as_ref(), at, checklist)?;
     Ok((summary(&replay, election, first, last, closing, report, options), Arc::clone(election)))
 }
 
@@ -74,7 +74,13 @@ fn check_complete(
 }
 
 /// Checks the known blocks outside the bundle's range. Those inside were compared during the replay.
-fn check_extends(options: &Options, first: &BlockHeader, last: &BlockHeader, at: Location, done: &mut Done) -> Result<(), Failure> {
+fn check_extends(
+    options: &Options,
+    first: &BlockHeader,
+    last: &BlockHeader,
+    at: Location,
+    checklist: &mut Checklist,
+) -> Result<(), Failure> {
     let mut compared = false;
     for KnownBlock { height, hash } in &options.known {
         if *height > last.height {
@@ -89,9 +95,9 @@ fn check_extends(options: &Options, first: &BlockHeader, last: &BlockHeader, at:
         compared |= child >= first.height;
     }
     if compared {
-        done.pass(Check::Extends)
+        checklist.pass(Check::Extends)
     } else {
-        done.not_applicable(Check::Extends)
+        checklist.not_applicable(Check::Extends)
     }
     Ok(())
 }
@@ -136,7 +142,7 @@ fn check_codes(election: &ElectionState, at: Location) -> Result<(), Failure> {
 }
 
 /// Tallies each voter's last ballot, unless it was already tallied during the replay.
-fn count(
+fn tally_last_ballots(
     mut counted: Recount,
     replay: &Replay<'_>,
     election: &ElectionState,
@@ -144,18 +150,18 @@ fn count(
     at: Location,
 ) -> Result<Recount, Failure> {
     let replaceable = (election.definition().revote == RevoteRule::LastCounts).then(|| replay.voters.iter());
-    let mut last = replaceable.into_iter().flatten().filter_map(|(_, voter)| Some((voter.weight, voter.counted?.said?)));
+    let mut last = replaceable.into_iter().flatten().filter_map(|(_, voter)| Some((voter.weight, voter.counted?.content?)));
     loop {
-        let some: Vec<_> = last.by_ref().take(COUNTED_AT_ONCE).collect();
-        counted.add(some.iter().map(|(weight, said)| (*weight, said)), election, runner, at)?; // also if empty: that creates the tally
-        if some.len() < COUNTED_AT_ONCE {
+        let some: Vec<_> = last.by_ref().take(TALLY_BATCH_BALLOTS).collect();
+        counted.add(some.iter().map(|(weight, content)| (*weight, content)), election, runner, at)?; // also if empty: that creates the tally
+        if some.len() < TALLY_BATCH_BALLOTS {
             return Ok(counted);
         }
     }
 }
 
 /// Checks the recomputed tally against the state machine's and returns it. A sealed election has none until it is decrypted.
-fn recount(
+fn check_tally(
     election: &ElectionState,
     counted: Recount,
     decrypted: Option<ElectionTally>,
@@ -174,27 +180,27 @@ fn check_report(
     election: &ElectionState,
     recount: Option<&ElectionTally>,
     at: Location,
-    done: &mut Done,
+    checklist: &mut Checklist,
 ) -> Result<Option<ElectionReport>, Failure> {
     let tallied = election.report().and(election.lot_seed()).zip(recount);
     let recounted = tallied.map(|(seed, recount)| (recount, recount.count_for(election.roll(), election.rules(), seed).0));
     let (claimed, (recount, recounted)) = match (&closing.report, recounted) {
         (Some(claimed), Some(recounted)) => (claimed, recounted),
         (None, None) => {
-            [Check::Labels, Check::Totals, Check::Recount].into_iter().for_each(|check| done.not_applicable(check));
+            [Check::Labels, Check::Totals, Check::Recount].into_iter().for_each(|check| checklist.not_applicable(check));
             return Ok(None);
         }
         (Some(_), None) => return Err(Failure::new(Check::Recount, at, "a result is claimed, but the election is not tallied")),
         (None, Some(_)) => return Err(Failure::new(Check::Recount, at, "the election is tallied, but the result is missing")),
     };
     check_labels(claimed, election.definition()).map_err(|reason| Failure::new(Check::Labels, at, reason))?;
-    done.pass(Check::Labels);
+    checklist.pass(Check::Labels);
     check_totals(claimed, recount, election.definition()).map_err(|reason| Failure::new(Check::Totals, at, reason))?;
-    done.pass(Check::Totals);
+    checklist.pass(Check::Totals);
     if *claimed != recounted {
         return Err(Failure::new(Check::Recount, at, first_difference(claimed, &recounted)));
     }
-    done.pass(Check::Recount);
+    checklist.pass(Check::Recount);
     Ok(Some(recounted))
 }
 
@@ -265,7 +271,7 @@ fn first_difference(claimed: &ElectionReport, recounted: &ElectionReport) -> Str
 }
 
 /// Returns those of `ballots` that count for their voters.
-fn counting(replay: &Replay<'_>, ballots: &[BallotHash]) -> BTreeSet<BallotHash> {
+fn ballots_that_count(replay: &Replay<'_>, ballots: &[BallotHash]) -> BTreeSet<BallotHash> {
     let wanted: BTreeSet<_> = ballots.iter().copied().collect();
     if wanted.is_empty() {
         return wanted;
@@ -294,7 +300,7 @@ fn summary(
         }
     }
     let epoch = replay.epochs.at(last.height);
-    let counting = counting(replay, &options.ballots);
+    let counting = ballots_that_count(replay, &options.ballots);
     let counts: Manifest = closing.manifest;
     let report_digest: Option<Digest> = report.as_ref().map(Canonical::digest);
     Summary {

@@ -1,6 +1,6 @@
 //! Repeats checks 2, 3, 4, 12 and 13 for a sealed election, independently of the state machine.
 
-use super::check::Done;
+use super::check::Checklist;
 use super::recount::Recount;
 use super::replay::Replay;
 use super::{Check, Failure, Location};
@@ -17,7 +17,7 @@ pub(super) fn check(
     election: &ElectionState,
     recount: &Recount,
     at: Location,
-    done: &mut Done,
+    checklist: &mut Checklist,
 ) -> Result<Option<ElectionTally>, Failure> {
     let all = [
         Check::Ceremony,
@@ -32,22 +32,22 @@ pub(super) fn check(
     let sealed = election.definition().secrecy.trustees().zip(election.sealed());
     let fixed = sealed.and_then(|(trustees, sealed)| Some((trustees, sealed, sealed.seal()?)));
     let Some((trustees, sealed, seal)) = fixed else {
-        all.into_iter().for_each(|check| done.not_applicable(check));
+        all.into_iter().for_each(|check| checklist.not_applicable(check));
         return Ok(None);
     };
     let verifier = check_seal(replay, election, trustees, seal, at)?;
-    done.pass_all(&all[..6]);
+    checklist.pass_all(&all[..6]);
     // The sums must also belong to the recomputed election hash.
     let sums = recount.sums.clone().unwrap_or_else(|| Aggregate::new(*verifier.election(), verifier.contests()));
     if sealed.sums() != Some(&sums) || sums.election() != verifier.election() {
         return Err(Failure::new(Check::Aggregates, at, "adding up the ballots that count gives other sums than the running ones"));
     }
-    done.pass(Check::Aggregates);
+    checklist.pass(Check::Aggregates);
     let Some(decrypted) = check_decryption(replay, trustees, sealed, seal, &sums, at)? else {
-        done.not_applicable(Check::Decryptions);
+        checklist.not_applicable(Check::Decryptions);
         return Ok(None);
     };
-    done.pass(Check::Decryptions);
+    checklist.pass(Check::Decryptions);
     Ok(Some(ElectionTally::decrypted(election.definition(), &sums, &decrypted)))
 }
 
@@ -59,9 +59,9 @@ fn check_seal(
     seal: &Seal,
     at: Location,
 ) -> Result<SealVerifier, Failure> {
-    let notes = &replay.sealed;
+    let history = &replay.sealed;
     let context = election.definition().context(replay.chain);
-    let record = CeremonyRecord { setup: trustees.ceremony(context, notes.attempt), events: notes.events.clone() };
+    let record = CeremonyRecord { setup: trustees.ceremony(context, history.attempt), events: history.events.clone() };
     let ceremony = Ceremony::replay(&record).map_err(|(event, error)| {
         Failure::new(Check::Ceremony, at, format!("the ceremony's event {event} does not hold: {error}"))
     })?;
@@ -75,8 +75,8 @@ fn check_seal(
         context,
         key: outcome.key,
         ceremony: outcome.transcript,
-        roll_root: notes.roll_root.unwrap_or(Digest::ZERO),
-        authorities: notes.authorities.unwrap_or(Digest::ZERO),
+        roll_root: history.roll_root.unwrap_or(Digest::ZERO),
+        authorities: history.authorities.unwrap_or(Digest::ZERO),
     };
     if recomputed != *bound || recomputed.hash().context() != election.ballot_context() {
         return Err(Failure::new(Check::ElectionHash, at, "ballots are bound to something else than this bundle describes"));

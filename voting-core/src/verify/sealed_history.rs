@@ -15,7 +15,7 @@ use crate::state::{ElectionState, roll_root};
 
 /// The data of a sealed election, collected during the replay.
 #[derive(Default)]
-pub(super) struct SealedNotes {
+pub(super) struct SealedHistory {
     pub(super) attempt: u32,
     acts: u32,
     pub(super) events: Vec<RecordEvent>,
@@ -24,8 +24,8 @@ pub(super) struct SealedNotes {
     pub(super) parts: Vec<PartialDecryption>,
 }
 
-impl SealedNotes {
-    pub(super) fn note(
+impl SealedHistory {
+    pub(super) fn track(
         &mut self,
         entry: &Entry,
         election: &ElectionState,

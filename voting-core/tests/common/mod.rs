@@ -1,4 +1,4 @@
-//! A ledger without consensus whose blocks carry the time that a test gives them.
+//! A test ledger without consensus, in which tests choose the block times.
 
 pub(crate) mod model;
 pub(crate) mod recount;
@@ -15,13 +15,13 @@ use voting_core::entry::{Act, Certification, CertifiedVoter, Entry, KeyReplaceme
 use voting_core::epoch::{Authority, Genesis, LeaderPolicy, Officer};
 use voting_core::ids::{BlockHash, ChainId, Digest, ElectionId, Height, PartitionId, View};
 use voting_core::preference::PreferLeader;
-use voting_core::state::{Applied, ElectionState, LedgerState, Place, Refusal};
+use voting_core::state::{BlockContext, ElectionState, EntryEffect, LedgerState, Refusal};
 use voting_core::tally::ElectionReport;
 use voting_core::testing::chain::pseudonym;
 use voting_core::testing::{TestChain, key};
 use voting_core::time::Timestamp;
 
-/// Refusals that only sealed elections know; `tests/sealed_refusals.rs` provokes them.
+/// Refusals that occur only in sealed elections; `tests/sealed_refusals.rs` triggers them.
 pub(crate) const REFUSED_IN_SEALED_ELECTIONS: [&str; 17] = [
     "NotSealed",
     "NotATrustee",
@@ -50,7 +50,7 @@ pub(crate) fn authority(number: u64) -> SigningKey {
     key(1_000_000 + number)
 }
 
-/// One partition's chain, with the keys of those who write to it.
+/// One partition's chain, with the signers' keys.
 #[derive(Debug, Clone)]
 pub(crate) struct Ledger {
     pub(crate) genesis: Genesis,
@@ -76,7 +76,7 @@ impl Ledger {
         Self { genesis, partition, officers, registrar, state, blocks: Vec::new() }
     }
 
-    /// One whose two authorities elect their leader.
+    /// A ledger with two authorities under the elected leader policy.
     pub(crate) fn elected() -> Self {
         let mut ledger = Self::new();
         ledger.genesis.epoch.leader = LeaderPolicy::Elected;
@@ -85,7 +85,7 @@ impl Ledger {
         ledger
     }
 
-    /// An authority's wish to lead.
+    /// Signs a leadership request.
     pub(crate) fn wish(&self, authority: &SigningKey, term: u32, views: u32) -> Entry {
         Entry::prefer(PreferLeader { chain: self.chain(), term, views, authority: authority.public() }, authority)
     }
@@ -98,16 +98,15 @@ impl Ledger {
         self.state.election(id).expect("the election is on the ledger")
     }
 
-    /// Where a block of the given time would stand.
-    pub(crate) fn place(&self, timestamp: Timestamp) -> Place {
+    /// The context of the next block at the given time.
+    pub(crate) fn place(&self, timestamp: Timestamp) -> BlockContext {
         let height = self.state.height();
         let parent = if height == Height(0) { BlockHash::GENESIS } else { block_hash(height) };
-        Place { height: height.next(), parent, timestamp, view: View(2 * height.0 + 2) }
+        BlockContext { height: height.next(), parent, timestamp, view: View(2 * height.0 + 2) }
     }
 
-    /// One block of the given time, or the refusal of its first entry that cannot stand. Sees to it
-    /// that the refused entry changes nothing at all.
-    pub(crate) fn block_at(&mut self, timestamp: Timestamp, entries: &[Entry]) -> Result<Vec<Applied>, Refusal> {
+    /// Applies a block at the given time, or returns its first refusal. Asserts that a refused entry changes nothing.
+    pub(crate) fn block_at(&mut self, timestamp: Timestamp, entries: &[Entry]) -> Result<Vec<EntryEffect>, Refusal> {
         let place = self.place(timestamp);
         let mut draft = self.state.begin(place).expect("the next height and a later time");
         let (mut kept, mut applied) = (Vec::new(), Vec::new());
@@ -129,8 +128,8 @@ impl Ledger {
         Ok(applied)
     }
 
-    /// What a header says of the block that led to this state.
-    pub(crate) fn header(&self, place: Place, entries: &[VerifiedEntry]) -> BlockHeader {
+    /// Builds the header of the block that produced the current state.
+    pub(crate) fn header(&self, place: BlockContext, entries: &[VerifiedEntry]) -> BlockHeader {
         let hashes: Vec<_> = entries.iter().map(VerifiedEntry::hash).collect();
         BlockHeader {
             chain: self.chain(),
@@ -148,16 +147,16 @@ impl Ledger {
     }
 
     /// One block, a second after the last.
-    pub(crate) fn block(&mut self, entries: &[Entry]) -> Result<Vec<Applied>, Refusal> {
+    pub(crate) fn block(&mut self, entries: &[Entry]) -> Result<Vec<EntryEffect>, Refusal> {
         self.block_at(self.state.timestamp().saturating_add(Duration::from_secs(1)), entries)
     }
 
     /// One block with one entry.
-    pub(crate) fn apply(&mut self, entry: Entry) -> Result<Applied, Refusal> {
+    pub(crate) fn apply(&mut self, entry: Entry) -> Result<EntryEffect, Refusal> {
         self.block(&[entry]).map(|mut applied| applied.remove(0))
     }
 
-    /// Applies every block again, to a ledger that knows nothing.
+    /// Replays all blocks from the genesis.
     pub(crate) fn replayed(&self) -> LedgerState {
         self.blocks.iter().fold(LedgerState::genesis(&self.genesis, self.partition), |state, (header, entries)| {
             state.apply(header, entries).expect("what was accepted is accepted again, with the same root").1
@@ -192,7 +191,7 @@ impl Ledger {
         Entry::certify(Certification { chain: self.chain(), election, voters, registrar: registrar.public() }, registrar)
     }
 
-    /// The registrar gives whoever has one key another.
+    /// Signs a replacement of key `from` by key `to`.
     pub(crate) fn replace_key(&self, election: ElectionId, from: u64, to: u64) -> Entry {
         let (from, to, registrar) = (key(from).public(), key(to).public(), self.registrar.public());
         Entry::replace(KeyReplacement { chain: self.chain(), election, from, to, registrar }, &self.registrar)
@@ -231,7 +230,7 @@ impl Ledger {
         Ok(())
     }
 
-    /// The report that the next block accepts for an election that the last block, or one before, closed.
+    /// The report that the next block accepts for a closed election.
     pub(crate) fn report(&self, id: ElectionId) -> ElectionReport {
         let election = self.election(id);
         let closed = election.closed_height().expect("the election is closed");
@@ -239,7 +238,7 @@ impl Ledger {
     }
 }
 
-/// Stands for the hash of the block of a height.
+/// A fake hash for the block at a height.
 pub(crate) fn block_hash(height: Height) -> BlockHash {
     BlockHash(Digest::of_parts("voting/test-block/v1", &[&height.0.to_le_bytes()]).0)
 }
@@ -254,7 +253,7 @@ pub(crate) fn marks(options: &[u16]) -> Selection {
     if options.is_empty() { Selection::Blank } else { Selection::Marks(options.to_vec()) }
 }
 
-/// All that can be seen of a state except single voters: also what its root leaves to follow from the log.
+/// Dumps the observable state except individual voters, including data that the root covers only through the log.
 pub(crate) fn everything(state: &LedgerState) -> String {
     let mut text = format!("{} {} {} {}", state.chain(), state.height(), state.timestamp(), state.root());
     for e in state.elections() {

@@ -1,5 +1,5 @@
-//! The ledger as a clerk would keep it on paper: lists, read from the top whenever something is to be
-//! known, and nothing kept that can be counted again. Refusals are known by their codes only.
+//! A naive reference model of the state machine. It stores plain lists, recomputes every answer from them, and identifies
+//! refusals by their codes.
 
 use sha2::{Digest as _, Sha256};
 use voting_core::ballot::{Ballot, Selection};
@@ -16,7 +16,7 @@ use super::recount::{Counted, judge, recount};
 /// Accepted, or the code of the refusal.
 pub(crate) type Verdict = Result<(), &'static str>;
 
-/// All that the clerk has written down.
+/// The model of a chain.
 #[derive(Debug)]
 pub(crate) struct Model {
     pub(crate) chain: ChainId,
@@ -27,25 +27,25 @@ pub(crate) struct Model {
     pub(crate) height: u64,
     pub(crate) parent: BlockHash,
     pub(crate) now: Timestamp,
-    pub(crate) elections: Vec<Sheet>,
+    pub(crate) elections: Vec<ElectionModel>,
 }
 
-/// What is written about one election.
+/// The model of one election.
 #[derive(Debug)]
-pub(crate) struct Sheet {
+pub(crate) struct ElectionModel {
     pub(crate) definition: ElectionDefinition,
     pub(crate) phase: Phase,
     pub(crate) closes_at: Timestamp,
     pub(crate) acts: u32,
     pub(crate) roll: u64,
-    /// What all of them weigh together, where somebody said so.
+    /// Total weight of the roll, if declared.
     pub(crate) roll_weight: Option<u64>,
-    /// Whether those certified are all who may vote.
+    /// Whether the roll is frozen.
     pub(crate) frozen: bool,
-    /// Contest and option of those who have withdrawn, in order.
+    /// Contest and option of each withdrawal, in order.
     pub(crate) withdrawn: Vec<(u16, u16)>,
     pub(crate) voters: Vec<CertifiedVoter>,
-    /// Every key that was ever certified, whose it is, and how many others may follow it.
+    /// Every key ever certified, with its voter and the number of replacements left.
     pub(crate) keys: Vec<(PublicKey, Pseudonym, u8)>,
     /// Every ballot recorded, in order.
     pub(crate) ballots: Vec<(BallotHash, Ballot)>,
@@ -58,8 +58,8 @@ pub(crate) struct Sheet {
 }
 
 impl Model {
-    /// The next block.
-    pub(crate) fn turn_page(&mut self, parent: BlockHash, now: Timestamp) {
+    /// Starts the next block.
+    pub(crate) fn begin_block(&mut self, parent: BlockHash, now: Timestamp) {
         for sheet in &mut self.elections {
             if let Some((height, hash @ None)) = &mut sheet.closed {
                 assert_eq!(*height, self.height, "learnt in the block after the close");
@@ -69,7 +69,7 @@ impl Model {
         (self.height, self.parent, self.now) = (self.height + 1, parent, now);
     }
 
-    pub(crate) fn sheet(&self, id: ElectionId) -> Option<&Sheet> {
+    pub(crate) fn sheet(&self, id: ElectionId) -> Option<&ElectionModel> {
         self.elections.iter().find(|sheet| sheet.definition.id == id)
     }
 
@@ -91,16 +91,17 @@ impl Model {
         Ok(())
     }
 
-    /// The state root, hashed from what is on paper.
+    /// Computes the state root.
     pub(crate) fn root(&self) -> Digest {
         let mut sheets: Vec<_> = self.elections.iter().collect();
         sheets.sort_by_key(|sheet| sheet.definition.id);
-        let leaf =
-            |sheet: &&Sheet| Sha256::digest([&[0], sheet.definition.id.0.as_slice(), &sheet.digest(self.chain)].concat()).into();
+        let leaf = |sheet: &&ElectionModel| {
+            Sha256::digest([&[0], sheet.definition.id.0.as_slice(), &sheet.digest(self.chain)].concat()).into()
+        };
         Digest(merkle_root(&sheets.iter().map(leaf).collect::<Vec<_>>()))
     }
 
-    fn sheet_mut(&mut self, id: ElectionId) -> Result<&mut Sheet, &'static str> {
+    fn sheet_mut(&mut self, id: ElectionId) -> Result<&mut ElectionModel, &'static str> {
         self.elections.iter_mut().find(|sheet| sheet.definition.id == id).ok_or("unknown_election")
     }
 
@@ -111,7 +112,7 @@ impl Model {
         let (height, now) = (self.height, self.now);
         match (&act.act, self.sheet(act.election)) {
             (Act::Define(definition), None) => {
-                let mut sheet = Sheet::new(definition.clone());
+                let mut sheet = ElectionModel::new(definition.clone());
                 sheet.act(act, height, now)?;
                 self.elections.push(sheet);
                 Ok(())
@@ -194,7 +195,7 @@ impl Model {
     }
 }
 
-impl Sheet {
+impl ElectionModel {
     fn new(definition: ElectionDefinition) -> Self {
         Self {
             closes_at: definition.closes_at,
@@ -304,7 +305,7 @@ impl Sheet {
         Ok(())
     }
 
-    /// Open ballots need no test of a seal.
+    /// The model's elections are not sealed, so every challenge is refused.
     fn challenge(&self, ballot: &Ballot) -> Verdict {
         match self.phase {
             Phase::Open => self.voter(&ballot.voter).and(Err("not_sealed")),
@@ -316,7 +317,7 @@ impl Sheet {
         self.keys.iter().find(|(known, ..)| known == key)
     }
 
-    /// The voter whose ballots a key signs now.
+    /// Returns the voter whose current key is `key`.
     fn voter(&self, key: &PublicKey) -> Result<CertifiedVoter, &'static str> {
         let now = self.voters.iter().find(|voter| voter.key == *key).copied();
         now.ok_or(if self.key(key).is_some() { "key_replaced" } else { "key_not_certified" })
@@ -351,7 +352,7 @@ impl Sheet {
         Ok(())
     }
 
-    /// A voter's ballot that counts: the last recorded, of which there is but one where the first counts.
+    /// Returns the voter's last recorded ballot, which is the one that counts.
     pub(crate) fn counted(&self, voter: &CertifiedVoter) -> Option<&(BallotHash, Ballot)> {
         self.ballots.iter().rfind(|(_, ballot)| self.is_of(ballot, voter))
     }
@@ -372,7 +373,7 @@ impl Sheet {
         Digest(merkle_root(&voters.iter().map(leaf).collect::<Vec<_>>()))
     }
 
-    /// What stands for the election in the state root, byte by byte.
+    /// Computes the election's digest, byte by byte.
     fn digest(&self, chain: ChainId) -> [u8; 32] {
         let voted = self.counted_ballots().len() as u64;
         sha256(
@@ -391,7 +392,7 @@ impl Sheet {
         )
     }
 
-    /// The definition with a line through everybody who has withdrawn.
+    /// The definition with all withdrawals applied.
     pub(crate) fn rules(&self) -> ElectionDefinition {
         let mut rules = self.definition.clone();
         for (contest, option) in &self.withdrawn {
@@ -401,7 +402,7 @@ impl Sheet {
         rules
     }
 
-    /// Whether somebody can be left out of the count.
+    /// Checks that an option can be withdrawn.
     fn withdraw(&self, contest: u16, option: u16) -> Verdict {
         if !matches!(self.phase, Phase::Scheduled | Phase::Open | Phase::Closed) {
             return Err("wrong_phase");
@@ -446,7 +447,7 @@ fn merkle_root(leaves: &[[u8; 32]]) -> [u8; 32] {
     }
 }
 
-/// The partition of a voter, from the words of the rule.
+/// Computes a voter's partition as the specification describes it.
 fn home(voter: &Pseudonym, partitions: u16) -> u16 {
     let hash = sha256("voting/partition/v1", &[&voter.0]);
     let number = hash.iter().take(8).fold(0u128, |number, byte| number * 256 + u128::from(*byte));

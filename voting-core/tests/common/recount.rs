@@ -1,4 +1,4 @@
-//! A count by hand: slow, obvious, and sharing nothing with the counting it checks but the words of the rules.
+//! A slow and simple reference count that shares no code with the library's.
 
 use std::collections::BTreeSet;
 
@@ -12,7 +12,7 @@ use voting_core::tally::{ContestReport, Counts, ElectionReport, OptionResult};
 /// The selections of one ballot with its weight.
 pub(crate) type Counted = (Vec<Selection>, u64);
 
-/// Counts all ballots anew.
+/// Counts all ballots from scratch.
 pub(crate) fn recount(definition: &ElectionDefinition, ballots: &[Counted], seed: Digest) -> ElectionReport {
     let contest = |(at, contest): (usize, &Contest)| {
         let selections: Vec<_> = ballots.iter().map(|(selections, weight)| (&selections[at], *weight)).collect();
@@ -42,7 +42,7 @@ pub(crate) fn recount_contest(contest: &Contest, ballots: &[(&Selection, u64)], 
         rankings: 0,
     };
 
-    // Votes for who has withdrawn are told, and count for nobody.
+    // Votes for a withdrawn option are reported but elect nobody.
     let votes_of = |option: u16| if contest.withdrawn.contains(&option) { 0 } else { votes[usize::from(option)] };
     let ahead = |option: u16| options.clone().filter(|other| votes_of(*other) > votes_of(option)).count();
     let tied = |option: u16| options.clone().filter(move |other| votes_of(*other) == votes_of(option));

@@ -1,4 +1,4 @@
-//! The protocol of sealed ballots a second time, by the textbook and from `docs/SPEC.md` alone: what a forger would use.
+//! An independent textbook prover for sealed ballots, written from `docs/SPEC.md`. Tests use it to forge proofs.
 
 use curve25519_dalek::constants::RISTRETTO_BASEPOINT_POINT as G;
 use curve25519_dalek::ristretto::{CompressedRistretto, RistrettoPoint};
@@ -8,12 +8,12 @@ use voting_core::ballot::{Ballot, Selection};
 use voting_core::sealed::{Branch, Ciphertext, Point, RangeProof, Scalar, SealedHash, SealedOption, SealedSelection};
 use voting_core::testing::Draws;
 
-/// Reaching into a sealed ballot.
+/// Access to the sealed selections of a ballot.
 pub(crate) trait Contests {
-    /// What it says in a contest.
+    /// The selection for a contest.
     fn contest(&self, contest: usize) -> &SealedSelection;
 
-    /// The same, to be tampered with.
+    /// The selection for a contest, for tampering.
     fn contest_mut(&mut self, contest: usize) -> &mut SealedSelection;
 }
 
@@ -64,8 +64,8 @@ pub(crate) fn exponent(scalar: &Scalar) -> Exponent {
     Exponent::from_canonical_bytes(scalar.to_bytes()).unwrap()
 }
 
-/// Where a proof about one option belongs.
-pub(crate) struct Place<'a> {
+/// The statement that an option's range proof is bound to.
+pub(crate) struct RangeStatement<'a> {
     pub(crate) key: &'a Point,
     /// H_I.
     pub(crate) ballot: SealedHash,
@@ -74,7 +74,7 @@ pub(crate) struct Place<'a> {
     pub(crate) high: u16,
 }
 
-impl Place<'_> {
+impl RangeStatement<'_> {
     fn challenge(&self, ciphertext: &Ciphertext, commitments: &[(Point, Point)]) -> Exponent {
         let (contest, option, high) = (self.contest.to_le_bytes(), self.option.to_le_bytes(), u32::from(self.high).to_le_bytes());
         let mut inputs: Vec<&[u8]> = vec![&self.ballot.0, &contest, &option, &[0; 4], &high, &self.key.0];

@@ -7,7 +7,7 @@ use zeroize::Zeroizing;
 use super::error::DealerError;
 use super::message::{CeremonyMessage, OpenedShare, SignedMessage, Step};
 use super::phase::CeremonyPhase;
-use super::proof::{Place, ProvenPoint};
+use super::proof::{PointRole, ProvenPoint};
 use super::setup::CeremonySetup;
 use super::share::Route;
 use super::state::{Ceremony, commitment};
@@ -68,7 +68,7 @@ impl Dealer {
         let transport = draw(Purpose::Transport, 0);
         let prove = |coefficient: Option<u16>, x: &Exponent| {
             let nonce = draw(Purpose::Nonce, coefficient.unwrap_or(threshold));
-            ProvenPoint::prove(&ceremony, Place { trustee: index, coefficient }, x, &nonce)
+            ProvenPoint::prove(&ceremony, PointRole { trustee: index, coefficient }, x, &nonce)
         };
         let coefficients = (0..).zip(polynomial.iter()).map(|(j, a)| prove(Some(j), a)).collect();
         let transport_key = prove(None, &transport);
@@ -92,7 +92,7 @@ impl Dealer {
     /// [`DealerError`].
     pub fn next_step(&self, ceremony: &Ceremony) -> Result<Option<SignedMessage>, DealerError> {
         if !ceremony.missing().contains(&self.index) {
-            self.expect(ceremony, ceremony.phase())?;
+            self.check_phase(ceremony, ceremony.phase())?;
             return Ok(None);
         }
         match ceremony.phase() {
@@ -113,11 +113,11 @@ impl Dealer {
         self.index
     }
 
-    fn say(&self, step: Step) -> SignedMessage {
+    fn signed_message(&self, step: Step) -> SignedMessage {
         CeremonyMessage { ceremony: self.ceremony, trustee: self.index, step }.sign(&self.key)
     }
 
-    fn expect(&self, ceremony: &Ceremony, phase: CeremonyPhase) -> Result<(), DealerError> {
+    fn check_phase(&self, ceremony: &Ceremony, phase: CeremonyPhase) -> Result<(), DealerError> {
         if *ceremony.hash() != self.ceremony {
             return Err(DealerError::OtherCeremony);
         }
@@ -131,7 +131,7 @@ impl Dealer {
     #[must_use]
     pub fn commit(&self) -> SignedMessage {
         let points: Vec<Point> = self.coefficients.iter().map(|proven| proven.point).collect();
-        self.say(Step::Commit(commitment(&self.ceremony, self.index, &points, &self.transport_key.point)))
+        self.signed_message(Step::Commit(commitment(&self.ceremony, self.index, &points, &self.transport_key.point)))
     }
 
     /// Reveals the points, after all trustees have committed.
@@ -139,8 +139,8 @@ impl Dealer {
     /// # Errors
     /// [`DealerError`].
     pub fn reveal(&self, ceremony: &Ceremony) -> Result<SignedMessage, DealerError> {
-        self.expect(ceremony, CeremonyPhase::Reveal)?;
-        Ok(self.say(Step::Reveal { coefficients: self.coefficients.clone(), transport: self.transport_key }))
+        self.check_phase(ceremony, CeremonyPhase::Reveal)?;
+        Ok(self.signed_message(Step::Reveal { coefficients: self.coefficients.clone(), transport: self.transport_key }))
     }
 
     /// Encrypts a share for every other active trustee.
@@ -148,7 +148,7 @@ impl Dealer {
     /// # Errors
     /// [`DealerError`].
     pub fn deal(&self, ceremony: &Ceremony) -> Result<SignedMessage, DealerError> {
-        self.expect(ceremony, CeremonyPhase::Deal)?;
+        self.check_phase(ceremony, CeremonyPhase::Deal)?;
         let others = ceremony.active().iter().copied().filter(|other| *other != self.index);
         let seal = |recipient: u16| {
             let (transport, element) = ceremony.transport(recipient)?;
@@ -156,7 +156,7 @@ impl Dealer {
             let route = Route { ceremony: &self.ceremony, dealer: self.index, recipient, transport };
             Some(route.seal(&self.share_for(recipient), &e, element))
         };
-        Ok(self.say(Step::Deal(others.filter_map(seal).collect())))
+        Ok(self.signed_message(Step::Deal(others.filter_map(seal).collect())))
     }
 
     /// Computes the share f_i(l) for trustee l.
@@ -182,9 +182,9 @@ impl Dealer {
     /// # Errors
     /// [`DealerError`].
     pub fn check(&self, ceremony: &Ceremony) -> Result<SignedMessage, DealerError> {
-        self.expect(ceremony, CeremonyPhase::Check)?;
+        self.check_phase(ceremony, CeremonyPhase::Check)?;
         let dealers = ceremony.active().iter().copied();
-        Ok(self.say(Step::Check(dealers.filter(|dealer| self.share_from(ceremony, *dealer).is_none()).collect())))
+        Ok(self.signed_message(Step::Check(dealers.filter(|dealer| self.share_from(ceremony, *dealer).is_none()).collect())))
     }
 
     /// Publishes the disputed shares. Returns `None` if there are no complaints.
@@ -192,10 +192,10 @@ impl Dealer {
     /// # Errors
     /// [`DealerError`].
     pub fn open(&self, ceremony: &Ceremony) -> Result<Option<SignedMessage>, DealerError> {
-        self.expect(ceremony, CeremonyPhase::Open)?;
+        self.check_phase(ceremony, CeremonyPhase::Open)?;
         let open = |recipient| OpenedShare { recipient, share: Scalar(*self.share_for(recipient)) };
         let shares: Vec<_> = ceremony.complainers(self.index).into_iter().map(open).collect();
-        Ok((!shares.is_empty()).then(|| self.say(Step::Open(shares))))
+        Ok((!shares.is_empty()).then(|| self.signed_message(Step::Open(shares))))
     }
 
     /// Signs the transcript, after checking that this trustee has all its shares.
@@ -203,9 +203,9 @@ impl Dealer {
     /// # Errors
     /// [`DealerError`].
     pub fn sign(&self, ceremony: &Ceremony) -> Result<SignedMessage, DealerError> {
-        self.expect(ceremony, CeremonyPhase::Sign)?;
-        self.add_up(ceremony)?;
-        Ok(self.say(Step::Sign(ceremony.transcript())))
+        self.check_phase(ceremony, CeremonyPhase::Sign)?;
+        self.secret_share(ceremony)?;
+        Ok(self.signed_message(Step::Sign(ceremony.transcript())))
     }
 
     /// This trustee's share of the key, once all have signed.
@@ -213,12 +213,12 @@ impl Dealer {
     /// # Errors
     /// [`DealerError`].
     pub fn finish(&self, ceremony: &Ceremony) -> Result<ShareOfKey, DealerError> {
-        self.expect(ceremony, CeremonyPhase::Done)?;
-        Ok(ShareOfKey::new(ceremony.transcript(), self.index, self.add_up(ceremony)?))
+        self.check_phase(ceremony, CeremonyPhase::Done)?;
+        Ok(ShareOfKey::new(ceremony.transcript(), self.index, self.secret_share(ceremony)?))
     }
 
     /// Computes the secret share z_l = Σ f_i(l).
-    fn add_up(&self, ceremony: &Ceremony) -> Result<Zeroizing<Exponent>, DealerError> {
+    fn secret_share(&self, ceremony: &Ceremony) -> Result<Zeroizing<Exponent>, DealerError> {
         let mut sum = Zeroizing::new(Exponent::ZERO);
         for dealer in ceremony.active() {
             *sum += *self.share_from(ceremony, *dealer).ok_or(DealerError::Share { dealer: *dealer })?;

@@ -24,36 +24,36 @@ pub struct ProvenPoint {
 
 /// Identifies one of a trustee's points: coefficient j, or the transport key if `coefficient` is `None`.
 #[derive(Clone, Copy)]
-pub(super) struct Place {
+pub(super) struct PointRole {
     pub(super) trustee: u16,
     pub(super) coefficient: Option<u16>,
 }
 
-fn challenge(ceremony: &SealedHash, place: Place, point: &Point, commitment: &Point) -> Exponent {
-    let hash = match place.coefficient {
-        Some(j) => Transcript::new("voting/sealed-coefficient/v1").hash_of(ceremony).u16(place.trustee).u16(j),
-        None => Transcript::new("voting/sealed-transport/v1").hash_of(ceremony).u16(place.trustee),
+fn challenge(ceremony: &SealedHash, role: PointRole, point: &Point, commitment: &Point) -> Exponent {
+    let hash = match role.coefficient {
+        Some(j) => Transcript::new("voting/sealed-coefficient/v1").hash_of(ceremony).u16(role.trustee).u16(j),
+        None => Transcript::new("voting/sealed-transport/v1").hash_of(ceremony).u16(role.trustee),
     };
     hash.point(point).point(commitment).challenge()
 }
 
 impl ProvenPoint {
     /// Proves knowledge of x with the randomness u.
-    pub(super) fn prove(ceremony: &SealedHash, place: Place, x: &Exponent, u: &Exponent) -> Self {
+    pub(super) fn prove(ceremony: &SealedHash, role: PointRole, x: &Exponent, u: &Exponent) -> Self {
         let [point, commitment] = [x, u].map(|scalar| Point::of(&times_base(scalar)));
-        let c = challenge(ceremony, place, &point, &commitment);
+        let c = challenge(ceremony, role, &point, &commitment);
         Self { point, commitment, response: Scalar(u - c * x) }
     }
 
     /// Verifies the proof and returns the point.
-    pub(super) fn verify(&self, ceremony: &SealedHash, place: Place) -> Result<RistrettoPoint, CeremonyRefusal> {
-        let trustee = place.trustee;
+    pub(super) fn verify(&self, ceremony: &SealedHash, role: PointRole) -> Result<RistrettoPoint, CeremonyRefusal> {
+        let trustee = role.trustee;
         let refused = |reason| CeremonyRefusal::Point { trustee, reason };
         let point = self.point.decode_key().map_err(refused)?;
         let commitment = self.commitment.decode().map_err(refused)?;
-        let c = challenge(ceremony, place, &self.point, &self.commitment);
+        let c = challenge(ceremony, role, &self.point, &self.commitment);
         if RistrettoPoint::vartime_double_scalar_mul_basepoint(&c, &point, &self.response.0) != commitment {
-            return Err(CeremonyRefusal::Proof { trustee, coefficient: place.coefficient });
+            return Err(CeremonyRefusal::Proof { trustee, coefficient: role.coefficient });
         }
         Ok(point)
     }

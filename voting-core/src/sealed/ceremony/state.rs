@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use super::error::{CeremonyRefusal, ReplayError, SetupError};
 use super::message::{CeremonyMessage, CeremonyRecord, EncryptedShare, OpenedShare, RecordEvent, SignedMessage, Step};
 use super::phase::CeremonyPhase;
-use super::proof::{Place, ProvenPoint};
+use super::proof::{PointRole, ProvenPoint};
 use super::setup::CeremonySetup;
 use crate::codec::{Canonical as _, encode};
 use crate::crypto::Signature;
@@ -36,7 +36,7 @@ pub struct CeremonyOutcome {
 
 /// The points of one trustee, verified.
 #[derive(Debug, Clone, PartialEq, Eq)]
-struct Revealed {
+struct RevealedPoints {
     coefficients: Vec<ProvenPoint>,
     transport: ProvenPoint,
     elements: Vec<RistrettoPoint>,
@@ -52,7 +52,7 @@ pub struct Ceremony {
     /// The trustees who have not been excluded.
     active: BTreeSet<u16>,
     commitments: BTreeMap<u16, SealedHash>,
-    revealed: BTreeMap<u16, Revealed>,
+    revealed: BTreeMap<u16, RevealedPoints>,
     dealt: BTreeMap<u16, Vec<EncryptedShare>>,
     /// The accused dealers, by complaining trustee.
     complaints: BTreeMap<u16, Vec<u16>>,
@@ -224,7 +224,12 @@ impl Ceremony {
         self.complaints.iter().filter_map(complains).collect()
     }
 
-    fn reveal(&self, trustee: u16, coefficients: &[ProvenPoint], transport: &ProvenPoint) -> Result<Revealed, CeremonyRefusal> {
+    fn reveal(
+        &self,
+        trustee: u16,
+        coefficients: &[ProvenPoint],
+        transport: &ProvenPoint,
+    ) -> Result<RevealedPoints, CeremonyRefusal> {
         let (actual, expected) = (coefficients.len(), self.setup.parameters.threshold);
         if actual != usize::from(expected) {
             return Err(CeremonyRefusal::Coefficients { trustee, actual, expected });
@@ -233,10 +238,10 @@ impl Ceremony {
         if self.commitments.get(&trustee) != Some(&commitment(&self.hash, trustee, &points, &transport.point)) {
             return Err(CeremonyRefusal::Commitment { trustee });
         }
-        let verify = |(j, proven): (u16, &ProvenPoint)| proven.verify(&self.hash, Place { trustee, coefficient: Some(j) });
+        let verify = |(j, proven): (u16, &ProvenPoint)| proven.verify(&self.hash, PointRole { trustee, coefficient: Some(j) });
         let elements = (0..).zip(coefficients).map(verify).collect::<Result<_, _>>()?;
-        let transport_element = transport.verify(&self.hash, Place { trustee, coefficient: None })?;
-        Ok(Revealed { coefficients: coefficients.to_vec(), transport: *transport, elements, transport_element })
+        let transport_element = transport.verify(&self.hash, PointRole { trustee, coefficient: None })?;
+        Ok(RevealedPoints { coefficients: coefficients.to_vec(), transport: *transport, elements, transport_element })
     }
 
     fn check_recipients(&self, trustee: u16, shares: &[EncryptedShare]) -> Result<(), CeremonyRefusal> {
@@ -274,7 +279,7 @@ impl Ceremony {
         self.qualified().filter_map(|revealed| revealed.elements.first()).sum()
     }
 
-    fn qualified(&self) -> impl Iterator<Item = &Revealed> {
+    fn qualified(&self) -> impl Iterator<Item = &RevealedPoints> {
         self.active.iter().filter_map(|trustee| self.revealed.get(trustee))
     }
 

@@ -26,12 +26,12 @@ impl ElectionState {
         timestamp: Timestamp,
     ) -> Result<Self, Refusal> {
         let mut election = Self::new(chain, definition);
-        election.act(act, entry, position, timestamp, Digest::ZERO)?;
+        election.apply_act(act, entry, position, timestamp, Digest::ZERO)?;
         Ok(election)
     }
 
     /// Applies an officer's act. `authorities` is the digest of the current epoch.
-    pub(in crate::state) fn act(
+    pub(in crate::state) fn apply_act(
         &mut self,
         act: &OfficerAct,
         entry: EntryHash,
@@ -105,7 +105,7 @@ impl ElectionState {
             Phase::Draft | Phase::Tallied | Phase::Cancelled => "entering this phase by an advance",
         };
         if self.phase.next() != Some(to) || to == Phase::Tallied {
-            return Err(Refusal::Phase { phase: self.phase, action });
+            return Err(self.wrong_phase(action));
         }
         if to == Phase::Ready {
             if self.roll_size == 0 {
@@ -156,7 +156,7 @@ impl ElectionState {
 
     /// Excludes an option from the count. Recorded ballots are not changed.
     fn withdraw(&mut self, withdrawal: Withdrawal) -> Result<(), Refusal> {
-        let rules = self.without(withdrawal.contest, withdrawal.option)?;
+        let rules = self.rules_without(withdrawal.contest, withdrawal.option)?;
         check_line(&withdrawal.reason, MAX_REASON_BYTES).map_err(Refusal::Reason)?;
         self.rules = Arc::new(rules);
         Arc::make_mut(&mut self.withdrawals).push(withdrawal);
@@ -168,22 +168,22 @@ impl ElectionState {
     /// # Errors
     /// The [`Refusal`] that the state machine would return.
     pub fn check_withdrawal(&self, contest: u16, option: u16) -> Result<(), Refusal> {
-        self.without(contest, option).map(|_| ())
+        self.rules_without(contest, option).map(|_| ())
     }
 
     /// Returns the rules with one more option withdrawn. Until the close, enough options must remain for a valid ballot.
-    fn without(&self, contest: u16, option: u16) -> Result<ElectionDefinition, Refusal> {
+    fn rules_without(&self, contest: u16, option: u16) -> Result<ElectionDefinition, Refusal> {
         let takes_ballots = match self.phase {
             Phase::Scheduled | Phase::Open => true,
             Phase::Closed => false,
             phase => return Err(Refusal::Phase { phase, action: "leaving somebody out of the count" }),
         };
         let mut rules = ElectionDefinition::clone(&self.rules);
-        let asked = rules.contests.get_mut(usize::from(contest)).filter(|asked| usize::from(option) < asked.options.len());
-        let asked = asked.ok_or(Refusal::UnknownOption { contest, option })?;
-        let Err(at) = asked.withdrawn.binary_search(&option) else { return Err(Refusal::Withdrawn { contest, option }) };
-        asked.withdrawn.insert(at, option);
-        let (standing, needed) = (asked.options.len() - asked.withdrawn.len(), if takes_ballots { asked.min } else { 1 });
+        let affected = rules.contests.get_mut(usize::from(contest)).filter(|affected| usize::from(option) < affected.options.len());
+        let affected = affected.ok_or(Refusal::UnknownOption { contest, option })?;
+        let Err(at) = affected.withdrawn.binary_search(&option) else { return Err(Refusal::Withdrawn { contest, option }) };
+        affected.withdrawn.insert(at, option);
+        let (standing, needed) = (affected.options.len() - affected.withdrawn.len(), if takes_ballots { affected.min } else { 1 });
         if standing < usize::from(needed) {
             return Err(Refusal::TooFewStand { contest, standing, needed });
         }

@@ -1,13 +1,13 @@
 //! The rules for casting and challenging ballots.
 
 use super::ElectionState;
-use super::records::{CountedBallot, Kept, VoterRecord};
+use super::records::{BallotContent, CountedBallot, VoterRecord};
 use crate::ballot::Ballot;
 use crate::election::{Phase, RevoteRule};
 use crate::entry::{Challenge, Entry, VerifiedEntry};
 use crate::ids::{BallotHash, EntryHash, Pseudonym};
 use crate::sealed::ciphertexts;
-use crate::state::{Applied, Position, Refusal};
+use crate::state::{EntryEffect, Position, Refusal};
 use crate::time::Timestamp;
 
 impl ElectionState {
@@ -46,19 +46,19 @@ impl ElectionState {
         entry: &VerifiedEntry,
         position: Position,
         now: Timestamp,
-    ) -> Result<Applied, Refusal> {
+    ) -> Result<EntryEffect, Refusal> {
         let hash = entry.ballot_hash().unwrap_or_else(|| ballot.hash());
         let (voter, record) = self.check_cast(ballot, hash)?;
         let replaced = record.counted.as_ref();
-        self.count(ballot, entry, record.weight, replaced)?;
-        let kept = (self.definition.revote == RevoteRule::LastCounts).then(|| self.keep(ballot));
-        let counted = CountedBallot { hash, sequence: ballot.sequence, position, timestamp: now, kept };
+        self.add_to_tally(ballot, entry, record.weight, replaced)?;
+        let content = (self.definition.revote == RevoteRule::LastCounts).then(|| self.content_of(ballot));
+        let counted = CountedBallot { hash, sequence: ballot.sequence, position, timestamp: now, content };
         self.ballots.add_new(hash, position);
         self.voted += u64::from(replaced.is_none());
         self.extend_log(entry.hash());
         let replaced = replaced.map(|old| old.hash);
         self.voters.replace(voter, VoterRecord { counted: Some(counted), ..record });
-        Ok(Applied::Cast { voter, ballot: hash, replaced })
+        Ok(EntryEffect::Cast { voter, ballot: hash, replaced })
     }
 
     /// Records a challenged ballot, which voids it.
@@ -114,25 +114,25 @@ impl ElectionState {
     }
 
     /// Adds a ballot to the tally and subtracts the one that it replaces.
-    fn count(
+    fn add_to_tally(
         &mut self,
         ballot: &Ballot,
         entry: &VerifiedEntry,
         weight: u64,
         replaced: Option<&CountedBallot>,
     ) -> Result<(), Refusal> {
-        let old = replaced.and_then(|old| old.kept.as_ref());
+        let old = replaced.and_then(|old| old.content.as_ref());
         if let Some(sealed) = &mut self.sealed {
             let verified = sealed.verify(ballot, Some(entry))?;
             let old = match old {
-                Some(Kept::Sealed(kept)) => Some(kept),
+                Some(BallotContent::Sealed(content)) => Some(content),
                 _ => None,
             };
             return sealed.cast(ballot, &verified, weight, old);
         }
         if replaced.is_some() {
             let selections = match old {
-                Some(Kept::Open(selections)) => selections,
+                Some(BallotContent::Open(selections)) => selections,
                 _ => [].as_slice(),
             };
             self.tally.remove(&self.definition, selections, weight)?;
@@ -141,10 +141,10 @@ impl ElectionState {
     }
 
     /// Returns the data needed to subtract a ballot from the tally later.
-    fn keep(&self, ballot: &Ballot) -> Kept {
+    fn content_of(&self, ballot: &Ballot) -> BallotContent {
         match &self.sealed {
-            Some(_) => Kept::Sealed(ciphertexts(ballot).copied().collect()),
-            None => Kept::Open(ballot.selections.as_slice().into()),
+            Some(_) => BallotContent::Sealed(ciphertexts(ballot).copied().collect()),
+            None => BallotContent::Open(ballot.selections.as_slice().into()),
         }
     }
 }

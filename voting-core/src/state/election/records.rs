@@ -82,12 +82,12 @@ pub struct CountedBallot {
     /// Time of its block.
     pub timestamp: Timestamp,
     /// Its content, stored only if a later ballot may replace it.
-    pub(super) kept: Option<Kept>,
+    pub(super) content: Option<BallotContent>,
 }
 
 /// A ballot's selections or ciphertexts: the data needed to subtract it from the tally.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
-pub(super) enum Kept {
+pub(super) enum BallotContent {
     Open(Arc<[Selection]>),
-    Sealed(sealed::Kept),
+    Sealed(sealed::BallotCiphertexts),
 }

@@ -35,7 +35,7 @@ impl ElectionState {
             if weight < least {
                 return Err(Refusal::RollBelowWeight { weight, least });
             }
-            self.check_most_weight(weight)?;
+            self.check_decryptable_weight(weight)?;
         }
         if self.phase != Phase::Draft {
             self.check_roll(roll)?;
@@ -79,7 +79,7 @@ impl ElectionState {
         let sum = |one: u64, other| one.checked_add(other).ok_or(Refusal::Tally(TallyError::Overflow));
         let size = sum(self.roll_size, voters)?;
         let weighed = self.roll_weight.map(|before| sum(before, weight)).transpose()?;
-        weighed.map_or(Ok(()), |weight| self.check_most_weight(weight))?;
+        weighed.map_or(Ok(()), |weight| self.check_decryptable_weight(weight))?;
         (self.roll_size, self.roll_weight) = (size, weighed);
         if voters > 0 {
             Arc::make_mut(&mut self.extensions).push(extension);
@@ -127,12 +127,12 @@ impl ElectionState {
             weight = weight.saturating_add(voter.weight);
         }
         let least = weight.saturating_add(self.roll_size - voters.len());
-        if let Some(stated) = self.roll_weight
-            && least > stated
+        if let Some(declared) = self.roll_weight
+            && least > declared
         {
-            return Err(Refusal::RollOutweighed { weight: stated, least });
+            return Err(Refusal::RollOutweighed { weight: declared, least });
         }
-        self.check_most_weight(weight)?;
+        self.check_decryptable_weight(weight)?;
         (self.voters, self.keys, self.certified_weight) = (voters, keys, weight);
         self.record(entry, position);
         Ok(())
@@ -187,7 +187,7 @@ impl ElectionState {
         match roll.weight {
             Some(weight) => {
                 self.definition.check()?; // older ledgers contain unwinnable elections, but none of those declares a roll weight
-                self.check_most_weight(weight)
+                self.check_decryptable_weight(weight)
             }
             None if self.definition.contests.iter().any(|contest| contest.thresholds.needs_roll_weight()) => {
                 Err(Refusal::RollNotWeighed)
@@ -197,8 +197,8 @@ impl ElectionState {
     }
 
     /// In a sealed election, checks that sums with this total weight can be decrypted.
-    pub(super) fn check_most_weight(&self, weight: u64) -> Result<(), Refusal> {
-        let most = sealed::most_weight(&self.definition);
+    pub(super) fn check_decryptable_weight(&self, weight: u64) -> Result<(), Refusal> {
+        let most = sealed::max_total_weight(&self.definition);
         let is_sealed = self.definition.secrecy.trustees().is_some();
         if is_sealed && weight > most { Err(Refusal::SealedWeight { weight, most }) } else { Ok(()) }
     }

@@ -11,7 +11,12 @@ use crate::state::{Position, Refusal};
 
 impl ElectionState {
     /// Applies a trustee's ceremony message or partial decryption.
-    pub(in crate::state) fn trustee(&mut self, act: &TrusteeAct, entry: EntryHash, position: Position) -> Result<(), Refusal> {
+    pub(in crate::state) fn apply_trustee_act(
+        &mut self,
+        act: &TrusteeAct,
+        entry: EntryHash,
+        position: Position,
+    ) -> Result<(), Refusal> {
         let definition = Arc::clone(&self.definition);
         let trustees = definition.secrecy.trustees().ok_or(Refusal::NotSealed)?;
         let (expected, action) = match act.step {
@@ -42,10 +47,10 @@ impl ElectionState {
 
     /// Fixes the key, roll and authorities that the ballots of a sealed election are bound to.
     pub(super) fn fix_seal(&mut self, authorities: Digest) -> Result<(), Refusal> {
-        self.check_most_weight(self.certified_weight)?;
+        self.check_decryptable_weight(self.certified_weight)?;
         let roll_root = self.roll_root();
         let Some(sealed) = &mut self.sealed else { return Ok(()) };
-        sealed.fix(&self.definition, self.context, roll_root, authorities)
+        sealed.fix_key(&self.definition, self.context, roll_root, authorities)
     }
 
     /// In a sealed election, checks that the sums have been decrypted.

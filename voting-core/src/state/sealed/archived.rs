@@ -62,7 +62,7 @@ impl ArchivedSeal {
             decryption: self.decryption.map(|(totals, trustees)| Arc::new(Decryption { totals, trustees, refused: Vec::new() })),
         };
         if let Some(Sums { election, ballots, weight, ciphertexts }) = self.sums {
-            sealed.fix(definition, election.context, election.roll_root, election.authorities).map_err(damaged)?;
+            sealed.fix_key(definition, election.context, election.roll_root, election.authorities).map_err(damaged)?;
             sealed.sums = Some(Aggregate::of_ciphertexts(election.hash(), ballots, weight, &ciphertexts).map_err(damaged)?);
         }
         Ok(sealed)

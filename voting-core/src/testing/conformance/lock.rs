@@ -8,7 +8,7 @@ use std::time::Duration;
 use async_trait::async_trait;
 use parking_lot::Mutex;
 
-use super::{MOMENT, PATIENCE, Runtime, poll_once, task};
+use super::{HANG_TIMEOUT, Runtime, SHORT_DELAY, poll_once, task};
 use crate::seams::lock::MAX_LOCK_NAME_BYTES;
 use crate::seams::{FencingToken, Lease, LockError, LockManager};
 
@@ -23,9 +23,9 @@ pub trait LockBuilder: Runtime {
 }
 
 /// A lease that outlasts every case.
-const LONG: Duration = Duration::from_secs(600);
+const LONG_LEASE: Duration = Duration::from_secs(600);
 /// A lease short enough to let it expire.
-const SHORT: Duration = Duration::from_secs(2);
+const SHORT_LEASE: Duration = Duration::from_secs(2);
 
 /// Runs every case.
 pub async fn run_all<B: LockBuilder>(builder: &B) {
@@ -44,7 +44,7 @@ pub async fn run_all<B: LockBuilder>(builder: &B) {
 }
 
 async fn acquire(locks: &Arc<dyn LockManager>, name: &str, lease: Duration) -> Lease {
-    locks.acquire(name, lease, PATIENCE).await.expect("the lock becomes free")
+    locks.acquire(name, lease, HANG_TIMEOUT).await.expect("the lock becomes free")
 }
 
 async fn release(locks: &Arc<dyn LockManager>, lease: &Lease) {
@@ -52,7 +52,7 @@ async fn release(locks: &Arc<dyn LockManager>, lease: &Lease) {
 }
 
 async fn is_held(locks: &Arc<dyn LockManager>, name: &str) -> bool {
-    match locks.acquire(name, LONG, Duration::ZERO).await {
+    match locks.acquire(name, LONG_LEASE, Duration::ZERO).await {
         Ok(lease) => {
             release(locks, &lease).await;
             false
@@ -71,8 +71,8 @@ pub async fn a_free_lock_is_acquired_at_once<B: LockBuilder>(builder: &B) {
     let (_guard, locks) = builder.build().await;
     let mut last = None;
     for _ in 0..20 {
-        let lease = locks.acquire("a", LONG, Duration::ZERO).await.expect("the lock is free");
-        assert_eq!((lease.name.as_str(), lease.duration), ("a", LONG));
+        let lease = locks.acquire("a", LONG_LEASE, Duration::ZERO).await.expect("the lock is free");
+        assert_eq!((lease.name.as_str(), lease.duration), ("a", LONG_LEASE));
         assert!(last < Some(lease.token), "token {} follows {last:?}", lease.token);
         last = Some(lease.token);
         release(&locks, &lease).await;
@@ -82,12 +82,12 @@ pub async fn a_free_lock_is_acquired_at_once<B: LockBuilder>(builder: &B) {
 /// Acquiring a held lock waits for the full timeout, and the error names the lock.
 pub async fn a_held_lock_is_waited_for_as_long_as_asked<B: LockBuilder>(builder: &B) {
     let (_guard, locks) = builder.build().await;
-    let lease = acquire(&locks, "a", LONG).await;
-    for patience in [Duration::ZERO, MOMENT] {
-        match locks.acquire("a", LONG, patience).await {
+    let lease = acquire(&locks, "a", LONG_LEASE).await;
+    for timeout in [Duration::ZERO, SHORT_DELAY] {
+        match locks.acquire("a", LONG_LEASE, timeout).await {
             Err(LockError::Timeout { name, waited }) => {
                 assert_eq!(name, "a");
-                assert!(waited >= patience, "waited {waited:?} of {patience:?}");
+                assert!(waited >= timeout, "waited {waited:?} of {timeout:?}");
             }
             other => panic!("the lock is held, but {other:?}"),
         }
@@ -99,10 +99,10 @@ pub async fn a_held_lock_is_waited_for_as_long_as_asked<B: LockBuilder>(builder:
 /// A release wakes a waiter long before the lease or the timeout ends.
 pub async fn a_release_wakes_a_waiter<B: LockBuilder>(builder: &B) {
     let (_guard, locks) = builder.build().await;
-    let held = acquire(&locks, "a", LONG).await;
-    let mut waiting = Box::pin(locks.acquire("a", LONG, PATIENCE));
+    let held = acquire(&locks, "a", LONG_LEASE).await;
+    let mut waiting = Box::pin(locks.acquire("a", LONG_LEASE, HANG_TIMEOUT));
     assert_eq!(poll_once(&mut waiting).await, None);
-    builder.pass(MOMENT).await;
+    builder.pass(SHORT_DELAY).await;
     assert_eq!(poll_once(&mut waiting).await, None);
     release(&locks, &held).await;
     let lease = waiting.await.expect("the lock was released");
@@ -113,13 +113,13 @@ pub async fn a_release_wakes_a_waiter<B: LockBuilder>(builder: &B) {
 /// A lock is held until its lease expires. The old holder can then neither renew nor release it.
 pub async fn the_end_of_a_lease_frees_the_lock<B: LockBuilder>(builder: &B) {
     let (_guard, locks) = builder.build().await;
-    let overslept = acquire(&locks, "a", SHORT).await;
-    builder.pass(SHORT / 2).await;
+    let overslept = acquire(&locks, "a", SHORT_LEASE).await;
+    builder.pass(SHORT_LEASE / 2).await;
     assert!(is_held(&locks, "a").await);
-    builder.pass(SHORT / 2 + MOMENT).await;
+    builder.pass(SHORT_LEASE / 2 + SHORT_DELAY).await;
     assert_eq!(locks.renew(&overslept).await, lost("a"), "the lease has ended, although nobody else took the lock");
     assert_eq!(locks.release(&overslept).await, lost("a"));
-    let lease = locks.acquire("a", LONG, Duration::ZERO).await.expect("the lease has ended");
+    let lease = locks.acquire("a", LONG_LEASE, Duration::ZERO).await.expect("the lease has ended");
     assert!(lease.token > overslept.token);
     assert_eq!(locks.renew(&overslept).await, lost("a"));
     assert_eq!(locks.release(&overslept).await, lost("a"));
@@ -130,17 +130,17 @@ pub async fn the_end_of_a_lease_frees_the_lock<B: LockBuilder>(builder: &B) {
 /// A waiter gets the lock soon after the lease expires, without a release.
 pub async fn a_waiter_gets_the_lock_when_the_lease_ends<B: LockBuilder>(builder: &B) {
     let (_guard, locks) = builder.build().await;
-    let dead = acquire(&locks, "a", SHORT).await;
-    let mut waiting = Box::pin(locks.acquire("a", LONG, PATIENCE));
+    let dead = acquire(&locks, "a", SHORT_LEASE).await;
+    let mut waiting = Box::pin(locks.acquire("a", LONG_LEASE, HANG_TIMEOUT));
     assert_eq!(poll_once(&mut waiting).await, None);
-    builder.pass(SHORT).await;
+    builder.pass(SHORT_LEASE).await;
     for _ in 0..20 {
         if let Some(acquired) = poll_once(&mut waiting).await {
             assert!(acquired.expect("the holder's lease has ended").token > dead.token);
             assert_eq!(locks.release(&dead).await, lost("a"));
             return;
         }
-        builder.pass(MOMENT / 5).await;
+        builder.pass(SHORT_DELAY / 5).await;
     }
     panic!("the lease has ended, but the waiter still waits");
 }
@@ -148,13 +148,13 @@ pub async fn a_waiter_gets_the_lock_when_the_lease_ends<B: LockBuilder>(builder:
 /// Each renewal restarts the lease's full duration.
 pub async fn renewing_prolongs_the_lease<B: LockBuilder>(builder: &B) {
     let (_guard, locks) = builder.build().await;
-    let lease = acquire(&locks, "a", SHORT).await;
+    let lease = acquire(&locks, "a", SHORT_LEASE).await;
     for _ in 0..3 {
-        builder.pass(SHORT * 3 / 5).await;
+        builder.pass(SHORT_LEASE * 3 / 5).await;
         locks.renew(&lease).await.expect("the lease has not ended");
         assert!(is_held(&locks, "a").await);
     }
-    builder.pass(SHORT + MOMENT).await;
+    builder.pass(SHORT_LEASE + SHORT_DELAY).await;
     assert_eq!(locks.renew(&lease).await, lost("a"));
     assert!(!is_held(&locks, "a").await);
 }
@@ -162,7 +162,7 @@ pub async fn renewing_prolongs_the_lease<B: LockBuilder>(builder: &B) {
 /// Only the current lease can renew or release a lock, and it can release it only once.
 pub async fn only_the_owner_releases_and_renews<B: LockBuilder>(builder: &B) {
     let (_guard, locks) = builder.build().await;
-    let lease = acquire(&locks, "a", LONG).await;
+    let lease = acquire(&locks, "a", LONG_LEASE).await;
     let forged = Lease { owner: lease.owner ^ 1, ..lease.clone() };
     let unknown = Lease { name: "b".to_owned(), ..lease.clone() };
     for (other, name) in [(&forged, "a"), (&unknown, "b")] {
@@ -179,11 +179,13 @@ pub async fn only_the_owner_releases_and_renews<B: LockBuilder>(builder: &B) {
 /// Empty names, overlong names and zero durations are refused. The longest valid name works.
 pub async fn impossible_locks_are_refused<B: LockBuilder>(builder: &B) {
     let (_guard, locks) = builder.build().await;
-    for (name, lease) in [(String::new(), LONG), ("x".repeat(MAX_LOCK_NAME_BYTES + 1), LONG), ("a".to_owned(), Duration::ZERO)] {
+    for (name, lease) in
+        [(String::new(), LONG_LEASE), ("x".repeat(MAX_LOCK_NAME_BYTES + 1), LONG_LEASE), ("a".to_owned(), Duration::ZERO)]
+    {
         let refused = locks.acquire(&name, lease, Duration::ZERO).await;
         assert!(matches!(refused, Err(LockError::Invalid(_))), "{refused:?}");
     }
-    let longest = acquire(&locks, &"x".repeat(MAX_LOCK_NAME_BYTES), LONG).await;
+    let longest = acquire(&locks, &"x".repeat(MAX_LOCK_NAME_BYTES), LONG_LEASE).await;
     release(&locks, &longest).await;
 }
 
@@ -193,7 +195,7 @@ pub async fn locks_do_not_disturb_each_other<B: LockBuilder>(builder: &B) {
     let names = ["a", "A", "aa", "a:a", "a/b"];
     let mut leases = Vec::new();
     for name in names {
-        leases.push(locks.acquire(name, LONG, Duration::ZERO).await.expect("this one is free"));
+        leases.push(locks.acquire(name, LONG_LEASE, Duration::ZERO).await.expect("this one is free"));
     }
     release(&locks, &leases[0]).await;
     assert!(!is_held(&locks, "a").await);
@@ -213,7 +215,7 @@ pub async fn no_update_is_lost_under_contention<B: LockBuilder>(builder: &B) {
         let (locks, counter, tokens) = (Arc::clone(&locks), Arc::clone(&counter), Arc::clone(&tokens));
         task(async move {
             for _ in 0..EACH {
-                let lease = acquire(&locks, "counter", LONG).await;
+                let lease = acquire(&locks, "counter", LONG_LEASE).await;
                 let read = counter.load(Ordering::SeqCst);
                 for _ in 0..10 {
                     yield_now().await; // others run here, and would read the same
@@ -259,11 +261,11 @@ pub async fn tokens_fence_off_who_overslept<B: LockBuilder>(builder: &B) {
     }
     let (_guard, locks) = builder.build().await;
     let mut counter = Fenced { value: 0, seen: None };
-    let sleeper = acquire(&locks, "counter", SHORT).await;
+    let sleeper = acquire(&locks, "counter", SHORT_LEASE).await;
     let read_by_sleeper = counter.value;
-    builder.pass(SHORT + MOMENT).await;
+    builder.pass(SHORT_LEASE + SHORT_DELAY).await;
     for _ in 0..3 {
-        let lease = acquire(&locks, "counter", LONG).await;
+        let lease = acquire(&locks, "counter", LONG_LEASE).await;
         assert!(counter.write(counter.value + 1, lease.token));
         release(&locks, &lease).await;
     }
@@ -275,9 +277,9 @@ pub async fn tokens_fence_off_who_overslept<B: LockBuilder>(builder: &B) {
 pub async fn a_dropped_acquire_holds_nothing<B: LockBuilder>(builder: &B) {
     let (_guard, locks) = builder.build().await;
     for was_called in [false, true] {
-        let held = acquire(&locks, "a", LONG).await;
-        let mut dropped = Box::pin(locks.acquire("a", SHORT, PATIENCE));
-        let mut behind = Box::pin(locks.acquire("a", LONG, PATIENCE));
+        let held = acquire(&locks, "a", LONG_LEASE).await;
+        let mut dropped = Box::pin(locks.acquire("a", SHORT_LEASE, HANG_TIMEOUT));
+        let mut behind = Box::pin(locks.acquire("a", LONG_LEASE, HANG_TIMEOUT));
         assert_eq!(poll_once(&mut dropped).await, None);
         assert_eq!(poll_once(&mut behind).await, None);
         if was_called {

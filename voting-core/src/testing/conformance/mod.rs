@@ -30,9 +30,9 @@ pub mod transport;
 pub type Task = Pin<Box<dyn Future<Output = ()> + Send>>;
 
 /// The timeout after which an operation is considered to hang.
-const PATIENCE: Duration = Duration::from_secs(60);
+const HANG_TIMEOUT: Duration = Duration::from_secs(60);
 /// A short time that is still longer than any single call, even on a slow machine.
-const MOMENT: Duration = Duration::from_millis(500);
+const SHORT_DELAY: Duration = Duration::from_millis(500);
 
 /// The runtime services that the suites need.
 #[async_trait]

@@ -7,12 +7,12 @@ use std::time::Duration;
 use async_trait::async_trait;
 use parking_lot::Mutex;
 
-use super::{MOMENT, PATIENCE, Runtime, Task, poll_once, task};
+use super::{HANG_TIMEOUT, Runtime, SHORT_DELAY, Task, poll_once, task};
 use crate::block::EntryBytes;
 use crate::entry::MAX_ENTRY_BYTES;
 use crate::ids::EntryHash;
 use crate::seams::queue::MAX_DELIVERIES;
-use crate::seams::{BallotQueue, Delivery, QueueError, Submitted};
+use crate::seams::{BallotQueue, Delivery, QueueError, SubmitOutcome};
 
 /// Builds the queues under test.
 #[async_trait]
@@ -48,7 +48,7 @@ fn entry(n: u64) -> EntryBytes {
 }
 
 async fn submit(queue: &Arc<dyn BallotQueue>, n: u64) {
-    assert_eq!(queue.submit(entry(n)).await, Ok(Submitted::Queued), "entry {n}");
+    assert_eq!(queue.submit(entry(n)).await, Ok(SubmitOutcome::Queued), "entry {n}");
 }
 
 async fn take(queue: &Arc<dyn BallotQueue>, max: usize) -> Vec<Delivery> {
@@ -106,7 +106,7 @@ pub async fn any_entry_comes_out_as_it_went_in<B: QueueBuilder>(builder: &B) {
     let (_guard, queue) = builder.build(10).await;
     let entries = [vec![], vec![0, 0xff, b'\r', b'\n'], vec![7; MAX_ENTRY_BYTES]].map(EntryBytes::new);
     for entry in &entries {
-        assert_eq!(queue.submit(entry.clone()).await, Ok(Submitted::Queued));
+        assert_eq!(queue.submit(entry.clone()).await, Ok(SubmitOutcome::Queued));
     }
     let taken: Vec<_> = take(&queue, 10).await.into_iter().map(|delivery| (delivery.hash, delivery.entry)).collect();
     assert_eq!(taken, entries.map(|entry| (entry.hash(), entry)));
@@ -116,10 +116,10 @@ pub async fn any_entry_comes_out_as_it_went_in<B: QueueBuilder>(builder: &B) {
 pub async fn an_entry_is_queued_once<B: QueueBuilder>(builder: &B) {
     let (_guard, queue) = builder.build(10).await;
     submit(&queue, 1).await;
-    assert_eq!(queue.submit(entry(1)).await, Ok(Submitted::Present));
+    assert_eq!(queue.submit(entry(1)).await, Ok(SubmitOutcome::Present));
     assert_eq!(depth(&queue).await, (1, 0));
     assert_eq!(take(&queue, 10).await, deliveries([1], 1));
-    assert_eq!(queue.submit(entry(1)).await, Ok(Submitted::Present));
+    assert_eq!(queue.submit(entry(1)).await, Ok(SubmitOutcome::Present));
     assert_eq!(depth(&queue).await, (0, 1));
     assert_eq!(take(&queue, 10).await, []);
     acknowledge(&queue, [1]).await;
@@ -127,7 +127,7 @@ pub async fn an_entry_is_queued_once<B: QueueBuilder>(builder: &B) {
     assert_eq!(take(&queue, 10).await, deliveries([1], 1));
 }
 
-/// Exactly one of several concurrent submissions of an entry returns [`Submitted::Queued`].
+/// Exactly one of several concurrent submissions of an entry returns [`SubmitOutcome::Queued`].
 pub async fn many_who_submit_the_same_entry_queue_it_once<B: QueueBuilder>(builder: &B) {
     let (_guard, queue) = builder.build(100).await;
     let queued = Arc::new(Mutex::new(0));
@@ -135,7 +135,7 @@ pub async fn many_who_submit_the_same_entry_queue_it_once<B: QueueBuilder>(build
         let (queue, queued) = (Arc::clone(&queue), Arc::clone(&queued));
         task(async move {
             for n in 0..20 {
-                if queue.submit(entry(n)).await.expect("there is room") == Submitted::Queued {
+                if queue.submit(entry(n)).await.expect("there is room") == SubmitOutcome::Queued {
                     *queued.lock() += 1;
                 }
             }
@@ -149,17 +149,17 @@ pub async fn many_who_submit_the_same_entry_queue_it_once<B: QueueBuilder>(build
 /// On an empty queue, `take` returns nothing after its timeout.
 pub async fn take_waits_no_longer_than_asked<B: QueueBuilder>(builder: &B) {
     let (_guard, queue) = builder.build(10).await;
-    assert_eq!(queue.take("a consumer", 5, MOMENT).await, Ok(Vec::new()));
+    assert_eq!(queue.take("a consumer", 5, SHORT_DELAY).await, Ok(Vec::new()));
     submit(&queue, 1).await;
-    assert_eq!(queue.take("a consumer", 5, PATIENCE).await, Ok(deliveries([1], 1)), "what waits is taken at once");
+    assert_eq!(queue.take("a consumer", 5, HANG_TIMEOUT).await, Ok(deliveries([1], 1)), "what waits is taken at once");
 }
 
 /// A submission wakes a waiting `take` long before its timeout.
 pub async fn take_is_woken_by_an_arrival<B: QueueBuilder>(builder: &B) {
     let (_guard, queue) = builder.build(10).await;
-    let mut taking = Box::pin(queue.take("a consumer", 5, PATIENCE));
+    let mut taking = Box::pin(queue.take("a consumer", 5, HANG_TIMEOUT));
     assert_eq!(poll_once(&mut taking).await, None, "there is nothing to take yet");
-    builder.pass(MOMENT).await;
+    builder.pass(SHORT_DELAY).await;
     submit(&queue, 1).await;
     assert_eq!(taking.await, Ok(deliveries([1], 1)));
 }
@@ -172,7 +172,7 @@ pub async fn every_waiting_consumer_is_woken<B: QueueBuilder>(builder: &B) {
         .map(|n| {
             let queue = Arc::clone(&queue);
             task(async move {
-                let taken = queue.take(&format!("consumer {n}"), 1, PATIENCE).await.expect("the queue can be read");
+                let taken = queue.take(&format!("consumer {n}"), 1, HANG_TIMEOUT).await.expect("the queue can be read");
                 assert_eq!(taken.len(), 1, "consumer {n} was not woken");
             })
         })
@@ -197,7 +197,8 @@ pub async fn an_entry_goes_to_one_consumer<B: QueueBuilder>(builder: &B) {
             let (queue, taken) = (Arc::clone(&queue), Arc::clone(&taken));
             task(async move {
                 while taken.lock().len() < ENTRIES as usize {
-                    let some = queue.take(&format!("consumer {consumer}"), 7, MOMENT / 10).await.expect("the queue can be read");
+                    let some =
+                        queue.take(&format!("consumer {consumer}"), 7, SHORT_DELAY / 10).await.expect("the queue can be read");
                     assert!(some.len() <= 7 && some.iter().all(|delivery| delivery.attempt == 1));
                     taken.lock().extend(some.iter().map(|delivery| delivery.hash));
                 }
@@ -229,13 +230,13 @@ pub async fn acknowledged_entries_are_gone<B: QueueBuilder>(builder: &B) {
     acknowledge(&queue, []).await;
     assert_eq!(depth(&queue).await, (1, 1));
     assert_eq!(take(&queue, 10).await, deliveries([3], 1));
-    builder.pass(MOMENT).await;
-    let mut left = reclaim(&queue, 10, MOMENT).await;
+    builder.pass(SHORT_DELAY).await;
+    let mut left = reclaim(&queue, 10, SHORT_DELAY).await;
     left.sort_by_key(|delivery| delivery.entry.as_slice().to_vec());
     assert_eq!(left, deliveries([1, 3], 2));
     acknowledge(&queue, [1, 3]).await;
-    builder.pass(MOMENT).await;
-    assert_eq!(reclaim(&queue, 10, MOMENT).await, []);
+    builder.pass(SHORT_DELAY).await;
+    assert_eq!(reclaim(&queue, 10, SHORT_DELAY).await, []);
     assert_eq!(depth(&queue).await, (0, 0));
 }
 
@@ -246,7 +247,7 @@ pub async fn abandoned_entries_are_reclaimed<B: QueueBuilder>(builder: &B) {
         submit(&queue, n).await;
     }
     assert_eq!(take(&queue, 2).await, deliveries(0..2, 1));
-    let idle = 4 * MOMENT;
+    let idle = 4 * SHORT_DELAY;
     for attempt in 2..4 {
         assert_eq!(reclaim(&queue, 10, idle).await, [], "they were taken just now");
         builder.pass(idle).await;
@@ -259,7 +260,7 @@ pub async fn abandoned_entries_are_reclaimed<B: QueueBuilder>(builder: &B) {
 /// Reclaiming returns the longest-idle entries first, up to the limit, and each only once.
 pub async fn reclaiming_is_bounded_and_shared<B: QueueBuilder>(builder: &B) {
     let (_guard, queue) = builder.build(10).await;
-    let idle = 4 * MOMENT;
+    let idle = 4 * SHORT_DELAY;
     for n in 0..5 {
         submit(&queue, n).await;
         assert_eq!(take(&queue, 1).await, deliveries([n], 1));
@@ -278,12 +279,12 @@ pub async fn hopeless_entries_are_given_up<B: QueueBuilder>(builder: &B) {
     submit(&queue, 1).await;
     assert_eq!(take(&queue, 1).await, deliveries([1], 1));
     for attempt in 2..=MAX_DELIVERIES {
-        builder.pass(MOMENT).await;
-        assert_eq!(reclaim(&queue, 1, MOMENT).await, deliveries([1], attempt));
+        builder.pass(SHORT_DELAY).await;
+        assert_eq!(reclaim(&queue, 1, SHORT_DELAY).await, deliveries([1], attempt));
     }
     assert_eq!(queue.depth().await.map(|depth| depth.dead), Ok(0));
-    builder.pass(MOMENT).await;
-    assert_eq!(reclaim(&queue, 1, MOMENT).await, []);
+    builder.pass(SHORT_DELAY).await;
+    assert_eq!(reclaim(&queue, 1, SHORT_DELAY).await, []);
     assert_eq!(depth(&queue).await, (0, 0));
     assert_eq!(queue.depth().await.map(|depth| depth.dead), Ok(1));
     assert_eq!(take(&queue, 1).await, []);
@@ -304,23 +305,23 @@ pub async fn a_full_queue_refuses_and_loses_nothing<B: QueueBuilder>(builder: &B
             other => panic!("a full queue says {other:?}"),
         }
     }
-    assert_eq!(queue.submit(entry(0)).await, Ok(Submitted::Present));
-    assert_eq!(queue.submit(entry(3)).await, Ok(Submitted::Present));
+    assert_eq!(queue.submit(entry(0)).await, Ok(SubmitOutcome::Present));
+    assert_eq!(queue.submit(entry(3)).await, Ok(SubmitOutcome::Present));
     assert_eq!(depth(&queue).await, (2, 2));
     acknowledge(&queue, [0]).await;
     submit(&queue, 9).await;
     assert!(matches!(queue.submit(entry(10)).await, Err(QueueError::Full { .. })));
     assert_eq!(take(&queue, 10).await, deliveries([2, 3, 9], 1));
-    builder.pass(MOMENT).await;
-    assert_eq!(reclaim(&queue, 10, MOMENT).await.len(), 4);
+    builder.pass(SHORT_DELAY).await;
+    assert_eq!(reclaim(&queue, 10, SHORT_DELAY).await.len(), 4);
 }
 
 /// If `take` is cancelled before or after an entry arrives, the entry is still waiting or can be reclaimed.
 pub async fn a_dropped_take_loses_nothing<B: QueueBuilder>(builder: &B) {
     let (_guard, queue) = builder.build(100).await;
     for n in 0..20 {
-        let mut dropped = Box::pin(queue.take("a consumer", 5, PATIENCE));
-        let mut waiting = Box::pin(queue.take("another consumer", 5, PATIENCE));
+        let mut dropped = Box::pin(queue.take("a consumer", 5, HANG_TIMEOUT));
+        let mut waiting = Box::pin(queue.take("another consumer", 5, HANG_TIMEOUT));
         assert_eq!(poll_once(&mut dropped).await, None);
         assert_eq!(poll_once(&mut waiting).await, None);
         if n % 2 == 0 {
@@ -333,8 +334,8 @@ pub async fn a_dropped_take_loses_nothing<B: QueueBuilder>(builder: &B) {
         // A remote server may have handed the entry to the call that was dropped.
         let mut taken = if depth(&queue).await.0 > 0 { waiting.await.expect("the queue can be read") } else { Vec::new() };
         if taken.is_empty() {
-            builder.pass(MOMENT).await;
-            taken = reclaim(&queue, 5, MOMENT).await;
+            builder.pass(SHORT_DELAY).await;
+            taken = reclaim(&queue, 5, SHORT_DELAY).await;
         }
         assert_eq!(taken.iter().map(|delivery| delivery.hash).collect::<Vec<_>>(), [entry(n).hash()]);
         acknowledge(&queue, [n]).await;

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 
-use super::{MOMENT, Runtime, task};
+use super::{Runtime, SHORT_DELAY, task};
 use crate::seams::store::{MAX_BATCH_OPS, MAX_KEY_BYTES, MAX_LIST, MAX_VALUE_BYTES};
 use crate::seams::{Condition, KeyClass, Op, Store, StoreError, StoreKey, Versioned};
 
@@ -289,12 +289,12 @@ pub async fn keys_expire<B: StoreBuilder>(builder: &B) {
     for class in CLASSES {
         let (brief, long, lasting) = (key(class, "brief"), key(class, "long"), key(class, "lasting"));
         write(&store, put(&lasting, "x", Condition::Any)).await;
-        store.batch(vec![expiring(&brief, 4 * MOMENT), expiring(&long, Duration::MAX)]).await.expect("the write is good");
+        store.batch(vec![expiring(&brief, 4 * SHORT_DELAY), expiring(&long, Duration::MAX)]).await.expect("the write is good");
         assert_eq!(get(&store, &brief).await, versioned("brief", 1));
         assert_eq!(list(&store, class, "", None, 10).await, ["brief", "lasting", "long"]);
-        write(&store, expiring(&brief, 4 * MOMENT)).await;
+        write(&store, expiring(&brief, 4 * SHORT_DELAY)).await;
         assert_eq!(get(&store, &brief).await, versioned("brief", 2));
-        builder.pass(5 * MOMENT).await;
+        builder.pass(5 * SHORT_DELAY).await;
         assert_eq!(get(&store, &brief).await, None);
         assert_eq!(list(&store, class, "", None, 10).await, ["lasting", "long"]);
         assert_eq!(list(&store, class, "", None, 1).await, ["lasting"], "what has expired takes no place in a page");
@@ -309,13 +309,13 @@ pub async fn a_write_without_end_lifts_the_end<B: StoreBuilder>(builder: &B) {
     let (_guard, store) = builder.build().await;
     for class in CLASSES {
         let [lifted, shortened, skipped] = ["lifted", "shortened", "skipped"].map(|path| key(class, path));
-        store.put(lifted.clone(), vec![1], Condition::Any, Some(2 * MOMENT)).await.expect("the write is good");
+        store.put(lifted.clone(), vec![1], Condition::Any, Some(2 * SHORT_DELAY)).await.expect("the write is good");
         store.put(lifted.clone(), vec![2], Condition::Any, None).await.expect("the write is good");
         store.put(shortened.clone(), vec![1], Condition::Any, None).await.expect("the write is good");
-        store.put(shortened.clone(), vec![2], Condition::Any, Some(2 * MOMENT)).await.expect("the write is good");
+        store.put(shortened.clone(), vec![2], Condition::Any, Some(2 * SHORT_DELAY)).await.expect("the write is good");
         store.put(skipped.clone(), vec![1], Condition::Height(5), None).await.expect("the write is good");
-        store.put(skipped.clone(), vec![2], Condition::Height(5), Some(2 * MOMENT)).await.expect("late, but no error");
-        builder.pass(3 * MOMENT).await;
+        store.put(skipped.clone(), vec![2], Condition::Height(5), Some(2 * SHORT_DELAY)).await.expect("late, but no error");
+        builder.pass(3 * SHORT_DELAY).await;
         assert_eq!(get(&store, &lifted).await, Some(Versioned { value: vec![2], version: 2 }));
         assert_eq!(get(&store, &shortened).await, None);
         assert_eq!(get(&store, &skipped).await, Some(Versioned { value: vec![1], version: 5 }));
@@ -473,7 +473,7 @@ pub async fn accounts_survive_reopening<B: StoreBuilder>(builder: &B) {
     }
     write(&store, put(&deleted, "x", Condition::Any)).await;
     write(&store, delete(&deleted, Condition::Any)).await;
-    store.put(brief.clone(), b"x".to_vec(), Condition::Any, Some(2 * MOMENT)).await.expect("the write is good");
+    store.put(brief.clone(), b"x".to_vec(), Condition::Any, Some(2 * SHORT_DELAY)).await.expect("the write is good");
     store
         .put(long.clone(), b"x".to_vec(), Condition::Height(40), Some(Duration::from_secs(3_600)))
         .await
@@ -484,7 +484,7 @@ pub async fn accounts_survive_reopening<B: StoreBuilder>(builder: &B) {
     assert_eq!(get(&store, &kept).await, versioned("x", 3));
     assert_eq!(get(&store, &deleted).await, None);
     assert_eq!(get(&store, &long).await, versioned("x", 40));
-    builder.pass(3 * MOMENT).await;
+    builder.pass(3 * SHORT_DELAY).await;
     assert_eq!(list(&store, KeyClass::Account, "", None, 10).await, ["kept", "long"]);
     write(&store, put(&kept, "y", Condition::Version(3))).await;
     assert_eq!(get(&store, &kept).await, versioned("y", 4));

@@ -7,7 +7,7 @@ use async_trait::async_trait;
 use bytes::Bytes;
 use parking_lot::Mutex;
 
-use super::{MOMENT, PATIENCE, Runtime, Task, poll_once, task};
+use super::{HANG_TIMEOUT, Runtime, SHORT_DELAY, Task, poll_once, task};
 use crate::seams::transport::MAX_MESSAGE_BYTES;
 use crate::seams::{Envelope, MessageKind, NodeName, Transport, TransportError};
 
@@ -71,7 +71,7 @@ async fn send(from: &Arc<dyn Transport>, to: &Arc<dyn Transport>, message: &str)
 async fn assert_nothing<B: TransportBuilder>(builder: &B, end: &Arc<dyn Transport>) {
     let mut receiving = Box::pin(end.receive());
     assert_eq!(poll_once(&mut receiving).await, None);
-    builder.pass(MOMENT).await;
+    builder.pass(SHORT_DELAY).await;
     assert_eq!(poll_once(&mut receiving).await, None);
 }
 
@@ -108,9 +108,9 @@ pub async fn a_broadcast_reaches_all_others<B: TransportBuilder>(builder: &B) {
 /// A message is acknowledged only after the receiver has taken it.
 pub async fn an_acknowledgement_comes_when_the_message_is_taken<B: TransportBuilder>(builder: &B) {
     let (_guard, ends) = builder.build(2).await;
-    let mut sending = Box::pin(ends[0].send_acknowledged(ends[1].name(), MessageKind::Entries, text("please"), PATIENCE));
+    let mut sending = Box::pin(ends[0].send_acknowledged(ends[1].name(), MessageKind::Entries, text("please"), HANG_TIMEOUT));
     assert_eq!(poll_once(&mut sending).await, None);
-    builder.pass(MOMENT).await;
+    builder.pass(SHORT_DELAY).await;
     assert_eq!(poll_once(&mut sending).await, None, "acknowledged before it was taken");
     assert_eq!(ends[1].receive().await, envelope(&ends[0], MessageKind::Entries, text("please")));
     assert_eq!(sending.await, Ok(()));
@@ -119,7 +119,7 @@ pub async fn an_acknowledgement_comes_when_the_message_is_taken<B: TransportBuil
 /// Without an acknowledgement, the sender gets a timeout that names the receiver. The message may still arrive.
 pub async fn silence_is_not_an_acknowledgement<B: TransportBuilder>(builder: &B) {
     let (_guard, ends) = builder.build(2).await;
-    match ends[0].send_acknowledged(ends[1].name(), MessageKind::Entries, text("please"), MOMENT).await {
+    match ends[0].send_acknowledged(ends[1].name(), MessageKind::Entries, text("please"), SHORT_DELAY).await {
         Err(TransportError::NotAcknowledged { to, .. }) => assert_eq!(to, *ends[1].name()),
         other => panic!("nobody took the message, but {other:?}"),
     }
@@ -135,7 +135,7 @@ pub async fn unknown_nodes_are_named<B: TransportBuilder>(builder: &B) {
     let nobody = NodeName::from("nobody");
     let unknown = Err(TransportError::UnknownNode(nobody.clone()));
     assert_eq!(ends[0].send(&nobody, MessageKind::Consensus, text("x")).await, unknown);
-    assert_eq!(ends[0].send_acknowledged(&nobody, MessageKind::Consensus, text("x"), MOMENT).await, unknown);
+    assert_eq!(ends[0].send_acknowledged(&nobody, MessageKind::Consensus, text("x"), SHORT_DELAY).await, unknown);
 }
 
 /// Every way of sending refuses messages above [`MAX_MESSAGE_BYTES`].
@@ -146,7 +146,7 @@ pub async fn messages_are_bounded<B: TransportBuilder>(builder: &B) {
     let (kind, to) = (MessageKind::Consensus, ends[1].name());
     assert_eq!(ends[0].send(to, kind, bytes.clone()).await, too_large);
     assert_eq!(ends[0].broadcast(kind, bytes.clone()).await, too_large);
-    assert_eq!(ends[0].send_acknowledged(to, kind, bytes, MOMENT).await, too_large);
+    assert_eq!(ends[0].send_acknowledged(to, kind, bytes, SHORT_DELAY).await, too_large);
     assert_nothing(builder, &ends[1]).await;
 }
 
@@ -160,7 +160,7 @@ pub async fn a_full_receiver_is_named_and_keeps_what_it_has<B: TransportBuilder>
     }
     let (kind, to) = (MessageKind::Consensus, ends[1].name());
     assert_eq!(ends[0].send(to, kind, text("too many")).await, full);
-    assert_eq!(ends[0].send_acknowledged(to, kind, text("too many"), PATIENCE).await, full);
+    assert_eq!(ends[0].send_acknowledged(to, kind, text("too many"), HANG_TIMEOUT).await, full);
     let mut received = BTreeSet::new();
     for _ in 0..bound {
         received.insert(ends[1].receive().await.expect("the end is open").bytes);
@@ -222,7 +222,7 @@ pub async fn each_message_is_received_once<B: TransportBuilder>(builder: &B) {
         tasks.push(task(async move {
             for n in 0..EACH {
                 // Wait for acknowledgements, so that the inbox cannot overflow.
-                let sent = end.send_acknowledged(&to, MessageKind::Entries, text(&format!("{sender}/{n}")), PATIENCE).await;
+                let sent = end.send_acknowledged(&to, MessageKind::Entries, text(&format!("{sender}/{n}")), HANG_TIMEOUT).await;
                 assert_eq!(sent, Ok(()));
             }
         }));
@@ -244,7 +244,7 @@ pub async fn a_closed_end_says_so<B: TransportBuilder>(builder: &B) {
     let (kind, to) = (MessageKind::Consensus, ends[0].name());
     assert_eq!(ends[1].send(to, kind, text("x")).await, Err(TransportError::Closed));
     assert_eq!(ends[1].broadcast(kind, text("x")).await, Err(TransportError::Closed));
-    assert_eq!(ends[1].send_acknowledged(to, kind, text("x"), MOMENT).await, Err(TransportError::Closed));
+    assert_eq!(ends[1].send_acknowledged(to, kind, text("x"), SHORT_DELAY).await, Err(TransportError::Closed));
     assert_nothing(builder, &ends[0]).await;
 }
 
@@ -254,6 +254,6 @@ pub async fn an_absent_node_does_not_keep_others_from_a_broadcast<B: TransportBu
     builder.close(&guard, ends[1].name()).await;
     assert_eq!(ends[0].broadcast(MessageKind::Status, text("news")).await, Ok(()));
     assert_eq!(ends[2].receive().await, envelope(&ends[0], MessageKind::Status, text("news")));
-    let asked = ends[0].send_acknowledged(ends[1].name(), MessageKind::Status, text("there?"), MOMENT).await;
+    let asked = ends[0].send_acknowledged(ends[1].name(), MessageKind::Status, text("there?"), SHORT_DELAY).await;
     assert!(matches!(asked, Err(TransportError::UnknownNode(_) | TransportError::NotAcknowledged { .. })), "{asked:?}");
 }

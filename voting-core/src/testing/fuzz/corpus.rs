@@ -21,7 +21,8 @@ const CHANGES_MAX: u64 = 4;
 /// Maximum size of a variant. Larger inputs only hit size limits, which have their own tests.
 const INPUT_BYTES_MAX: usize = 64 * 1024;
 /// Boundary values for length fields.
-const CLAIMS: [u64; 10] = [0, 1, 0x7f, 0xff, 0xffff, 0x7fff_ffff, 0xffff_ffff, 0x7fff_ffff_ffff_ffff, u64::MAX - 1, u64::MAX];
+const BOUNDARY_LENGTHS: [u64; 10] =
+    [0, 1, 0x7f, 0xff, 0xffff, 0x7fff_ffff, 0xffff_ffff, 0x7fff_ffff_ffff_ffff, u64::MAX - 1, u64::MAX];
 
 /// A fuzz target: a function that must handle arbitrary bytes.
 #[derive(Debug, Clone, Copy)]
@@ -123,8 +124,8 @@ fn attempt(target: &Target, bytes: &[u8], what: &str) {
     if catch_unwind(AssertUnwindSafe(|| (target.run)(bytes))).is_err() {
         let kept = std::env::temp_dir().join(format!("regression-{}-{}", target.name, crate::Digest::of_parts("input", &[bytes])));
         let place = fs::write(&kept, bytes).map_or_else(|error| error.to_string(), |()| kept.display().to_string());
-        let told = format!("fuzz target {} fails on {what} ({} bytes, kept in {place})", target.name, bytes.len());
-        panic!("{told}"); // the target's own message is already printed
+        let message = format!("fuzz target {} fails on {what} ({} bytes, kept in {place})", target.name, bytes.len());
+        panic!("{message}"); // the target's own message is already printed
     }
 }
 
@@ -150,7 +151,7 @@ fn change(bytes: &mut Vec<u8>, others: &[&[u8]], numbers: &mut Numbers) {
         2 => bytes.iter_mut().skip(at).take(1).for_each(|byte| *byte = numbers.below(256) as u8),
         3 => bytes.truncate(at),
         4 => drop(bytes.drain(at..end)),
-        5 => claim(bytes, at, numbers),
+        5 => overwrite_length(bytes, at, numbers),
         6 => {
             let again = bytes[at..end].to_vec();
             drop(bytes.splice(at..at, again));
@@ -169,8 +170,8 @@ fn change(bytes: &mut Vec<u8>, others: &[&[u8]], numbers: &mut Numbers) {
 }
 
 /// Overwrites a possible length field with a boundary value of random width and byte order.
-fn claim(bytes: &mut [u8], at: usize, numbers: &mut Numbers) {
-    let number = CLAIMS[numbers.below(CLAIMS.len() as u64) as usize];
+fn overwrite_length(bytes: &mut [u8], at: usize, numbers: &mut Numbers) {
+    let number = BOUNDARY_LENGTHS[numbers.below(BOUNDARY_LENGTHS.len() as u64) as usize];
     let width = [1, 2, 4, 8][numbers.below(4) as usize];
     let mut digits = number.to_le_bytes();
     if numbers.below(4) == 0 {

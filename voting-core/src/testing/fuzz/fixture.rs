@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
-use super::Content;
+use super::BundleContent;
 use crate::ballot::{Selection, SignedBallot};
 use crate::block::EntryBytes;
 use crate::bundle::BundleWriter;
@@ -22,7 +22,7 @@ pub const KNOWN_TRUSTEES: u16 = 3;
 
 /// The real chains, ballots and proofs that the fuzz targets compare with.
 #[derive(Debug)]
-pub struct Known {
+pub struct Fixture {
     /// A chain with an open election, another that is published, and two changes of its authorities.
     pub chain: TestChain,
     /// Ballots in the chain.
@@ -44,19 +44,19 @@ pub struct Known {
     /// Every certified summary of the sealed election.
     pub(super) sealed_summaries: Vec<ElectionSummary>,
     /// The bundles without their certificates.
-    pub(super) contents: Vec<Content>,
+    pub(super) contents: Vec<BundleContent>,
 }
 
 /// Returns the fixture, building it on first use.
 ///
 /// # Panics
 /// If the ledger refuses one of its entries.
-pub fn known() -> &'static Known {
-    static KNOWN: OnceLock<Known> = OnceLock::new();
+pub fn fixture() -> &'static Fixture {
+    static KNOWN: OnceLock<Fixture> = OnceLock::new();
     KNOWN.get_or_init(|| make().expect("elections by the rules"))
 }
 
-fn make() -> Result<Known, crate::state::Refusal> {
+fn make() -> Result<Fixture, crate::state::Refusal> {
     let mut chain = TestChain::new(4);
     // The keys are those of every test chain; the name makes it another network.
     "a network for fuzzing".clone_into(&mut chain.genesis.network);
@@ -82,11 +82,11 @@ fn make() -> Result<Known, crate::state::Refusal> {
     chain.finish_election(published.id)?;
     let receipts = ballots.iter().map(|ballot| receipt(&chain, ballot)).collect();
     let bundles: Vec<_> = [open.id, published.id].iter().map(|id| export(&chain, *id)).collect();
-    let contents = bundles.iter().map(|bytes| Content::read(bytes).expect("a bundle that can be read")).collect();
+    let contents = bundles.iter().map(|bytes| BundleContent::read(bytes).expect("a bundle that can be read")).collect();
     let (sealed, closed) = (sealed(false)?, sealed(true)?);
     let (proofs, summaries) = certified(&chain);
     let (sealed_proofs, sealed_summaries) = certified(&closed.chain);
-    Ok(Known { chain, ballots, receipts, bundles, contents, sealed, closed, proofs, sealed_proofs, summaries, sealed_summaries })
+    Ok(Fixture { chain, ballots, receipts, bundles, contents, sealed, closed, proofs, sealed_proofs, summaries, sealed_summaries })
 }
 
 /// Builds a sealed election with two ballots. The closed chain extends the one that is still open.

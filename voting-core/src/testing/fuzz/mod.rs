@@ -12,7 +12,7 @@ use std::str::FromStr;
 
 pub use archive::archive;
 pub use corpus::{Seed, Target};
-pub use fixture::{KNOWN_TRUSTEES, KNOWN_VOTERS, Known, known};
+pub use fixture::{Fixture, KNOWN_TRUSTEES, KNOWN_VOTERS, fixture};
 
 use crate::ballot::{Ballot, SignedBallot};
 use crate::block::{Block, BlockHeader, EntryBytes, FinalizedBlock};
@@ -36,7 +36,7 @@ use crate::receipt::{ElectionProof, Receipt};
 use crate::report::{Counted, Rules, Source};
 use crate::sealed::ceremony::{CeremonyRecord, SignedMessage};
 use crate::sealed::{BallotOpening, PartialDecryption};
-use crate::state::{LedgerState, Place};
+use crate::state::{BlockContext, LedgerState};
 use crate::tally::ElectionReport;
 use crate::testing::sealed::trustee_key;
 use crate::testing::{TestChain, key};
@@ -64,7 +64,7 @@ pub const TARGETS: [Target; 12] = [
 ///
 /// # Panics
 /// If non-canonical bytes are accepted.
-pub fn one_spelling<T: Canonical + Debug>(bytes: &[u8]) -> Option<T> {
+pub fn check_canonical<T: Canonical + Debug>(bytes: &[u8]) -> Option<T> {
     let value = T::from_canonical(bytes).ok()?;
     assert_eq!(value.to_canonical(), bytes, "another encoding of {value:?}");
     assert!(bytes.len() <= T::MAX_BYTES);
@@ -73,13 +73,19 @@ pub fn one_spelling<T: Canonical + Debug>(bytes: &[u8]) -> Option<T> {
     Some(value)
 }
 
+/// The former name of [`check_canonical`].
+#[deprecated(note = "renamed to `check_canonical`")]
+pub fn one_spelling<T: Canonical + Debug>(bytes: &[u8]) -> Option<T> {
+    check_canonical(bytes)
+}
+
 macro_rules! canonical_types {
     ($($number:literal: $type:ty),+ $(,)?) => {
         /// Fuzzes the canonical decoders. The first byte selects the type.
         pub fn canonical(data: &[u8]) {
             let Some((number, bytes)) = data.split_first() else { return };
             match number {
-                $($number => drop(one_spelling::<$type>(bytes)),)+
+                $($number => drop(check_canonical::<$type>(bytes)),)+
                 _ => {}
             }
         }
@@ -110,20 +116,20 @@ canonical_types! {
 /// Fuzzes entry verification and the state machine on the fixture's chains. Also re-signs the entry, so that mutated proofs get
 /// past the signature check.
 pub fn entry(data: &[u8]) {
-    let known = known();
-    for chain in [&known.chain, &known.sealed.chain, &known.closed.chain] {
-        enter(chain, EntryBytes::new(data.to_vec()));
+    let fixture = fixture();
+    for chain in [&fixture.chain, &fixture.sealed.chain, &fixture.closed.chain] {
+        check_entry(chain, EntryBytes::new(data.to_vec()));
     }
-    let again = Entry::from_canonical(data).ok().as_ref().and_then(signed_anew);
+    let again = Entry::from_canonical(data).ok().as_ref().and_then(sign_again);
     if let Some(again) = again {
-        for chain in [&known.chain, &known.sealed.chain, &known.closed.chain] {
-            enter(chain, again.to_bytes());
+        for chain in [&fixture.chain, &fixture.sealed.chain, &fixture.closed.chain] {
+            check_entry(chain, again.to_bytes());
         }
     }
 }
 
 /// Re-signs an entry if its signer is one of the fixture's voters or trustees.
-fn signed_anew(entry: &Entry) -> Option<Entry> {
+fn sign_again(entry: &Entry) -> Option<Entry> {
     let voter = |named: PublicKey| (0..KNOWN_VOTERS).map(key).find(|key| key.public() == named);
     let trustee = |named: PublicKey| (1..=KNOWN_TRUSTEES).map(trustee_key).find(|key| key.public() == named);
     match entry {
@@ -134,12 +140,12 @@ fn signed_anew(entry: &Entry) -> Option<Entry> {
     }
 }
 
-fn enter(chain: &TestChain, bytes: EntryBytes) {
+fn check_entry(chain: &TestChain, bytes: EntryBytes) {
     let Ok(entry) = VerifiedEntry::verify(bytes.clone(), chain.chain()) else { return };
     assert_eq!(entry.entry().to_canonical(), bytes.as_slice());
     let (height, parent) = (chain.state.height().next(), chain.head().map_or(BlockHash::GENESIS, |head| head.hash));
     let timestamp = chain.state.timestamp().saturating_add(std::time::Duration::from_secs(1));
-    let place = Place { height, parent, timestamp, view: crate::View(height.0 + 1) };
+    let place = BlockContext { height, parent, timestamp, view: crate::View(height.0 + 1) };
     let mut draft = chain.state.begin(place).expect("the next height, a later time");
     if let Err(refusal) = draft.try_apply(&entry) {
         assert!(!refusal.code().is_empty() && !refusal.to_string().is_empty());
@@ -153,13 +159,13 @@ fn enter(chain: &TestChain, bytes: EntryBytes) {
 
 /// A bundle without its certificates, which may differ between servers.
 #[derive(Debug, PartialEq, Eq)]
-struct Content {
+struct BundleContent {
     opening: Opening,
     blocks: Vec<(BlockHeader, Vec<BundleItem>)>,
     closing: Option<Closing>,
 }
 
-impl Content {
+impl BundleContent {
     fn read(data: &[u8]) -> Option<Self> {
         let mut reader = BundleReader::open(data).ok()?;
         let mut opening = reader.opening().clone();
@@ -183,15 +189,15 @@ impl Content {
 
 /// Fuzzes the verifier. A bundle that is valid under the fixture's genesis must be one of its real bundles.
 pub fn bundle(data: &[u8]) {
-    let content = Content::read(data);
+    let content = BundleContent::read(data);
     let unpinned = verify(data, &Options::default());
     assert_eq!(unpinned.holds(), unpinned.summary.is_some());
     assert!(content.is_some() || !unpinned.holds(), "what cannot be read does not hold");
-    let pinned = verify(data, &Options { genesis: Some(known().chain.genesis.digest()), ..Options::default() });
+    let pinned = verify(data, &Options { genesis: Some(fixture().chain.genesis.digest()), ..Options::default() });
     assert!(!pinned.holds() || unpinned.holds());
     if pinned.holds() {
         let content = content.expect("it was read");
-        assert!(known().contents.contains(&content), "a bundle is forged: {content:?}");
+        assert!(fixture().contents.contains(&content), "a bundle is forged: {content:?}");
     }
     if let Some(failure) = pinned.failure {
         assert!(!failure.to_string().is_empty());
@@ -212,18 +218,18 @@ pub fn table(data: &[u8]) {
 
 /// Fuzzes receipts. A valid receipt must match the fixture's ledger.
 pub fn receipt(data: &[u8]) {
-    let Some(receipt) = one_spelling::<Receipt>(data) else { return };
-    let known = known();
-    let epochs = known.chain.epochs();
+    let Some(receipt) = check_canonical::<Receipt>(data) else { return };
+    let fixture = fixture();
+    let epochs = fixture.chain.epochs();
     if receipt.verify(&epochs, None).is_ok() {
-        let is_true = known.chain.blocks.iter().any(|block| {
+        let is_true = fixture.chain.blocks.iter().any(|block| {
             let header = &block.block.header;
             let entry = block.block.entries.get(receipt.position.index as usize);
             header.height == receipt.position.height && entry.map(EntryBytes::hash) == Some(receipt.entry)
         });
         assert!(is_true, "a receipt is forged: {receipt:?}");
     }
-    for ballot in &known.ballots {
+    for ballot in &fixture.ballots {
         if receipt.verify(&epochs, Some(ballot)).is_ok() {
             assert_eq!((receipt.ballot, receipt.election), (ballot.hash(), ballot.ballot.election));
         }
@@ -232,9 +238,9 @@ pub fn receipt(data: &[u8]) {
 
 /// Fuzzes election proofs. A valid proof must have a summary that the fixture really certified.
 pub fn proof(data: &[u8]) {
-    let Some(proof) = one_spelling::<ElectionProof>(data) else { return };
-    let known = known();
-    for (chain, summaries) in [(&known.chain, &known.summaries), (&known.sealed.chain, &known.sealed_summaries)] {
+    let Some(proof) = check_canonical::<ElectionProof>(data) else { return };
+    let fixture = fixture();
+    for (chain, summaries) in [(&fixture.chain, &fixture.summaries), (&fixture.sealed.chain, &fixture.sealed_summaries)] {
         if let Ok((summary, _)) = proof.verify(&chain.epochs()) {
             assert!(summaries.contains(summary), "a proof is forged: {summary:?}");
         }
@@ -243,15 +249,15 @@ pub fn proof(data: &[u8]) {
 
 /// Fuzzes handovers. A valid handover must lead to the fixture's real next epoch.
 pub fn handover(data: &[u8]) {
-    let Some(handover) = one_spelling::<Handover>(data) else { return };
-    let known = known();
-    let mut epochs = Epochs::founded(&known.chain.genesis, PartitionId(0)).expect("a usable genesis");
-    for (_, true_epoch) in known.chain.state.epochs().iter().skip(1) {
+    let Some(handover) = check_canonical::<Handover>(data) else { return };
+    let fixture = fixture();
+    let mut epochs = Epochs::founded(&fixture.chain.genesis, PartitionId(0)).expect("a usable genesis");
+    for (_, true_epoch) in fixture.chain.state.epochs().iter().skip(1) {
         if epochs.clone().extend(&handover).is_ok() {
             assert_eq!(&handover.epoch, true_epoch.as_ref(), "a handover is forged");
         }
         let number = epochs.last().number;
-        let true_one = known.chain.handovers().into_iter().nth(number as usize).expect("a handover for each change");
+        let true_one = fixture.chain.handovers().into_iter().nth(number as usize).expect("a handover for each change");
         epochs.extend(&true_one).expect("the chain's own handover");
     }
     assert!(epochs.extend(&handover).is_err(), "there was no further change");
@@ -312,7 +318,7 @@ pub fn ballots(data: &[u8]) {
 }
 
 /// Asserts that a parsed value round-trips through `Display`.
-fn shown_as_read<T: FromStr + Display + PartialEq + Debug>(text: &str)
+fn check_round_trip<T: FromStr + Display + PartialEq + Debug>(text: &str)
 where
     T::Err: Display,
 {
@@ -328,18 +334,18 @@ where
 /// Fuzzes the text parsers for ids, times, amounts, rules and keys.
 pub fn text(data: &[u8]) {
     let Ok(text) = std::str::from_utf8(data) else { return };
-    shown_as_read::<Digest>(text);
-    shown_as_read::<BlockHash>(text);
-    shown_as_read::<EntryHash>(text);
-    shown_as_read::<BallotHash>(text);
-    shown_as_read::<ChainId>(text);
-    shown_as_read::<Pseudonym>(text);
-    shown_as_read::<ElectionId>(text);
-    shown_as_read::<BallotCode>(text);
-    shown_as_read::<PublicKey>(text);
-    shown_as_read::<Timestamp>(text);
-    shown_as_read::<Amount>(text);
-    shown_as_read::<LeaderPolicy>(text);
+    check_round_trip::<Digest>(text);
+    check_round_trip::<BlockHash>(text);
+    check_round_trip::<EntryHash>(text);
+    check_round_trip::<BallotHash>(text);
+    check_round_trip::<ChainId>(text);
+    check_round_trip::<Pseudonym>(text);
+    check_round_trip::<ElectionId>(text);
+    check_round_trip::<BallotCode>(text);
+    check_round_trip::<PublicKey>(text);
+    check_round_trip::<Timestamp>(text);
+    check_round_trip::<Amount>(text);
+    check_round_trip::<LeaderPolicy>(text);
     assert!(text.parse::<CountMethodId>().is_ok_and(|method| method.as_str() == text) || text.parse::<CountMethodId>().is_err());
     if let Ok(rule) = text.parse::<QuorumRule>() {
         assert!((1..=100).all(|n| rule.threshold(n).is_ok_and(|quorum| 2 * usize::from(quorum) > n) || rule.threshold(n).is_err()));
@@ -354,6 +360,16 @@ pub fn text(data: &[u8]) {
     }
 }
 
+/// The former name of [`Fixture`].
+#[deprecated(note = "renamed to `Fixture`")]
+pub type Known = Fixture;
+
+/// The former name of [`fixture()`].
+#[deprecated(note = "renamed to `fixture`")]
+pub fn known() -> &'static Fixture {
+    fixture()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -361,22 +377,22 @@ mod tests {
 
     #[test]
     fn what_is_known_holds() {
-        let known = known();
-        let options = Options { genesis: Some(known.chain.genesis.digest()), ..Options::default() };
-        for bytes in &known.bundles {
+        let fixture = fixture();
+        let options = Options { genesis: Some(fixture.chain.genesis.digest()), ..Options::default() };
+        for bytes in &fixture.bundles {
             assert_eq!(verify(bytes.as_slice(), &options).failure, None);
             bundle(bytes);
         }
-        for (receipt, ballot) in known.receipts.iter().zip(&known.ballots) {
-            receipt.verify(&known.chain.epochs(), Some(ballot)).unwrap();
+        for (receipt, ballot) in fixture.receipts.iter().zip(&fixture.ballots) {
+            receipt.verify(&fixture.chain.epochs(), Some(ballot)).unwrap();
         }
-        assert!(!known.chain.handovers().is_empty());
-        for (chain, proofs) in [(&known.chain, &known.proofs), (&known.sealed.chain, &known.sealed_proofs)] {
+        assert!(!fixture.chain.handovers().is_empty());
+        for (chain, proofs) in [(&fixture.chain, &fixture.proofs), (&fixture.sealed.chain, &fixture.sealed_proofs)] {
             assert!(!proofs.is_empty());
             proofs.iter().for_each(|one| assert!(one.verify(&chain.epochs()).is_ok()));
         }
         let election = definition(1, &["Ada", "Bob"]);
-        let fresh = Entry::Cast(ballot(known.chain.chain(), &election, &key(5), &[1]));
+        let fresh = Entry::Cast(ballot(fixture.chain.chain(), &election, &key(5), &[1]));
         entry(fresh.to_bytes().as_slice());
     }
 }
