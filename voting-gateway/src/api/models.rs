@@ -20,7 +20,7 @@ pub use roll::*;
 pub use sealing::*;
 pub use withdrawals::*;
 
-/// Someone's login.
+/// A request to sign in with a password.
 #[derive(Debug, Object)]
 #[oai(deny_unknown_fields)]
 pub struct Login {
@@ -28,7 +28,7 @@ pub struct Login {
     pub email: String,
     /// Password.
     pub password: String,
-    /// `cli` to get the refresh token in the answer instead of a cookie.
+    /// Set to `cli` to receive the refresh token in the response body instead of a cookie.
     pub client: Option<String>,
 }
 
@@ -36,33 +36,34 @@ pub struct Login {
 #[derive(Debug, Object)]
 #[oai(deny_unknown_fields)]
 pub struct AccessCodeModel {
-    /// The code, as it stands behind the `#` of the link or in a letter; or `key.ELECTION.KEY.SIGNATURE`, the proof that a voter's key is theirs.
+    /// The code from a letter, or the part of a voting link after the `#`. A voter with a pre-registered key sends
+    /// `key.ELECTION.KEY.SIGNATURE` instead, which proves that they hold the key.
     pub code: String,
-    /// The election; left out where somebody types a code, and it is looked for.
+    /// The election's id. If omitted, the gateway finds the election from the code.
     pub election_id: Option<String>,
 }
 
-/// A refresh without a cookie.
+/// A request to renew a session.
 #[derive(Debug, Default, Object)]
 #[oai(deny_unknown_fields)]
 pub struct Refresh {
-    /// The refresh token; left out where the cookie carries it.
+    /// The refresh token. Omit it if the cookie carries it.
     pub refresh_token: Option<String>,
 }
 
-/// Who is signed in.
+/// The signed-in user.
 #[derive(Debug, Clone, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct User {
     /// Stable id.
     pub id: String,
-    /// Address.
+    /// E-mail address.
     pub email: String,
     /// Name.
     pub name: String,
     /// Roles: voter, admin, organiser, trustee, auditor, observer.
     pub roles: Vec<String>,
-    /// The only election that this session is for, if it was begun with a voting link.
+    /// The only election that the session is valid for. Present if the user signed in with a voting link.
     pub election_id: Option<String>,
 }
 
@@ -70,19 +71,19 @@ pub struct User {
 #[derive(Debug, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct Session {
-    /// For the header `Authorization: Bearer …`.
+    /// The token to send in the header `Authorization: Bearer …`.
     pub access_token: String,
-    /// When it ends; refresh before.
+    /// When the access token expires. Refresh it before then.
     pub expires_at: String,
-    /// Only for clients without cookies.
+    /// The token that renews the session, once. Present only for clients without cookies.
     pub refresh_token: Option<String>,
-    /// Who signed in.
+    /// The signed-in user.
     pub user: User,
 }
 
 macro_rules! method {
     ($($(#[doc = $about:literal])+ $method:ident = $facts:expr;)+) => {
-        /// How a contest is counted.
+        /// The count method of a contest.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
         #[oai(rename_all = "kebab-case", remote = "CountMethodId")]
         pub enum Method { $($(#[doc = $about])+ $method),+ }
@@ -91,15 +92,15 @@ macro_rules! method {
 
 count_methods!(method);
 
-/// What winners need beyond the most votes.
+/// The majority that a winner needs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[oai(rename_all = "kebab-case")]
 pub enum MajorityRule {
-    /// Nothing.
+    /// No majority: the most votes win.
     MostVotes,
-    /// More than half of the votes, blank ones left out.
+    /// More than half of the votes, excluding blank ones.
     Simple,
-    /// At least two thirds of the votes, blank ones left out.
+    /// At least two thirds of the votes, excluding blank ones.
     TwoThirds,
     /// More than half of the roll.
     Absolute,
@@ -127,85 +128,85 @@ impl From<Majority> for MajorityRule {
     }
 }
 
-/// What a quorum is a percentage of.
+/// The total that a turnout quorum is a percentage of.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[oai(rename_all = "kebab-case", remote = "QuorumOf")]
 pub enum QuorumBase {
     /// The number of voters on the roll.
     Voters,
-    /// What the votes of the whole roll weigh together.
+    /// The total weight of the roll.
     Weight,
 }
 
-/// What becomes of a tie for the last seat.
+/// The rule for a tie for the last seat.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[oai(rename_all = "kebab-case", remote = "Ties")]
 pub enum TieRule {
-    /// A lot decides, as between people.
+    /// A lot decides. This is usual for candidates.
     Lot,
-    /// None of those tied wins, as between answers to a question.
+    /// None of the tied options wins. This is usual for motions.
     Fail,
 }
 
-/// What a ballot says about those whom it does not rank.
+/// The rule for options that a ballot does not rank.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[oai(rename_all = "kebab-case", remote = "Unranked")]
 pub enum UnrankedRule {
-    /// They are below all whom it ranks.
+    /// They rank below all ranked options.
     Last,
-    /// Nothing: it compares only those whom it ranks.
+    /// The ballot compares only the options that it ranks.
     NoOpinion,
 }
 
-/// What earlier stages of a count mean for a tie.
+/// Whether earlier stages of a count break a tie.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[oai(rename_all = "kebab-case", remote = "EarlierStages")]
 pub enum EarlierStagesRule {
-    /// The latest one in which those tied differed decides.
+    /// The latest stage in which the tied options differed decides.
     Decide,
-    /// Nothing.
+    /// Earlier stages have no effect.
     Ignore,
 }
 
-/// In which order voters see the options.
+/// The order in which voters see the options.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[oai(rename_all = "kebab-case", remote = "Order")]
 pub enum OptionOrder {
-    /// All as they are listed.
+    /// All voters see the listed order.
     Listed,
-    /// Each voter in an order drawn for them, so that nobody wins by standing first.
+    /// Each voter sees a random order, so that no option gains from being first.
     Drawn,
 }
 
-/// Who decides when an election opens and closes.
+/// The rule for when an election opens and closes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[oai(rename_all = "kebab-case", remote = "Timing")]
 pub enum TimingRule {
-    /// The stated times.
+    /// The stated times are binding.
     Fixed,
-    /// An officer.
+    /// An organiser opens and closes the election.
     Officer,
 }
 
-/// Which of a voter's ballots counts.
+/// The rule for voters who cast more than one ballot.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[oai(rename_all = "kebab-case", remote = "RevoteRule")]
 pub enum Revote {
-    /// The first.
+    /// The first ballot counts.
     FirstCounts,
-    /// The last.
+    /// The last ballot counts.
     LastCounts,
 }
 
-/// Who may see results before they are published.
+/// The people who may see results before they are published.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[oai(rename_all = "kebab-case", remote = "ResultVisibility")]
 pub enum Visibility {
-    /// Those who voted.
+    /// Voters who have voted.
     Voters,
     /// Everyone.
     Public,
-    /// Nobody; those who run the election once it is counted.
+    /// Only the organisers, and only after the count.
     AfterClose,
 }
 
@@ -213,105 +214,105 @@ pub enum Visibility {
 #[derive(Debug, Clone, Object)]
 #[oai(deny_unknown_fields)]
 pub struct OptionModel {
-    /// Name as it stands on the ballot.
+    /// The name on the ballot.
     pub name: String,
-    /// Party, explanation, or nothing.
+    /// A party or an explanation. May be empty.
     #[oai(default)]
     pub description: String,
 }
 
-/// A question to be asked.
+/// A contest of a new election.
 #[derive(Debug, Clone, Object)]
 #[oai(deny_unknown_fields)]
 pub struct NewContest {
     /// The question.
     pub title: String,
-    /// How it is counted.
+    /// The count method.
     pub method: Method,
-    /// Options to win; 1 if left out.
+    /// Number of seats to fill. Default: 1.
     pub seats: Option<u16>,
-    /// Fewest options that a ballot which is not blank names; 1 if left out.
+    /// Minimum number of options on a ballot that is not blank. Default: 1.
     pub min: Option<u16>,
-    /// Most options it names; 1 for plurality and lists, all for everything else if left out.
+    /// Maximum number of options on a ballot. Default: 1 for plurality and list methods, otherwise all.
     pub max: Option<u16>,
-    /// Whether it may be left blank; yes if left out.
+    /// Whether voters may leave the contest blank. Default: true.
     pub allow_blank: Option<bool>,
-    /// Highest score of an option, up to 100; 5 if left out. For the method `score` only.
+    /// The highest score, up to 100. Default: 5. Only for the method `score`.
     pub max_score: Option<u16>,
-    /// What winners need beyond the most votes; nothing if left out. For plurality, approval and score.
+    /// The majority that a winner needs. Default: `most-votes`. Only for plurality, approval and score.
     pub majority: Option<MajorityRule>,
-    /// Percentage of the roll that must have voted; 0 if left out. For plurality, approval and score.
+    /// Minimum turnout, as a percentage of the roll. Default: 0. Only for plurality, approval and score.
     pub quorum_percent: Option<u8>,
-    /// What the quorum is a percentage of; `voters` if left out.
+    /// The total that `quorum_percent` refers to. Default: `voters`.
     pub quorum_of: Option<QuorumBase>,
-    /// What becomes of a tie for the last seat. If left out, `fail` where all options are answers, like yes and no, and otherwise `lot`;
-    /// lists always draw lots.
+    /// The rule for a tie for the last seat. Default: `fail` if all options are answers such as yes and no, otherwise `lot`. List
+    /// methods always draw lots.
     pub ties: Option<TieRule>,
-    /// In which order voters see the options; `listed` if left out.
+    /// The order in which voters see the options. Default: `listed`.
     pub order: Option<OptionOrder>,
-    /// What a ballot says about those whom it does not rank; `last` if left out. For the methods `schulze` and `ranked-pairs`.
+    /// The rule for options that a ballot does not rank. Default: `last`. Only for `schulze` and `ranked-pairs`.
     pub unranked: Option<UnrankedRule>,
-    /// What earlier stages of the count mean for a tie; `decide` if left out, and `ignore` where `tie_order` is given, but for `scottish-stv`.
-    /// For the methods `instant-runoff`, `scottish-stv` and `wigm-stv`.
+    /// Whether earlier stages of the count break a tie. Default: `decide`, or `ignore` if `tie_order` is given and the method is
+    /// not `scottish-stv`. Only for `instant-runoff`, `scottish-stv` and `wigm-stv`.
     pub earlier_stages: Option<EarlierStagesRule>,
-    /// An order drawn before the election, which decides ties in place of a lot: the names of all options, the first of those tied being taken.
-    /// The options are then listed in this order.
+    /// The names of all options, in an order drawn before the election. It replaces the lot: the first of the tied options is
+    /// chosen. The options are then listed in this order.
     pub tie_order: Option<Vec<String>>,
-    /// Places of options that can no longer be elected and are struck out of every ballot, from 0.
+    /// Indexes of withdrawn options, from 0. They cannot be elected, and the count ignores them on every ballot.
     pub withdrawn: Option<Vec<u16>>,
     /// The options.
     pub options: Vec<OptionModel>,
 }
 
-/// An election to be set up, or a draft's new contents.
+/// A new election, or the new contents of a draft.
 #[derive(Debug, Clone, Object)]
 #[oai(deny_unknown_fields)]
 pub struct NewElection {
     /// Title.
     pub title: String,
-    /// What it is about.
+    /// Description.
     #[oai(default)]
     pub description: String,
     /// When voting opens, RFC 3339.
     pub start_date: String,
     /// When voting closes, RFC 3339.
     pub end_date: String,
-    /// The questions; left out where `candidates` is given.
+    /// The contests. Give either this or `candidates`.
     pub contests: Option<Vec<NewContest>>,
-    /// Short for one plurality question, titled as the election.
+    /// Shorthand for one plurality contest with these options and the election's title.
     pub candidates: Option<Vec<String>>,
-    /// Whether the times bind; `fixed` if left out.
+    /// Whether the times are binding. Default: `fixed`.
     pub timing: Option<TimingRule>,
-    /// Which ballot counts; `first-counts` if left out.
+    /// The rule for voters who cast more than one ballot. Default: `first-counts`.
     pub revote: Option<Revote>,
-    /// Who may see results early; nobody (`after-close`) if left out.
+    /// The people who may see results before they are published. Default: `after-close`.
     pub results: Option<Visibility>,
-    /// How ballots are kept; `sealed` if left out.
+    /// Whether ballots are encrypted. Default: `sealed`.
     pub secrecy: Option<SecrecyRule>,
-    /// Who decrypts the sums of a sealed election; the office's own trustees if left out, where it has any.
+    /// The trustees of a sealed election. Default: the gateway's configured trustees, if it has any.
     pub sealing: Option<NewSealing>,
 }
 
-/// How ballots are kept.
+/// Whether ballots are encrypted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[oai(rename_all = "kebab-case")]
 pub enum SecrecyRule {
-    /// Choices stand in the ledger in clear, under a pseudonym.
+    /// The ledger stores choices unencrypted, under a pseudonym.
     Open,
     /// Choices are encrypted; trustees decrypt the sums after the close.
     Sealed,
 }
 
-/// A roll that nobody can be added to any more.
+/// A frozen roll. No more voters can be added to it.
 #[derive(Debug, Clone, Object)]
 pub struct FrozenRoll {
-    /// Voters on it.
+    /// Number of voters on the roll.
     pub roll_size: u64,
     /// Merkle root over their pseudonyms, keys and weights.
     pub root: String,
 }
 
-/// What a quorum has certified of an election.
+/// Proof of an election's state, certified by a quorum of the authorities.
 #[derive(Debug, Clone, Object)]
 pub struct ElectionProofModel {
     /// The election.
@@ -320,16 +321,16 @@ pub struct ElectionProofModel {
     pub proof: String,
 }
 
-/// A key ceremony, to be replayed by anyone.
+/// The record of a key ceremony. Anyone can replay it.
 #[derive(Debug, Clone, Object)]
 pub struct CeremonyModel {
     /// Base64 of the canonical bytes of the definition that the ceremony is bound to.
     pub definition: String,
-    /// Base64 of the canonical bytes of the record: setup, and what has been said so far.
+    /// Base64 of the canonical bytes of the record: the setup and all messages so far.
     pub record: String,
     /// commit, reveal, deal, check, open, sign or done.
     pub phase: String,
-    /// Numbers of the trustees that it waits for.
+    /// Numbers of the trustees that the ceremony waits for.
     pub waits_for: Vec<u16>,
 }
 
@@ -341,25 +342,25 @@ pub struct SignedEntry {
     pub entry: String,
 }
 
-/// Where an entry stands.
+/// The position of an entry in the ledger.
 #[derive(Debug, Clone, Object)]
 pub struct EntryPlace {
     /// Height of its block.
     pub height: u64,
-    /// Place in the block, from 0.
+    /// Index in the block, from 0.
     pub index: u32,
 }
 
-/// What winners need beyond the most votes.
+/// The conditions for winning a contest.
 #[derive(Debug, Clone, Object)]
 pub struct ThresholdsModel {
-    /// A majority.
+    /// The majority that a winner needs.
     pub majority: MajorityRule,
-    /// Percentage of the roll that must have voted.
+    /// Minimum turnout, as a percentage of the roll.
     pub quorum_percent: u8,
-    /// What it is a percentage of.
+    /// The total that `quorum_percent` refers to.
     pub quorum_of: QuorumBase,
-    /// What becomes of a tie for the last seat.
+    /// The rule for a tie for the last seat.
     pub ties: TieRule,
 }
 
@@ -368,38 +369,38 @@ pub struct ThresholdsModel {
 pub struct ContestModel {
     /// The question.
     pub title: String,
-    /// How it is counted.
+    /// The count method.
     pub method: Method,
-    /// Options to win.
+    /// Number of seats to fill.
     pub seats: u16,
-    /// Fewest options that a ballot which is not blank names.
+    /// Minimum number of options on a ballot that is not blank.
     pub min: u16,
-    /// Most options it names.
+    /// Maximum number of options on a ballot.
     pub max: u16,
-    /// Whether it may be left blank.
+    /// Whether voters may leave the contest blank.
     pub allow_blank: bool,
-    /// Highest score of an option; 0 where nothing is scored.
+    /// The highest score, or 0 if the method uses no scores.
     pub max_score: u16,
-    /// What winners need beyond the most votes.
+    /// The conditions for winning.
     pub thresholds: ThresholdsModel,
-    /// In which order voters see the options. Ballots and results name them by their places in the list.
+    /// The order in which voters see the options. Ballots and results always use the indexes in `options`.
     pub order: OptionOrder,
-    /// What a ballot says about those whom it does not rank, where that is not the usual.
+    /// The rule for options that a ballot does not rank. Omitted if it is the default.
     #[oai(skip_serializing_if_is_none)]
     pub unranked: Option<UnrankedRule>,
-    /// What earlier stages of the count mean for a tie, where that is not the usual.
+    /// Whether earlier stages of the count break a tie. Omitted if it is the default.
     #[oai(skip_serializing_if_is_none)]
     pub earlier_stages: Option<EarlierStagesRule>,
-    /// The names of the options, as they are listed, where that order decides ties; otherwise left out.
+    /// The names of the options in listed order. Present only if that order breaks ties.
     #[oai(skip_serializing_if_is_none)]
     pub tie_order: Option<Vec<String>>,
-    /// Places of options that can no longer be elected, from 0.
+    /// Indexes of withdrawn options, from 0.
     pub withdrawn: Vec<u16>,
-    /// The options; ballots refer to them by place, from 0.
+    /// The options. Ballots refer to them by index, from 0.
     pub options: Vec<OptionModel>,
 }
 
-/// An election in full.
+/// An election with all its details.
 #[derive(Debug, Clone, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct Election {
@@ -407,21 +408,21 @@ pub struct Election {
     pub id: String,
     /// Title.
     pub title: String,
-    /// What it is about.
+    /// Description.
     pub description: String,
     /// When voting opens.
     pub start_date: String,
-    /// When voting closes, as its definition says: with it a client computes `context` itself.
+    /// The closing time in the definition. A client needs it to compute `context`.
     pub end_date: String,
-    /// When voting closes: that time, or a later one.
+    /// The closing time in force: `end_date`, or a later time if voting was prolonged.
     pub closes_at: String,
     /// When it was opened.
     pub opened_at: Option<String>,
     /// When it was closed.
     pub closed_at: Option<String>,
-    /// Who set it up.
+    /// Name of the office that created the election.
     pub created_by: String,
-    /// Addresses of the entitled; for administrators only, otherwise empty.
+    /// Addresses of eligible voters. Empty unless the caller runs the election.
     pub eligible_voters: Vec<String>,
     /// The questions.
     pub contests: Vec<ContestModel>,
@@ -431,49 +432,49 @@ pub struct Election {
     pub timing: String,
     /// first-counts or last-counts.
     pub revote: String,
-    /// Who sees results before they are published: voters, public, or nobody with after-close.
+    /// The people who may see results before they are published: voters, public or after-close.
     pub results: String,
-    /// open: choices stand in the ledger in clear, under a pseudonym; or sealed.
+    /// sealed (choices are encrypted) or open (the ledger stores them unencrypted, under a pseudonym).
     pub secrecy: String,
     /// Trustees, ceremony and key of a sealed election.
     pub sealing: Option<SealingModel>,
-    /// What the result would tell of single voters, between count and publication, for those who run the election: such a result is not
-    /// published by itself.
+    /// Present if the result would reveal how individuals voted. Such a result is not published automatically. Only organisers
+    /// see this field, between count and publication.
     pub discloses: Option<DisclosureModel>,
-    /// Voters entitled.
+    /// Number of voters on the roll.
     pub roll_size: u64,
-    /// What their votes weigh together; left out where the ledger does not say it.
+    /// Total weight of the roll. Omitted if the ledger does not record it.
     pub roll_weight: Option<u64>,
-    /// Merkle root of the roll, if it is frozen: nobody else is certified any more.
+    /// Merkle root of the roll. Present once the roll is frozen and no more keys are certified.
     pub frozen_roll: Option<String>,
     /// Voters who were added after the election was published.
     pub roll_extensions: Vec<RollExtensionModel>,
-    /// Who was left out of the count after the election was published: beside those whom `contests` calls withdrawn.
+    /// Options withdrawn after the election was published, in addition to `withdrawn` in `contests`.
     pub withdrawals: Vec<WithdrawalModel>,
-    /// Voters with a certified key.
+    /// Number of voters with a certified key.
     pub certified: u64,
-    /// Voters whose ballot counts.
+    /// Number of voters whose ballot counts.
     pub voted: u64,
-    /// Ballots recorded, replaced ones included.
+    /// Number of recorded ballots, including replaced ones.
     pub ballots: u64,
-    /// Why it was cancelled.
+    /// The reason for the cancellation.
     pub cancel_reason: Option<String>,
-    /// Key that certifies voters' keys; with it a client computes `context` itself.
+    /// The key that certifies voters' keys. A client needs it to compute `context`.
     pub registrar: String,
-    /// Digest of the definition in its chain: what ballots are bound to, unless they are sealed.
+    /// Digest of the chain and the definition. Open ballots are bound to it.
     pub context: String,
-    /// What sealed ballots are bound to, once the key is fixed; otherwise the same as `context`.
+    /// The digest that sealed ballots are bound to, once the key is fixed. Otherwise equal to `context`.
     pub ballot_context: String,
-    /// The chain it is on.
+    /// Id of the chain that records the election.
     pub chain: String,
     /// Whether the caller has voted.
     #[oai(rename = "hasVoted")]
     pub has_voted: bool,
     /// Whether the caller is on the roll.
     pub eligible: bool,
-    /// Whether the caller runs it.
+    /// Whether the caller runs the election.
     pub managed: bool,
-    /// What the caller's vote weighs, if they are on the roll.
+    /// The weight of the caller's vote, if they are on the roll.
     pub my_weight: Option<u64>,
     /// The caller's certified key.
     pub my_key: Option<String>,
@@ -490,7 +491,7 @@ pub struct ElectionListItem {
     pub id: String,
     /// Title.
     pub title: String,
-    /// What it is about.
+    /// Description.
     pub description: String,
     /// When voting opens.
     pub start_date: String,
@@ -499,72 +500,72 @@ pub struct ElectionListItem {
     /// Whether the caller has voted.
     #[oai(rename = "hasVoted")]
     pub has_voted: bool,
-    /// Where it stands.
+    /// The election's phase.
     pub phase: String,
     /// Whether the caller is on the roll.
     pub eligible: bool,
-    /// Whether the caller runs it.
+    /// Whether the caller runs the election.
     pub managed: bool,
-    /// Voters entitled.
+    /// Number of voters on the roll.
     pub roll_size: u64,
-    /// Voters whose ballot counts.
+    /// Number of voters whose ballot counts.
     pub voted: u64,
-    /// open or sealed, as the election tells.
+    /// open or sealed.
     pub secrecy: String,
 }
 
 /// A candidate of an election.
 #[derive(Debug, Clone, Object)]
 pub struct Candidate {
-    /// `contest-option`, each by place, from 0.
+    /// `contest-option`: the two indexes, from 0.
     pub id: String,
-    /// Place of the contest.
+    /// Index of the contest.
     pub contest: u16,
-    /// Place of the option.
+    /// Index of the option.
     pub option: u16,
     /// Name.
     pub name: String,
-    /// Party, explanation, or nothing.
+    /// A party or an explanation. May be empty.
     pub description: String,
 }
 
-/// A cancellation.
+/// A request to cancel an election.
 #[derive(Debug, Object)]
 #[oai(deny_unknown_fields)]
 pub struct Cancel {
-    /// Why, for everyone to read.
+    /// The reason. It is public.
     pub reason: String,
 }
 
-/// A later end.
+/// A request to close an election later.
 #[derive(Debug, Object)]
 #[oai(deny_unknown_fields)]
 pub struct Prolong {
-    /// When voting closes instead.
+    /// The new closing time.
     pub end_date: String,
 }
 
-/// How to close.
+/// A request to close an election.
 #[derive(Debug, Default, Object)]
 #[oai(deny_unknown_fields)]
 pub struct Close {
-    /// Whether the result is published at once; yes if left out.
+    /// Whether to publish the result immediately. Default: true.
     pub publish: Option<bool>,
 }
 
-/// A voter to be put on the roll.
+/// A voter to add to the roll.
 #[derive(Debug, Object)]
 #[oai(deny_unknown_fields)]
 pub struct NewVoter {
-    /// Address of their account.
+    /// E-mail address of their account.
     pub email: String,
     /// Name, for administrators.
     pub name: Option<String>,
-    /// Weight of their ballot; 1 if left out.
+    /// Weight of their ballot. Default: 1.
     pub weight: Option<u64>,
 }
 
-/// Voters to be put on the roll.
+/// Voters to add to the roll.
 #[derive(Debug, Object)]
 #[oai(deny_unknown_fields)]
 pub struct NewVoters {
@@ -572,17 +573,17 @@ pub struct NewVoters {
     pub voters: Vec<NewVoter>,
 }
 
-/// What an addition to the roll led to.
+/// The outcome of adding voters to the roll.
 #[derive(Debug, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct VotersAdded {
-    /// New on the roll.
+    /// Number of new voters.
     pub added: u64,
-    /// Were there already, with the same names and weights.
+    /// Number of voters who were already on the roll with the same name and weight.
     pub already: u64,
-    /// Were there with another name or weight, which is corrected; left out if there are none.
+    /// Number of voters whose name or weight was corrected. Omitted if 0.
     pub corrected: Option<u64>,
-    /// On the roll now.
+    /// Number of voters now on the roll.
     pub total: u64,
 }
 
@@ -590,21 +591,21 @@ pub struct VotersAdded {
 #[derive(Debug, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct VoterItem {
-    /// What the voter is known by: member number, mail address, or label of a pre-registered credential.
+    /// The voter's identifier: a member number, an e-mail address, or the label of a pre-registered credential.
     pub label: String,
     /// Name.
     pub name: String,
     /// Weight of their ballot.
     pub weight: u64,
-    /// Decimals of the weight: with 1, a weight of 125 stands for 12.5 votes. Left out if weights are whole votes.
+    /// Decimal places of the weight: with 1, a weight of 125 means 12.5 votes. Omitted if weights are whole votes.
     pub decimals: Option<u8>,
-    /// Where mail goes, if the label is not that address; empty if there is none.
+    /// E-mail address, if it differs from the label. Empty if the voter has none.
     pub email: Option<String>,
-    /// The language that they read.
+    /// The voter's language.
     pub language: Option<String>,
-    /// Where letters go, line by line.
+    /// Postal address, with line breaks.
     pub postal: Option<String>,
-    /// Why mail does not arrive.
+    /// The reason why e-mail to this voter cannot be delivered.
     pub undeliverable: Option<String>,
     /// Whether a key is certified.
     pub certified: bool,
@@ -612,23 +613,23 @@ pub struct VoterItem {
     pub has_voted: bool,
 }
 
-/// The link of a voter.
+/// A voter's personal voting link.
 #[derive(Debug, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct VotingLink {
-    /// What the voter is known by.
+    /// The voter's identifier.
     pub label: String,
     /// Name.
     pub name: String,
-    /// Address for mail.
+    /// E-mail address.
     pub email: Option<String>,
-    /// Whether mail to it is known not to arrive.
+    /// Whether e-mail to this address is known to fail.
     pub undeliverable: Option<bool>,
-    /// Address for letters, line by line.
+    /// Postal address, with line breaks.
     pub postal: Option<String>,
-    /// The access code, to be typed.
+    /// The access code, which the voter can type instead of opening the link.
     pub code: String,
-    /// The link; not there while nobody has told the gateway under which address people reach it.
+    /// The link. Omitted if the gateway has no public URL configured.
     pub url: Option<String>,
 }
 
@@ -636,9 +637,9 @@ pub struct VotingLink {
 #[derive(Debug, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct VotingLinkPage {
-    /// This page.
+    /// The links on this page.
     pub links: Vec<VotingLink>,
-    /// Where the next page begins; none after the last.
+    /// Cursor for the next page. Omitted on the last page.
     pub next: Option<String>,
 }
 
@@ -646,13 +647,13 @@ pub struct VotingLinkPage {
 #[derive(Debug, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct VoterPage {
-    /// On the roll in all.
+    /// Number of voters on the roll.
     pub total: u64,
-    /// Found by `search`, on all pages.
+    /// Number of voters that match `search`, across all pages.
     pub found: Option<u64>,
-    /// This page.
+    /// The voters on this page.
     pub voters: Vec<VoterItem>,
-    /// Give this as `after` for the next page; left out at the end.
+    /// Pass this as `after` to get the next page. Omitted on the last page.
     pub next: Option<String>,
 }
 
@@ -660,11 +661,11 @@ pub struct VoterPage {
 #[derive(Debug, Object)]
 #[oai(deny_unknown_fields)]
 pub struct NewCredential {
-    /// Unique in the election, not an e-mail address.
+    /// An identifier that is unique in the election. It must not be an e-mail address.
     pub label: String,
     /// Public key, 64 hexadecimal digits.
     pub key: String,
-    /// Weight of the ballot; 1 if left out.
+    /// Weight of the ballot. Default: 1.
     pub weight: Option<u64>,
 }
 
@@ -672,22 +673,22 @@ pub struct NewCredential {
 #[derive(Debug, Object)]
 #[oai(deny_unknown_fields)]
 pub struct NewCredentials {
-    /// At most 800.
+    /// The credentials, at most 800.
     pub credentials: Vec<NewCredential>,
 }
 
-/// What pre-registration led to.
+/// The outcome of registering credentials.
 #[derive(Debug, Object)]
 pub struct CredentialsAdded {
-    /// New.
+    /// Number of new credentials.
     pub added: u64,
-    /// Were there already, with the same keys.
+    /// Number of credentials that were already registered with the same key.
     pub already: u64,
-    /// Voters entitled now.
+    /// Number of voters now on the roll.
     pub roll_size: u64,
 }
 
-/// A voter's key to be certified.
+/// A request to certify a voter's key.
 #[derive(Debug, Object)]
 #[oai(deny_unknown_fields)]
 pub struct NewKey {
@@ -698,7 +699,7 @@ pub struct NewKey {
 /// A certified key.
 #[derive(Debug, Object)]
 pub struct CertifiedKey {
-    /// How the ledger knows the voter.
+    /// The voter's pseudonym in the ledger.
     pub pseudonym: String,
     /// The key.
     pub key: String,
@@ -706,14 +707,14 @@ pub struct CertifiedKey {
     pub weight: u64,
 }
 
-/// A ballot to be cast.
+/// A request to cast a ballot.
 #[derive(Debug, Object)]
 #[oai(deny_unknown_fields)]
 pub struct CastBallot {
     /// Base64 of the canonical bytes of the signed ballot (docs/SPEC.md).
     pub ballot: String,
-    /// The same choices readable, one per contest: `"blank"`, `{"marks": [0]}`, `{"scores": [[0, 5]]}` or
-    /// `{"ranking": [[2], [0]]}`, best first. Must agree with the bytes.
+    /// The same choices in readable form, one per contest: `"blank"`, `{"marks": [0]}`, `{"scores": [[0, 5]]}` or `{"ranking":
+    /// [[2], [0]]}` (best first). They must match the bytes.
     pub selections: Option<Vec<Value>>,
 }
 
@@ -722,13 +723,13 @@ pub struct CastBallot {
 pub struct ReceiptModel {
     /// The election.
     pub election_id: String,
-    /// The ballot.
+    /// The ballot's hash.
     pub ballot_hash: String,
-    /// The same, for people.
+    /// The ballot code: a readable form of the hash.
     pub code: String,
     /// Height of its block.
     pub height: u64,
-    /// Place in the block, from 0.
+    /// Index in the block, from 0.
     pub index: u32,
     /// Time of the block.
     pub recorded_at: String,
@@ -736,36 +737,36 @@ pub struct ReceiptModel {
     pub proof: String,
 }
 
-/// A ballot on its way.
+/// A ballot that is submitted but not yet recorded.
 #[derive(Debug, Object)]
 pub struct PendingBallot {
-    /// The ballot.
+    /// The ballot's hash.
     pub ballot_hash: String,
     /// Always `pending`.
     pub status: String,
-    /// Where to ask what became of it.
+    /// The URL to poll for the ballot's status.
     pub status_url: String,
 }
 
-/// What became of a ballot.
+/// The status of a ballot.
 #[derive(Debug, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct BallotStatus {
-    /// The ballot.
+    /// The ballot's hash.
     pub ballot_hash: String,
-    /// The same, for people.
+    /// The ballot code: a readable form of the hash.
     pub code: String,
     /// unknown, pending, final or refused.
     pub status: String,
     /// Height of its block.
     pub height: Option<u64>,
-    /// Place in the block.
+    /// Index in the block, from 0.
     pub index: Option<u32>,
     /// Stable code of the refusal.
     pub reason_code: Option<String>,
-    /// The refusal in words.
+    /// A readable explanation of the refusal.
     pub reason: Option<String>,
-    /// Where the receipt is.
+    /// The URL of the receipt.
     pub receipt_url: Option<String>,
 }
 
@@ -776,7 +777,7 @@ pub struct AuthorityModel {
     pub name: String,
     /// Public key.
     pub key: String,
-    /// Short form of the key, to compare.
+    /// A short form of the key that people can compare.
     pub fingerprint: String,
 }
 
@@ -784,24 +785,24 @@ pub struct AuthorityModel {
 #[derive(Debug, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct EpochModel {
-    /// How many there were before.
+    /// The epoch's number, from 0.
     pub number: u32,
-    /// The first height that they decide on.
+    /// Height of the epoch's first block.
     pub first_height: u64,
     /// The authorities.
     pub authorities: Vec<AuthorityModel>,
-    /// Authorities that make a quorum.
+    /// Number of authorities that form a quorum.
     pub quorum: u16,
-    /// Who of them leads: `fixed`, `round-robin`, `round-robin:VIEWS` or `elected`.
+    /// The leader policy: `fixed`, `round-robin`, `round-robin:VIEWS` or `elected`.
     pub leader: String,
-    /// Canonical bytes in base64 of the proof that the ones before handed over; none for those of the genesis.
+    /// Base64 of the canonical bytes of the handover from the previous epoch. Omitted for the first epoch.
     pub handover: Option<String>,
 }
 
 /// The authorities since the genesis.
 #[derive(Debug, Object)]
 pub struct Epochs {
-    /// In order; the last one is in office.
+    /// All epochs, oldest first. The last one is current.
     pub epochs: Vec<EpochModel>,
 }
 
@@ -809,20 +810,20 @@ pub struct Epochs {
 #[derive(Debug, Object)]
 #[oai(deny_unknown_fields)]
 pub struct Change {
-    /// Canonical bytes in base64 of the approved entry.
+    /// Base64 of the canonical bytes of the approved entry.
     pub change: String,
 }
 
-/// An account of the demonstration.
+/// A demo account.
 #[derive(Debug, Object)]
 pub struct DemoAccount {
-    /// Address.
+    /// E-mail address.
     pub email: String,
     /// Name.
     pub name: String,
-    /// Password, which everyone knows.
+    /// The password, which is public.
     pub password: String,
-    /// What it may do.
+    /// The account's role.
     pub role: String,
 }
 
@@ -832,35 +833,35 @@ pub struct DemoAccount {
 pub struct Network {
     /// Name.
     pub network: String,
-    /// The gateway that answers.
+    /// Name of this gateway.
     pub gateway: String,
-    /// Chain served here.
+    /// Id of the chain that this gateway serves.
     pub chain: String,
-    /// Digest of the genesis: pin it.
+    /// Digest of the genesis. Clients should pin it.
     pub genesis: String,
-    /// How often the authorities have changed.
+    /// Number of the current epoch. It grows with each change of the authorities.
     pub epoch: u32,
     /// The authorities.
     pub authorities: Vec<AuthorityModel>,
-    /// Authorities that make a quorum.
+    /// Number of authorities that form a quorum.
     pub quorum: u16,
-    /// Authorities that may lie without endangering safety.
+    /// Number of dishonest authorities that the network tolerates safely.
     pub byzantine_safe: u16,
-    /// Authorities that may be down.
+    /// Number of authorities that may be down without stopping the network.
     pub down_tolerated: u16,
     /// Height of the last finalized block.
     pub height: u64,
-    /// Its hash.
+    /// Hash of that block.
     pub head: Option<String>,
-    /// Its view.
+    /// View of that block.
     pub view: Option<u64>,
-    /// The office's trustees, who decrypt elections that name none of their own; if it has any.
+    /// The default trustees for elections that name none, if any are configured.
     pub trustees: Option<NewSealing>,
-    /// Accounts to try with; in a demonstration only.
+    /// The demo accounts. Present only in demo mode.
     pub demo: Option<Vec<DemoAccount>>,
 }
 
-/// Name of a phase or rule in the API: kebab-case, as serde writes it.
+/// Returns the API's name for a phase or rule, which is its serde name.
 pub(crate) fn word<T: serde::Serialize>(value: T) -> String {
     match serde_json::to_value(value) {
         Ok(Value::String(word)) => word,

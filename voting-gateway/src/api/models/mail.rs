@@ -1,22 +1,22 @@
-//! Shapes of mailings.
+//! Mailings, their texts and their delivery status.
 
 use poem_openapi::{Enum, Object};
 
-/// What a mailing is for.
+/// The purpose of a mailing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[oai(rename_all = "kebab-case")]
 pub enum MailKind {
-    /// The voting link.
+    /// Sends the voting link.
     Invitation,
-    /// The link once more, for those who have not voted.
+    /// Resends the link to voters who have not voted.
     Reminder,
-    /// The link has changed.
+    /// Sends a link that has changed.
     Correction,
-    /// The result is there.
+    /// Announces the result.
     Result,
 }
 
-/// A language of mails.
+/// The language of an e-mail.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[oai(rename_all = "kebab-case")]
 pub enum MailLanguage {
@@ -26,7 +26,7 @@ pub enum MailLanguage {
     De,
 }
 
-/// Subject and text of a mail in one language. Words in braces, as `{name}`, are filled in; an empty line begins a paragraph.
+/// An e-mail template in one language. Placeholders in braces, such as `{name}`, are filled in. An empty line starts a paragraph.
 #[derive(Debug, Clone, Object)]
 #[oai(deny_unknown_fields)]
 pub struct MailWords {
@@ -38,38 +38,38 @@ pub struct MailWords {
     pub text: String,
 }
 
-/// What is to be sent.
+/// A request to send a mailing.
 #[derive(Debug, Object)]
 #[oai(deny_unknown_fields)]
 pub struct NewMailing {
-    /// What for.
+    /// The purpose.
     pub kind: MailKind,
-    /// The language for voters of whom none is known; otherwise that of the election's mail settings.
+    /// The language for voters whose language is unknown. Default: the one in the election's mail settings.
     pub language: Option<MailLanguage>,
-    /// Words to be used instead of the usual ones, by language.
+    /// Templates that replace the default ones, one per language.
     #[oai(default)]
     pub words: Vec<MailWords>,
-    /// Sent so many hours before the election's end, instead of at once.
+    /// Send this many hours before the election closes, instead of immediately.
     #[oai(validator(minimum(value = "1"), maximum(value = "8760")))]
     pub hours_before_end: Option<u32>,
 }
 
-/// A mail to be looked at before it is sent.
+/// An e-mail to preview.
 #[derive(Debug, Object)]
 #[oai(deny_unknown_fields)]
 pub struct MailDraft {
-    /// What for.
+    /// The purpose.
     pub kind: MailKind,
-    /// The language for voters of whom none is known.
+    /// The language for voters whose language is unknown.
     pub language: Option<MailLanguage>,
-    /// Words to be used instead of the usual ones, by language.
+    /// Templates that replace the default ones, one per language.
     #[oai(default)]
     pub words: Vec<MailWords>,
-    /// The voter to whom it is addressed; otherwise an imagined one who reads `language`.
+    /// The voter to address. Default: a sample voter who reads `language`.
     pub voter: Option<String>,
 }
 
-/// A mail as it would go out. The link in it opens nothing.
+/// The preview of an e-mail. Its link is a dummy.
 #[derive(Debug, Object)]
 pub struct MailPreview {
     /// Address of the recipient; empty if there is none.
@@ -78,35 +78,35 @@ pub struct MailPreview {
     pub subject: String,
     /// The text.
     pub text: String,
-    /// The same as HTML.
+    /// The text as HTML.
     pub html: String,
 }
 
-/// A mail was sent to whoever asked for it.
+/// Confirms that a test e-mail was sent to the caller.
 #[derive(Debug, Object)]
 pub struct MailTested {
-    /// Where it went.
+    /// The recipient's address.
     pub to: String,
 }
 
-/// Voters by what became of their mail.
+/// The number of voters in each delivery state.
 #[derive(Debug, Object)]
 pub struct MailCounts {
     /// On the roll.
     pub voters: u64,
     /// Sent.
     pub sent: u64,
-    /// Refused for good.
+    /// Rejected permanently by the mail server.
     pub refused: u64,
-    /// Not sent yet, or to be tried again.
+    /// Not sent yet, or waiting for a retry.
     pub waiting: u64,
-    /// Left out as no address is known.
+    /// Skipped because they have no address.
     pub no_address: u64,
-    /// Left out as their address takes no mail.
+    /// Skipped because their address is undeliverable.
     pub undeliverable: u64,
-    /// Left out as they have voted.
+    /// Skipped because they have voted.
     pub voted: u64,
-    /// Left out for other reasons: they have a key of their own, or were struck out.
+    /// Skipped because they have a pre-registered key or were removed from the roll.
     pub others: u64,
 }
 
@@ -116,122 +116,123 @@ pub struct MailCounts {
 pub struct MailingModel {
     /// Its number in the election.
     pub number: u32,
-    /// What for.
+    /// The purpose.
     pub kind: MailKind,
     /// `planned`, `going`, `stopped` or `done`.
     pub state: String,
-    /// Who sent it.
+    /// The person who started the mailing.
     pub by: String,
-    /// When it was put on the queue.
+    /// When it was queued.
     pub created_at: String,
-    /// Hours before the election's end at which it begins.
+    /// The mailing starts this many hours before the election closes.
     pub hours_before_end: Option<u32>,
-    /// What became of it.
+    /// The number of voters in each delivery state.
     pub counts: MailCounts,
-    /// Why nothing goes out at the moment.
+    /// The reason why sending is stalled.
     pub trouble: Option<String>,
 }
 
-/// A voter whom mail does not reach.
+/// A voter who cannot be reached by e-mail.
 #[derive(Debug, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct Unreached {
-    /// What the voter is known by.
+    /// The voter's identifier.
     pub label: String,
     /// Name.
     pub name: String,
     /// Address, if there is one.
     pub email: Option<String>,
-    /// Why mail to it does not arrive.
+    /// The reason why delivery fails.
     pub reason: Option<String>,
 }
 
-/// The mails of an election.
+/// The mailings of an election.
 #[derive(Debug, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct Mailings {
     /// Whether this server can send mail.
     pub can_send: bool,
-    /// Whether mails are kept in the outbox of a demonstration instead of being sent.
+    /// Whether e-mails go to the demo outbox instead of being sent.
     pub keeps_mail: bool,
     /// All mailings, the newest first.
     pub mailings: Vec<MailingModel>,
-    /// What is sent by itself.
+    /// The settings for automatic e-mails.
     pub settings: MailSettingsModel,
-    /// How many voters mail does not reach.
+    /// Number of voters who cannot be reached by e-mail.
     pub unreached: u64,
-    /// The first of them.
+    /// The first of these voters.
     pub unreached_voters: Vec<Unreached>,
 }
 
-/// What an election sends by itself.
+/// The settings for an election's automatic e-mails.
 #[derive(Debug, Clone, Object)]
 #[oai(deny_unknown_fields)]
 pub struct MailSettingsModel {
-    /// Whether voters are told that their vote is recorded. Counts for those who begin to vote from then on.
+    /// Whether voters get a confirmation when their ballot is recorded. A change applies to voters who start voting after it.
     pub recorded: bool,
-    /// For voters of whom no language is known.
+    /// The language for voters whose language is unknown.
     pub language: MailLanguage,
 }
 
-/// The usual words of a kind of mail.
+/// The default templates for one kind of e-mail.
 #[derive(Debug, Object)]
 pub struct UsualWords {
-    /// What for.
+    /// The purpose.
     pub kind: MailKind,
-    /// What can be filled in, without its braces.
+    /// The available placeholders, without braces.
     pub placeholders: Vec<String>,
-    /// The words, by language.
+    /// The templates, one per language.
     pub words: Vec<MailWords>,
 }
 
-/// What became of a voter's mail.
+/// The delivery status of one voter's e-mail.
 #[derive(Debug, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct MailedVoter {
-    /// What the voter is known by.
+    /// The voter's identifier.
     pub label: String,
     /// Name.
     pub name: String,
-    /// Where it went.
+    /// The recipient's address.
     pub email: Option<String>,
-    /// `sent`, `refused`, `waiting`, or why the voter was left out: `no-address`, `undeliverable`, `own-key`, `voted`, `struck-out`.
+    /// `sent`, `refused`, `waiting`, or the reason for skipping the voter: `no-address`, `undeliverable`, `own-key`, `voted`,
+    /// `struck-out`.
     pub state: String,
-    /// Why it was refused, or has to wait.
+    /// The reason for the rejection or delay.
     pub reason: Option<String>,
-    /// When that was.
+    /// When this state was reached.
     pub at: String,
-    /// When it is tried again.
+    /// The time of the next attempt.
     pub next_try: Option<String>,
 }
 
-/// A mailing with its voters, in pages.
+/// A mailing with one page of its recipients.
 #[derive(Debug, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct MailingPage {
     /// The mailing.
     pub mailing: MailingModel,
-    /// Voters who were looked at.
+    /// Voters that the mailing has processed.
     pub voters: Vec<MailedVoter>,
-    /// Give this as `after` for the next page; left out at the end.
+    /// Pass this as `after` to get the next page. Omitted on the last page.
     pub next: Option<String>,
 }
 
-/// For whom a mailing is begun anew.
+/// A request to restart a mailing.
 #[derive(Debug, Default, Object)]
 #[oai(deny_unknown_fields)]
 pub struct SendAgain {
-    /// Also for those whose mail was refused, at the same address.
+    /// Also retry rejected e-mails whose address has not changed.
     #[oai(default)]
     pub refused: bool,
 }
 
-/// A mail that a demonstration has kept.
+/// A summary of an e-mail in the demo outbox.
 #[derive(Debug, Object)]
 pub struct OutboxItem {
     /// Its id.
     pub id: String,
-    /// When it would have gone out.
+    /// When it would have been sent.
     pub at: String,
     /// Name of the recipient.
     pub name: String,
@@ -241,46 +242,46 @@ pub struct OutboxItem {
     pub subject: String,
 }
 
-/// Mails that a demonstration has kept, the newest first.
+/// The e-mails in the demo outbox, newest first.
 #[derive(Debug, Object)]
 pub struct OutboxList {
-    /// How many there are.
+    /// Number of e-mails in the outbox.
     pub total: u64,
-    /// The newest of them.
+    /// The newest e-mails.
     pub mails: Vec<OutboxItem>,
 }
 
-/// One of them.
+/// An e-mail in the demo outbox.
 #[derive(Debug, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct OutboxMail {
-    /// When it would have gone out.
+    /// When it would have been sent.
     pub at: String,
     /// Name of the recipient.
     pub name: String,
     /// Address of the recipient.
     pub to: String,
-    /// Where answers go.
+    /// The address for replies.
     pub reply_to: Option<String>,
     /// Subject.
     pub subject: String,
     /// The text.
     pub text: String,
-    /// The same as HTML.
+    /// The text as HTML.
     pub html: String,
 }
 
-/// A mail that came back.
+/// A bounce message from a mail server.
 #[derive(Debug, Object)]
 #[oai(deny_unknown_fields)]
 pub struct Bounce {
-    /// The whole message as it came, in base64.
+    /// Base64 of the complete, unchanged message.
     pub message: String,
 }
 
-/// What it led to.
+/// The outcome of processing a bounce.
 #[derive(Debug, Object)]
 pub struct BounceNoted {
-    /// Voters who count as out of reach because of it: 0 if it is no report on a mail from here.
+    /// Number of voters marked as unreachable. It is 0 if the message is not a delivery report for an e-mail from this service.
     pub voters: u32,
 }

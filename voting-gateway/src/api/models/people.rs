@@ -1,4 +1,4 @@
-//! Shapes of people who run elections.
+//! Accounts, and the teams that run elections.
 
 use poem_openapi::Object;
 
@@ -8,15 +8,15 @@ use crate::accounts::Role;
 #[derive(Debug, Object)]
 #[oai(deny_unknown_fields)]
 pub struct NewPassword {
-    /// What stands behind the `#` of the link.
+    /// The part of the setup link after the `#`.
     pub token: String,
-    /// At least 15 characters.
+    /// The password, at least 15 characters long.
     pub password: String,
-    /// `cli` to get the refresh token in the answer instead of a cookie.
+    /// Set to `cli` to receive the refresh token in the response body instead of a cookie.
     pub client: Option<String>,
 }
 
-/// Whose password is forgotten.
+/// A request to reset a forgotten password.
 #[derive(Debug, Object)]
 #[oai(deny_unknown_fields)]
 pub struct Forgotten {
@@ -24,69 +24,69 @@ pub struct Forgotten {
     pub email: String,
 }
 
-/// Somebody with an account.
+/// A person with an account.
 #[derive(Debug, Clone, Object)]
 pub struct Person {
-    /// Stable id, as the audit log names them.
+    /// Stable id. The audit log uses it.
     pub id: String,
-    /// Address.
+    /// E-mail address.
     pub email: String,
     /// Name.
     pub name: String,
-    /// What they may do.
+    /// The person's roles.
     pub roles: Vec<Role>,
-    /// Whether they have not set a password yet, and cannot sign in.
+    /// True until the person sets a password. They cannot sign in before that.
     pub invited: bool,
 }
 
-/// Some of the people with accounts, in order of name.
+/// A page of accounts, sorted by name.
 #[derive(Debug, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct PersonPage {
-    /// How many there are in all, of those that were asked for.
+    /// Number of matching accounts, across all pages.
     pub total: u64,
-    /// These.
+    /// The accounts on this page.
     pub people: Vec<Person>,
-    /// `after` for the next page; missing on the last.
+    /// Pass this as `after` to get the next page. Omitted on the last page.
     pub next: Option<String>,
 }
 
-/// Somebody new.
+/// A request to create an account.
 #[derive(Debug, Object)]
 #[oai(deny_unknown_fields)]
 pub struct NewPerson {
-    /// Address, by which they sign in.
+    /// The e-mail address to sign in with.
     pub email: String,
-    /// Name; what stands before the `@` if left out.
+    /// Name. Default: the part of the address before the `@`.
     pub name: Option<String>,
-    /// What they may do: at least one role.
+    /// The person's roles, at least one.
     pub roles: Vec<Role>,
 }
 
-/// What changes about a person; the rest stays.
+/// Changes to an account. Omitted fields keep their values.
 #[derive(Debug, Object)]
 #[oai(deny_unknown_fields)]
 pub struct PersonChange {
     /// Name.
     pub name: Option<String>,
-    /// All roles from now on.
+    /// The complete new list of roles.
     pub roles: Option<Vec<Role>>,
 }
 
-/// How a person gets in.
+/// An invitation to set a password.
 #[derive(Debug, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct SetupLink {
-    /// Who.
+    /// The invited person.
     pub person: Person,
-    /// Whether the link goes to them by mail.
+    /// Whether the link is sent by e-mail.
     pub mailed: bool,
-    /// The link on which they set a password, good once and for 24 hours, where it is not sent by mail. Without a configured
-    /// public address it begins with `/`: put the address in front under which people reach this service.
+    /// The link, unless it is sent by e-mail. It works once and expires after 24 hours. If the gateway has no public URL
+    /// configured, the link starts with `/`: prepend the service's address.
     pub link: Option<String>,
 }
 
-/// Somebody on the team of an election.
+/// A member of an election's team.
 #[derive(Debug, Clone, Object)]
 pub struct TeamMember {
     /// Address of the account.
@@ -95,22 +95,22 @@ pub struct TeamMember {
     pub name: String,
 }
 
-/// Who runs an election, besides administrators.
+/// The people who run an election, apart from administrators.
 #[derive(Debug, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct Team {
-    /// Who set it up; nobody, if that was the office or somebody who has no account any more.
+    /// The election's creator. Omitted if the office created it or the account no longer exists.
     pub organiser: Option<TeamMember>,
-    /// Who was added.
+    /// The organisers who were added to the team.
     pub helpers: Vec<TeamMember>,
-    /// For `If-Match`: another one after each change.
+    /// The value for `If-Match`. It changes with every update.
     pub version: String,
 }
 
-/// Who is to help.
+/// A request to set the helpers of an election.
 #[derive(Debug, Object)]
 #[oai(deny_unknown_fields)]
 pub struct Helpers {
-    /// Addresses of accounts with the role `organiser`: all who help from now on.
+    /// The complete new list of helpers: e-mail addresses of accounts with the role `organiser`.
     pub helpers: Vec<String>,
 }

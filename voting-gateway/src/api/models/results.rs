@@ -1,4 +1,4 @@
-//! Shapes of results.
+//! Election results.
 
 use poem_openapi::{Enum, Object};
 use serde_json::Value;
@@ -11,38 +11,38 @@ use super::{Method, WithdrawalModel};
 pub struct CandidateResult {
     /// `contest-option`.
     pub id: String,
-    /// Place of the contest.
+    /// Index of the contest, from 0.
     pub contest: u16,
     /// Name.
     pub name: String,
-    /// What the ballots themselves say: weighted votes, scores, or first preferences.
+    /// The direct sum from the ballots: weighted votes, scores or first preferences.
     pub votes: u64,
-    /// What the method decides by, with the decimals of its rule: votes, points, or votes held at the end. Known
-    /// when the result is final.
+    /// The figure that decides under the count method, with the method's decimals: votes, points, or votes held after the last
+    /// round. Present when the result is final.
     pub total: Option<String>,
-    /// Whether elected; final only when the result is.
+    /// Whether the candidate is elected. Provisional until the result is final.
     pub elected: bool,
     /// Seats won: 1 for a candidate elected, any number for a list.
     pub seats: u16,
-    /// `votes` as a percentage of the contest's `share_of`, with one decimal; null where shares mean nothing.
+    /// `votes` as a percentage of the contest's `share_of`, with one decimal. Null if shares do not apply.
     pub share: Option<String>,
 }
 
-/// One step of a count, and how things stand after it. Votes have the decimals of the rule.
+/// One step of a count, and the totals after it. Amounts have the count method's decimals.
 #[derive(Debug, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct RoundModel {
     /// first, surplus, exclude, adjust, fill or seat.
     pub step: String,
-    /// Places of the options that the step is about.
+    /// Indexes of the options that the step affects.
     pub options: Vec<u16>,
-    /// In a surplus, what each vote goes on with.
+    /// For a surplus: the transfer value of each vote.
     pub value: Option<String>,
-    /// For a seat of a list, what its votes are divided by.
+    /// For a list seat: the divisor of the list's votes.
     pub divisor: Option<u64>,
     /// Per option, votes held after the step.
     pub votes: Vec<String>,
-    /// Votes of ballots that name nobody any more.
+    /// Votes on ballots that have no preference left.
     pub exhausted: String,
     /// Votes lost by rounding.
     pub lost: String,
@@ -50,7 +50,7 @@ pub struct RoundModel {
     pub quota: Option<String>,
     /// Per option, the share of each vote that it keeps (Meek).
     pub keep: Vec<String>,
-    /// Places of the options elected after this step.
+    /// Indexes of the options elected after this step.
     pub elected: Vec<u16>,
 }
 
@@ -62,17 +62,17 @@ pub struct TieModel {
     pub round: u32,
     /// election, exclusion, surplus or order.
     pub purpose: String,
-    /// Places of those tied.
+    /// Indexes of the tied options.
     pub options: Vec<u16>,
-    /// Places of those picked, in order.
+    /// Indexes of the chosen options, in order.
     pub picked: Vec<u16>,
-    /// earlier-round, lot or order; fails, where ties fail.
+    /// The tie-breaker: earlier-round, lot or order. The value fails means that no tied option wins.
     pub by: String,
     /// The earlier round that decided.
     pub decided_in: Option<u32>,
 }
 
-/// Comparisons of options in pairs.
+/// Pairwise comparisons of the options.
 #[derive(Debug, Object)]
 pub struct PairsModel {
     /// Per option, the weight of the ballots that prefer it to each other one.
@@ -89,52 +89,51 @@ pub struct PairsModel {
 pub struct ContestResult {
     /// The question.
     pub title: String,
-    /// How it was counted.
+    /// The count method.
     pub method: Method,
-    /// Options to win.
+    /// Number of seats to fill.
     pub seats: u16,
-    /// Best first, as the method orders them; the withdrawn last.
+    /// The options, best first. Withdrawn options come last.
     pub options: Vec<CandidateResult>,
-    /// Ballots counted.
+    /// Number of ballots counted.
     pub ballots: u64,
-    /// Their weight.
+    /// Total weight of the ballots.
     pub weight: u64,
-    /// Weight of the blank ones.
+    /// Weight of the blank ballots.
     pub blank: u64,
-    /// Weight of those that name fewer options than they may.
+    /// Weight of the ballots that select fewer options than allowed.
     pub undervotes: u64,
-    /// Places of the options between which a lot decided.
+    /// Indexes of the options between which a lot decided.
     pub decided_by_lot: Vec<u16>,
-    /// The count step by step, where it has steps and is final.
+    /// The steps of the count. Empty unless the method has rounds and the result is final.
     pub rounds: Vec<RoundModel>,
-    /// How options fare in pairs, where the method compares them so.
+    /// Pairwise comparisons, if the method uses them.
     pub pairs: Option<PairsModel>,
     /// Every tie.
     pub ties: Vec<TieModel>,
-    /// Whether winners reached what the contest demands beyond the most votes: `needed` votes, and a `quorum`, with which `cast`
-    /// is compared.
+    /// The thresholds in figures: the votes `needed` to win, the turnout `quorum`, and the actual turnout, `cast`.
     pub verdict: Option<Value>,
-    /// What the contest has led to; left out while the result is not final.
+    /// The outcome of the contest. Omitted until the result is final.
     pub decision: Option<Decision>,
-    /// The votes that are 100 %, as the rule for winners has it; left out where shares mean nothing, as for rankings.
+    /// The number of votes that equals 100 % under the majority rule. Omitted if shares do not apply, as with rankings.
     pub share_of: Option<u64>,
-    /// The roll that a quorum is of.
+    /// The roll that the turnout quorum refers to.
     pub roll: RollModel,
 }
 
-/// What a contest has led to.
+/// The outcome of a contest.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
 #[oai(rename_all = "snake_case")]
 pub enum Decision {
-    /// Somebody is elected, or an answer has won.
+    /// A candidate is elected, or an answer has won.
     Elected,
-    /// Too few have voted.
+    /// The turnout is too low.
     NoQuorum,
-    /// Nobody has the majority that is asked for.
+    /// No option has the required majority.
     NoMajority,
-    /// Those with the most votes are tied.
+    /// The leading options are tied.
     Tied,
-    /// Nobody has a vote.
+    /// No option received a vote.
     NoVotes,
 }
 
@@ -150,17 +149,17 @@ impl From<tally::Decision> for Decision {
     }
 }
 
-/// A roll in figures.
+/// The size of a roll.
 #[derive(Debug, Clone, Copy, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct RollModel {
-    /// Voters on it.
+    /// Number of voters.
     pub voters: u64,
-    /// What their votes weigh together; left out where the ledger does not say it.
+    /// Their total weight. Omitted if the ledger does not record it.
     pub weight: Option<u64>,
 }
 
-/// One recorded vote of an open election: never names a person.
+/// One recorded vote of an open election. It never names a person.
 #[derive(Debug, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct VoteRecord {
@@ -186,23 +185,23 @@ pub struct ElectionResult {
     pub election_id: String,
     /// All candidates, most votes first within each contest.
     pub candidates: Vec<CandidateResult>,
-    /// The votes of as many ballots as were asked for: of those that count, a vote for each mark.
+    /// The votes of the requested number of counted ballots, one for each mark.
     pub votes: Vec<VoteRecord>,
-    /// Give this as `votes_after` to get those that follow.
+    /// Pass this as `votes_after` to get the next votes.
     pub votes_next: Option<String>,
-    /// Voters whose ballot counts.
+    /// Number of voters whose ballot counts.
     pub total_votes: u64,
-    /// Where the election stands.
+    /// The election's phase.
     pub phase: String,
     /// Whether the authorities have certified the count.
     #[oai(rename = "final")]
     pub is_final: bool,
     /// Digest of the certified report.
     pub report: Option<String>,
-    /// What draws the lots of ties: the hash of the block that closed the election.
+    /// The seed for breaking ties by lot: the hash of the block that closed the election.
     pub lot_seed: Option<String>,
     /// One result per contest.
     pub contests: Vec<ContestResult>,
-    /// Who was left out of the count after the election was published, when and why. Their votes count for nobody.
+    /// Options withdrawn after the election was published. Votes for them count for nobody.
     pub withdrawals: Vec<WithdrawalModel>,
 }

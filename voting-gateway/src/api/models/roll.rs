@@ -1,4 +1,4 @@
-//! Shapes of lists of voters and their corrections.
+//! The roll: adding, listing and correcting voters.
 
 use poem_openapi::Object;
 use voting_core::state::RollExtension;
@@ -6,27 +6,27 @@ use voting_core::state::RollExtension;
 use super::VoterItem;
 use crate::problem::LineError;
 
-/// What a list would do to the roll. Nothing has changed yet.
+/// The changes that a voter list would make to the roll. A preview changes nothing.
 #[derive(Debug, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct ListPreview {
-    /// The columns, and what each was taken for.
+    /// The columns, and how each was interpreted.
     pub columns: Vec<ListColumn>,
-    /// Line of the headings; left out if there are none.
+    /// Line number of the headings. Omitted if there are none.
     pub headings: Option<u64>,
-    /// Voters who would be new.
+    /// Number of voters who would be added.
     pub added: u64,
-    /// Voters who are there with other facts, which would be corrected.
+    /// Number of voters whose details would be corrected.
     pub corrected: u64,
-    /// Voters who are there as the list says.
+    /// Number of voters who are already on the roll with the same details.
     pub already: u64,
-    /// What would be corrected, of the first 200 of them.
+    /// The corrections for the first 200 corrected voters.
     pub corrections: Vec<VoterCorrection>,
-    /// Lines with problems in all. With any, the list is not taken.
+    /// Number of invalid lines. The list is accepted only if this is 0.
     pub problems: u64,
-    /// The first 1,000 of them.
+    /// The first 1,000 invalid lines.
     pub errors: Vec<ListProblem>,
-    /// What is worth knowing before the list is taken.
+    /// Remarks to read before importing the list.
     pub notes: Vec<ListNote>,
 }
 
@@ -35,93 +35,93 @@ pub struct ListPreview {
 pub struct ListColumn {
     /// Its heading; empty if it has none.
     pub heading: String,
-    /// What it was taken for, as `columns` names it; `-` if it is not read.
+    /// The field that the column maps to, named as in the parameter `columns`. `-` means that it is ignored.
     pub field: String,
-    /// What stands in it, for example.
+    /// Sample values from the column.
     pub samples: Vec<String>,
 }
 
-/// A voter whom a list corrects.
+/// The corrections that a list makes to one voter.
 #[derive(Debug, Object)]
 pub struct VoterCorrection {
     /// Line in the list.
     pub line: u64,
-    /// What the voter is known by.
+    /// The voter's identifier.
     pub label: String,
     /// Name.
     pub name: String,
-    /// What differs.
+    /// The details that differ.
     pub facts: Vec<FactCorrection>,
 }
 
-/// A fact that differs.
+/// A detail that differs between the roll and the list.
 #[derive(Debug, Object)]
 pub struct FactCorrection {
     /// `name`, `weight`, `email`, `language` or `postal`.
     pub fact: String,
-    /// On the roll now.
+    /// The value on the roll.
     pub old: String,
-    /// On the list.
+    /// The value in the list.
     pub new: String,
 }
 
-/// A line that cannot be taken.
+/// An invalid line of a voter list.
 #[derive(Debug, Object)]
 pub struct ListProblem {
     /// Line in the list, from 1.
     pub line: u64,
-    /// The kind of problem, for programs.
+    /// Stable code of the problem.
     pub code: String,
-    /// What stands there.
+    /// The invalid value.
     pub value: String,
-    /// What it collides with: a line, a column, a voter.
+    /// The line, column or voter that the value conflicts with.
     pub other: String,
-    /// What is wrong and what to do, for people.
+    /// A readable explanation, with advice.
     pub message: String,
 }
 
-/// Something worth knowing about a list.
+/// A remark about a voter list.
 #[derive(Debug, Object)]
 pub struct ListNote {
     /// `weights_in_parts`, `columns_ignored`, `encoding_assumed`, `no_headings` or `without_address`.
     pub code: String,
-    /// What it is about.
+    /// The value that the remark refers to.
     pub value: String,
-    /// The same for people.
+    /// A readable explanation.
     pub message: String,
 }
 
-/// How far an import has come.
+/// The progress of an import.
 #[derive(Debug, Object)]
 pub struct ImportProgress {
-    /// Steps that are done.
+    /// Number of completed steps.
     pub done: u64,
-    /// All steps; 0 if nothing is imported.
+    /// Total number of steps, or 0 if no import is running.
     pub of: u64,
 }
 
-/// Facts about a voter. What is left out stays as it is, what is empty is taken away.
+/// Changes to a voter's details. An omitted field keeps its value, and an empty one clears it.
 #[derive(Debug, Default, Object)]
 #[oai(deny_unknown_fields)]
 pub struct VoterFacts {
     /// Name.
     pub name: Option<String>,
-    /// Weight of their ballot, as the roll shows it; only until the roll is fixed.
+    /// Weight of their ballot, in the roll's units. It can change only until the roll is fixed.
     pub weight: Option<u64>,
-    /// Where mail goes.
+    /// E-mail address.
     pub email: Option<String>,
-    /// The language that they read, as `de`.
+    /// The voter's language, such as `de`.
     pub language: Option<String>,
-    /// Where letters go, line by line.
+    /// Postal address, with line breaks.
     pub postal: Option<String>,
-    /// Why mail does not arrive; another mail address takes it away.
+    /// The reason why e-mail cannot be delivered. Changing the address clears it.
     pub undeliverable: Option<String>,
 }
 
-/// What striking a voter out led to.
+/// The outcome of removing a voter from the roll.
 #[derive(Debug, Object)]
 pub struct VoterStruckOut {
-    /// On the roll now.
+    /// Number of voters now on the roll.
     pub total: u64,
 }
 
@@ -132,35 +132,35 @@ impl From<&crate::roll::Issue> for ListProblem {
     }
 }
 
-/// How the voters of an election come by their links.
+/// The number of voters by the way they receive their voting link.
 #[derive(Debug, Object)]
 pub struct VoterReach {
-    /// By mail: their address is known, and no mail to it has come back.
+    /// Voters with an e-mail address that has not bounced.
     pub by_mail: u64,
-    /// By letter. Where no mail is sent, everybody without a key of their own.
+    /// Voters who need a letter. If the gateway sends no e-mail, these are all voters without a pre-registered key.
     pub by_letter: u64,
-    /// Those of them whose letter is out, as far as somebody has noted it.
+    /// Voters whose letter is marked as sent.
     pub letters_out: u64,
-    /// They need none: their keys were made apart from the servers.
+    /// Voters who need no link because they have a pre-registered key.
     pub own_key: u64,
 }
 
-/// Whether letters are on their way.
+/// A request to mark letters as sent or unsent.
 #[derive(Debug, Object)]
 #[oai(deny_unknown_fields)]
 pub struct LettersOut {
-    /// Whether those have theirs who need one.
+    /// Whether the letters have been sent to all voters who need one.
     pub out: bool,
 }
 
-/// Voters who were forgotten, and added after the election was published.
+/// An addition to the roll after the election was published.
 #[derive(Debug, Clone, Object)]
 pub struct RollExtensionModel {
-    /// When.
+    /// When the voters were added.
     pub at: String,
-    /// How many.
+    /// Number of voters added.
     pub voters: u64,
-    /// What their votes weigh together.
+    /// Their total weight.
     pub weight: u64,
     /// Why they were not on the roll before.
     pub reason: String,
@@ -172,7 +172,7 @@ impl From<&RollExtension> for RollExtensionModel {
     }
 }
 
-/// Somebody asks to add voters who were forgotten.
+/// A request to add voters after the election was published.
 #[derive(Debug, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct LateRequest {
@@ -180,25 +180,25 @@ pub struct LateRequest {
     pub number: u32,
     /// asked, agreed (but not on the roll yet), added or declined.
     pub state: String,
-    /// Why they were not on the roll, for everybody to read.
+    /// The reason why they were not on the roll. It is public.
     pub reason: String,
     /// The voters.
     pub voters: Vec<VoterItem>,
-    /// Who asks.
+    /// The person who made the request.
     pub asked_by: String,
-    /// When.
+    /// When the request was made.
     pub asked_at: String,
-    /// Who has answered.
+    /// The person who agreed or declined.
     pub answered_by: Option<String>,
-    /// When.
+    /// When they agreed or declined.
     pub answered_at: Option<String>,
-    /// Whether you can agree: somebody else has asked, or has agreed and was interrupted.
+    /// Whether the caller can agree: another person made the request, or an earlier agreement was interrupted.
     pub may_agree: bool,
 }
 
-/// All such requests about an election.
+/// All requests to add late voters to an election.
 #[derive(Debug, Object)]
 pub struct LateRequests {
-    /// The oldest first.
+    /// The requests, oldest first.
     pub requests: Vec<LateRequest>,
 }

@@ -1,54 +1,54 @@
-//! The trustees of a sealed election, and what they do.
+//! Sealed elections: trustees and their key ceremony.
 
 use poem_openapi::Object;
 
-/// Who decrypts the sums of a sealed election to be set up.
+/// The trustees of a new sealed election.
 #[derive(Debug, Clone, Object)]
 #[oai(deny_unknown_fields, skip_serializing_if_is_none)]
 pub struct NewSealing {
-    /// How many trustees it takes to decrypt; more than half if left out.
+    /// Number of trustees needed to decrypt. Default: more than half.
     pub threshold: Option<u16>,
-    /// Fewest ballots whose sums are decrypted; 3 if left out.
+    /// Sums are decrypted only if there are at least this many ballots. Default: 3.
     pub min_ballots: Option<u64>,
-    /// The trustees, in the order of their numbers from 1.
+    /// The trustees. They are numbered in this order, from 1.
     pub trustees: Vec<NewTrustee>,
 }
 
-/// A trustee to be.
+/// A trustee of a new election.
 #[derive(Debug, Clone, Object)]
 #[oai(deny_unknown_fields, skip_serializing_if_is_none)]
 pub struct NewTrustee {
-    /// Who it is, as shown to voters.
+    /// The name that voters see.
     pub name: String,
-    /// The public key it signs with, as `voting trustee keygen` prints it. Left out for somebody who is asked for it by a link.
+    /// The trustee's public signing key, as printed by `voting trustee keygen`. Omit it to invite the trustee with a link.
     pub key: Option<String>,
 }
 
-/// The sealed side of an election.
+/// The trustees, key ceremony and key of a sealed election.
 #[derive(Debug, Clone, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct SealingModel {
-    /// How many trustees it takes to decrypt.
+    /// Number of trustees needed to decrypt.
     pub threshold: u16,
-    /// Fewest ballots whose sums are decrypted.
+    /// Sums are decrypted only if there are at least this many ballots.
     pub min_ballots: u64,
-    /// The trustees, in the order of their numbers from 1.
+    /// The trustees, ordered by number.
     pub trustees: Vec<TrusteeModel>,
-    /// Where the key ceremony stands: commit, reveal, deal, check, open, sign or done; from the ready phase on.
+    /// The phase of the key ceremony: commit, reveal, deal, check, open, sign or done. Present once the election is ready.
     pub ceremony: Option<String>,
     /// Numbers of the trustees that the ceremony waits for.
     pub waits_for: Vec<u16>,
     /// The key that ballots are sealed to, once it is fixed.
     pub key: Option<String>,
-    /// What every proof is bound to: docs/SPEC.md, section 20.
+    /// The hash that every proof is bound to: docs/SPEC.md, section 20.
     pub election_hash: Option<String>,
-    /// Hash of everything said in the ceremony.
+    /// Hash of the ceremony's transcript.
     pub ceremony_hash: Option<String>,
     /// Merkle root of the voters certified when the key was fixed.
     pub roll_root: Option<String>,
-    /// Digest of the authorities in force then.
+    /// Digest of the authorities in office when the key was fixed.
     pub authorities: Option<String>,
-    /// Ballots opened to test the seal; they do not count.
+    /// Number of ballots opened to test the encryption. They do not count.
     pub challenged: u64,
     /// Whether enough trustees have decrypted.
     pub decrypted: bool,
@@ -60,65 +60,65 @@ pub struct SealingModel {
 pub struct TrusteeModel {
     /// Number, from 1.
     pub number: u16,
-    /// Who it is.
+    /// Name.
     pub name: String,
-    /// The public key it signs with.
+    /// The trustee's public signing key.
     pub key: String,
-    /// Short form of the key, to compare.
+    /// A short form of the key that people can compare.
     pub fingerprint: String,
-    /// Whether it takes part: who does not do its share of the ceremony is left out.
+    /// False if the trustee was excluded for not completing the ceremony.
     pub active: bool,
-    /// Whether it has decrypted.
+    /// Whether the trustee has submitted their part of the decryption.
     pub decrypted: bool,
-    /// There if the trustee was asked for a key and has not sent one: `key` then stands in for it, and nobody has its private half.
+    /// Present if the trustee is invited but has not sent a key. `key` is then a placeholder whose private key nobody has.
     pub awaited: Option<bool>,
-    /// The link by which a trustee sends a key, in a draft, for those who run the election. It begins with `/` where this service does not
-    /// know under which address people reach it.
+    /// The link with which the trustee sends a key. Only organisers see it, and only in a draft. It starts with `/` if the
+    /// gateway has no public URL configured.
     pub link: Option<String>,
 }
 
-/// What the result of a sealed election would tell of single voters.
+/// The ways in which the result of a sealed election would reveal how individuals voted.
 #[derive(Debug, Clone, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct DisclosureModel {
-    /// How many ballots count, if they are so few that each voter learns much about the others.
+    /// The number of counted ballots. Present if it is so small that each voter learns much about the others.
     pub few: Option<u64>,
-    /// Questions that all ballots answer alike, from 0.
+    /// Indexes of the contests in which all ballots agree, from 0.
     pub alike: Vec<u16>,
 }
 
-/// The link of somebody who was asked to be a trustee.
+/// The code from a trustee's invitation link.
 #[derive(Debug, Object)]
 #[oai(deny_unknown_fields)]
 pub struct TrusteeLink {
-    /// What stands behind the `#` of the link.
+    /// The part of the link after the `#`.
     pub code: String,
 }
 
-/// What somebody who was asked to be a trustee answers.
+/// A trustee's acceptance of an invitation.
 #[derive(Debug, Object)]
 #[oai(deny_unknown_fields)]
 pub struct TrusteeAnswer {
-    /// What stands behind the `#` of the link.
+    /// The part of the link after the `#`.
     pub code: String,
     /// The public key that the trustee will sign with.
     pub key: String,
 }
 
-/// What somebody is asked for who is to be a trustee.
+/// An invitation to be a trustee.
 #[derive(Debug, Clone, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct TrusteeInvitation {
-    /// Who is asked.
+    /// Name of the invited person.
     pub name: String,
     /// Title of the election.
     pub title: String,
-    /// Who sets it up.
+    /// Name of the office that created the election.
     pub created_by: String,
     /// All trustees, by name.
     pub trustees: Vec<String>,
-    /// How many of them it takes to decrypt.
+    /// Number of trustees needed to decrypt.
     pub threshold: u16,
-    /// The key that was sent with this link; absent as long as none was.
+    /// The key that was sent with this link, if any.
     pub key: Option<String>,
 }

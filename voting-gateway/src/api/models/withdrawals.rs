@@ -1,25 +1,25 @@
-//! Shapes of withdrawals after an election was published.
+//! Options that are withdrawn after an election was published.
 
 use poem_openapi::Object;
 use voting_core::state::{ElectionState, Withdrawal};
 
-/// Somebody who was left out of the count after the election was published.
+/// An option that was withdrawn after the election was published. The count ignores it.
 #[derive(Debug, Clone, Object)]
 pub struct WithdrawalModel {
-    /// When.
+    /// When the option was withdrawn.
     pub at: String,
-    /// Place of the contest, from 0.
+    /// Index of the contest, from 0.
     pub contest: u16,
-    /// Place of the option in it, from 0.
+    /// Index of the option in the contest, from 0.
     pub option: u16,
-    /// Its name.
+    /// The option's name.
     pub name: String,
-    /// Why.
+    /// The reason.
     pub reason: String,
 }
 
 impl WithdrawalModel {
-    /// All of an election, in order.
+    /// Returns all withdrawals of an election, oldest first.
     pub(crate) fn all(election: &ElectionState) -> Vec<Self> {
         let model = |Withdrawal { contest, option, reason, timestamp, .. }: &Withdrawal| Self {
             at: timestamp.to_string(),
@@ -32,50 +32,50 @@ impl WithdrawalModel {
     }
 }
 
-/// Whom to leave out of the count.
+/// The option to withdraw.
 #[derive(Debug, Object)]
 #[oai(deny_unknown_fields)]
 pub struct NewWithdrawal {
-    /// Place of the contest, from 0.
+    /// Index of the contest, from 0.
     #[oai(default)]
     pub contest: u16,
-    /// Place of the option in it, from 0.
+    /// Index of the option in the contest, from 0.
     pub option: u16,
-    /// Why, for everybody to read.
+    /// The reason. It is public.
     pub reason: String,
 }
 
-/// Somebody asks to leave an option out of the count.
+/// A request to withdraw an option.
 #[derive(Debug, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub struct WithdrawalRequest {
     /// Its number, from 1.
     pub number: u32,
-    /// asked, agreed (but not left out yet), left-out or declined.
+    /// asked, agreed (but not yet in effect), left-out or declined.
     pub state: String,
-    /// Place of the contest, from 0.
+    /// Index of the contest, from 0.
     pub contest: u16,
-    /// Place of the option in it, from 0.
+    /// Index of the option in the contest, from 0.
     pub option: u16,
-    /// Its name.
+    /// The option's name.
     pub name: String,
-    /// Why, for everybody to read.
+    /// The reason. It is public.
     pub reason: String,
-    /// Who asks.
+    /// The person who made the request.
     pub asked_by: String,
-    /// When.
+    /// When the request was made.
     pub asked_at: String,
-    /// Who has answered.
+    /// The person who agreed or declined.
     pub answered_by: Option<String>,
-    /// When.
+    /// When they agreed or declined.
     pub answered_at: Option<String>,
-    /// Whether you can agree: somebody else has asked, or has agreed and was interrupted.
+    /// Whether the caller can agree: another person made the request, or an earlier agreement was interrupted.
     pub may_agree: bool,
 }
 
-/// All such requests about an election.
+/// All withdrawal requests of an election.
 #[derive(Debug, Object)]
 pub struct WithdrawalRequests {
-    /// The oldest first.
+    /// The requests, oldest first.
     pub requests: Vec<WithdrawalRequest>,
 }
