@@ -1,11 +1,11 @@
-//! Puts the commit that a program for users is built from into it: `voting --version` and `/version` say it.
+//! Embeds the commit in release builds, for `voting --version` and `/version`.
 
 use std::path::Path;
 use std::process::Command;
 
 fn main() {
     println!("cargo:rerun-if-changed=build.rs");
-    // While the project is worked on, each commit would have the program built once more.
+    // Debug builds omit it, because every commit would trigger a rebuild.
     let commit = (std::env::var("PROFILE").as_deref() == Ok("release")).then(|| of_package().or_else(of_checkout)).flatten();
     let version = env!("CARGO_PKG_VERSION");
     let shown = commit.as_ref().map_or_else(|| version.to_owned(), |commit| format!("{version} ({commit})"));
@@ -13,7 +13,7 @@ fn main() {
     println!("cargo:rustc-env=VOTING_COMMIT={}", commit.unwrap_or_default());
 }
 
-/// What `cargo package` writes down.
+/// Reads the commit that `cargo package` records.
 fn of_package() -> Option<String> {
     let info = std::fs::read_to_string(".cargo_vcs_info.json").ok()?;
     let digits = info.split_once("\"sha1\": \"")?.1.split('"').next()?;

@@ -1,5 +1,4 @@
-//! The command line: global options and the list of commands. Each command's own arguments stand in
-//! its file.
+//! The command line: global options, the list of commands, and dispatch. Each command declares its own arguments.
 
 use clap::{Parser, Subcommand};
 use voting_cluster::membership::Build;
@@ -29,10 +28,10 @@ Exit codes:
   5  a proof does not hold
   6  sent, but the outcome is not known yet: run the same command again";
 
-/// The commit that this program was built from, where that is known.
+/// The commit that this program was built from, if known.
 pub(crate) const COMMIT: Option<&str> = if env!("VOTING_COMMIT").is_empty() { None } else { Some(env!("VOTING_COMMIT")) };
 
-/// What this program was built from.
+/// Returns this program's version and commit.
 pub(crate) fn build() -> Build {
     Build { version: env!("CARGO_PKG_VERSION").to_owned(), commit: COMMIT.map(str::to_owned) }
 }
@@ -55,7 +54,7 @@ pub(crate) struct Global {
     /// Address of the gateway [default: that of the last login, or else http://localhost:8000]
     #[arg(long, global = true, env = "VOTING_URL", value_name = "URL")]
     pub(crate) url: Option<String>,
-    /// How results are printed: for people, as JSON for programs, or (`count` only) as a page to print and sign
+    /// Output format: text, JSON, or (`count` only) a page to print and sign
     #[arg(long, global = true, value_enum, default_value_t, value_name = "FORMAT")]
     pub(crate) output: Format,
     /// Print results and errors only
@@ -66,7 +65,7 @@ pub(crate) struct Global {
     pub(crate) verbose: u8,
 }
 
-/// What to do.
+/// The commands, in the order of `--help`.
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {
     Dev(dev::Args),
@@ -103,8 +102,8 @@ pub(crate) enum Command {
 }
 
 impl Command {
-    /// What is logged unless RUST_LOG says otherwise: of what runs until it is stopped nobody sees anything else. Authorities in one
-    /// process hear of each other all the time, which says nothing.
+    /// Returns the log filter that applies without RUST_LOG. Servers log more, because the log is their only output. `serve`
+    /// omits the membership messages of its in-process authorities, which are noise.
     pub(crate) const fn usual_log(&self) -> &'static str {
         match self {
             Self::Node(_) | Self::Gateway(_) => "info",

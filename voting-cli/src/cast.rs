@@ -10,7 +10,7 @@
 //! ```
 //!
 //! Resending is harmless: a ballot's identity is the hash of its content, and the same bytes get the same
-//! receipt. No session goes along, so that nothing but the ballot itself says whose it is. A receipt
+//! receipt. The request carries no session, so only the ballot itself identifies the voter. A receipt
 //! counts only after it was verified here against the pinned genesis.
 
 use std::time::Duration;
@@ -29,46 +29,46 @@ use crate::client::{Answer, Auth, Body, CallError, Client};
 use crate::exit::CliError;
 use crate::pinned::Trusted;
 
-/// First wait after a failure.
+/// Delay before the first retry.
 const BACKOFF_MIN: Duration = Duration::from_millis(150);
-/// Longest wait after a failure: a server that comes back is noticed soon.
+/// Longest delay between retries, so that a restarted server is noticed soon.
 const BACKOFF_MAX: Duration = Duration::from_secs(5);
-/// Longest wait that a server can impose: more would look like a hang.
+/// Upper limit for `Retry-After`: a longer wait would look like a hang.
 const RETRY_AFTER_MAX: Duration = Duration::from_secs(60);
-/// How often a ballot on its way is asked after.
+/// Interval for polling a pending ballot.
 const POLL: Duration = Duration::from_millis(300);
 
 /// A recorded ballot.
 #[derive(Debug, Clone)]
 pub(crate) struct Cast {
     pub(crate) receipt: Receipt,
-    /// What the receipt proves.
+    /// The facts that the receipt proves.
     pub(crate) recorded: Recorded,
 }
 
 /// Why a ballot is not known to be recorded.
 #[derive(Debug)]
 pub(crate) enum CastError {
-    /// The rules or the server's limits are against it.
+    /// The ledger's rules or the server's limits reject the ballot.
     Refused(Box<Problem>),
-    /// What came as a receipt proves nothing.
+    /// The server's receipt is invalid.
     BadReceipt { reason: String, bytes: Vec<u8> },
-    /// Patience ran out. `sent`: some copy may have arrived.
+    /// The timeout expired. `sent` is true if a copy may have reached the server.
     Unknown { reason: String, sent: bool },
-    /// Something here is broken.
+    /// An error on this machine.
     Local(CliError),
 }
 
-/// What ballots are cast through, and for how long.
+/// Casts ballots at one server.
 pub(crate) struct Caster<'a> {
     pub(crate) client: &'a Client,
-    /// What receipts are checked against.
+    /// Verifies the receipts.
     pub(crate) trusted: &'a Trusted,
-    /// How long outcomes are waited for.
+    /// How long to wait for a ballot's outcome.
     pub(crate) patience: Duration,
 }
 
-/// What one attempt led to.
+/// The outcome of one attempt.
 enum Step {
     Recorded(Answer),
     Refused(Box<Problem>),
@@ -76,7 +76,7 @@ enum Step {
 }
 
 impl Caster<'_> {
-    /// Sends a ballot until its outcome is known. `trouble` hears why it takes longer.
+    /// Sends a ballot until its outcome is known. Calls `on_retry` with the reason for each retry.
     pub(crate) async fn cast(&self, ballot: &SignedBallot, trouble: impl Fn(&str)) -> Result<Cast, CastError> {
         let body = body(ballot);
         let deadline = Instant::now() + self.patience;
@@ -158,7 +158,7 @@ impl Caster<'_> {
         Ok(Step::Again { reason: "the ballot is still on its way".to_owned(), wait: None, sent: true })
     }
 
-    /// Where a ballot stands; the inner error says why that cannot be told now.
+    /// Fetches a ballot's status. The inner error is temporary.
     async fn standing(&self, hash: BallotHash) -> Result<Result<BallotStatus, String>, CliError> {
         let answer = self.client.call(Method::GET, &format!("/ballots/{hash}"), Body::Empty, Auth::None).await;
         match answer.and_then(|answer| answer.json()) {
@@ -198,7 +198,7 @@ pub(crate) fn decode_proof(shown: &ReceiptAnswer) -> Result<Receipt, String> {
     Receipt::from_canonical(&bytes).map_err(|error| error.to_string())
 }
 
-/// Between half and all of a wait, so that many clients do not come back at the same moment.
+/// Returns a random 50 to 100 % of `wait`, so that clients do not all retry at once.
 fn jittered(wait: Duration) -> Duration {
     let draw = getrandom::u32().unwrap_or(u32::MAX) % 1024;
     wait / 2 + wait / 2 * draw / 1024
@@ -209,7 +209,7 @@ fn describe(problem: &Problem) -> String {
     format!("the server answers {}: {text}", problem.status)
 }
 
-/// Errors while asking after a ballot pass; those of this machine do not.
+/// Treats every error as temporary, except a local one.
 fn transient<T>(error: CallError) -> Result<Result<T, String>, CliError> {
     match error {
         CallError::Local(error) => Err(error),

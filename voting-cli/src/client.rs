@@ -1,5 +1,4 @@
-//! HTTP to one server: timeouts, bounded answers, sessions that refresh themselves, and failures told
-//! apart by what they mean for the caller.
+//! The HTTP client: timeouts, size limits and automatic session refresh. Errors distinguish whether the server may have acted.
 //!
 //! ```text
 //!  connection refused ── Unreachable   the server has seen nothing
@@ -24,58 +23,58 @@ use crate::output::Output;
 use crate::session::{self, Session, now};
 use crate::state::{self, ServerDir};
 
-/// A server that does not take a connection for this long is not there.
+/// A server that accepts no connection within this time is unreachable.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
-/// The gateway's own limit for a request is 30 s; whoever waits longer waits for nobody.
+/// Slightly more than the gateway's own request timeout of 30 s.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(40);
-/// A download may take long, but not stand still for longer than this.
+/// A download has no overall timeout, but must not stall for longer than this.
 const READ_TIMEOUT: Duration = Duration::from_secs(60);
-/// Largest answer kept in memory: a list of 100,000 voters is some 10 MiB.
+/// Largest response held in memory. A list of 100,000 voters takes about 10 MiB.
 const MAX_ANSWER_BYTES: usize = 32 * 1024 * 1024;
-/// How often a busy server is asked again before its refusal is passed on.
+/// Number of retries when the server is busy.
 const BUSY_RETRIES: u32 = 3;
-/// Longest wait that a person at a terminal is spared an error for.
+/// A longer `Retry-After` is reported as an error instead of keeping the user waiting.
 const BUSY_WAIT_MAX: Duration = Duration::from_secs(10);
 
-/// Why there is no usable answer.
+/// The reason why a request failed.
 #[derive(Debug)]
 pub(crate) enum CallError {
     /// No connection: the server has seen nothing.
     Unreachable(String),
-    /// Sent at least in part, no whole answer: the server may have acted.
+    /// The request was at least partly sent, but no complete response arrived. The server may have acted.
     Lost(String),
-    /// The server said no.
+    /// The server returned an error response.
     Refused(Box<Problem>),
-    /// An answer that this API does not give.
+    /// The response does not match the API.
     Malformed(String),
-    /// Nothing was sent: something here is missing or broken.
+    /// A local error occurred before anything was sent.
     Local(CliError),
 }
 
-/// Whose request it is.
+/// Whether a request carries the session's token.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Auth {
-    /// Nobody's.
+    /// Never.
     None,
-    /// The signed-in account's, if there is one.
+    /// If a session exists.
     IfSignedIn,
-    /// The signed-in account's.
+    /// Always. The request fails without a session.
     Required,
 }
 
-/// What is sent.
+/// A request body.
 #[derive(Debug, Clone, Copy)]
 pub(crate) enum Body<'a> {
     Empty,
     Json(&'a serde_json::Value),
-    /// As it is, with its type.
+    /// Raw bytes with their content type.
     File {
         bytes: &'a [u8],
         kind: &'a str,
     },
 }
 
-/// A whole answer.
+/// A complete, successful response.
 #[derive(Debug)]
 pub(crate) struct Answer {
     pub(crate) status: StatusCode,
@@ -84,19 +83,19 @@ pub(crate) struct Answer {
     pub(crate) date: Option<String>,
 }
 
-/// One server and the session there.
+/// A client for one server, with its session.
 pub(crate) struct Client {
     http: reqwest::Client,
     url: Url,
     dir: ServerDir,
     session: Mutex<Option<Session>>,
-    /// Sent instead of a session's, where there is no account.
+    /// A token that replaces the session, for callers without an account.
     own_token: Option<String>,
     out: Output,
 }
 
 impl Client {
-    /// A client for an address; connects to nothing yet.
+    /// Creates a client and loads its session. Does not connect yet.
     pub(crate) fn new(url: &str, out: Output) -> Result<Self> {
         let url = parse_url(url)?;
         let dir = ServerDir::of(&state::root()?, &url);
@@ -104,7 +103,7 @@ impl Client {
         Self::begin(url, dir, session, None, out)
     }
 
-    /// A client that shows a token of its own, and keeps nothing.
+    /// Creates a client that authenticates with `token` and stores nothing.
     pub(crate) fn with_token(url: &str, token: String, out: Output) -> Result<Self> {
         let url = parse_url(url)?;
         let dir = ServerDir::of(&std::env::temp_dir(), &url); // nothing is read or written there
@@ -117,7 +116,7 @@ impl Client {
             .connect_timeout(CONNECT_TIMEOUT)
             .read_timeout(READ_TIMEOUT)
             .user_agent(concat!("voting/", env!("CARGO_PKG_VERSION")))
-            .redirect(reqwest::redirect::Policy::none()) // tokens and ballots go where they were meant to go
+            .redirect(reqwest::redirect::Policy::none()) // never send tokens or ballots to another address
             .no_proxy()
             .tcp_nodelay(true)
             .build()
@@ -130,18 +129,17 @@ impl Client {
         Ok(Self { http, url, dir, session, own_token, out })
     }
 
-    /// The same server for whoever shows a token of their own, and has no session.
+    /// Returns a client for the same server that authenticates with `token` instead of the session.
     pub(crate) fn with_own_token(&self, token: String) -> Self {
         let (http, url, dir) = (self.http.clone(), self.url.clone(), self.dir.clone());
         Self { http, url, dir, session: Mutex::new(None), own_token: Some(token), out: self.out }
     }
 
-    /// The address as people write it.
+    /// Returns the server's address without a trailing slash.
     pub(crate) fn address(&self) -> &str {
         self.url.as_str().trim_end_matches('/')
     }
 
-    /// The address.
     pub(crate) const fn url(&self) -> &Url {
         &self.url
     }
@@ -150,17 +148,17 @@ impl Client {
         &self.dir
     }
 
-    /// The session as last seen.
+    /// Returns the current session.
     pub(crate) async fn session(&self) -> Option<Session> {
         self.session.lock().await.clone()
     }
 
-    /// The session, or the advice to sign in.
+    /// Returns the session, or an error that asks the user to sign in.
     pub(crate) async fn signed_in(&self) -> Result<Session> {
         self.session().await.ok_or_else(|| self.not_signed_in())
     }
 
-    /// Replaces the session here and on disk.
+    /// Replaces the session in memory and on disk.
     pub(crate) async fn set_session(&self, session: Option<Session>) -> Result<()> {
         match &session {
             Some(session) => session.save(&self.dir)?,
@@ -170,7 +168,7 @@ impl Client {
         Ok(())
     }
 
-    /// GET, decoded.
+    /// Sends a GET request and parses the JSON response.
     pub(crate) async fn get<T: DeserializeOwned>(&self, path: &str, auth: Auth) -> Result<T> {
         let answer = self.patient(Method::GET, path, Body::Empty, auth).await;
         answer.and_then(|answer| answer.json()).map_err(|error| match error {
@@ -179,29 +177,29 @@ impl Client {
         })
     }
 
-    /// GET, as it came.
+    /// Sends a GET request and returns the raw body.
     pub(crate) async fn bytes(&self, path: &str, auth: Auth) -> Result<Vec<u8>, CallError> {
         Ok(self.patient(Method::GET, path, Body::Empty, auth).await?.bytes)
     }
 
-    /// POST of JSON, decoded.
+    /// Sends an authenticated POST request and parses the JSON response.
     pub(crate) async fn post<T: DeserializeOwned>(&self, path: &str, body: &impl Serialize) -> Result<T> {
         let answer = self.send_json(Method::POST, path, body, Auth::Required).await?;
         answer.json().map_err(|error| self.explain(error))
     }
 
-    /// Any method with a JSON body; the answer as it came.
+    /// Sends a JSON body and returns the raw response.
     pub(crate) async fn send_json(&self, method: Method, path: &str, body: &impl Serialize, auth: Auth) -> Result<Answer> {
         let body = serde_json::to_value(body)
             .map_err(|error| CliError::failure(format!("the request cannot be written as JSON: {error}"), "report this"))?;
         self.patient(method, path, Body::Json(&body), auth).await.map_err(|error| self.explain(error))
     }
 
-    /// One request, asked again a few times if the server is busy.
+    /// Sends a request, and retries a few times while the server is busy.
     pub(crate) async fn patient(&self, method: Method, path: &str, body: Body<'_>, auth: Auth) -> Result<Answer, CallError> {
         for _ in 0..BUSY_RETRIES {
             match self.call(method.clone(), path, body, auth).await {
-                // The one request that does twice what it is asked twice: each would become a draft once the authorities are back.
+                // This request alone is not idempotent: each retry would become a draft once the authorities are back.
                 Err(CallError::Refused(problem)) if method == Method::POST && path == "/elections" && problem.may_take_effect() => {
                     return Err(CallError::Refused(problem));
                 }
@@ -218,7 +216,7 @@ impl Client {
         self.call(method, path, body, auth).await
     }
 
-    /// One request, sent once (and once more after the session had to be refreshed).
+    /// Sends a request. Repeats it only after refreshing a rejected token.
     pub(crate) async fn call(&self, method: Method, path: &str, body: Body<'_>, auth: Auth) -> Result<Answer, CallError> {
         let token = self.token(auth).await?;
         match self.once(method.clone(), path, body, token.as_deref()).await {
@@ -231,7 +229,7 @@ impl Client {
         }
     }
 
-    /// Starts a download; the caller reads it piece by piece.
+    /// Starts a download that the caller reads as a stream.
     pub(crate) async fn download(&self, path: &str) -> Result<reqwest::Response> {
         let token = self.token(Auth::IfSignedIn).await.map_err(|error| self.explain(error))?;
         let request = self.request(Method::GET, path, token.as_deref());
@@ -239,7 +237,7 @@ impl Client {
         if response.status().is_success() { Ok(response) } else { Err(self.explain(refusal(response).await)) }
     }
 
-    /// What an error means to a person.
+    /// Converts a failed request into an error for the user.
     pub(crate) fn explain(&self, error: CallError) -> CliError {
         let url = self.address();
         match error {
@@ -270,7 +268,7 @@ impl Client {
         )
     }
 
-    /// The token to send, refreshed if it is about to end.
+    /// Returns the token to send, and refreshes it first if it is about to expire.
     async fn token(&self, auth: Auth) -> Result<Option<String>, CallError> {
         if auth == Auth::None {
             return Ok(None);
@@ -287,8 +285,8 @@ impl Client {
         Ok(self.session.lock().await.as_ref().map(|session| session.access_token.clone()))
     }
 
-    /// Replaces a token that no longer works. Refresh tokens work once, so this happens under a lock
-    /// that all commands share, and the tokens of whoever was faster are taken over.
+    /// Replaces an expired token. A refresh token works only once, so this takes a lock that all processes share. If another
+    /// process has refreshed first, its tokens are used.
     async fn refresh(&self, used: &str) -> Result<(), CallError> {
         let mut current = self.session.lock().await;
         let _lock = session::lock(&self.dir).await.map_err(CallError::Local)?;
@@ -353,25 +351,25 @@ impl Client {
 }
 
 impl Answer {
-    /// The body, decoded.
+    /// Parses the body as JSON.
     pub(crate) fn json<T: DeserializeOwned>(&self) -> Result<T, CallError> {
         serde_json::from_slice(&self.bytes).map_err(|error| CallError::Malformed(error.to_string()))
     }
 }
 
 impl Problem {
-    /// Too many requests, or no room: the same request may succeed later.
+    /// Whether the server is rate-limiting or overloaded, so that a retry may succeed.
     pub(crate) const fn is_busy(&self) -> bool {
         matches!(self.status, 429 | 503)
     }
 
-    /// The server has stopped waiting, and what it had passed on may still be done.
+    /// Whether the server stopped waiting for an operation that may still complete.
     pub(crate) fn may_take_effect(&self) -> bool {
         matches!(self.code.as_str(), "no_quorum" | "queue_unavailable" | "timeout")
     }
 }
 
-/// An address of a server, in one spelling.
+/// Parses and normalises a server address.
 pub(crate) fn parse_url(text: &str) -> Result<Url> {
     let wrong = |what: String| CliError::usage(what, "give an address like http://localhost:8000 with --url or VOTING_URL");
     let mut url: Url = text.parse().map_err(|error| wrong(format!("`{text}` is not an address: {error}")))?;
@@ -391,11 +389,11 @@ pub(crate) fn parse_url(text: &str) -> Result<Url> {
     Ok(url)
 }
 
-/// Servers prove who they are with certificates that this system's authorities vouch for. Those are not looked for
-/// where the address is plain http: a machine without any can still reach its own gateway.
+/// Sets up TLS with the system's root certificates. They are not loaded for plain HTTP, so a machine without any can still reach
+/// its own gateway.
 #[cfg(feature = "tls")]
 pub(crate) fn with_tls(builder: reqwest::ClientBuilder, url: &Url) -> reqwest::ClientBuilder {
-    let _ = rustls::crypto::ring::default_provider().install_default(); // an error means that there is one already
+    let _ = rustls::crypto::ring::default_provider().install_default(); // fails only if one is already installed
     if url.scheme() == "https" { builder } else { builder.tls_certs_only([]) }
 }
 
@@ -409,7 +407,7 @@ fn classify(error: &reqwest::Error) -> CallError {
     if error.is_connect() || error.is_builder() { CallError::Unreachable(reason) } else { CallError::Lost(reason) }
 }
 
-/// The innermost reason: "connection refused" says more than "error sending request".
+/// Returns the innermost cause: "connection refused" helps more than "error sending request".
 pub(crate) fn root_cause(error: &reqwest::Error) -> String {
     if error.is_timeout() {
         return "timed out".to_owned();

@@ -1,23 +1,23 @@
-//! Leave to do what cannot be undone. A person at a terminal is asked; a script goes on.
+//! Confirmation of irreversible actions. A user at a terminal is prompted; a script is not.
 
 use crate::exit::{CliError, Result};
 use crate::output::Output;
 
-/// The option that stands for a yes.
+/// The `--yes` option.
 #[derive(Debug, Clone, Copy, clap::Args)]
 pub(crate) struct Consent {
-    /// Do not ask first; without a terminal nothing is asked
+    /// Do not ask for confirmation; there is never a prompt without a terminal
     #[arg(long, short)]
     yes: bool,
 }
 
 impl Consent {
-    /// Whether there is a person to ask who has not said yes already.
+    /// Whether to prompt: there is a terminal, and `--yes` is not given.
     pub(crate) fn is_asked(self, out: &Output) -> bool {
         !self.yes && out.can_ask()
     }
 
-    /// Asks, where there is a person to ask. Without a clear yes the command ends, and says what did not happen.
+    /// Prompts if necessary. Any answer but yes fails with the message `refused`.
     pub(crate) fn get(self, out: &Output, question: &str, refused: &str) -> Result<()> {
         if self.is_asked(out) && !out.confirm(question) { Err(declined(refused)) } else { Ok(()) }
     }

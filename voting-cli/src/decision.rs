@@ -1,4 +1,4 @@
-//! What a contest has led to, in words, with the figures that its rule goes by.
+//! Describes the rules and the outcome of a contest in words.
 
 use voting_core::count::{QuorumOf, Roll, Settings, Ties, Unranked, Verdict, asks_a_question};
 use voting_core::election::{BallotForm, Contest, Majority};
@@ -6,32 +6,32 @@ use voting_core::tally::Decision;
 
 use crate::output::count;
 
-/// A contest with its votes, as a server or a bundle has them.
+/// A contest with its vote totals, from a server or a bundle.
 #[derive(Debug)]
 pub(crate) struct Counted<'a> {
     pub(crate) rules: &'a Contest,
     pub(crate) roll: Roll,
     pub(crate) ballots: u64,
-    /// What the ballots weigh together, and what the blank ones do.
+    /// Total weight of all ballots. `blank` is the weight of the blank ones.
     pub(crate) weight: u64,
     pub(crate) blank: u64,
-    /// The votes that are 100 percent; none where shares mean nothing.
+    /// The number of votes that equals 100 %, if shares apply.
     pub(crate) share_of: Option<u128>,
     pub(crate) verdict: Option<Verdict>,
-    /// None while votes still come in.
+    /// `None` while voting is open.
     pub(crate) decision: Option<Decision>,
-    /// Names of those between whom a tie failed, if that is known.
+    /// Names of the options in an unresolved tie, if known.
     pub(crate) level: Vec<&'a str>,
 }
 
 impl Counted<'_> {
-    /// Everything that belongs below the votes of the options, a line each.
+    /// Returns the lines to print below the table of options.
     pub(crate) fn lines(&self) -> String {
         let lines = [Some(self.cast()), self.whole(), self.quorum(), self.majority(), self.outcome()];
         lines.into_iter().flatten().map(|line| line + "\n").collect()
     }
 
-    /// How many have voted, and what their votes weigh where they differ: heads and weight are never mixed.
+    /// Describes the turnout. The weight is stated separately if it differs from the number of ballots.
     fn cast(&self) -> String {
         let Self { ballots, weight, blank, .. } = self;
         let ballots_cast = count(*ballots, "ballot", "ballots");
@@ -43,7 +43,7 @@ impl Counted<'_> {
         }
     }
 
-    /// What shares are of, unless it is simply every ballot.
+    /// Describes the base of the percentages, unless it is simply all ballots.
     fn whole(&self) -> Option<String> {
         let whole =
             self.share_of.filter(|whole| *whole > 0 && (*whole != u128::from(self.ballots) || self.weight != self.ballots))?;
@@ -78,7 +78,7 @@ impl Counted<'_> {
         })
     }
 
-    /// Whether winners have the majority demanded; of no interest where too few have voted.
+    /// Describes whether the required majority was reached. It is irrelevant if the turnout was too low.
     fn majority(&self) -> Option<String> {
         let is_told = matches!(self.decision, Some(Decision::Elected | Decision::NoMajority));
         let verdict = self.verdict.filter(|_| is_told)?;
@@ -95,7 +95,7 @@ impl Counted<'_> {
         })
     }
 
-    /// What it means that nobody has won.
+    /// Explains the outcome if no option has won.
     fn outcome(&self) -> Option<String> {
         let is_question = asks_a_question(self.rules.options.iter().map(|option| &option.name));
         let (undecided, failed) =
@@ -111,7 +111,7 @@ impl Counted<'_> {
     }
 }
 
-/// What winners need, when a result is valid, and what a tie leads to: a line each, where it is not the usual.
+/// Returns one line for each rule of the contest that differs from the default.
 pub(crate) fn rules(contest: &Contest) -> Vec<String> {
     let thresholds = contest.thresholds;
     let votes = if contest.method.form() == BallotForm::Scores { "points" } else { "votes" };

@@ -1,5 +1,4 @@
-//! How a command ends: an exit code that scripts can rely on, and an error that says what is wrong
-//! and what to do next.
+//! Exit codes, and the error type of all commands.
 
 use std::fmt;
 use std::process::ExitCode;
@@ -35,24 +34,23 @@ impl Exit {
     }
 }
 
-/// An error as a person reads it.
+/// An error for the user, with advice.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct CliError {
     /// The exit code.
     pub(crate) exit: Exit,
-    /// The server's stable code, where it gave one.
+    /// A stable error code, usually the server's.
     pub(crate) code: Option<String>,
-    /// What is wrong.
+    /// The problem.
     pub(crate) what: String,
-    /// What to do next.
+    /// The suggested next step.
     pub(crate) next: String,
 }
 
-/// The result of everything that can end a command.
+/// A result whose error ends the command.
 pub(crate) type Result<T, E = CliError> = std::result::Result<T, E>;
 
 impl CliError {
-    /// An error with an exit code, what is wrong, and what to do next.
     pub(crate) fn new(exit: Exit, what: impl fmt::Display, next: impl fmt::Display) -> Self {
         Self { exit, code: None, what: what.to_string(), next: next.to_string() }
     }
@@ -62,17 +60,17 @@ impl CliError {
         Self::new(Exit::Usage, what, next)
     }
 
-    /// This machine failed.
+    /// An operation on this machine failed.
     pub(crate) fn failure(what: impl fmt::Display, next: impl fmt::Display) -> Self {
         Self::new(Exit::Failure, what, next)
     }
 
-    /// A proof does not hold.
+    /// A proof is invalid.
     pub(crate) fn verification(what: impl fmt::Display, next: impl fmt::Display) -> Self {
         Self::new(Exit::Verification, what, next)
     }
 
-    /// The error for programs.
+    /// Returns the error in the form for `--output json`.
     pub(crate) fn to_json(&self) -> serde_json::Value {
         serde_json::json!({ "error": {
             "exit_code": self.exit as u8,

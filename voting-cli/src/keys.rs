@@ -1,4 +1,4 @@
-//! A voter's secret keys: one per server, election and account, made here and never sent anywhere.
+//! Secret keys. A voter has one per server, election and account; it is generated locally and never sent.
 
 use std::path::Path;
 
@@ -9,7 +9,7 @@ use zeroize::{Zeroize as _, Zeroizing};
 use crate::exit::{CliError, Result};
 use crate::state;
 
-/// The key kept in a directory, made at the first call.
+/// Loads the key in `dir`, and creates it on first use.
 pub(crate) fn load_or_create(dir: &Path) -> Result<SigningKey> {
     let path = dir.join("key");
     if let Some(key) = load(&path)? {

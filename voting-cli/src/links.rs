@@ -1,7 +1,7 @@
-//! Links that open a ballot: `https://HOST/vote/ELECTION#SECRET`. What stands behind the `#` goes to no server.
+//! Voting links: `https://HOST/vote/ELECTION#SECRET`. Browsers do not send the part after the `#`.
 //!
-//! The secret is an access code, which gateways make, or a voter's key, which was made apart from them. A key is written in Crockford's
-//! base 32: 32 bytes, and three that find mistakes.
+//! The secret is an access code from a gateway, or a voter's pre-registered key. A key is written in Crockford's base 32: 32
+//! bytes and a checksum of three bytes.
 
 use std::fmt;
 
@@ -11,11 +11,10 @@ use voting_core::ids::{CROCKFORD, Digest, crockford_value};
 
 use crate::exit::{CliError, Result};
 
-/// Bytes that find mistakes.
 const SUM: usize = 3;
 /// Digits of a key. Access codes have twenty.
 const KEY_DIGITS: usize = (32 + SUM) * 8 / 5;
-/// What has more digits than any access code is a key, or a part of one.
+/// A secret with more digits than this is a key or part of one.
 const CODE_MAX: usize = 24;
 
 /// A link that opens a ballot.
@@ -26,7 +25,7 @@ pub(crate) struct Link {
     pub(crate) secret: Secret,
 }
 
-/// What shows whose ballot it is.
+/// The secret that identifies the voter.
 pub(crate) enum Secret {
     /// An access code, as it was written.
     Code(String),
@@ -34,7 +33,7 @@ pub(crate) enum Secret {
 }
 
 impl Link {
-    /// Reads a link; none if the text is something else.
+    /// Parses a link. Returns `None` if the text does not look like one.
     pub(crate) fn parse(text: &str) -> Result<Option<Self>> {
         let Some((server, rest)) = text.trim().rsplit_once("/vote/").filter(|(server, _)| server.contains("://")) else {
             return Ok(None);
@@ -56,7 +55,7 @@ impl Link {
     }
 }
 
-/// Whether what stands behind a `#` is a key, which no server may be told, or a part of one.
+/// Whether a link's secret is a key or part of one. Such a secret must never be sent to a server.
 pub(crate) fn is_key(secret: &str) -> bool {
     secret.chars().filter(|c| !c.is_whitespace() && *c != '-').count() > CODE_MAX
 }

@@ -1,12 +1,13 @@
 //! The command `voting`: run elections, vote, and verify them without trusting a server.
 //!
 //! ```text
-//!  args ──▶ commands/<name> ──▶ client (HTTP)          ──▶ output (stdout: results, stderr: the rest)
-//!                          └──▶ state (private files)  └──▶ exit (documented codes)
+//!   args ──▶ commands/<name> ──▶ client (HTTP)          ──▶ output (stdout: results, stderr: the rest)
+//!                           └──▶ state (private files)  └──▶ exit (documented codes)
 //! ```
 //!
-//! Commands that talk to a server go through [`client`]; commands that verify work offline, with
-//! nothing but files and the genesis pinned at first contact.
+//! No command imports another: shared code is in the modules beside [`commands`]. Commands reach a server through [`client`], and
+//! exchange the models of [`voting_gateway::api`] with it. Verification works offline, with files and the genesis that was pinned
+//! at first contact.
 
 mod address;
 mod api;
@@ -41,8 +42,8 @@ use crate::args::Cli;
 use crate::exit::{CliError, Result};
 use crate::output::Output;
 
-/// Entries, blocks and the nodes of persistent maps are allocated on one thread and freed on another, all the time, which
-/// the system's allocator is slow at: a quarter of a gateway's time (docs/performance.md).
+/// Entries, blocks and map nodes are constantly allocated on one thread and freed on another. The system allocator is slow at
+/// this (docs/performance.md).
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
@@ -59,7 +60,7 @@ fn main() -> ExitCode {
     }
 }
 
-/// What the libraries have to say, to stderr: as much as usual for the command, or what RUST_LOG asks for.
+/// Sends the libraries' logs to stderr. RUST_LOG overrides the filter.
 fn log_to_stderr(usual: &str) {
     let filter =
         tracing_subscriber::EnvFilter::try_from_default_env().unwrap_or_else(|_| tracing_subscriber::EnvFilter::new(usual));

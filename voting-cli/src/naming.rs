@@ -1,4 +1,4 @@
-//! How people name an election: by its title, by its id, or by the beginning of either.
+//! Finds the election or option that a user names. An election is named by its title, its id, or a prefix of either.
 
 use unicode_normalization::UnicodeNormalization as _;
 use voting_core::ElectionId;
@@ -7,12 +7,12 @@ use crate::api::ElectionListItem;
 use crate::client::{Auth, Client};
 use crate::exit::{CliError, Result};
 
-/// Fewest characters that are taken for the beginning of an id.
+/// Shortest text that is treated as the prefix of an id.
 const ID_MIN: usize = 4;
-/// Most elections that are listed where several fit.
+/// Maximum number of elections listed when a name is ambiguous.
 const LISTED_MAX: usize = 10;
 
-/// Something that is named like an election.
+/// A value with an election's id and title.
 pub(crate) trait Named {
     fn id(&self) -> ElectionId;
     fn title(&self) -> &str;
@@ -28,7 +28,7 @@ impl Named for ElectionListItem {
     }
 }
 
-/// The election that a person means. Every command that takes an election asks here.
+/// Resolves the name that the user typed to an election id.
 pub(crate) async fn resolve(client: &Client, typed: &str) -> Result<ElectionId> {
     if let Ok(id) = typed.trim().parse() {
         return Ok(id);
@@ -37,11 +37,11 @@ pub(crate) async fn resolve(client: &Client, typed: &str) -> Result<ElectionId> 
     pick(&elections, typed)
 }
 
-/// All that fit what was typed: by their whole id or title, or else by the beginning of either.
+/// Returns the elections whose id or title equals `typed`, or else those where it is a prefix.
 pub(crate) fn fitting<T: Named>(elections: impl IntoIterator<Item = T>, typed: &str) -> Vec<T> {
     let typed = folded(typed);
     if typed.is_empty() {
-        return Vec::new(); // a variable that a script forgot to set names no election
+        return Vec::new(); // an unset variable in a script must not match everything
     }
     let (mut whole, mut begun) = (Vec::new(), Vec::new());
     for election in elections {
@@ -87,10 +87,10 @@ impl<T: Named> Named for &T {
     }
 }
 
-/// A title as it is compared: keyboards differ in case, in how they compose accents, and in blanks, joiners and apostrophes.
+/// Normalises a title for comparison: case, composed accents, spaces, joiners and apostrophes.
 fn folded(text: &str) -> String {
     let words = text.split_whitespace().collect::<Vec<_>>().join(" ");
-    // Upper case first: it makes `ß` and `SS`, or the two small sigmas, one.
+    // Upper case first, which unifies `ß` with `SS`, and the two lower-case sigmas.
     let letters = words.chars().flat_map(char::to_uppercase).flat_map(char::to_lowercase);
     let seen = letters.filter(|letter| !matches!(letter, '\u{200c}' | '\u{200d}'));
     seen.map(|letter| if letter == '’' { '\'' } else { letter }).nfc().collect()

@@ -1,4 +1,4 @@
-//! The office on its own machine: whoever can read a gateway's configuration and keys may speak to it as administrator.
+//! Local administration: a user who can read a gateway's configuration and keys may call it as administrator.
 //!
 //! ```text
 //!  configuration of `voting gateway` ─┐
@@ -20,13 +20,12 @@ use crate::exit::{CliError, Exit, Result};
 use crate::output::Output;
 use crate::session::now;
 
-/// What it takes to speak to the gateway on this machine.
+/// The address and credentials for the gateway on this machine.
 pub(crate) struct Office {
-    /// Where it answers.
     address: SocketAddr,
     genesis: Genesis,
     officer: SigningKey,
-    /// How it is started.
+    /// The command line that starts the gateway, for error messages.
     start: String,
 }
 
@@ -46,7 +45,7 @@ impl Office {
                 let Identity { genesis, officer, .. } = identity(&settings.data, &start)?;
                 Ok(Self { address: here(settings.listen), genesis, officer, start })
             }
-            // What is wrong with it says the one that it was meant for.
+            // Report the error for the kind of configuration that the file appears to be.
             (Err(gateway), Err(server)) => {
                 let is_gateway = std::fs::read_to_string(config).is_ok_and(|text| text.contains("officer_key"));
                 Err(config_wrong(if is_gateway { gateway } else { server }))
@@ -54,13 +53,13 @@ impl Office {
         }
     }
 
-    /// A client that is the office.
+    /// Returns a client that authenticates as the office.
     pub(crate) fn client(&self, out: Output) -> Result<Client> {
         let token = voting_gateway::office::token(&self.genesis, &self.officer, now());
         Client::with_token(&format!("http://{}", self.address), token, out)
     }
 
-    /// Says of a gateway that does not answer how it is started.
+    /// Adds the start command to an error about an unreachable gateway.
     pub(crate) fn explain(&self, error: CliError) -> CliError {
         match error.exit {
             Exit::Unreachable => CliError {
@@ -73,7 +72,7 @@ impl Office {
     }
 }
 
-/// Where a gateway on this machine answers: one that listens everywhere listens here as well.
+/// Replaces a wildcard listen address with the loopback address.
 fn here(listen: SocketAddr) -> SocketAddr {
     let ip = match listen.ip() {
         IpAddr::V4(ip) if ip.is_unspecified() => Ipv4Addr::LOCALHOST.into(),
@@ -83,7 +82,7 @@ fn here(listen: SocketAddr) -> SocketAddr {
     SocketAddr::new(ip, listen.port())
 }
 
-/// The keys of a server, which it draws when it starts for the first time.
+/// Loads the keys that a server generates at its first start.
 fn identity(data: &Path, start: &str) -> Result<Identity> {
     let path = data.join("identity.json");
     match std::fs::metadata(&path) {

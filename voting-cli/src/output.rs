@@ -1,5 +1,5 @@
-//! The one place that prints. Results go to stdout, as text or as JSON; everything else goes to
-//! stderr, so that `voting … --output json | jq` never meets a word that is not JSON.
+//! All printing. Results go to stdout, as text or JSON. Everything else goes to stderr, so `voting … --output json | jq` receives
+//! only JSON.
 //!
 //! Text from servers and files is stripped of control characters before it reaches a terminal.
 #![allow(clippy::print_stdout, reason = "every line that the command prints goes through this module")]
@@ -17,10 +17,10 @@ pub(crate) use voting_core::text::{count, harmless as clean};
 use crate::exit::{CliError, Exit, Result};
 use crate::when::told;
 
-/// Columns that a table can be fitted into. A terminal with fewer has not said its size, and gets whole lines like a file.
+/// A terminal that reports fewer columns has an unknown size. Tables are not wrapped for it.
 const NARROWEST: u16 = 40;
 
-/// A line under the headings and nothing else: what people read, and `grep` too.
+/// Only a line under the headings, which suits both people and `grep`.
 const RULED: TableStyle = TableStyle::new().header_separator(LineStyle::none().fill('─').junction('─'));
 
 /// How results are printed.
@@ -33,11 +33,11 @@ pub(crate) enum Format {
     Json,
     /// A page to print and sign: `voting count` only.
     Html,
-    /// The rounds as RCTab writes them, for programs that draw them: `voting count` only.
+    /// The rounds in RCTab's format, for charting programs: `voting count` only.
     Rctab,
 }
 
-/// Where a command's words go.
+/// Prints a command's results and messages.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Output {
     format: Format,
@@ -50,7 +50,7 @@ impl Output {
         Self { format, quiet, verbose }
     }
 
-    /// The command's result: the value as JSON, or the text for people.
+    /// Prints the command's result: `value` as JSON, or the text from `human`.
     pub(crate) fn answer(&self, value: &impl Serialize, human: impl FnOnce() -> String) -> Result<()> {
         let text = match self.format {
             Format::Table | Format::Html | Format::Rctab => clean(&human()),
@@ -61,7 +61,7 @@ impl Output {
         if text.is_empty() { Ok(()) } else { write_stdout(format!("{text}\n").as_bytes()) }
     }
 
-    /// A result that more may follow: JSON stands in one line.
+    /// Prints one of several results. JSON takes a single line.
     pub(crate) fn line(&self, value: &impl Serialize, human: impl FnOnce() -> String) -> Result<()> {
         let text = match self.format {
             Format::Table | Format::Html | Format::Rctab => clean(&human()),
@@ -71,45 +71,44 @@ impl Output {
         write_stdout(format!("{text}\n").as_bytes())
     }
 
-    /// How results are to be printed.
     pub(crate) const fn format(&self) -> Format {
         self.format
     }
 
-    /// Whether results go to a person at a terminal, and to no program.
+    /// Whether results go to a terminal as text.
     pub(crate) fn is_read_here(&self) -> bool {
         self.format == Format::Table && io::stdout().is_terminal()
     }
 
-    /// Bytes as they are: completions, manual pages, files made on request.
+    /// Prints raw bytes, such as completions, manual pages or generated files.
     pub(crate) fn raw(&self, bytes: &[u8]) -> Result<()> {
         write_stdout(bytes)
     }
 
-    /// What is happening, for people; not with `--quiet`.
+    /// Prints a progress message, unless `--quiet` is given.
     pub(crate) fn note(&self, text: impl AsRef<str>) {
         if !self.quiet {
             write_stderr(&clean(text.as_ref()));
         }
     }
 
-    /// What only the curious want to know: with `-v`.
+    /// Prints a message only with `-v`.
     pub(crate) fn detail(&self, text: impl AsRef<str>) {
         if self.verbose > 0 {
             write_stderr(&clean(text.as_ref()));
         }
     }
 
-    /// What must not be overlooked; even with `--quiet`.
+    /// Prints a warning, even with `--quiet`.
     pub(crate) fn warn(&self, text: impl AsRef<str>) {
         write_stderr(&format!("warning: {}", clean(text.as_ref())));
     }
 
-    /// How the command failed.
+    /// Prints the error that ended the command.
     pub(crate) fn error(&self, error: &CliError) {
         match self.format {
             Format::Table | Format::Html | Format::Rctab => {
-                // A person who waits for the time that a refusal names goes by the clock on the wall; a log does not.
+                // A user at a terminal needs the times in a refusal in local time. A log keeps UTC.
                 let by_wall_clock = error.exit == Exit::Refused && io::stderr().is_terminal();
                 let what = if by_wall_clock { told(&error.what) } else { error.what.clone() };
                 write_stderr(&format!("error: {}\n next: {}", clean(&what), clean(&error.next)));
@@ -129,17 +128,17 @@ impl Output {
         bar
     }
 
-    /// Whether a person can be asked: both ends are a terminal.
+    /// Whether prompting is possible: stdin and stderr are both terminals.
     pub(crate) fn can_ask(&self) -> bool {
         io::stdin().is_terminal() && io::stderr().is_terminal()
     }
 
-    /// Asks a person; anything but yes is no.
+    /// Asks a yes-or-no question. The default is no.
     pub(crate) fn confirm(&self, question: &str) -> bool {
         matches!(self.ask(&format!("{question} [y/N] ")).as_deref(), Some("y" | "yes"))
     }
 
-    /// Asks a person; the answer in lower case.
+    /// Prompts for a line and returns it in lower case.
     pub(crate) fn ask(&self, question: &str) -> Option<String> {
         let mut stderr = io::stderr();
         write!(stderr, "{}", clean(question)).and_then(|()| stderr.flush()).ok()?;
@@ -149,7 +148,7 @@ impl Output {
     }
 }
 
-/// Rows under headings.
+/// Formats a table. Numeric columns are right-aligned.
 pub(crate) fn table<const N: usize>(headings: [&str; N], rows: impl IntoIterator<Item = [String; N]>) -> String {
     let mut table = Table::new();
     table.load_style(RULED).set_header(headings);
@@ -170,7 +169,7 @@ pub(crate) fn table<const N: usize>(headings: [&str; N], rows: impl IntoIterator
     table.trim_fmt()
 }
 
-/// A reader that went away (`| head`) is no error of ours.
+/// Ignores a broken pipe, as with `| head`.
 fn write_stdout(bytes: &[u8]) -> Result<()> {
     let mut stdout = io::stdout().lock();
     match stdout.write_all(bytes).and_then(|()| stdout.flush()) {
@@ -182,7 +181,7 @@ fn write_stdout(bytes: &[u8]) -> Result<()> {
     }
 }
 
-/// Where stderr is closed there is nobody left to tell.
+/// Ignores errors: there is nowhere left to report them.
 fn write_stderr(text: &str) {
     let _ = writeln!(io::stderr().lock(), "{text}");
 }

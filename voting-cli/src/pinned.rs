@@ -1,9 +1,8 @@
-//! The network that this machine relies on at a server: its genesis, pinned at first contact.
+//! The trusted network of a server: its genesis, pinned at first contact.
 //!
-//! The genesis names the authorities whose signatures every receipt and bundle is checked against. It
-//! is fetched once and kept; from then on a server that speaks for another network is refused.
-//! Whoever wants more than trust on first use compares the digest with the published one, or pins it
-//! before the first contact with `voting trust --genesis`.
+//! The genesis names the authorities whose signatures prove every receipt and bundle. It is fetched once and stored. After that,
+//! a server that presents another network is rejected. For more than trust on first use, compare the digest with the published
+//! one, or pin it beforehand with `voting trust --genesis`.
 
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
@@ -22,32 +21,32 @@ use crate::exit::{CliError, Result};
 use crate::output::Output;
 use crate::state::{self, ServerDir};
 
-/// What to do when a server turns out to speak for another network.
+/// The advice when a server presents another network.
 const OTHER_NETWORK: &str = "do not vote here before you know why. If the operator founded the network anew, compare the new digest \
 with what they publish and run: voting trust --forget";
 
-/// Who is to be relied on where no server is asked.
+/// Options that select the trusted network for offline verification.
 #[derive(Debug, clap::Args)]
 pub(crate) struct OfflineArgs {
-    /// Rely on the genesis in this file instead of the pinned one
+    /// Trust the genesis in this file instead of the pinned one
     #[arg(long, value_name = "FILE")]
     genesis: Option<PathBuf>,
-    /// Changes of the authorities since the genesis: the JSON that GET /network/epochs serves; without it, those that were
-    /// proved here before
+    /// Changes of the authorities since the genesis, as JSON from GET /network/epochs [default: those verified earlier on this
+    /// machine]
     #[arg(long, value_name = "FILE")]
     epochs: Option<PathBuf>,
 }
 
-/// Who is relied on where no server is asked.
+/// The trusted network for offline verification.
 pub(crate) struct Relied<'a> {
     pub(crate) genesis: Genesis,
     epochs: Option<PathBuf>,
-    /// Those proved here before are of the genesis pinned here.
+    /// Set only for the pinned genesis, because the stored handovers belong to it.
     pinned: Option<&'a ServerDir>,
 }
 
 impl<'a> Relied<'a> {
-    /// By what was typed, or by what is pinned for the server at an address.
+    /// Loads the genesis from the given file, or else the one pinned for the server.
     pub(crate) fn on(args: &OfflineArgs, dir: &'a ServerDir, url: &str) -> Result<Self> {
         let (genesis, pinned) = match &args.genesis {
             Some(path) => (read_file(path)?, None),
@@ -56,7 +55,7 @@ impl<'a> Relied<'a> {
         Ok(Self { genesis, epochs: args.epochs.clone(), pinned })
     }
 
-    /// The authorities since the genesis, as far as they are proved.
+    /// Returns all epochs for which a valid handover is available.
     pub(crate) fn epochs(&self, partition: PartitionId) -> Result<Epochs> {
         let Self { genesis, epochs, pinned } = self;
         match (epochs, pinned) {
@@ -83,7 +82,7 @@ pub(crate) fn load(dir: &ServerDir) -> Result<Option<Genesis>> {
     decode(&bytes).map(Some).map_err(|reason| state::damaged(&path, reason))
 }
 
-/// The pinned genesis; at first contact the server's, pinned from now on.
+/// Returns the pinned genesis. At first contact, fetches and pins the server's.
 pub(crate) async fn ensure(client: &Client, out: &Output) -> Result<Genesis> {
     if let Some(genesis) = load(client.dir())? {
         return Ok(genesis);
@@ -104,19 +103,18 @@ pub(crate) async fn fetch(client: &Client) -> Result<Genesis> {
     })
 }
 
-/// Relies on a genesis from now on.
+/// Pins a genesis.
 pub(crate) fn pin(dir: &ServerDir, genesis: &Genesis) -> Result<()> {
     state::write(&dir.join("genesis.bin"), &genesis.to_canonical())
 }
 
-/// Relies on nothing any more.
+/// Removes the pinned genesis and its handovers.
 pub(crate) fn forget(dir: &ServerDir) -> Result<()> {
     state::remove(&dir.join("handovers.json"))?;
     state::remove(&dir.join("genesis.bin"))
 }
 
-/// What receipts of a server are checked against: the authorities as far as they are known, and those that it proves when a
-/// receipt is of later ones.
+/// Verifies a server's proofs against the known epochs, and fetches newer epochs when a proof needs them.
 pub(crate) struct Trusted {
     genesis: Genesis,
     partition: PartitionId,
@@ -129,17 +127,17 @@ impl Trusted {
         Ok(Self { genesis, partition, epochs })
     }
 
-    /// The authorities as far as they are known.
+    /// Returns the known epochs.
     pub(crate) fn epochs(&self) -> Arc<Epochs> {
         Arc::clone(&self.epochs.lock().unwrap_or_else(PoisonError::into_inner))
     }
 
-    /// Verifies a receipt; the authorities may have changed since they were asked for.
+    /// Verifies a ballot's receipt.
     pub(crate) async fn verify(&self, client: &Client, receipt: &Receipt, ballot: &SignedBallot) -> Result<Recorded, String> {
         self.by_newest(client, |epochs| receipt.verify(epochs, Some(ballot))).await
     }
 
-    /// Verifies what a quorum has certified of an election, and when.
+    /// Verifies an election proof. Returns the certified summary and its time.
     pub(crate) async fn verify_election(
         &self,
         client: &Client,
@@ -148,7 +146,7 @@ impl Trusted {
         self.by_newest(client, |epochs| proof.verify(epochs).map(|(summary, at)| (*summary, at))).await
     }
 
-    /// Verifies something; if it is of authorities that are not known yet, the server is asked to prove those.
+    /// Runs `verify`. If the proof is from an unknown epoch, fetches the epochs and retries once.
     async fn by_newest<T>(&self, client: &Client, verify: impl Fn(&Epochs) -> Result<T, ReceiptError>) -> Result<T, String> {
         match verify(&self.epochs()) {
             Err(ReceiptError::Chain(_)) => {
@@ -161,8 +159,7 @@ impl Trusted {
     }
 }
 
-/// The authorities since the genesis, in the chain of a partition: what the server proves, kept for later. A server that
-/// proves less than is known already is not believed, and need not be.
+/// Fetches, verifies and stores the epochs of a partition. If the server knows fewer than are stored, returns the stored ones.
 pub(crate) async fn epochs(client: &Client, genesis: &Genesis, partition: PartitionId) -> Result<Epochs> {
     let (known, kept) = offline(client.dir(), genesis, partition)?;
     let answer = client.patient(Method::GET, "/network/epochs", Body::Empty, Auth::None).await;
@@ -182,7 +179,7 @@ pub(crate) async fn epochs(client: &Client, genesis: &Genesis, partition: Partit
     Ok(proved)
 }
 
-/// The authorities since the genesis as far as they were proved here before, and how many changes that were.
+/// Loads the stored epochs and the number of their handovers.
 fn offline(dir: &ServerDir, genesis: &Genesis, partition: PartitionId) -> Result<(Epochs, usize)> {
     let path = dir.join("handovers.json");
     let handovers: Vec<Handover> = match state::read(&path)? {
@@ -193,7 +190,7 @@ fn offline(dir: &ServerDir, genesis: &Genesis, partition: PartitionId) -> Result
     Ok((proved.map_err(|error| state::damaged(&path, error.to_string()))?, handovers.len()))
 }
 
-/// The authorities that a file proves: what GET /network/epochs of a gateway serves.
+/// Reads and verifies a saved response of `GET /network/epochs`.
 fn read_epochs(path: &Path, genesis: &Genesis, partition: PartitionId) -> Result<Epochs> {
     let bytes = std::fs::read(path).map_err(|error| state::cannot("read", path, &error))?;
     let wrong = |reason: String| {
@@ -210,7 +207,7 @@ fn not_proved(server: &str, reason: impl std::fmt::Display) -> CliError {
     CliError::verification(what, "ask another gateway, and tell the operator; do not vote here before you know why")
 }
 
-/// A genesis in a file.
+/// Reads a genesis file.
 fn read_file(path: &Path) -> Result<Genesis> {
     let bytes = std::fs::read(path).map_err(|error| state::cannot("read", path, &error))?;
     decode(&bytes).map_err(|reason| {
@@ -221,7 +218,7 @@ fn read_file(path: &Path) -> Result<Genesis> {
     })
 }
 
-/// The partition of the pinned network that a chain is.
+/// Returns the partition of the pinned network that has this chain id.
 pub(crate) fn partition(genesis: &Genesis, chain: ChainId) -> Result<PartitionId> {
     (0..genesis.partitions).map(PartitionId).find(|partition| genesis.chain_id(*partition) == chain).ok_or_else(|| {
         let digest = genesis.digest();

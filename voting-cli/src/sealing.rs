@@ -25,9 +25,10 @@ pub(crate) struct BallotSealer {
 }
 
 impl BallotSealer {
-    /// For an election as the server shows it; none if its ballots are open. That this is so, and that sealed ballots are sealed to
-    /// the right key, is not believed: a quorum of the authorities must have certified it. A server that shows a sealed election
-    /// as an open one would learn a choice, even if the ballot then counted for nothing.
+    /// Returns the sealer for an election, or `None` if its ballots are open.
+    ///
+    /// A quorum must have certified both the secrecy and the key. Otherwise a server could present a sealed election as open and
+    /// learn the voter's choice, even though that ballot would not count.
     pub(crate) async fn of(client: &Client, trusted: &Trusted, election: &Election) -> Result<Option<Self>> {
         let early = || CliError::usage("the election's key is not made yet", "wait until its trustees have held their ceremony");
         let bound = match &election.sealing {
@@ -54,7 +55,7 @@ impl BallotSealer {
         Ok(Some(Self { sealer }))
     }
 
-    /// Recomputes an opened ballot: what it held.
+    /// Recomputes an opened ballot and returns its selections.
     pub(crate) fn open(&self, ballot: &Ballot, opening: &BallotOpening) -> Result<Vec<Selection>> {
         self.sealer.open(ballot, opening).map_err(|error| {
             let next = "do not vote with this program: it seals something else than it says";
@@ -62,15 +63,15 @@ impl BallotSealer {
         })
     }
 
-    /// Seals choices so that the same call makes the same ballot: the randomness is drawn from the voter's secret key. For imports,
-    /// whose voters are keys in a file.
+    /// Seals deterministically, with randomness derived from the voter's secret key. An import needs this to produce the same
+    /// ballots when it resumes.
     pub(crate) fn seal_again(&self, voter: &SigningKey, sequence: u32, selections: &[Selection]) -> Result<PreparedBallot> {
         let (secret, sequence_bytes) = (Zeroizing::new(voter.to_seed()), sequence.to_le_bytes());
         let seed = Digest::of_parts("voting/import-seal/v1", &[secret.as_slice(), &sequence_bytes]);
         self.seal_with(voter.public(), sequence, selections, &mut HashRng::new(&seed.0))
     }
 
-    /// Seals a voter's choices, with fresh randomness that is forgotten with the ballot.
+    /// Seals a voter's choices with fresh randomness, which is never stored.
     pub(crate) fn seal(&self, voter: PublicKey, sequence: u32, selections: &[Selection]) -> Result<PreparedBallot> {
         let seed = random_seed()?;
         self.seal_with(voter, sequence, selections, &mut HashRng::new(seed.as_slice()))

@@ -1,9 +1,8 @@
-//! Who is signed in at a server: tokens in the state directory, rotated under a lock.
+//! The session at a server: tokens in the state directory, rotated under a lock.
 //!
-//! A refresh token works once: the server answers with the next one and takes a second use as theft.
-//! Two commands that run at the same time must therefore never both spend it. Whoever refreshes holds
-//! `session.lock`, reads the file again (another command may have been faster), and writes the new
-//! tokens before letting go.
+//! A refresh token works once, and the server treats a second use as theft. Concurrent commands must therefore never both use it.
+//! To refresh, a command takes `session.lock`, rereads the file in case another command was faster, and writes the new tokens
+//! before it releases the lock.
 
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
@@ -14,32 +13,30 @@ use crate::api::{LoginAnswer, User};
 use crate::exit::Result;
 use crate::state::{self, Lock, ServerDir};
 
-/// A token this close to its end is refreshed before it is used: the clock here may differ a little
-/// from the server's, and a request takes time.
+/// Refresh a token this long before it expires, to allow for clock skew and latency.
 const EXPIRY_MARGIN: Duration = Duration::from_secs(10);
 
-/// A signed-in account. Neither `Debug` nor `Display`: it contains tokens.
+/// The contents of `session.json`. It has no `Debug`, because it contains tokens.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Session {
     /// The account.
     pub(crate) user: User,
     /// Sent with every request.
     pub(crate) access_token: String,
-    /// When the access token stops working, by the server's clock. Where that differs from the clock here,
-    /// tokens are refreshed too early, or when the server refuses one: a nuisance, no harm.
+    /// When the access token expires, by the server's clock. Clock skew only causes an early refresh, or one after a 401.
     pub(crate) expires_at: Timestamp,
-    /// Spent to get the next pair of tokens.
+    /// Exchanged for the next pair of tokens.
     pub(crate) refresh_token: Option<String>,
 }
 
 impl Session {
-    /// From the server's answer to a login or a refresh.
+    /// Converts the response to a login or a refresh.
     pub(crate) fn new(answer: LoginAnswer) -> Self {
         let LoginAnswer { access_token, expires_at, refresh_token, user } = answer;
         Self { user, access_token, expires_at, refresh_token }
     }
 
-    /// Whether the access token is about to stop working.
+    /// Whether the access token is about to expire.
     pub(crate) fn is_stale(&self, now: Timestamp) -> bool {
         now.saturating_add(EXPIRY_MARGIN) >= self.expires_at
     }
@@ -51,20 +48,20 @@ impl Session {
         serde_json::from_slice(&bytes).map(Some).map_err(|error| state::damaged(&path, error))
     }
 
-    /// Keeps the session.
+    /// Stores the session.
     pub(crate) fn save(&self, dir: &ServerDir) -> Result<()> {
         let path = dir.join("session.json");
         let bytes = serde_json::to_vec_pretty(self).map_err(|error| state::damaged(&path, error))?;
         state::write(&path, &bytes)
     }
 
-    /// Forgets the session.
+    /// Deletes the stored session.
     pub(crate) fn remove(dir: &ServerDir) -> Result<()> {
         state::remove(&dir.join("session.json"))
     }
 }
 
-/// The lock that whoever changes the session holds.
+/// Takes the lock that guards changes to the session.
 pub(crate) async fn lock(dir: &ServerDir) -> Result<Lock> {
     state::lock(&dir.join("session.lock")).await
 }

@@ -1,6 +1,6 @@
-//! When a process is asked to end.
+//! Process signals.
 
-/// Completes at Ctrl-C, or when the process is told to terminate.
+/// Completes on Ctrl-C or SIGTERM.
 pub(crate) async fn told_to_stop() {
     #[cfg(unix)]
     {
@@ -13,17 +13,17 @@ pub(crate) async fn told_to_stop() {
             return;
         }
     }
-    let _ = tokio::signal::ctrl_c().await; // without signals only a kill ends it
+    let _ = tokio::signal::ctrl_c().await; // without signals, only a kill stops the process
 }
 
-/// Requests of the operator to step the clock: SIGUSR1, where there are signals.
+/// The operator's requests to step the clock: SIGUSR1, on Unix.
 pub(crate) struct StepSignals {
     #[cfg(unix)]
     signals: Option<tokio::signal::unix::Signal>,
 }
 
 impl StepSignals {
-    /// Listens from now on.
+    /// Starts listening.
     pub(crate) fn new() -> Self {
         Self {
             #[cfg(unix)]
@@ -31,7 +31,7 @@ impl StepSignals {
         }
     }
 
-    /// The next request; there may never be one.
+    /// Waits for the next request, possibly forever.
     pub(crate) async fn next(&mut self) {
         #[cfg(unix)]
         if let Some(signals) = &mut self.signals

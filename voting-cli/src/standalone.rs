@@ -1,4 +1,4 @@
-//! A whole network with its gateway in this process, until it is told to stop.
+//! Runs a whole network and its gateway in this process.
 
 use std::net::{IpAddr, SocketAddr};
 use std::path::{Path, PathBuf};
@@ -22,7 +22,7 @@ use crate::signals::told_to_stop;
 
 /// The gateway's name.
 pub(crate) const NAME: &str = "gateway";
-/// How long the gateway may take to finish its requests at the end.
+/// Time for the gateway to finish its requests at shutdown.
 const SHUTDOWN: Duration = Duration::from_secs(15);
 
 /// A network that runs in this process, and the gateway that serves it.
@@ -43,7 +43,7 @@ impl Standalone {
         Self { network, gateway, stop, tasks: vec![server, scheduler] }
     }
 
-    /// Something else to be done as long as it runs.
+    /// Spawns a background task that runs until shutdown.
     pub(crate) fn also<F: Future<Output = ()> + Send + 'static>(
         &mut self,
         task: impl FnOnce(GatewayState, watch::Receiver<bool>) -> F,
@@ -55,14 +55,14 @@ impl Standalone {
         &self.network
     }
 
-    /// Runs until the process is told to stop, or an authority stops by itself.
+    /// Runs until a stop signal arrives or an authority stops.
     pub(crate) async fn run(self, data: Option<&Path>, context: &Context) -> Result<()> {
         let ended = tokio::select! {
             () = told_to_stop() => Ok(()),
             name = authority_stopped(&self.network) => Err(name),
         };
         context.out.note("stopping …");
-        let _ = self.stop.send(true); // the server may have ended by itself
+        let _ = self.stop.send(true); // the server may have stopped already
         let _ = tokio::time::timeout(SHUTDOWN, futures_util::future::join_all(self.tasks)).await;
         match (ended, self.network.shutdown().await) {
             (Ok(()), Ok(())) => {
@@ -82,7 +82,7 @@ impl Standalone {
     }
 }
 
-/// Listens at an address; `option` names what says another one.
+/// Binds a listener. The error suggests `option` for choosing another address.
 pub(crate) async fn listen(address: SocketAddr, option: &str) -> Result<(TcpListener, SocketAddr)> {
     let listener = TcpListener::bind(address).await.map_err(|error| {
         CliError::failure(
@@ -94,7 +94,7 @@ pub(crate) async fn listen(address: SocketAddr, option: &str) -> Result<(TcpList
     Ok((listener, address))
 }
 
-/// What the gateway of an embedded network stands on.
+/// Builds the gateway's backend from an embedded network.
 pub(crate) fn backend(network: &Embedded, data: Option<&Path>) -> Result<Backend> {
     let identity = network.identity();
     let (genesis, key) = (identity.genesis.digest(), identity.officer.clone());
@@ -119,7 +119,7 @@ pub(crate) fn backend(network: &Embedded, data: Option<&Path>) -> Result<Backend
     })
 }
 
-/// How people are reached: by the mail server that the settings name, or not at all.
+/// Sets up mail delivery. Without a configured mail server, no mail is sent.
 pub(crate) fn post(public_url: Option<&String>, mail: Option<&SmtpSettings>) -> Result<Post> {
     match (public_url, mail) {
         (Some(url), Some(mail)) => Post::by_smtp(mail, url.clone()).map_err(|error| config_wrong(format!("mail: {error}"))),
@@ -127,13 +127,13 @@ pub(crate) fn post(public_url: Option<&String>, mail: Option<&SmtpSettings>) -> 
     }
 }
 
-/// The proxies whose word on callers is taken, as settings name them.
+/// Parses the setting `trusted_proxies`.
 pub(crate) fn proxies(trusted: &[String], begin_with_address: bool) -> Result<Proxies> {
     let proxies = Proxies::at(trusted).map_err(|error| config_wrong(format!("trusted_proxies: {error}")))?;
     Ok(proxies.beginning_with_address(begin_with_address))
 }
 
-/// An address of this machine as one types it.
+/// Returns the URL for a local listen address.
 pub(crate) fn url_of(address: SocketAddr) -> String {
     let host = match address.ip() {
         ip if ip.is_loopback() || ip.is_unspecified() => "localhost".to_owned(),
@@ -143,7 +143,7 @@ pub(crate) fn url_of(address: SocketAddr) -> String {
     format!("http://{host}:{}", address.port())
 }
 
-/// What to say when a network does not start; `data` says how another folder is chosen.
+/// Adds advice to a startup error. `data` names the option that selects the data folder.
 pub(crate) fn not_started(error: &EmbeddedError, data: &str) -> CliError {
     let next = match error {
         EmbeddedError::Config(_) => "choose other values for --authorities and --quorum".to_owned(),
@@ -159,7 +159,7 @@ pub(crate) fn not_started(error: &EmbeddedError, data: &str) -> CliError {
     CliError::failure(error, next)
 }
 
-/// The name of the first authority that stops by itself.
+/// Waits until an authority stops, and returns its name.
 async fn authority_stopped(network: &Embedded) -> String {
     loop {
         for (node, authority) in network.nodes().iter().zip(&network.identity().genesis.epoch.authorities) {
@@ -171,7 +171,7 @@ async fn authority_stopped(network: &Embedded) -> String {
     }
 }
 
-/// Where something is kept, for people.
+/// Describes where the data is stored.
 pub(crate) fn kept_in(data: Option<&PathBuf>) -> String {
     data.map_or_else(|| "nothing; all is gone when it stops".to_owned(), |dir| dir.display().to_string())
 }

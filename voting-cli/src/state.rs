@@ -1,4 +1,4 @@
-//! The state directory: what this command must remember between runs, private to its user.
+//! The state directory: the user's private files that persist between runs.
 //!
 //! ```text
 //!  $VOTING_STATE_DIR, else $XDG_STATE_HOME/voting, else ~/.local/state/voting
@@ -10,7 +10,7 @@
 //!      └── imports/<hash of the file>/           seed, progress, receipts of an import
 //! ```
 //!
-//! Files are 0600 and directories 0700. Every file is written beside its place, flushed and renamed, so
+//! Files are 0600 and directories 0700. Every file is written under a temporary name, flushed and renamed, so
 //! that a crash leaves the old one or the new one.
 
 use std::fs::{self, File, TryLockError};
@@ -23,22 +23,21 @@ use voting_core::Digest;
 
 use crate::exit::{CliError, Result};
 
-/// Longest wait for another `voting` that holds a lock: a session refresh takes a moment, a vote
-/// its patience.
+/// Timeout for a lock that another `voting` holds. It exceeds the default time for which a vote waits.
 const LOCK_WAIT: Duration = Duration::from_secs(150);
-/// How often a held lock is tried.
+/// Interval between attempts to take a lock.
 const LOCK_POLL: Duration = Duration::from_millis(50);
 
-/// Where servers' directories lie.
+/// The parent of all server directories.
 const SERVERS: &str = "servers";
 
-/// What belongs to one server.
+/// The directory for one server.
 #[derive(Debug, Clone)]
 pub(crate) struct ServerDir {
     path: PathBuf,
 }
 
-/// Where state is kept, from the environment.
+/// Returns the path of the state directory.
 pub(crate) fn root() -> Result<PathBuf> {
     let set = |name| std::env::var_os(name).filter(|value| !value.is_empty()).map(PathBuf::from);
     set("VOTING_STATE_DIR")
@@ -61,7 +60,7 @@ impl ServerDir {
         Self { path: root.join(SERVERS).join(format!("{host}-{port}-{}", hash.get(..8).unwrap_or_default())) }
     }
 
-    /// The directories of every server there is something about.
+    /// Lists the directories of all known servers.
     pub(crate) fn all(root: &Path) -> Result<Vec<Self>> {
         let servers = root.join(SERVERS);
         Ok(list(&servers)?.into_iter().map(|name| Self { path: servers.join(name) }).collect())
@@ -73,7 +72,7 @@ impl ServerDir {
     }
 }
 
-/// A name that is safe as one component of a path: as it is if it is plain, else a hash of it.
+/// Returns a safe path component: the name itself if it is plain, else its hash.
 pub(crate) fn safe_name(name: &str) -> String {
     let plain = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_');
     let dotted = |c: char| plain(c) || c == '.';
@@ -93,7 +92,7 @@ pub(crate) fn read(path: &Path) -> Result<Option<Vec<u8>>> {
     }
 }
 
-/// Replaces a file, durably and as a whole.
+/// Replaces a file atomically and durably.
 pub(crate) fn write(path: &Path, bytes: &[u8]) -> Result<()> {
     stage(path, bytes)
         .and_then(|file| file.persist(path).map_err(|error| error.error))
@@ -101,7 +100,7 @@ pub(crate) fn write(path: &Path, bytes: &[u8]) -> Result<()> {
     sync_parent(path)
 }
 
-/// Creates a file durably, unless there is one already: then that one stays. Tells whether it was created.
+/// Creates a file durably. Returns `false` and changes nothing if it exists.
 pub(crate) fn write_new(path: &Path, bytes: &[u8]) -> Result<bool> {
     let staged = stage(path, bytes).map_err(|error| cannot("write", path, &error))?;
     match staged.persist_noclobber(path) {
@@ -111,7 +110,7 @@ pub(crate) fn write_new(path: &Path, bytes: &[u8]) -> Result<bool> {
     }
 }
 
-/// Removes a file; none there is as good.
+/// Removes a file if it exists.
 pub(crate) fn remove(path: &Path) -> Result<()> {
     match fs::remove_file(path) {
         Err(error) if error.kind() != io::ErrorKind::NotFound => Err(cannot("remove", path, &error)),
@@ -136,7 +135,7 @@ pub(crate) struct Lock {
     _file: File,
 }
 
-/// Waits, within bounds, until no other `voting` holds the lock.
+/// Takes a lock, waiting up to [`LOCK_WAIT`].
 pub(crate) async fn lock(path: &Path) -> Result<Lock> {
     let waiting = tokio::time::timeout(LOCK_WAIT, async {
         loop {
@@ -182,7 +181,7 @@ pub(crate) fn exists(path: &Path) -> CliError {
     CliError::usage(format!("{} exists already", path.display()), "choose another name, or replace it with --force")
 }
 
-/// The error for a file whose content makes no sense.
+/// The error for a corrupt file.
 pub(crate) fn damaged(path: &Path, reason: impl std::fmt::Display) -> CliError {
     CliError::failure(
         format!("{} is damaged: {reason}", path.display()),

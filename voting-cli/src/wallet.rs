@@ -1,16 +1,16 @@
-//! What a voter holds for one election: the key, every ballot signed, and what became of it.
+//! A voter's files for one election: the key, every signed ballot, and its outcome.
 //!
 //! ```text
-//!  elections/<election>/<account>/
-//!      key            secret key, certified until the voter goes on elsewhere
-//!      1.ballot       canonical bytes, written before they are sent
-//!      1.receipt      proof that they are recorded     ┐ at most one
-//!      1.refused      why the server refused them      ┘ of these
-//!      election.json  the election as it was shown when voting
+//!   elections/<election>/<account>/
+//!       key            secret key, certified until the voter switches devices
+//!       1.ballot       canonical bytes, written before they are sent
+//!       1.receipt      proof that they are recorded     ┐ at most one
+//!       1.refused      why the server refused them      ┘ of these
+//!       election.json  the election at the time of voting
 //! ```
 //!
-//! A ballot with neither receipt nor refusal is *in doubt*: it may have been sent. As long as there is
-//! one, no other ballot is signed; the same bytes are sent again until the outcome is known.
+//! A ballot with neither receipt nor refusal is *in doubt*: it may have been sent. While one exists, no other ballot is signed.
+//! The same bytes are resent until the outcome is known.
 
 use std::path::{Path, PathBuf};
 
@@ -25,13 +25,13 @@ use crate::exit::Result;
 use crate::keys;
 use crate::state::{self, Lock, ServerDir};
 
-/// One account's holdings in one election.
+/// One account's files for one election.
 #[derive(Debug, Clone)]
 pub(crate) struct Wallet {
     dir: PathBuf,
 }
 
-/// A signed ballot and its fate.
+/// A signed ballot and its outcome.
 #[derive(Debug, Clone)]
 pub(crate) struct Held {
     pub(crate) ballot: SignedBallot,
@@ -48,7 +48,7 @@ pub(crate) struct Refusal {
 }
 
 impl Held {
-    /// Whether it may have been sent without the outcome being known.
+    /// Whether the ballot may have been sent, with an unknown outcome.
     pub(crate) const fn in_doubt(&self) -> bool {
         self.receipt.is_none() && self.refused.is_none()
     }
@@ -60,7 +60,7 @@ impl Wallet {
         Self { dir: server.join("elections").join(election.to_string()).join(state::safe_name(account)) }
     }
 
-    /// Every wallet kept for a server.
+    /// Lists all wallets for a server.
     pub(crate) fn all(server: &ServerDir) -> Result<Vec<Self>> {
         let mut wallets = Vec::new();
         let elections = server.join("elections");
@@ -71,22 +71,21 @@ impl Wallet {
         Ok(wallets)
     }
 
-    /// Where it lies.
     pub(crate) fn path(&self) -> &Path {
         &self.dir
     }
 
-    /// Keeps other commands away while a ballot is signed and sent.
+    /// Locks the wallet against other commands while a ballot is signed and sent.
     pub(crate) async fn lock(&self) -> Result<Lock> {
         state::lock(&self.dir.join("lock")).await
     }
 
-    /// The voter's key, made at the first call.
+    /// Returns the voter's key, and creates it on first use.
     pub(crate) fn key(&self) -> Result<SigningKey> {
         keys::load_or_create(&self.dir)
     }
 
-    /// Another key in the place of the voter's, which signs nothing any more.
+    /// Deletes the voter's key and creates a new one.
     pub(crate) fn another_key(&self) -> Result<SigningKey> {
         state::remove(&self.dir.join("key"))?;
         self.key()
@@ -100,7 +99,7 @@ impl Wallet {
         sequences.into_iter().filter_map(|sequence| self.held(sequence).transpose()).collect()
     }
 
-    /// Keeps a ballot, before it is sent.
+    /// Stores a ballot. Call this before sending it.
     pub(crate) fn add(&self, ballot: &SignedBallot) -> Result<()> {
         let path = self.file(ballot, "ballot");
         if state::write_new(&path, &ballot.to_canonical())? {
@@ -109,33 +108,33 @@ impl Wallet {
         Err(state::damaged(&path, "a ballot with this sequence number exists already"))
     }
 
-    /// Keeps the proof that a ballot is recorded.
+    /// Stores a ballot's receipt.
     pub(crate) fn record(&self, ballot: &SignedBallot, receipt: &Receipt) -> Result<()> {
         state::write(&self.file(ballot, "receipt"), &receipt.to_canonical())?;
         state::remove(&self.file(ballot, "refused"))
     }
 
-    /// Keeps why a ballot was refused.
+    /// Stores a ballot's refusal.
     pub(crate) fn refuse(&self, ballot: &SignedBallot, refusal: &Refusal) -> Result<()> {
         let path = self.file(ballot, "refused");
         let bytes = serde_json::to_vec_pretty(refusal).map_err(|error| state::damaged(&path, error))?;
         state::write(&path, &bytes)
     }
 
-    /// Keeps bytes that claim to be a receipt and are none: evidence.
+    /// Stores an invalid receipt as evidence.
     pub(crate) fn keep_evidence(&self, ballot: &SignedBallot, bytes: &[u8]) -> Result<PathBuf> {
         let path = self.file(ballot, "bad-receipt");
         state::write(&path, bytes).map(|()| path)
     }
 
-    /// Keeps the election as it was shown.
+    /// Stores the election as the server presented it.
     pub(crate) fn keep_election(&self, election: &Election) -> Result<()> {
         let path = self.dir.join("election.json");
         let bytes = serde_json::to_vec_pretty(election).map_err(|error| state::damaged(&path, error))?;
         state::write(&path, &bytes)
     }
 
-    /// The election as it was shown when voting.
+    /// Loads the stored election.
     pub(crate) fn election(&self) -> Result<Option<Election>> {
         let path = self.dir.join("election.json");
         let Some(bytes) = state::read(&path)? else { return Ok(None) };
@@ -156,8 +155,7 @@ impl Wallet {
     }
 }
 
-/// Whether what a person typed means this ballot: its hash, its code (with or without dashes), or the
-/// beginning of either, eight characters at least.
+/// Whether `typed` matches the ballot's hash or code (with or without dashes). A prefix of eight characters is enough.
 pub(crate) fn means_ballot(typed: &str, ballot: BallotHash) -> bool {
     let plain = |text: &str| text.replace('-', "").to_ascii_lowercase();
     let typed = plain(typed);

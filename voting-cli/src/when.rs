@@ -1,14 +1,14 @@
-//! Times as people say them: by the clock on their wall.
+//! Formats times in the user's time zone.
 
 use chrono::{DateTime, Local, TimeDelta, TimeZone, Timelike as _};
 use voting_core::Timestamp;
 
 use crate::session::now;
 
-/// Closer than this, seconds matter to who waits.
+/// Times closer than this are shown with seconds.
 const SOON: TimeDelta = TimeDelta::hours(1);
 
-/// A moment in the time zone of this machine, to stand behind "at", "until" or "before".
+/// Formats a time for use after "at", "until" or "before", such as "18:00 tomorrow".
 pub(crate) fn spoken(moment: Timestamp) -> String {
     match (in_zone(moment, &Local), in_zone(now(), &Local)) {
         (Some(moment), Some(now)) => say(&moment, &now),
@@ -16,12 +16,12 @@ pub(crate) fn spoken(moment: Timestamp) -> String {
     }
 }
 
-/// A moment in the time zone of this machine, short enough for a table.
+/// Formats a time for a table.
 pub(crate) fn noted(moment: Timestamp) -> String {
     in_zone(moment, &Local).map_or_else(|| moment.to_string(), |moment| moment.format("%Y-%m-%d %H:%M").to_string())
 }
 
-/// A text with every time in it as people say it.
+/// Replaces every timestamp in a text with its local time.
 pub(crate) fn told(text: &str) -> String {
     let say = |word: &str| {
         let time = word.trim_matches(|c: char| !c.is_ascii_alphanumeric());
@@ -43,7 +43,7 @@ where
 {
     let is_soon = moment.clone().signed_duration_since(now).abs() < SOON;
     let clock = moment.format(if is_soon && moment.second() > 0 { "%H:%M:%S" } else { "%H:%M" });
-    // Machines that are told no place go by UTC; who sits before them may not.
+    // A machine without a configured zone uses UTC, which may not be the user's zone.
     let zone = if moment.format("%z").to_string() == "+0000" { " UTC" } else { "" };
     let day = match (moment.date_naive() - now.date_naive()).num_days() {
         0 => "today".to_owned(),

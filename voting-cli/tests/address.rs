@@ -1,4 +1,4 @@
-//! Which server commands speak to.
+//! How commands choose their server.
 
 use crate::support::{Ended, Person, Stub};
 

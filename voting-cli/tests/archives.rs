@@ -1,4 +1,4 @@
-//! Voters and auditors notice nothing of an election being archived, nor of its archive being lost.
+//! Archiving an election, or losing its archive, is invisible to voters and auditors.
 
 use std::time::{Duration, Instant};
 

@@ -1,4 +1,4 @@
-//! Results as an assembly reads them: by heads or by weight, with what was reached and what was missed.
+//! Results for assemblies: majorities and turnout quorums, by voters or by weight.
 
 use crate::support::Person;
 use crate::support::network::Network;

@@ -1,4 +1,4 @@
-//! An auditor keeps a copy of the audit log, and finds out whoever changes it.
+//! An auditor copies the audit log and detects changes to it.
 
 use crate::support::network::Network;
 

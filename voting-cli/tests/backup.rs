@@ -1,5 +1,5 @@
-//! Accounts and rolls are lost for real, and come back from a backup: on a Redis Cluster under processes that go on
-//! running, and in the folder of a network that was stopped.
+//! Restores lost accounts and rolls from a backup: on a Redis Cluster while the network runs, and in the folder of a stopped
+//! network.
 
 use std::path::Path;
 

@@ -1,4 +1,4 @@
-//! Copies of public boards: made, brought up to date, verified offline; and authorities that change what they have signed.
+//! Copies, updates and verifies public boards, and detects authorities that rewrite them.
 
 use std::fs;
 use std::path::{Path, PathBuf};

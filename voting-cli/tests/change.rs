@@ -1,4 +1,4 @@
-//! Authorities of a deployed network change, as operators do it, while people vote.
+//! Changes the authorities of a deployed network while people vote.
 
 use std::path::Path;
 

@@ -1,4 +1,4 @@
-//! The command as its users meet it: help, exit codes, and what goes to which stream.
+//! Help, exit codes, and the use of stdout and stderr.
 
 use serde_json::Value;
 use voting_core::Canonical as _;

@@ -1,4 +1,4 @@
-//! Four authorities and two gateways as processes on a Redis Cluster of six servers, while all of them are killed.
+//! Kills the processes of a deployed network: four authorities, two gateways and six Redis servers.
 
 use std::path::Path;
 use std::time::{Duration, Instant};

@@ -1,4 +1,4 @@
-//! Voters' keys made apart from the servers, and sent by mail through a real server.
+//! Generates voters' keys offline and sends them through a real mail server.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;

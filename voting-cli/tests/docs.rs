@@ -1,7 +1,6 @@
-//! Every `$` line of the documents' `console` blocks is typed into a shell beside a real network, in order, and what
-//! comes back is compared with what stands there.
+//! Runs every `$` line of the documents' `console` blocks in a shell, against a real network, and compares the output.
 //!
-//! Hashes, keys, times, places in the ledger and request names differ from run to run: they are compared by their shape.
+//! Hashes, keys, times, ledger positions and request ids differ between runs, so only their form is compared.
 
 use std::path::Path;
 use std::process::{Command, Stdio};

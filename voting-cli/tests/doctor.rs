@@ -1,4 +1,4 @@
-//! What the doctor finds on the machine of a server: each thing wrong by its name, with a next step.
+//! `voting doctor` names each problem on a server's machine and suggests a fix.
 
 use std::fs;
 

@@ -1,4 +1,4 @@
-//! The manual promises nothing about a fault that no test brings about.
+//! Every fault that the manual describes has a test.
 
 use std::path::Path;
 

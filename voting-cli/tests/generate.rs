@@ -1,4 +1,4 @@
-//! The committed files of invented ballots are what the documented commands make.
+//! The documented commands reproduce the committed sample ballots.
 
 use std::collections::BTreeSet;
 use std::path::Path;

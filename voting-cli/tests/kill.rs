@@ -1,7 +1,7 @@
-//! `kill -9` of a whole network, again and again, while an import casts thousands of ballots.
+//! Repeatedly kills a whole network with `kill -9` while an import casts thousands of ballots.
 //!
-//! The moments are random, counted in ballots acknowledged; `VOTING_KILL_SEED` repeats them. A receipt once given
-//! must hold for ever: what was acknowledged before a kill is noted here, and looked for in the ledger at the end.
+//! Each kill comes after a random number of acknowledged ballots; `VOTING_KILL_SEED` reproduces them. Every ballot that was
+//! acknowledged before a kill must be in the ledger at the end.
 
 use voting_cluster::testing::history::{Notes, check};
 use voting_cluster::testing::schedule::{Kind, Schedule, Targets, seed_of_run};

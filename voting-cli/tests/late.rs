@@ -1,4 +1,4 @@
-//! What changes while voting is open: two people add who was forgotten, and a voter goes on on another device.
+//! Changes while voting is open: two organisers add a forgotten voter, and a voter switches devices.
 
 use crate::support::network::Network;
 use crate::support::server::Server;

@@ -1,4 +1,4 @@
-//! Names in an order drawn for each voter, and names with joiners.
+//! A random order of options for each voter, and names that contain joiners.
 
 use crate::support::network::Network;
 

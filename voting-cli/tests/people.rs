@@ -1,4 +1,4 @@
-//! The first administrator of a network, and the way back for who has lost everything: both on the server, without an account.
+//! Creates the first administrator and recovers lost access, both on the server and without an account.
 
 use serde_json::{Value, json};
 use voting_cluster::testing::{Deployment, Part};

@@ -1,4 +1,4 @@
-//! A server behind the proxies whose settings stand in `packaging/proxy`: real ones, with TLS, below a path.
+//! Runs a server behind real proxies with the settings from `packaging/proxy`, with TLS and a path prefix.
 
 use std::fs::{self, File};
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
@@ -108,7 +108,7 @@ impl Proxy {
             let has_ended = proxy.child.try_wait().unwrap().is_some();
             let said = || fs::read_to_string(dir.join(format!("{name}.log"))).unwrap();
             assert!(!has_ended && since.elapsed() < PATIENCE, "{name}: {}", said());
-            std::thread::sleep(Duration::from_millis(20)); // between two looks
+            std::thread::sleep(Duration::from_millis(20)); // poll interval
         }
         proxy
     }

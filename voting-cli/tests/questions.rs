@@ -1,4 +1,4 @@
-//! What cannot be undone: a person at a terminal is asked, a script is not.
+//! Irreversible actions prompt at a terminal, but not in a script.
 
 use serde_json::Value;
 

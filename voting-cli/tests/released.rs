@@ -1,4 +1,4 @@
-//! Scripts that were written for released versions go on: every command and option of theirs is still taken.
+//! Every command and option of the released versions is still accepted.
 
 use std::sync::Mutex;
 use std::thread;

@@ -1,4 +1,4 @@
-//! The doctor's file for a bug report has what helps, and none of the secrets that lie around it.
+//! The doctor's bug report contains the useful data and no secrets.
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;

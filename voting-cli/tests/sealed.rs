@@ -1,5 +1,5 @@
-//! Sealed elections as people run them: trustees with key files of their own, voters who test the seal, a server that shows another
-//! key, and nothing of any choice in the server's memory.
+//! Sealed elections end to end: trustees with key files, voters who test the seal, and a server that presents a wrong key. No
+//! choice appears in the server's memory.
 
 use std::fs;
 use std::io::{Read as _, Write as _};

@@ -1,4 +1,4 @@
-//! The server of an organisation: set up, started and stopped like any service, and moved to machines of its own.
+//! Sets up, starts and stops `voting serve`, and migrates it to separate machines.
 
 use std::path::Path;
 

@@ -1,4 +1,4 @@
-//! Authorities that answer and decide nothing: the doctor says so, and since when.
+//! The doctor reports authorities that respond but finalize nothing.
 
 use serde_json::Value;
 use voting_cluster::testing::{Deployment, Part};

@@ -1,4 +1,4 @@
-//! What earlier versions have written opens, whole, and goes on. `tests/released/1/README.md` says what that is.
+//! Data from earlier versions loads completely and stays usable. `tests/released/1/README.md` describes the data.
 
 use std::path::Path;
 use std::process::Command;

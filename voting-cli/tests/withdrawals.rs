@@ -1,4 +1,4 @@
-//! Who has died after the publication is left out of the count, from the request to the verified result.
+//! Withdraws a candidate after publication, from the request to the verified result.
 
 use crate::support::server::Server;
 

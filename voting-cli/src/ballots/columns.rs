@@ -1,28 +1,28 @@
-//! What somebody says of a file that it does not say itself.
+//! Options that describe the layout of a ballot file.
 
 use voting_core::election::CountMethodId;
 use voting_core::formats::ballots::Reading;
 
-/// How a file is to be read.
+/// Hints for reading a ballot file.
 #[derive(Debug, Clone, Default, clap::Args)]
 #[command(next_help_heading = "What the file does not say")]
 pub(crate) struct Columns {
-    /// Who stands: names with commas between them, or one each time the option is given. Others in the file are reported and not counted
+    /// The candidates, separated by commas or one per option. Other names in the file are reported and not counted
     #[arg(long, value_name = "NAMES")]
     candidates: Vec<String>,
-    /// Columns with a candidate each, by heading or number
+    /// The columns that hold one candidate each, by heading or number
     #[arg(long, value_name = "COLUMNS")]
     candidate_columns: Vec<String>,
-    /// Columns with a rank each, the first choice first, by heading or number
+    /// The columns that hold one rank each, first choice first, by heading or number
     #[arg(long, value_name = "COLUMNS", conflicts_with = "candidate_columns")]
     rank_columns: Vec<String>,
-    /// The column that says how many ballots a line stands for, by heading or number
+    /// The column with the number of ballots that each row represents, by heading or number
     #[arg(long, value_name = "COLUMN")]
     weight_column: Option<String>,
     /// The sheet of a workbook, by name or number
     #[arg(long, value_name = "SHEET")]
     sheet: Option<String>,
-    /// The question that counts, where the file has votes on several
+    /// The contest to count, if the file contains several
     #[arg(long, value_name = "QUESTION")]
     contest: Option<String>,
 }
@@ -42,7 +42,7 @@ impl Columns {
     }
 }
 
-/// Names with commas between them; or, where the option is there several times, one each time, with the commas that are in it.
+/// Splits a single value at commas. Several values are taken as they are, so names can contain commas.
 fn names(given: &[String]) -> Vec<String> {
     match given {
         [list] => list.split(',').map(|name| name.trim().to_owned()).filter(|name| !name.is_empty()).collect(),

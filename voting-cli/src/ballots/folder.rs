@@ -1,4 +1,4 @@
-//! A folder whose files are one export.
+//! A folder whose files together form one export of ballots.
 
 use std::fs::File;
 use std::io::{self, Read};
@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use voting_core::formats::ballots::Files;
 
-/// Most files of a folder: an export with one for every ballot of a large county has fewer.
+/// Enough for a large county that exports one file per ballot.
 const MAX_FILES: usize = 5_000_000;
 
 pub(super) struct Folder {
@@ -15,7 +15,7 @@ pub(super) struct Folder {
 }
 
 impl Folder {
-    /// Lists the files in a folder and in those within it, by name.
+    /// Lists a folder's files recursively, sorted by name.
     pub(super) fn new(path: &Path) -> io::Result<Self> {
         let (mut names, mut folders) = (Vec::new(), vec![String::new()]);
         while let Some(within) = folders.pop() {
@@ -23,7 +23,7 @@ impl Folder {
                 let entry = entry?;
                 let Ok(name) = entry.file_name().into_string() else { continue };
                 let name = if within.is_empty() { name } else { format!("{within}/{name}") };
-                // Links are not followed: they may lead round in a circle.
+                // Do not follow symbolic links: they may form a cycle.
                 let kind = entry.file_type()?;
                 if kind.is_dir() {
                     folders.push(name);

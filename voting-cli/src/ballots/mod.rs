@@ -1,4 +1,4 @@
-//! Files and folders of ballots: opened, hashed, and read as what they are.
+//! Opens, hashes and parses files and folders of ballots.
 
 mod columns;
 mod folder;
@@ -18,10 +18,10 @@ use crate::exit::{CliError, Result};
 use crate::output::Output;
 use crate::state;
 
-/// Largest file: ten million lines that rank twenty candidates fit.
+/// Enough for ten million lines that rank twenty candidates.
 const MAX_FILE_BYTES: u64 = 1024 * 1024 * 1024;
 
-/// Reads a file, and tells what it was taken for. `-` is standard input.
+/// Reads a file and reports the detected format. `-` is standard input.
 pub(crate) fn read(path: &Path, reading: &Reading, out: &Output) -> Result<Source> {
     let cannot = |error: io::Error| match error.kind() {
         io::ErrorKind::NotFound | io::ErrorKind::IsADirectory => {
@@ -36,7 +36,7 @@ pub(crate) fn read(path: &Path, reading: &Reading, out: &Output) -> Result<Sourc
     } else {
         File::open(path).and_then(|file| match file.metadata()?.is_file() {
             true => of_file(file, reading),
-            false => of_pipe(file, reading), // which can be read once
+            false => of_pipe(file, reading), // a pipe can be read only once
         })
     }
     .map_err(cannot)?;
@@ -59,14 +59,14 @@ type Outcome = (Digest, Result<BallotFile, BallotFileError>);
 
 fn of_file(mut file: File, reading: &Reading) -> io::Result<Outcome> {
     if file.metadata()?.len() > MAX_FILE_BYTES {
-        return Ok((Digest::ZERO, Err(too_large()))); // without reading so much of it
+        return Ok((Digest::ZERO, Err(too_large()))); // fail before reading it
     }
     let Some(digest) = hash(&mut file)? else { return Ok((Digest::ZERO, Err(too_large()))) };
     file.seek(SeekFrom::Start(0))?;
     Ok((digest, ballots::read(&mut file, reading)))
 }
 
-/// The digest is that of a list of the files with the SHA-256 of each, as `sha256sum` prints it.
+/// A folder's digest is the SHA-256 of its file list in the format of `sha256sum`.
 fn of_folder(path: &Path, reading: &Reading) -> io::Result<Outcome> {
     let mut folder = Folder::new(path)?;
     let mut list = String::new();
@@ -98,7 +98,7 @@ fn refused(path: &Path, error: &BallotFileError) -> CliError {
     }
 }
 
-/// SHA-256 of a file; none if it is too large.
+/// Returns the SHA-256 of a file, or `None` if the file is too large.
 fn hash(file: &mut impl Read) -> io::Result<Option<Digest>> {
     let mut hash = Hashed(Sha256::new());
     let length = io::copy(&mut file.take(MAX_FILE_BYTES + 1), &mut hash)?;

@@ -1,4 +1,4 @@
-//! `voting audit`: the log of what officers did, who was refused, and how the network fared.
+//! `voting audit`: reads, copies and verifies a gateway's audit log.
 
 use std::path::{Path, PathBuf};
 
@@ -16,14 +16,14 @@ use crate::output::{fields, table};
 use crate::pinned::{self, OfflineArgs, Relied};
 use crate::state::{self, ServerDir};
 
-/// Lines asked for at a time: as many as a gateway gives.
+/// The largest page that a gateway returns.
 const PAGE: u64 = 1_000;
 
-/// Read the audit log of a gateway, keep a copy of it, and see that nothing in it was changed
+/// Read, copy and verify the audit log of a gateway
 ///
-/// What officers ask to be changed stands in it, with what came of it; what others were refused, counted by the minute; authorities that came and
-/// went. Each line names the hash of the one before, and the gateway signs how far the log is. For auditors and administrators; every gateway has a log
-/// of its own.
+/// The log records the changes that organisers request and their outcomes, other refused requests (summed per minute), and
+/// authorities going up or down. Each line contains the hash of the previous one, and the gateway signs the head of the log.
+/// Every gateway has its own log, which auditors and administrators can read.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
     #[command(subcommand)]
@@ -37,28 +37,29 @@ enum Command {
     Verify(VerifyArgs),
 }
 
-/// Show what happened last
+/// Show the latest records
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
   voting audit show
   voting audit show --last 200 --output json | jq -r '.[] | select(.outcome == \"invalid_credentials\")'")]
 struct ShowArgs {
-    /// How many records
+    /// Number of records
     #[arg(long, default_value_t = 20, value_name = "N", value_parser = clap::value_parser!(u64).range(1..=PAGE))]
     last: u64,
 }
 
-/// Copy the log to a file, or bring the copy up to date
+/// Copy the log to a file, or update the copy
 ///
-/// Only what is new is fetched, and it must follow what the file has: a log that was changed, or cut off, since the last copy is found out.
+/// Only new lines are fetched, and they must continue the file. This detects a log that was changed or truncated since the last
+/// copy.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
   voting audit save ./gateway-0.jsonl
   voting audit save ./gateway-0.jsonl && cp gateway-0.jsonl.head /media/elsewhere/")]
 struct SaveArgs {
-    /// The file; how far the log is, as the gateway has signed it, is kept beside it, with `.head` behind its name
+    /// The file; the signed head is stored beside it as FILE.head
     #[arg(value_name = "FILE")]
     file: PathBuf,
 }
@@ -73,7 +74,7 @@ struct VerifyArgs {
     /// The log
     #[arg(value_name = "FILE")]
     file: PathBuf,
-    /// An older signed head, kept elsewhere: the log must begin with what it was then; may be given several times
+    /// An older signed head that the log must extend; may be given several times
     #[arg(long, value_name = "FILE")]
     head: Vec<PathBuf>,
     #[command(flatten)]
@@ -151,7 +152,7 @@ fn verify(args: &VerifyArgs, context: &Context) -> Result<Summary> {
     check(&text, &heads, &relied.genesis).map_err(|error| does_not_hold(&error, &args.file.display().to_string()))
 }
 
-/// Checks a log against signed heads of it, all of a gateway of this network.
+/// Verifies a log against signed heads, which must all come from a gateway of this network.
 fn check(text: &[u8], heads: &[SignedCheckpoint], genesis: &Genesis) -> Result<Summary, ChainError> {
     let prefix = format!("voting/{}/audit/", genesis.digest());
     if let Some(other) = heads.iter().map(|head| &head.checkpoint().origin).find(|origin| !origin.starts_with(&prefix)) {
@@ -186,7 +187,7 @@ fn does_not_hold(error: &ChainError, place: &str) -> CliError {
     }
 }
 
-/// Why a gateway cannot go on with its log.
+/// Adds advice to an error from opening the audit log.
 pub(crate) fn not_opened(error: &TrailError) -> CliError {
     let next = match error {
         TrailError::Damaged { .. } => {

@@ -1,4 +1,4 @@
-//! `voting backup`: keep what only the store owns, and bring it back.
+//! `voting backup`: backs up and restores the data that exists only in the store.
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -23,11 +23,11 @@ use crate::exit::{CliError, Exit, Result};
 use crate::output::{count, fields};
 use crate::state;
 
-/// Keep accounts and rolls in a file, check it, and restore them
+/// Back up and restore accounts and rolls
 ///
-/// Accounts and rolls exist in the store alone; everything else comes back by itself or lies with the authorities.
-/// Sessions are not kept: people sign in again. Key files are not kept either: keep them apart, above all the
-/// pseudonym secret, without which a gateway does not know who has voted.
+/// Accounts and rolls exist only in the store. Other data is rebuilt automatically or is held by the authorities. A backup has no
+/// sessions, so people must sign in again. It has no key files either: back them up separately, above all the pseudonym secret.
+/// Without that secret a gateway cannot tell who has voted.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
     #[command(subcommand)]
@@ -41,7 +41,7 @@ enum Command {
     Restore(Restore),
 }
 
-/// Which store it is about.
+/// Options that select the store.
 #[derive(Debug, clap::Args)]
 struct Place {
     /// The configuration of any gateway of the network
@@ -50,16 +50,15 @@ struct Place {
     /// The folder of a `voting dev` that is not running
     #[arg(long, value_name = "DIR")]
     data: Option<PathBuf>,
-    /// Set one setting, over file and environment; may be given several times
+    /// Override one setting of the file or the environment; may be given several times
     #[arg(long, value_name = "KEY=VALUE", conflicts_with = "data")]
     set: Vec<String>,
 }
 
 /// Write a backup
 ///
-/// The network may go on meanwhile: what is added while the backup is made may be in it or not. The file can be read by
-/// its owner only, and appears under its name when it is complete. It holds addresses and hashes of passwords:
-/// keep it like a key.
+/// The network can keep running; data added during the backup may or may not be included. Only the owner can read the file, and
+/// it appears only when it is complete. It contains addresses and password hashes, so protect it like a key.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -69,18 +68,18 @@ Examples:
 struct Create {
     #[command(flatten)]
     place: Place,
-    /// Where to write it
+    /// The file to write
     #[arg(long, short = 'o', value_name = "BACKUP")]
     out: PathBuf,
-    /// Replace the file if there is one
+    /// Overwrite an existing file
     #[arg(long)]
     force: bool,
 }
 
-/// Check a backup, without any network
+/// Verify a backup offline
 ///
-/// Every line is read and the checksum compared; the first thing wrong is named by its line, with exit code 5. The
-/// checksum guards against accidents, not against whoever can write the file.
+/// Reads every line and compares the checksum. The first error is reported with its line number and exit code 5. The checksum
+/// detects accidental damage, not tampering.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -92,12 +91,11 @@ struct Verify {
     file: PathBuf,
 }
 
-/// Bring back what is missing
+/// Restore missing data from a backup
 ///
-/// The whole file is checked before anything is written, and it must be of the same network. What is there already is
-/// kept, also where the backup says otherwise, unless --overwrite is given; nothing is ever deleted. Voters on a roll
-/// are counted anew. The network may go on meanwhile. Running the command again completes a restore that was
-/// interrupted.
+/// The whole file is verified first, and it must belong to the same network. Existing values stay unless you give --overwrite,
+/// and nothing is deleted. Roll sizes are recomputed. The network can keep running. To complete an interrupted restore, run the
+/// command again.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -113,7 +111,7 @@ struct Restore {
     /// Write the backup's values over those that differ, changed passwords included
     #[arg(long)]
     overwrite: bool,
-    /// Write nothing, only tell what would be done
+    /// Show what would be restored, and write nothing
     #[arg(long)]
     dry_run: bool,
     #[command(flatten)]
@@ -128,7 +126,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     }
 }
 
-/// A backup as it is shown.
+/// The output of `create` and `verify`.
 #[derive(Debug, Serialize)]
 struct Shown<'a> {
     file: &'a Path,
@@ -177,7 +175,7 @@ fn verify(args: &Verify, context: &Context) -> Result<()> {
     show(&args.file, &summary, context)
 }
 
-/// What a restore did, for programs.
+/// The output of `restore`.
 #[derive(Debug, Serialize)]
 struct Done<'a> {
     file: &'a Path,
@@ -187,7 +185,7 @@ struct Done<'a> {
 }
 
 async fn restore(args: Restore, context: &Context) -> Result<()> {
-    backup::verify(&args.file).map_err(file_wrong)?; // a bad file is named before anything is connected to
+    backup::verify(&args.file).map_err(file_wrong)?; // report a bad file before connecting
     let opened = Opened::open(&args.place, false).await?;
     let Restore { file, overwrite, dry_run, consent, .. } = args;
     if overwrite && !dry_run && consent.is_asked(&context.out) {
@@ -238,7 +236,7 @@ impl Opened {
         Ok(Self { store: Arc::new(redis.store()), genesis, is_local: false })
     }
 
-    /// Nothing is made here but a store that was lost: a folder without a network is a slip of the pen.
+    /// Opens the store in a data folder. Creates only a lost store: a folder without a network is probably a typo.
     fn local(dir: &Path, must_exist: bool) -> Result<Self> {
         let (identity, store) = (dir.join("identity.json"), dir.join("store.redb"));
         let missing = [&identity].into_iter().chain(must_exist.then_some(&store)).find(|path| !path.exists());
@@ -266,7 +264,7 @@ impl Opened {
         restored.map_err(|error| self.failed(error, Exit::Unknown))
     }
 
-    /// Where the ledger stands, if the read models tell.
+    /// Returns the ledger's height from the read models, if they have it.
     async fn height(&self) -> std::result::Result<Option<Height>, StoreError> {
         let found = self.store.get(&StoreKey::new("chain:0", KeyClass::Projection, "head")?).await?;
         Ok(found.and_then(|found| serde_json::from_slice::<HeadModel>(&found.value).ok()).map(|head| head.height))
@@ -289,7 +287,7 @@ impl Opened {
     }
 }
 
-/// What to do about a file.
+/// Adds advice to an error about a backup file.
 fn file_wrong(error: BackupError) -> CliError {
     match &error {
         BackupError::Exists { path } => state::exists(path),

@@ -1,11 +1,4 @@
-//! `voting board`: a copy of an election's public board, as plain files, that is seen to only grow.
-//!
-//! ```text
-//! DIR/checkpoint          size and root, signed by a quorum of the authorities
-//! DIR/witnessed           the newest one that witnesses have cosigned
-//! DIR/tile/0/000 …        hashes, as they stand at /board/{election_id}/tile/…
-//! DIR/tile/entries/000 …  ballots
-//! ```
+//! `voting board`: copies and verifies an election's public board.
 
 use std::path::{Path, PathBuf};
 
@@ -27,13 +20,13 @@ use crate::output::fields;
 use crate::pinned::{self, OfflineArgs, Relied};
 use crate::state::{self, ServerDir};
 
-/// Where a board is kept that contradicts the copy.
+/// The subfolder for a board that contradicts the copy.
 const CONFLICT: &str = "conflict";
 
-/// Copy the public board of an election, and see that it only grows.
+/// Copy the public board of an election, and check that it only grows.
 ///
-/// The board is the list of all ballots, as a transparency log that programs of others can read. Its checkpoints are
-/// signed by a quorum of the authorities.
+/// The board lists all ballots as a transparency log that other programs can read. A quorum of the authorities signs its
+/// checkpoints.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
     #[command(subcommand)]
@@ -46,30 +39,30 @@ enum Command {
     Verify(VerifyArgs),
 }
 
-/// Copy a board to a folder, or bring the copy up to date.
+/// Copy a board to a folder, or update the copy.
 ///
-/// Only what is new is fetched, all of it is checked, and the new checkpoint must extend the one in the folder:
-/// authorities that had changed or taken back a ballot in between would be found out, and both checkpoints kept as proof.
-/// The ballots come along for those who may see the result, their hashes for everybody.
+/// Only new data is fetched, all of it is verified, and the new checkpoint must extend the stored one. If the authorities changed
+/// or removed a ballot, both checkpoints are stored as evidence. The copy includes the ballots if you may see the result, and
+/// otherwise only their hashes.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
   voting board copy \"Board 2026\" ./board
   watch -n 60 voting board copy \"Board 2026\" ./board      every minute")]
 struct CopyArgs {
-    /// The election: its title, its id, or the beginning of either
+    /// The election: its title, its id, or a prefix of either
     election: String,
-    /// The folder; made if there is none
+    /// The folder; created if it does not exist
     #[arg(value_name = "DIR")]
     dir: PathBuf,
     #[command(flatten)]
     witnesses: Witnesses,
 }
 
-/// Whose cosignatures are asked for.
+/// The witnesses whose cosignatures are required.
 #[derive(Debug, clap::Args)]
 struct Witnesses {
-    /// Ask for a cosignature of this witness too, by its key as `voting witness key` prints it; may be given several times
+    /// Require a cosignature by this witness key, as printed by `voting witness key`; may be given several times
     #[arg(long = "witness", value_name = "KEY")]
     keys: Vec<VerifierKey>,
 }
@@ -90,7 +83,7 @@ struct VerifyArgs {
     witnesses: Witnesses,
 }
 
-/// What a copy is found to be.
+/// The output for a verified copy.
 #[derive(Debug, Serialize)]
 struct Answer {
     election: ElectionId,
@@ -104,12 +97,12 @@ struct Answer {
     extends: Option<u64>,
     /// Whether the ballots are in the copy, and not their hashes alone.
     ballots: bool,
-    /// How far the witnesses that were asked for have all seen the board.
+    /// The checkpoint that all required witnesses have cosigned.
     #[serde(skip_serializing_if = "Option::is_none")]
     witnessed: Option<Witnessed>,
 }
 
-/// What witnesses have seen.
+/// A cosigned checkpoint.
 #[derive(Debug, Serialize)]
 struct Witnessed {
     /// Number of ballots.
@@ -120,7 +113,7 @@ struct Witnessed {
 #[derive(Debug, Serialize)]
 struct WitnessedBy {
     witness: String,
-    /// As it says.
+    /// The time that the witness states.
     at: Timestamp,
 }
 
@@ -134,7 +127,7 @@ pub(super) struct Copied {
     extends: Option<u64>,
 }
 
-/// Who has signed a checkpoint, and for which log.
+/// A checkpoint's log and its verified signers.
 pub(super) struct Signed {
     pub(super) origin: Origin,
     pub(super) signers: Vec<String>,
@@ -154,7 +147,7 @@ async fn copy(args: &CopyArgs, context: &Context) -> Result<Answer> {
     let election = resolve(&client, &args.election).await?;
     let folder = Folder(&args.dir);
     let keys = &args.witnesses.keys;
-    // Before the board itself, which is then at least as long.
+    // Fetch this first, so that the board fetched next is at least as long.
     let seen = if keys.is_empty() { None } else { Some(fetch(&client, &format!("/board/{election}/witnessed")).await?) };
     let Copied { checkpoint, origin, signers, tree, extends } = update(&client, &trusted, election, &args.dir).await?;
     let (size, root) = (checkpoint.checkpoint().size, checkpoint.checkpoint().root);
@@ -174,7 +167,7 @@ async fn copy(args: &CopyArgs, context: &Context) -> Result<Answer> {
     Ok(Answer { election, size, root, signers, extends, ballots, witnessed })
 }
 
-/// Who is relied on at a gateway.
+/// The genesis and epochs that checkpoints are verified against.
 pub(super) struct Trusted {
     pub(super) genesis: Genesis,
     pub(super) epochs: Epochs,
@@ -188,7 +181,7 @@ impl Trusted {
     }
 }
 
-/// Brings the hashes of a copy up to date, and sees that the board has only grown.
+/// Updates the hashes of a copy, and checks that the board has only grown.
 pub(super) async fn update(client: &Client, trusted: &Trusted, election: ElectionId, dir: &Path) -> Result<Copied> {
     let Trusted { genesis, epochs } = trusted;
     let origin = Origin { chain: genesis.chain_id(PartitionId(0)), election };
@@ -206,7 +199,7 @@ pub(super) async fn update(client: &Client, trusted: &Trusted, election: Electio
             Some(before)
         }
     };
-    // A gateway may be behind the one that was copied from: then the copy must extend what this one shows.
+    // This gateway may lag behind the one that the copy came from. Then the copy must extend its checkpoint.
     let newest = before.as_ref().filter(|before| before.checkpoint().size > fresh.checkpoint().size).unwrap_or(&fresh).clone();
     fetch_hashes(client, folder, election, newest.checkpoint().size).await?;
     let tree = match (folder.tree(&newest), &before) {
@@ -219,7 +212,7 @@ pub(super) async fn update(client: &Client, trusted: &Trusted, election: Electio
     Ok(Copied { checkpoint: newest, origin, signers, tree, extends })
 }
 
-/// Checks that all these witnesses have cosigned a checkpoint of the log that the tree is of.
+/// Checks that all these witnesses have cosigned a checkpoint of `tree`.
 fn seen_by(
     seen: &SignedCheckpoint,
     origin: Origin,
@@ -284,8 +277,8 @@ fn verify(args: &VerifyArgs, context: &Context) -> Result<Answer> {
     Ok(Answer { election: origin.election, size, root, signers, extends: None, ballots, witnessed })
 }
 
-/// What is wrong where the copy and the board do not fit: one of them is damaged, or a quorum has signed two histories. A second copy,
-/// which has nothing from the first, tells.
+/// Diagnoses a mismatch between the copy and the board. A second, independent copy shows whether one of them is damaged or a
+/// quorum has signed two histories.
 async fn differs(
     client: &Client,
     folder: Folder<'_>,
@@ -309,7 +302,7 @@ async fn differs(
             not_a_copy(&error.unwrap_or(CopyError::Entry(shared)), folder.0)
         }
     };
-    // Nothing is proved by it.
+    // The second copy is no evidence of anything.
     std::fs::remove_dir_all(&path).map_err(|error| state::cannot("remove", &path, &error))?;
     Ok(damaged)
 }
@@ -331,7 +324,7 @@ impl Folder<'_> {
         self.0.join(id.to_string())
     }
 
-    /// What cannot be read is as good as missing.
+    /// Treats an unreadable tile as missing.
     fn tile(self, id: TileId) -> Option<Vec<u8>> {
         std::fs::read(self.path(id)).ok()
     }
@@ -348,12 +341,12 @@ fn extends(tree: &BoardTree, checkpoint: &SignedCheckpoint) -> bool {
     tree.root_at(stated.size) == Some(stated.root)
 }
 
-/// What everybody may read.
+/// Fetches a public resource.
 pub(super) async fn fetch(client: &Client, path: &str) -> Result<Vec<u8>> {
     client.bytes(path, Auth::None).await.map_err(|error| client.explain(error))
 }
 
-/// Fetches the tiles of hashes that are not there yet: what a tile of one name has in it never changes.
+/// Fetches the missing hash tiles. A tile's content never changes.
 async fn fetch_hashes(client: &Client, folder: Folder<'_>, election: ElectionId, size: u64) -> Result<()> {
     for id in tiles_of(size).filter(|id| id.level() != TileLevel::Entries) {
         let path = folder.path(id);
@@ -364,7 +357,7 @@ async fn fetch_hashes(client: &Client, folder: Folder<'_>, election: ElectionId,
     Ok(())
 }
 
-/// Fetches the ballots; false if they are not shown to whoever asks.
+/// Fetches the ballots. Returns `false` if the caller may not see them yet.
 async fn fetch_entries(client: &Client, folder: Folder<'_>, election: ElectionId, size: u64, context: &Context) -> Result<bool> {
     for id in tiles_of(size).filter(|id| id.level() == TileLevel::Entries) {
         let path = folder.path(id);
@@ -392,7 +385,7 @@ fn read_checkpoint(bytes: &[u8], place: &str) -> Result<SignedCheckpoint> {
     text.and_then(str::parse).map_err(|error| does_not_hold(&error, place))
 }
 
-/// The names of a quorum of authorities that have signed, of whichever epoch; the newest is tried first.
+/// Checks that a quorum of some epoch has signed, trying the newest first. Returns the signers' names.
 fn signed_by(checkpoint: &SignedCheckpoint, origin: Origin, epochs: &Epochs) -> Result<Vec<String>, CheckpointError> {
     let mut newest = None;
     for (_, epoch) in epochs.iter().collect::<Vec<_>>().into_iter().rev() {
@@ -407,7 +400,7 @@ fn signed_by(checkpoint: &SignedCheckpoint, origin: Origin, epochs: &Epochs) -> 
     Err(newest.unwrap_or(CheckpointError::Text("no authorities are known")))
 }
 
-/// The same for the log that the checkpoint itself names, which must be one of this network.
+/// Like [`signed_by`], for the log that the checkpoint names. That log must belong to this network.
 pub(super) fn signed(checkpoint: &SignedCheckpoint, genesis: &Genesis, epochs: &Epochs) -> Result<Signed, CheckpointError> {
     let chain = genesis.chain_id(PartitionId(0));
     let named = checkpoint.checkpoint().origin.strip_prefix(&format!("voting/{chain}/"));

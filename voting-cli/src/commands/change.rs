@@ -31,11 +31,12 @@ use crate::state;
 /// The one chain of a network of processes.
 const PARTITION: PartitionId = PartitionId(0);
 
-/// Hand over to other authorities: add, remove, or give one another key
+/// Add or remove authorities, or replace their keys
 ///
-/// A change is a file. Each authority approves it with its own key, wherever that is kept; once a quorum of those in office has
-/// approved, anyone may submit it. It takes effect with the block that it stands in, and is proved to everyone who
-/// trusts the genesis. A new authority runs before, and follows; one that gets another key knows both (`next_key`).
+/// A change is a file. Each authority approves it with its own key, wherever that key is stored. Once a quorum of the current
+/// authorities has approved, the change can be submitted. It takes effect with the block that contains it, and anyone who trusts
+/// the genesis can verify it. Start a new authority beforehand, so that it follows the network. An authority that changes its key
+/// needs both keys (`next_key`).
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -60,14 +61,14 @@ Examples:
   voting cluster change show change.json
   voting cluster change show change.json --output json | jq .approved")]
     Show(File),
-    /// Put an approved change before the authorities
+    /// Submit an approved change to the authorities
     #[command(after_long_help = "\
 Examples:
   voting cluster change submit change.json         signed in as an administrator")]
     Submit(Submit),
 }
 
-/// Write a change of the authorities in office at the server
+/// Write a file that proposes a change to the current authorities
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -89,7 +90,7 @@ struct New {
     /// How many authorities make a quorum: byzantine, majority, or a number
     #[arg(long, default_value = "byzantine", value_name = "RULE")]
     quorum: QuorumRule,
-    /// Who leads; as now if left out
+    /// Leader policy [default: unchanged]
     #[arg(long, value_name = "POLICY")]
     leader: Option<LeaderPolicy>,
 }
@@ -123,7 +124,7 @@ struct File {
     file: PathBuf,
 }
 
-/// A change, for programs and people.
+/// The output for a change.
 #[derive(Debug, Serialize)]
 struct Shown {
     epoch: u32,
@@ -131,7 +132,7 @@ struct Shown {
     removed: Vec<String>,
     other_key: Vec<String>,
     authorities: usize,
-    /// Quorum of the authorities to come.
+    /// Quorum of the new authorities.
     quorum: u16,
     byzantine_safe: usize,
     down_tolerated: usize,
@@ -195,7 +196,7 @@ async fn submit(client: &Client, change: &ApprovedChange) -> Result<()> {
     client.send_json(Method::POST, "/network/epochs", &body, Auth::Required).await.map(|_| ())
 }
 
-/// The epoch after the one in force, with what is asked for.
+/// Builds the next epoch from the current one and the requested changes.
 fn next(current: &Epoch, new: &New) -> Result<Epoch> {
     let names: BTreeSet<&str> = current.authorities.iter().map(|authority| authority.name.as_str()).collect();
     let mut authorities = current.authorities.clone();
@@ -228,7 +229,7 @@ fn text_of(change: &ApprovedChange) -> Result<Vec<u8>> {
     Ok(text)
 }
 
-/// A change in a file, for the epoch in force, whose approvals hold.
+/// Reads a change, and checks that it follows the current epoch and that its approvals are valid.
 fn read(path: &Path, epochs: &Epochs) -> Result<ApprovedChange> {
     let bytes = std::fs::read(path).map_err(|error| state::cannot("read", path, &error))?;
     let wrong =

@@ -1,4 +1,4 @@
-//! `voting cluster clock`: how the authorities' clocks are.
+//! `voting cluster clock`: the state of the authorities' clocks.
 
 use serde::Serialize;
 use voting_cluster::clock::{ClockState, ClockSummary};
@@ -10,11 +10,10 @@ use super::cluster::{Heard, OfNetwork, hear};
 use crate::exit::{CliError, Exit, Result};
 use crate::output::table;
 
-/// Show how the clocks of the authorities are
+/// Show the state of the authorities' clocks
 ///
-/// Every authority corrects its clock by what a quorum of them agrees on, and says so in its signed heartbeats. A machine
-/// whose clock is wrong is named; blocks do not take their times from it. Where fewer than a quorum know the time,
-/// the command ends with code 4.
+/// Each authority corrects its clock to the time that a quorum agrees on, and reports this in its signed heartbeats. Machines
+/// with a wrong clock are listed; they do not affect block times. The exit code is 4 if fewer than a quorum know the time.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -25,30 +24,30 @@ pub(crate) struct Args {
     network: OfNetwork,
 }
 
-/// The clock of an authority. Times are microseconds, positive where something is ahead.
+/// An authority's clock. Offsets are in microseconds; positive means ahead.
 #[derive(Debug, Serialize)]
 struct Clock {
     state: ClockState,
-    /// Whose clock it would follow.
+    /// The authority whose clock it would follow.
     master: Option<String>,
-    /// Of what it follows against its corrected time.
+    /// Offset of the followed time from its corrected time.
     offset_us: Option<i64>,
     /// The true time is within this of its corrected time.
     bound_us: i64,
-    /// The way to the master and back.
+    /// Round-trip time to the master.
     delay_us: Option<i64>,
     /// The correction of its machine's rate.
     ppm: f64,
     /// Its machine's clock against its corrected time.
     machine_us: Option<i64>,
-    /// Whose clocks are wrong, as it sees it.
+    /// The authorities whose clocks it considers wrong.
     outliers: Vec<String>,
 }
 
 #[derive(Debug, Serialize)]
 struct Row {
     name: String,
-    /// Absent if Redis knows nothing of it.
+    /// `None` if Redis has no heartbeat from it.
     clock: Option<Clock>,
 }
 

@@ -1,4 +1,4 @@
-//! `voting cluster`: found a network of processes, and see how it is.
+//! `voting cluster`: sets up and inspects a network of separate processes.
 
 use std::path::{Path, PathBuf};
 
@@ -21,7 +21,7 @@ use super::node::config_wrong;
 use crate::exit::{CliError, Exit, Result};
 use crate::output::{fields, table};
 
-/// Found a network of processes, and see how it is
+/// Set up and inspect a network of separate processes
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
     #[command(subcommand)]
@@ -39,8 +39,8 @@ enum Command {
 
 /// Write keys, configurations and services for a new network
 ///
-/// Everything is written into one folder: the genesis that names the authorities, a secret key and a configuration
-/// for each of them, for the gateways, and a systemd service each. Every machine gets its own key only.
+/// One folder receives the genesis, which names the authorities, and the secret keys, configuration and systemd service of each
+/// authority and gateway. Give each machine only its own key.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -64,14 +64,13 @@ struct Init {
     /// How many authorities make a quorum: byzantine, majority, or a number
     #[arg(long, default_value = "byzantine", value_name = "RULE")]
     quorum: QuorumRule,
-    /// Who leads consensus: round-robin, round-robin:VIEWS, fixed, or elected (whoever holds the coordinator's lease in
-    /// Redis)
+    /// Leader policy: round-robin, round-robin:VIEWS, fixed, or elected (the holder of the coordinator's lease in Redis)
     #[arg(long, default_value = "round-robin", value_name = "POLICY")]
     leader: LeaderPolicy,
-    /// A Redis server; give several of a cluster, each with its own --redis
+    /// A Redis server; repeat the option for several servers of a cluster
     #[arg(long = "redis", default_value = "redis://127.0.0.1:6379", value_name = "URL")]
     redis: Vec<String>,
-    /// Stands before every key in Redis, so that several networks can share it
+    /// Prefix for all Redis keys, so that several networks can share one Redis
     #[arg(long, default_value = "voting", value_name = "WORD")]
     namespace: String,
     /// Port of the first gateway; the others take the next ones
@@ -86,8 +85,8 @@ struct Init {
     /// Set up demo accounts with well-known passwords; never for a real election
     #[arg(long)]
     demo: bool,
-    /// Go on with a network that has run in one process: its data folder, as `voting serve` has it. It must have stopped, and cannot
-    /// start there again
+    /// Migrate a network from this data folder of `voting serve`. The server must be stopped, and cannot start from that folder
+    /// again
     #[arg(long, value_name = "DATA", conflicts_with_all = ["network", "authorities", "quorum", "leader", "demo"])]
     from: Option<PathBuf>,
 }
@@ -101,10 +100,9 @@ enum MessageWay {
     Redis,
 }
 
-/// Show authorities, coordinator, and the shards of Redis
+/// Show the authorities, the coordinator, and the shards of Redis
 ///
-/// What it shows comes from Redis: heartbeats that the authorities signed, and what the servers say about
-/// themselves.
+/// The data comes from Redis: the authorities' signed heartbeats and the Redis servers' own status.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -115,13 +113,13 @@ struct Status {
     network: OfNetwork,
 }
 
-/// Which network to look at.
+/// Options that select a deployed network.
 #[derive(Debug, clap::Args)]
 pub(super) struct OfNetwork {
     /// The configuration of any authority or gateway of the network
     #[arg(long, value_name = "FILE")]
     config: PathBuf,
-    /// Set one setting, over file and environment; may be given several times
+    /// Override one setting of the file or the environment; may be given several times
     #[arg(long, value_name = "KEY=VALUE")]
     set: Vec<String>,
 }
@@ -142,27 +140,27 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     }
 }
 
-/// Write key and configuration of an authority that is to join
+/// Write the key and configuration of a new authority
 ///
-/// It takes its settings from an authority of the network. It follows the network as soon as it runs, and votes once a change
-/// has made it an authority (`voting cluster change new --add`).
+/// The settings are copied from an existing authority. The new one follows the network as soon as it runs, and votes once a
+/// change adds it (`voting cluster change new --add`).
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
   voting cluster join authority-4 --like ./network/authority-0.toml --listen 10.0.0.5:7100")]
 struct Join {
-    /// Its name, new in the network
+    /// Its name, which must be unique in the network
     #[arg(value_name = "NAME")]
     name: String,
     /// The configuration of an authority of the network; everything is written beside it
     #[arg(long, value_name = "FILE")]
     like: PathBuf,
-    /// Where it accepts direct links, in a network that has them
+    /// Address on which it accepts direct links, if the network uses them
     #[arg(long, value_name = "ADDRESS")]
     listen: Option<std::net::SocketAddr>,
 }
 
-/// A newcomer, for programs.
+/// The output of `join`.
 #[derive(Debug, Serialize)]
 struct Prepared {
     name: String,
@@ -208,7 +206,7 @@ fn prepare(join: Join, context: &Context) -> Result<()> {
     })
 }
 
-/// What was written, for programs.
+/// The output of `init`.
 #[derive(Debug, Serialize)]
 struct Founded {
     dir: PathBuf,
@@ -281,11 +279,11 @@ fn next_steps(dir: &Path, founded: &Founded, epoch: &voting_core::epoch::Epoch) 
     format!("{}\nStart each of these, on its own machine with its own key:\n{commands}", fields(&rows))
 }
 
-/// An authority as it is shown.
+/// One authority in the output of `status`.
 #[derive(Debug, Serialize)]
 struct AuthorityRow {
     name: String,
-    /// `alive`, `silent`, or `absent` if Redis knows nothing of it.
+    /// `alive`, `silent`, or `absent` if Redis has no heartbeat from it.
     health: &'static str,
     coordinates: bool,
     height: Option<u64>,
@@ -293,7 +291,7 @@ struct AuthorityRow {
     lag: Option<u64>,
     view: Option<u64>,
     leader: Option<String>,
-    /// Age of the heartbeat by this machine's clock, in milliseconds: the way, the interval, and the clocks' difference.
+    /// Age of the heartbeat by the local clock. It includes latency, the heartbeat interval and clock skew.
     heartbeat_age_ms: Option<i64>,
     /// Its machine's clock against what the authorities agree on, in milliseconds; positive when ahead.
     clock_ahead_ms: Option<i32>,
@@ -314,7 +312,7 @@ struct Shown {
     slots_served: u32,
 }
 
-/// What the authorities say of themselves, with their signatures checked.
+/// The authorities' latest heartbeats, with verified signatures.
 pub(super) struct Heard {
     pub(super) genesis: Genesis,
     /// The authorities in office.
@@ -324,7 +322,7 @@ pub(super) struct Heard {
 }
 
 impl Heard {
-    /// What authorities and gateways say that they run.
+    /// Returns the versions that authorities and gateways have announced.
     pub(super) async fn announcements(&self) -> Result<Vec<Announcement>> {
         Announcement::all(&self.redis.store(), PARTITION).await.map_err(|error| away(&error))
     }
@@ -337,7 +335,7 @@ fn away(error: &dyn std::fmt::Display) -> CliError {
     CliError::new(Exit::Unreachable, error, "start Redis, or mend redis.servers")
 }
 
-/// Reads in Redis what the authorities say.
+/// Reads the current epoch and its heartbeats from Redis.
 pub(super) async fn hear(OfNetwork { config, set }: &OfNetwork) -> Result<Heard> {
     let overrides = Overrides::parse(set).map_err(config_wrong)?;
     let settings = ClusterSettings::load(config, &overrides).map_err(config_wrong)?;
@@ -356,7 +354,7 @@ pub(super) async fn hear(OfNetwork { config, set }: &OfNetwork) -> Result<Heard>
     Ok(Heard { genesis, epoch, heartbeats, redis })
 }
 
-/// Heartbeats are written every second; older than this they are a sign.
+/// Heartbeats are written every second. An authority whose last one is older than this is silent.
 const SILENT_AFTER_MS: i64 = 3_000;
 
 async fn show(args: Status, context: &Context) -> Result<()> {
@@ -413,7 +411,7 @@ async fn show(args: Status, context: &Context) -> Result<()> {
     Ok(())
 }
 
-/// State of its clock, and how wrong its machine's is.
+/// Formats an authority's clock state and its machine's offset.
 fn clock_of(row: &AuthorityRow) -> String {
     match (row.clock, row.clock_ahead_ms) {
         (Some(state), Some(ahead)) => format!("{state}, {ahead:+} ms"),

@@ -1,4 +1,4 @@
-//! `voting completions`: what a shell needs to complete this command.
+//! `voting completions`: generates shell completions.
 
 use clap::CommandFactory as _;
 use clap_complete::{Shell, generate};

@@ -22,7 +22,7 @@ use crate::output::fields;
 use crate::standalone::{self, Standalone};
 use crate::state;
 
-/// Everyone on one machine shares one address, imports included.
+/// The limit is high because all local clients, including imports, share one address.
 const CONNECTIONS: usize = 4_096;
 
 /// Start a whole network on this machine: four authorities, the gateway, demo accounts and elections
@@ -43,31 +43,31 @@ pub(crate) struct Args {
     /// Port to listen on; 0 takes any free one
     #[arg(long, default_value_t = 8000, value_name = "PORT")]
     port: u16,
-    /// Address to listen on; the demonstration is for this machine only unless you say otherwise
+    /// Address to listen on; by default only this machine can connect
     #[arg(long, default_value = "127.0.0.1", value_name = "ADDRESS")]
     host: IpAddr,
-    /// Where ledgers, accounts and keys are kept; by default in the state directory
+    /// Folder for ledgers, accounts and keys [default: in the state directory]
     #[arg(long, value_name = "DIR", conflicts_with = "ephemeral")]
     data: Option<PathBuf>,
-    /// Keep nothing: everything is gone when it stops
+    /// Store nothing on disk: all data is lost on exit
     #[arg(long)]
     ephemeral: bool,
-    /// Number of authorities of a new network; 4 if left out
+    /// Number of authorities of a new network [default: 4]
     #[arg(long, value_name = "N")]
     authorities: Option<usize>,
     /// How many authorities make a quorum: byzantine (the default), majority, or a number
     #[arg(long, value_name = "RULE")]
     quorum: Option<QuorumRule>,
-    /// Put queue and store on Redis: `auto` starts a cluster of three masters and three replicas for as long as this runs,
-    /// a URL takes a cluster or server that is there; may be given several times
+    /// Use Redis for queue and store: `auto` starts a temporary cluster of three masters and three replicas, and a URL selects an
+    /// existing server or cluster; may be given several times
     #[arg(long, value_name = "auto|URL")]
     redis: Vec<String>,
-    /// Keep cosignatures of this witness below checkpoints: its key as `voting witness key` prints it; may be given several times
+    /// Accept cosignatures by this witness key, as printed by `voting witness key`; may be given several times
     #[arg(long, value_name = "KEY")]
     witness: Vec<VerifierKey>,
 }
 
-/// Where it runs, for programs.
+/// The output at startup.
 #[derive(Debug, Serialize)]
 struct Started {
     url: String,
@@ -111,7 +111,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     server.run(data.as_deref(), context).await
 }
 
-/// Where Redis is, and the servers started for it, which end when they are dropped.
+/// Resolves `--redis`. For `auto`, also returns the started servers, which stop when dropped.
 pub(crate) async fn redis(given: &[String], context: &Context) -> Result<(Option<RedisServers>, Option<RedisConfig>)> {
     if given.is_empty() {
         return Ok((None, None));

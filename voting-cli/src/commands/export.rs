@@ -20,11 +20,10 @@ use crate::state;
 
 /// Save an election as a bundle: every act, certification and ballot, with the authorities' signatures.
 ///
-/// The file appears under its name only when it is complete. Check it with `voting verify`, which needs
-/// no server.
+/// The file appears only when it is complete. Check it with `voting verify`, which needs no server.
 ///
-/// With --format blt or csv it has the ballots alone, for `voting count` and for other programs. They are taken from the bundle, which is
-/// verified first. Of sealed elections nobody can read a single ballot.
+/// With --format blt or csv the file contains only the ballots, for `voting count` and other programs. They come from the bundle,
+/// which is verified first. This does not work for sealed elections, whose ballots nobody can read.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -32,29 +31,29 @@ Examples:
   voting export 3f9a -o board.bundle && voting verify board.bundle
   voting export \"Board 2026\" --format blt -o board.blt && voting count board.blt --method scottish-stv")]
 pub(crate) struct Args {
-    /// The election: its title, its id, or the beginning of either
+    /// The election: its title, its id, or a prefix of either
     election: String,
-    /// Where to write it
+    /// The file to write
     #[arg(long, short = 'o', value_name = "BUNDLE")]
     out: PathBuf,
-    /// What the file has in it
+    /// The format of the file
     #[arg(long, value_enum, value_name = "FORMAT", default_value_t)]
     format: Contents,
-    /// The question whose ballots are wanted, by number or title, where the election has several
+    /// The question to export, by number or title, if the election has several
     #[arg(long, value_name = "QUESTION")]
     question: Option<String>,
-    /// Let the bundle of a finished election reach to the newest block, instead of ending soon after its result
+    /// Extend the bundle of a finished election to the newest block, instead of ending it soon after the result
     #[arg(long)]
     to_newest_block: bool,
-    /// Replace the file if there is one
+    /// Overwrite an existing file
     #[arg(long)]
     force: bool,
 }
 
-/// What is saved of an election.
+/// The format of an export.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, ValueEnum)]
 enum Contents {
-    /// Everything that it takes to verify it
+    /// Everything needed to verify the election
     #[default]
     Bundle,
     /// The ballots, as BLT: marks and rankings
@@ -84,7 +83,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     })
 }
 
-/// Writes an election's bundle into a file, whole or not at all; its length in bytes and its SHA-256.
+/// Downloads an election's bundle atomically. Returns its length in bytes and its SHA-256.
 pub(super) async fn download(client: &Client, id: ElectionId, path: &Path, context: &Context) -> Result<(u64, String)> {
     fetch(client, &format!("/elections/{id}/bundle?short=true"), path, context).await
 }
@@ -117,7 +116,7 @@ async fn fetch(client: &Client, from: &str, path: &Path, context: &Context) -> R
     Ok((length, HEXLOWER.encode(&hasher.finalize())))
 }
 
-/// What is made to be passed on gets the usual permissions of a new file, not those of a private one.
+/// Makes a temporary file, which starts out private, readable by everyone.
 #[cfg(unix)]
 pub(super) fn share(file: &tempfile::NamedTempFile) -> std::io::Result<()> {
     use std::os::unix::fs::PermissionsExt as _;

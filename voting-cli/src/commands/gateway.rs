@@ -1,4 +1,4 @@
-//! `voting gateway`: one of any number of gateways.
+//! `voting gateway`: runs one gateway of a deployed network.
 
 use std::net::SocketAddr;
 use std::path::PathBuf;
@@ -26,16 +26,15 @@ use crate::standalone;
 
 /// How long the gateway may take to finish its requests at the end.
 const SHUTDOWN: Duration = Duration::from_secs(15);
-/// How long the authorities may take to answer at the start, before the gateway opens its doors anyway.
+/// Time to wait for the authorities at startup. After it, the gateway serves requests anyway.
 const CATCH_UP: Duration = Duration::from_secs(20);
-/// How long the demonstration takes to be set up, at most.
+/// Time to wait while another gateway creates the demo data.
 const SEEDING: Duration = Duration::from_secs(120);
 
 /// Run a gateway: the web application and the API
 ///
-/// Gateways hold nothing that cannot be had again: any number of them serve the same network, and each can be
-/// stopped and started at any time. Settings come from the command line, the environment, the file, and
-/// defaults, in this order.
+/// A gateway's state can be rebuilt, so any number of them can serve one network, and each can be restarted at any time. Settings
+/// come from the command line, the environment, the file, and defaults, in this order.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -49,12 +48,12 @@ pub(crate) struct Args {
     /// Address to listen on, instead of the configured one
     #[arg(long, value_name = "ADDRESS:PORT")]
     listen: Option<SocketAddr>,
-    /// Set one setting, over file and environment; may be given several times
+    /// Override one setting of the file or the environment; may be given several times
     #[arg(long, value_name = "KEY=VALUE")]
     set: Vec<String>,
 }
 
-/// Where it runs, for programs.
+/// The output at startup.
 #[derive(Debug, Serialize)]
 struct Started {
     gateway: String,
@@ -106,7 +105,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         () = follower_ended(&parts, &mut heights) => true,
     };
     context.out.note("stopping …");
-    let _ = stop.send(true); // the server may have ended by itself
+    let _ = stop.send(true); // the server may have stopped already
     let _ = tokio::time::timeout(SHUTDOWN, async { tokio::join!(server, scheduler) }).await;
     match parts.follower.shutdown().await {
         Ok(()) if follower_ended => Err(CliError::failure("following the authorities has ended", "see the log for the reason")),
@@ -115,7 +114,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     }
 }
 
-/// Waits until the gateway knows what is final, as far as the authorities can be asked.
+/// Waits until the replica has caught up with the authorities, or until the timeout.
 async fn catch_up(parts: &GatewayParts, context: &Context) {
     let (mut source, mut heights) = (parts.follower.source(), parts.follower.replica().heights());
     let caught_up = async {
@@ -138,7 +137,7 @@ async fn catch_up(parts: &GatewayParts, context: &Context) {
     }
 }
 
-/// The audit log, in the file that the settings name.
+/// Opens the configured audit log, or one in memory.
 fn audit_log(settings: &GatewaySettings, parts: &GatewayParts) -> Result<Trail> {
     let (genesis, key) = (parts.genesis.digest(), parts.officer.clone());
     match &settings.audit_log {
@@ -187,7 +186,7 @@ fn config(settings: &GatewaySettings, parts: &GatewayParts) -> Config {
     }
 }
 
-/// Sets the demonstration up; of several gateways one after the other, so that they do not collide.
+/// Creates the demo data. A lock keeps several gateways from doing so at once.
 async fn seed(parts: &GatewayParts, state: &GatewayState) -> Result<()> {
     let failed = |what: String| {
         CliError::failure(format!("the demonstration cannot be set up: {what}"), "start the authorities, then try again")
@@ -206,7 +205,7 @@ fn backup_plan(settings: &GatewaySettings) -> Option<backups::Plan> {
     Some(backups::Plan { folder: backup.folder.clone(), every, keep: backup.keep })
 }
 
-/// Opens and closes elections, makes backups, and plays the demonstration's trustees, as long as this gateway is the one that does.
+/// Runs the election scheduler, backups and demo trustees while this gateway holds the scheduler lease.
 async fn schedule(
     state: GatewayState,
     (plan, is_demo): (Option<backups::Plan>, bool),
@@ -227,7 +226,7 @@ async fn schedule(
             _ = stopping.wait_for(|stop| *stop) => {}
             _ = leading.wait_for(|leading| leading.token.is_none()) => {}
         }
-        let _ = stop.send(true); // all end with their step at hand
+        let _ = stop.send(true); // each task finishes its current step
         let _ = elections.await;
         for task in [trustees, backups].into_iter().flatten() {
             let _ = task.await;
@@ -237,6 +236,6 @@ async fn schedule(
 
 async fn follower_ended(parts: &GatewayParts, heights: &mut watch::Receiver<Height>) {
     while !parts.follower.is_finished() {
-        let _ = tokio::time::timeout(Duration::from_secs(1), heights.changed()).await; // looked at now and then
+        let _ = tokio::time::timeout(Duration::from_secs(1), heights.changed()).await; // check at least once a second
     }
 }

@@ -1,7 +1,7 @@
-//! `voting generate`: files of invented ballots, to try things out with.
+//! `voting generate`: generates sample ballots.
 //!
-//! The same options make the same file on every machine and with every version of this command: files made by
-//! it are committed, and a test makes them again. So the generator is our own and nothing in it is floating point.
+//! The same options must give the same file on every machine and in every version, because a test regenerates committed files. So
+//! this module has its own random number generator and uses no floating point.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -19,9 +19,9 @@ use crate::exit::{CliError, Result};
 use crate::output::fields;
 use crate::state;
 
-/// Ballots at most: as many as an import takes.
+/// The most that an import accepts.
 const BALLOTS_MAX: u64 = 1_000_000;
-/// Candidates at most: as many as there are different names.
+/// The number of distinct names.
 const CANDIDATES_MAX: u16 = (GIVEN.len() * FAMILY.len()) as u16;
 /// One ballot in this many is blank.
 const BLANK_ONE_IN: u64 = 50;
@@ -35,7 +35,7 @@ const FAMILY: [&str; 17] = [
     "Tailor", "Turner", "Weaver", "Wright",
 ];
 
-/// Make files of invented ballots, to try things out with
+/// Generate files of sample ballots
 #[derive(Debug, clap::Args)]
 #[command(arg_required_else_help = true)]
 pub(crate) struct Args {
@@ -48,11 +48,10 @@ enum What {
     Blt(BltArgs),
 }
 
-/// Make a file of ranked ballots in BLT format, for `voting import` and for counting programs.
+/// Generate ranked ballots in BLT format, for `voting import` and for counting programs.
 ///
-/// Candidates differ in popularity; each ballot draws its preferences accordingly, mostly not all of them, and one in fifty
-/// is blank. Ballots that say the same stand in one line with their number. The same options make the same file
-/// everywhere. Nobody in it exists.
+/// The candidates are fictional and differ in popularity. Most ballots rank only some of them, and one in fifty is blank.
+/// Identical ballots share one line. The same options always give the same file.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -60,7 +59,7 @@ Examples:
   voting generate blt --seed 2 --ballots 200 --candidates 5 --equal
   voting generate blt --seed 3 --ballots 500 --candidates 6 --withdrawn 2 | less")]
 struct BltArgs {
-    /// What everything is drawn from
+    /// Seed for the random numbers
     #[arg(long, value_name = "S")]
     seed: u64,
     /// Number of ballots
@@ -69,19 +68,19 @@ struct BltArgs {
     /// Number of candidates
     #[arg(long, value_name = "C", value_parser = clap::value_parser!(u16).range(1..=i64::from(CANDIDATES_MAX)))]
     candidates: u16,
-    /// Candidates to be elected
+    /// Number of seats
     #[arg(long, value_name = "N", default_value_t = 1)]
     seats: u16,
-    /// Candidates who withdrew after the ballots were printed: they can be voted for, and are marked in the file
+    /// Number of candidates who withdrew after the ballots were printed: they receive votes, and are marked in the file
     #[arg(long, value_name = "K", default_value_t = 0)]
     withdrawn: u16,
     /// Preferences without order, as in approval voting: everyone on a ballot is ranked equal
     #[arg(long)]
     equal: bool,
-    /// Where to write it; to standard output if left out
+    /// The file to write [default: standard output]
     #[arg(long, short = 'o', value_name = "FILE")]
     out: Option<PathBuf>,
-    /// Replace the file if there is one
+    /// Overwrite an existing file
     #[arg(long)]
     force: bool,
 }
@@ -114,7 +113,7 @@ pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
     })
 }
 
-/// Writes a file whole or not at all, and over another one only on request.
+/// Writes a file atomically. Replaces an existing file only with `force`.
 pub(super) fn write(path: &Path, text: &str, force: bool) -> Result<()> {
     let cannot = |error: std::io::Error| state::cannot("write", path, &error);
     let parent = path.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
@@ -141,11 +140,11 @@ fn blt(args: &BltArgs) -> Blt {
     }
     let mut ballots: Vec<_> =
         lines.into_iter().map(|(tiers, count)| BltBallot { count, ranking: Ranking::from_tiers(tiers) }).collect();
-    ballots.sort_by_key(|ballot| Reverse(ballot.count)); // stable: those as frequent stay in order
+    ballots.sort_by_key(|ballot| Reverse(ballot.count)); // stable, so equally frequent ballots keep their order
     Blt { title: format!("Invented ward {}", args.seed), candidates, seats: args.seats, withdrawn, ballots }
 }
 
-/// Different names, in the order of an alphabet as on a ballot paper.
+/// Draws distinct names, sorted by family name.
 fn names(rng: &mut SplitMix64, number: u16) -> Vec<String> {
     let mut places = draw(rng, &vec![1; usize::from(CANDIDATES_MAX)], usize::from(number));
     places.sort_unstable();
@@ -173,7 +172,7 @@ fn ranking(rng: &mut SplitMix64, popularity: &[u64], equal: bool) -> Vec<Vec<u16
     drawn.into_iter().map(|place| vec![place]).collect()
 }
 
-/// Draws places one after the other and without putting them back, each as likely as its weight among those left.
+/// Draws indexes by weight, without replacement.
 fn draw(rng: &mut SplitMix64, weights: &[u64], number: usize) -> Vec<u16> {
     let mut left: Vec<(u16, u64)> = (0u16..).zip(weights.iter().copied()).collect();
     let mut drawn = Vec::with_capacity(number);
@@ -185,8 +184,8 @@ fn draw(rng: &mut SplitMix64, weights: &[u64], number: usize) -> Vec<u16> {
     drawn
 }
 
-/// SplitMix64 (Steele, Lea and Flood, "Fast Splittable Pseudorandom Number Generators", 2014, figure 17): a few lines that
-/// will never change, which is all that is asked of it. Not for secrets.
+/// SplitMix64 (Steele, Lea and Flood, "Fast Splittable Pseudorandom Number Generators", 2014, figure 17). It is short and will
+/// never change. Do not use it for secrets.
 struct SplitMix64(u64);
 
 impl SplitMix64 {

@@ -10,7 +10,7 @@ use super::Context;
 use crate::exit::{CliError, Result};
 use crate::output::fields;
 
-/// Make and look at key files
+/// Generate and inspect key files
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
     #[command(subcommand)]
@@ -19,7 +19,7 @@ pub(crate) struct Args {
 
 #[derive(Debug, clap::Subcommand)]
 enum Command {
-    /// Draw a secret key and write it into a new file
+    /// Generate a secret key and write it to a new file
     #[command(after_long_help = "\
 Examples:
   voting keys generate authority.key      prints the public key; the file is for its owner only")]
@@ -40,7 +40,7 @@ Examples:
     },
 }
 
-/// The public half.
+/// The output: the public key.
 #[derive(Debug, Serialize)]
 struct Key {
     file: PathBuf,

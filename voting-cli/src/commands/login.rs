@@ -1,4 +1,4 @@
-//! `voting login`: a session, kept in the state directory.
+//! `voting login`: signs in and stores the session.
 
 use std::io::{self, IsTerminal as _, Read as _};
 use std::path::{Path, PathBuf};
@@ -16,18 +16,17 @@ use crate::links::is_key;
 use crate::session::{self, Session};
 use crate::state;
 
-/// Longest password read: longer than any gateway accepts, and no endless file.
+/// More than any gateway accepts. It guards against endless input.
 const MAX_PASSWORD_BYTES: u64 = 4_096;
 
 /// Sign in with e-mail and password, or with a voting link
 ///
-/// Commands speak to this server from then on, unless --url or VOTING_URL names another.
+/// Later commands use this server, unless --url or VOTING_URL names another.
 ///
-/// The password is asked for without showing it, read from the file given with --password-file, or taken
-/// from the first line of standard input where that is no terminal. It is never an argument, because other
-/// users of the machine can read those, and it is never stored.
+/// The password comes from a hidden prompt, from --password-file, or from the first line of piped standard input. It is never
+/// stored, and it cannot be an argument, because other users of the machine can read arguments.
 ///
-/// A voting link, as it comes by mail, signs in for the election that it was made for, without an account.
+/// A voting link from an e-mail signs you in for its election only, without an account.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -65,7 +64,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     context.out.answer(&user, || format!("signed in at {} as {} ({})", client.address(), user.email, user.roles.join(", ")))
 }
 
-/// Keeps the session that was answered.
+/// Stores the session from a login response.
 async fn keep(client: &Client, answer: &Answer) -> Result<User> {
     let session = Session::new(answer.json().map_err(|error| client.explain(error))?);
     let user = session.user.clone();
@@ -95,7 +94,7 @@ async fn enter(link: &Link, context: &Context) -> Result<()> {
     })
 }
 
-/// What a voting link says.
+/// The parts of a voting link.
 #[derive(Debug, PartialEq, Eq)]
 struct Link {
     server: Option<String>,
@@ -104,7 +103,7 @@ struct Link {
 }
 
 impl Link {
-    /// Reads a link, or a code alone.
+    /// Parses a link or a bare access code.
     fn parse(text: &str) -> Result<Self> {
         let text = text.trim();
         if !text.contains("://") {

@@ -29,7 +29,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     };
     let path = if args.everywhere { "/auth/logout-everywhere" } else { "/auth/logout" };
     let revoked = match client.patient(Method::POST, path, crate::client::Body::Empty, Auth::Required).await {
-        Ok(_) | Err(CallError::Local(_)) => true, // a session that ended by itself needs no end
+        Ok(_) | Err(CallError::Local(_)) => true, // an expired session needs no revocation
         Err(error) if args.everywhere => return Err(client.explain(error)),
         Err(error) => {
             context

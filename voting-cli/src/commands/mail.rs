@@ -1,4 +1,4 @@
-//! `voting mail`: what mail servers have to say.
+//! `voting mail`: processes messages from mail servers.
 
 use std::io::Read as _;
 use std::path::PathBuf;
@@ -16,7 +16,7 @@ use crate::office::Office;
 /// The longest message that is read.
 const MAX_BYTES: u64 = 512 * 1024;
 
-/// Hand in what mail servers have to say.
+/// Process messages from mail servers.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
     #[command(subcommand)]
@@ -28,9 +28,10 @@ enum Command {
     Bounce(Bounce),
 }
 
-/// Hand in a mail that came back: its voter counts as out of reach from then on.
+/// Process a bounced e-mail, and mark its voter as unreachable.
 ///
-/// Reads the message from standard input, as mail servers hand it to programs. Whatever is no report on a mail from here changes nothing.
+/// Reads the message from standard input, as mail servers pass it to programs. Anything but a delivery report for an e-mail from
+/// this service is ignored.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -40,7 +41,7 @@ struct Bounce {
     /// The configuration of `voting serve` or of a gateway on this machine
     #[arg(long, value_name = "FILE")]
     config: PathBuf,
-    /// Set one setting, over file and environment; may be given several times
+    /// Override one setting of the file or the environment; may be given several times
     #[arg(long, value_name = "KEY=VALUE")]
     set: Vec<String>,
 }
@@ -54,7 +55,7 @@ struct Noted {
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     let Command::Bounce(Bounce { config, set }) = args.command;
     let mut message = Vec::new();
-    // A report says first what it has to say; what follows is the mail that came back.
+    // Truncating is safe: the delivery status comes first, and the returned e-mail follows.
     let read = std::io::stdin().take(MAX_BYTES).read_to_end(&mut message);
     read.map_err(|error| CliError::failure(format!("the message cannot be read: {error}"), "pipe it into this command"))?;
     let office = Office::of(&config, &set)?;

@@ -1,5 +1,4 @@
-//! One file per command. A command takes its arguments and a [`Context`], prints through
-//! [`Output`] and returns an error that says what to do next.
+//! One module per command, each with an `Args` and a `run`. Commands never import each other.
 
 pub(crate) mod audit;
 pub(crate) mod backup;
@@ -41,17 +40,17 @@ use crate::client::Client;
 use crate::exit::{CliError, Result};
 use crate::output::{Format, Output};
 
-/// What every command gets.
+/// The global options, resolved for a command.
 #[derive(Debug, Clone)]
 pub(crate) struct Context {
     /// Address of the gateway, as given.
     pub(crate) url: String,
-    /// Where words go.
+    /// Prints results and messages.
     pub(crate) out: Output,
 }
 
 impl Context {
-    /// A client for the gateway; connects to nothing yet.
+    /// Creates a client for the gateway. Does not connect yet.
     pub(crate) fn client(&self) -> Result<Client> {
         Client::new(&self.url, self.out)
     }

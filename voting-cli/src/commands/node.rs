@@ -15,9 +15,9 @@ use crate::signals::{StepSignals, told_to_stop};
 
 /// Run one authority of a network
 ///
-/// An authority keeps a ledger of its own and agrees with the others on every block. Settings come from
-/// the command line, the environment, the file, and defaults, in this order. SIGUSR1 steps its clock to what a quorum of the
-/// authorities agrees on, where it is too far off to be moved there slowly.
+/// An authority has its own ledger and agrees with the others on every block. Settings come from the command line, the
+/// environment, the file, and defaults, in this order. If its clock is too far off to be corrected gradually, SIGUSR1 steps it to
+/// the time that a quorum agrees on.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -29,12 +29,12 @@ pub(crate) struct Args {
     /// The configuration, as `voting cluster init` writes it
     #[arg(long, value_name = "FILE")]
     config: PathBuf,
-    /// Set one setting, over file and environment; may be given several times
+    /// Override one setting of the file or the environment; may be given several times
     #[arg(long, value_name = "KEY=VALUE")]
     set: Vec<String>,
 }
 
-/// What runs, for programs.
+/// The output at startup.
 #[derive(Debug, Serialize)]
 struct Started {
     authority: String,
@@ -72,7 +72,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     }
 }
 
-/// The operator's way to set a clock that is far off, without a restart.
+/// Steps the clock on each signal, so that an operator can correct it without a restart.
 async fn step_when_told(node: &Node, context: &Context) {
     let mut told = StepSignals::new();
     loop {

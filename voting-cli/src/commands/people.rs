@@ -1,4 +1,4 @@
-//! `voting people`: who has an account, and what they may do.
+//! `voting people`: manages accounts and roles.
 
 use std::path::PathBuf;
 
@@ -14,12 +14,11 @@ use crate::exit::{CliError, Exit, Result};
 use crate::office::Office;
 use crate::output::{fields, table};
 
-/// What accounts may do, by name.
 const ROLES: [&str; 6] = ["voter", "admin", "organiser", "trustee", "auditor", "observer"];
-/// People asked for at a time.
+/// Number of accounts per request.
 const PAGE: usize = 1_000;
 
-/// Say who has an account, and what they may do.
+/// Manage accounts and roles.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
     #[command(subcommand)]
@@ -28,13 +27,13 @@ pub(crate) struct Args {
     place: Place,
 }
 
-/// As whom the command speaks to the gateway.
+/// Options for running on the server, as the office.
 #[derive(Debug, clap::Args)]
 struct Place {
     /// On the server itself: the configuration of `voting serve` or of a gateway; no account is needed then
     #[arg(long, value_name = "FILE", global = true)]
     config: Option<PathBuf>,
-    /// Set one setting, over file and environment; may be given several times
+    /// Override one setting of the file or the environment; may be given several times
     #[arg(long, value_name = "KEY=VALUE", global = true, requires = "config")]
     set: Vec<String>,
 }
@@ -54,15 +53,15 @@ Examples:
   voting people list
   voting people list --search example.org --output json | jq -r '.[].email'")]
 struct List {
-    /// Only those with this in their name or address
+    /// List only people whose name or address contains this text
     #[arg(long, value_name = "TEXT", default_value = "")]
     search: String,
 }
 
-/// Let somebody in: prints a link on which they set a password, good once and for 24 hours (administrators).
+/// Add a person, and print a link for setting a password; it works once, within 24 hours (administrators).
 ///
-/// Where the gateway sends mail, the link goes to them instead, unless the command runs on the server with --config. Somebody who has an
-/// account gets a new link, and the role besides those they have: this is also the way back for who has lost everything.
+/// If the gateway sends mail, it mails the link instead, unless you run the command on the server with --config. An existing
+/// account gets a new link and keeps its other roles, so this also recovers lost access.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -71,13 +70,13 @@ Examples:
 struct Add {
     /// Their e-mail address
     email: String,
-    /// Their name; if left out, what stands before the @
+    /// Their name [default: the part of the address before the @]
     #[arg(long)]
     name: Option<String>,
-    /// What they may do; may be given several times
+    /// Their role; may be given several times
     #[arg(long, required = true, value_parser = ROLES)]
     role: Vec<String>,
-    /// Address under which people reach the service, if its configuration does not say so
+    /// Public address of the service, if its configuration has none
     #[arg(long, value_name = "URL")]
     public_url: Option<String>,
 }
@@ -94,7 +93,7 @@ struct Change {
     /// Their name
     #[arg(long, required_unless_present = "role")]
     name: Option<String>,
-    /// All that they may do from now on; may be given several times
+    /// Their new roles, which replace the old ones; may be given several times
     #[arg(long, value_parser = ROLES)]
     role: Vec<String>,
 }
@@ -189,7 +188,7 @@ async fn add(args: Add, client: &Client, context: &Context) -> Result<()> {
     })
 }
 
-/// A new link for somebody who has an account, with the roles that are new.
+/// Adds the new roles to an existing account, and creates a new link for it.
 async fn again(args: &Add, client: &Client) -> Result<SetupLink> {
     let person = one(client, &args.email).await?;
     let mut roles = person.roles.clone();
@@ -222,7 +221,7 @@ async fn put(client: &Client, person: &Person, change: &Value) -> Result<Person>
     answer.json().map_err(|error| client.explain(error))
 }
 
-/// The person with an address.
+/// Finds the person with this e-mail address.
 async fn one(client: &Client, email: &str) -> Result<Person> {
     let email = email.trim().to_lowercase();
     let found = found(client, &email).await?.into_iter().find(|person| person.email == email);
@@ -234,7 +233,7 @@ async fn one(client: &Client, email: &str) -> Result<Person> {
 async fn found(client: &Client, search: &str) -> Result<Vec<Person>> {
     let (mut people, mut after) = (Vec::new(), None::<String>);
     loop {
-        // Only for its way of writing a query.
+        // The URL only serves to encode the query.
         let mut url = Url::clone(client.url());
         url.query_pairs_mut().append_pair("search", search).append_pair("limit", &PAGE.to_string());
         if let Some(after) = &after {

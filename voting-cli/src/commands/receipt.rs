@@ -1,4 +1,4 @@
-//! `voting receipt`: the proofs this machine holds, listed and checked offline.
+//! `voting receipt`: lists and verifies the receipts stored on this machine.
 
 use std::fmt;
 use std::path::{Path, PathBuf};
@@ -31,7 +31,7 @@ pub(crate) struct Args {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// List the ballots signed on this machine, and what became of them
+    /// List the ballots signed on this machine, with their outcomes
     #[command(after_long_help = "\
 Examples:
   voting receipt show                      all at this server
@@ -44,15 +44,15 @@ Examples:
 
 #[derive(Debug, clap::Args)]
 struct ShowArgs {
-    /// A ballot's code or hash, or an election's title or id, or the beginning of one of them; all without it
+    /// A ballot's code or hash, an election's title or id, or a prefix of one of these [default: all]
     which: Option<String>,
 }
 
-/// Check receipts against the pinned network, without any server.
+/// Verify receipts against the pinned network, without a server.
 ///
-/// A receipt proves that a quorum of the authorities recorded the ballot, and with the ballot at hand
-/// that it is this very one. It does not show the choice. It can also be a file: the bytes of a receipt,
-/// the JSON that GET /ballots/{hash}/receipt serves, or a proof as `voting receipt proof` writes it.
+/// A receipt proves that a quorum of the authorities recorded a ballot. If this machine has the ballot, the two are checked
+/// against each other. A receipt does not reveal the choice. You can also give a file: the bytes of a receipt, the JSON from GET
+/// /ballots/{hash}/receipt, or a proof from `voting receipt proof`.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -61,7 +61,7 @@ Examples:
   voting receipt verify receipt.json
   voting receipt verify receipt.json --genesis genesis.bin --epochs epochs.json")]
 struct VerifyArgs {
-    /// A ballot's code or hash, an election's title or id, the beginning of one of them, or a file; all without it
+    /// A ballot's code or hash, an election's title or id, a prefix of one of these, or a file [default: all]
     which: Option<String>,
     #[command(flatten)]
     relied: OfflineArgs,
@@ -69,8 +69,8 @@ struct VerifyArgs {
 
 /// Save a proof of one of your votes that other programs can read.
 ///
-/// It says where in the public board the ballot is, signed by a quorum of the authorities, in the format tlog-proof of C2SP.
-/// It is verified before it is written, and does not show the choice.
+/// The proof shows the ballot's position on the public board, signed by a quorum of the authorities, in the C2SP format
+/// tlog-proof. It is verified before it is written, and does not reveal the choice.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -80,10 +80,10 @@ Examples:
 struct ProofArgs {
     /// The ballot: its code or hash, or its election's title or id, or the beginning of one of them
     ballot: String,
-    /// Where to write it
+    /// The file to write
     #[arg(long, short = 'o', value_name = "FILE")]
     out: PathBuf,
-    /// Replace the file if there is one
+    /// Overwrite an existing file
     #[arg(long)]
     force: bool,
 }
@@ -108,7 +108,7 @@ struct Line {
     reason: Option<String>,
 }
 
-/// What a receipt proved.
+/// The output for a verified receipt.
 #[derive(Debug, Serialize)]
 struct Proved {
     election: ElectionId,
@@ -127,7 +127,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     }
 }
 
-/// The error for a receipt that proves nothing.
+/// The error for an invalid receipt.
 pub(crate) fn does_not_hold(error: &ReceiptError, place: &impl fmt::Display) -> CliError {
     CliError {
         code: Some(error.code().to_owned()),
@@ -243,7 +243,7 @@ fn read_receipt(bytes: &[u8]) -> Result<Receipt, String> {
     }
 }
 
-/// Checks a receipt in the partition that its first header names; the outer error is about who is relied on.
+/// Verifies a receipt in the partition of its first header. The outer error means that the epochs could not be loaded.
 fn check(receipt: &Receipt, relied: &Relied<'_>, held: Option<&Held>) -> Result<std::result::Result<Recorded, ReceiptError>> {
     let genesis = &relied.genesis;
     let chain = receipt.headers.first().map(|header| header.chain);
@@ -318,7 +318,7 @@ struct OnBoard {
 }
 
 impl OnBoard {
-    /// Finds which of the ballots held here a proof is for, and checks who has signed.
+    /// Verifies a proof's signatures, and finds the stored ballot that it includes.
     fn find(text: &[u8], place: &impl fmt::Display, trusted: &Trusted, server: &ServerDir) -> Result<Self> {
         let wrong = |error: LogProofError| CliError {
             code: Some(error.code().to_owned()),
@@ -358,7 +358,7 @@ impl OnBoard {
     }
 }
 
-/// An election that ballots are held for.
+/// The stored ballots of one election.
 struct Kept {
     wallet: Wallet,
     id: ElectionId,
@@ -376,7 +376,7 @@ impl Named for Kept {
     }
 }
 
-/// Ballots held for a server, with the title of their election; only those meant, if something is typed.
+/// Returns the stored ballots that match `which`, or all of them, each with its wallet and election title.
 fn held(server: &ServerDir, which: Option<&str>) -> Result<Vec<(Wallet, String, Held)>> {
     let mut kept = Vec::new();
     for wallet in Wallet::all(server)? {

@@ -20,9 +20,9 @@ use crate::standalone::{self, Standalone};
 
 /// Run the voting server of an organisation on this machine
 ///
-/// Four authorities, each with a ledger of its own, and the web application run in one process. There are no accounts and no elections to begin
-/// with: `voting people add` makes the first administrator. Settings come from the command line, the environment, the file, and defaults, in
-/// this order.
+/// One process runs the web application and four authorities, each with its own ledger. It starts without accounts or elections:
+/// create the first administrator with `voting people add`. Settings come from the command line, the environment, the file, and
+/// defaults, in this order.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -38,21 +38,21 @@ pub(crate) struct Args {
     /// Write the files of a new server into this folder, and start nothing
     #[arg(long, value_name = "DIR", conflicts_with_all = ["config", "set"])]
     init: Option<PathBuf>,
-    /// Who holds the elections, as voters read it
+    /// Name of the organisation, as voters see it
     #[arg(long, value_name = "NAME", requires = "init", default_value = "Our organisation")]
     organisation: String,
-    /// The address under which people will reach the server [default: this machine's own, to try it out]
+    /// Public address of the server [default: the local address, for trying it out]
     #[arg(long, value_name = "URL", requires = "init")]
     public_url: Option<String>,
     /// Address to listen on, instead of the configured one
     #[arg(long, value_name = "ADDRESS:PORT")]
     listen: Option<SocketAddr>,
-    /// Set one setting, over file and environment; may be given several times
+    /// Override one setting of the file or the environment; may be given several times
     #[arg(long, value_name = "KEY=VALUE")]
     set: Vec<String>,
 }
 
-/// Where it runs, for programs.
+/// The output at startup.
 #[derive(Debug, Serialize)]
 struct Started {
     url: String,
@@ -62,7 +62,7 @@ struct Started {
     process: u32,
 }
 
-/// Where a server listens unless something else is said: a proxy on the same machine passes on to it.
+/// The default listen address. A reverse proxy on the same machine forwards to it.
 const LISTEN: SocketAddr = SocketAddr::new(std::net::IpAddr::V4(std::net::Ipv4Addr::LOCALHOST), 8000);
 
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
@@ -127,7 +127,7 @@ async fn serve(config: &std::path::Path, args: &Args, context: &Context) -> Resu
 }
 
 fn gateway_config(settings: &ServeSettings) -> Config {
-    // Whoever has not said where the proxy is has everybody at its address.
+    // Unless the proxy is configured as trusted, all clients appear to come from its address.
     let limits = Limits {
         connections: settings.connections,
         connections_per_address: settings.connections,

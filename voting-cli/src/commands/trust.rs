@@ -11,9 +11,9 @@ use crate::pinned;
 
 /// Show, pin or forget the network behind a server.
 ///
-/// Receipts and ballots are checked against the genesis of a network: the document that names its
-/// authorities. It is pinned at the first contact with a server. To rely on more than that, compare the
-/// digest with the one the operator publishes, or give the published one with --genesis beforehand.
+/// Receipts and ballots are verified against the network's genesis, the document that names its authorities. It is pinned at
+/// first contact with a server. For more assurance, compare its digest with the one that the operator publishes, or give that
+/// digest with --genesis beforehand.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:

@@ -1,7 +1,7 @@
-//! `voting trustee`: what those do who make the key of a sealed election together, and decrypt its sums.
+//! `voting trustee`: creates the key of a sealed election with the other trustees, and decrypts its sums.
 //!
-//! A trustee keeps one file, its key. Everything it draws in a ceremony comes from that key and the ceremony, and the ceremony
-//! stands on the ledger: with the file alone a trustee can go on after a break, and decrypt months later.
+//! A trustee stores only one file, its key. All its ceremony secrets derive from that key and the ceremony, which is in the
+//! ledger. So the file is enough to resume after an interruption, or to decrypt months later.
 
 mod accept;
 
@@ -36,13 +36,13 @@ use crate::pinned;
 use crate::signals::told_to_stop;
 use crate::state;
 
-/// How often it is looked whether the others have done their part.
+/// Interval for polling the other trustees' progress.
 const LOOK: Duration = Duration::from_secs(1);
 
-/// Be a trustee of a sealed election: make its key with the others, and decrypt the sums.
+/// Act as a trustee of a sealed election: create its key with the others, and decrypt the sums.
 ///
-/// Nobody, not the others and not the servers, ever learns a trustee's part of the key. No account is needed: what a trustee
-/// does is signed with the key that the election names.
+/// Neither the other trustees nor the servers ever learn your share of the key. You need no account, because you sign each step
+/// with the key that the election names.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
     #[command(subcommand)]
@@ -59,7 +59,7 @@ enum Command {
     Status(StatusArgs),
 }
 
-/// Make a trustee's key, and tell the public half that the election is to name.
+/// Generate a trustee's key, and print the public key for the election.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -71,10 +71,10 @@ struct KeygenArgs {
     file: PathBuf,
 }
 
-/// Take part in the key ceremony, step by step, until the election has its key.
+/// Take part in the key ceremony until the election has its key.
 ///
-/// Before anything is said the election is shown, and who the other trustees are: compare their fingerprints with what they tell
-/// you by other means. The command waits for the others; it can be stopped and run again at any time.
+/// The command first shows the election and the other trustees. Confirm their fingerprints with them over another channel. It
+/// then waits for the others at each step. You can stop it and run it again at any time.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -85,15 +85,15 @@ struct CeremonyArgs {
     who: Who,
     #[command(flatten)]
     consent: Consent,
-    /// Say what can be said now, and do not wait for the others
+    /// Take the steps that are possible now, and do not wait for the others
     #[arg(long)]
     once: bool,
 }
 
-/// Prove that a key file is the right one, and would decrypt.
+/// Check that a key file can decrypt.
 ///
-/// Load the backup, not the file at hand. The part of the key is computed anew from the file and the ceremony, and compared
-/// with what everyone knows of it.
+/// Use this on your backup copy. It recomputes your share of the key from the file and the ceremony, and compares it with the
+/// share's public part.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -103,10 +103,10 @@ struct CheckArgs {
     who: Who,
 }
 
-/// Decrypt this trustee's part of the sums of a closed election, and of nothing else.
+/// Contribute your part to decrypting the sums of a closed election.
 ///
-/// The election's bundle is fetched and verified whole, and the sums are added up here from the ballots: what a server says they
-/// are does not matter.
+/// The command fetches and verifies the whole bundle, and adds up the ballots itself. It decrypts only these sums, never any that
+/// a server supplies.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -122,27 +122,27 @@ struct DecryptArgs {
     consent: Consent,
 }
 
-/// Show where an election's ceremony stands.
+/// Show the state of an election's key ceremony.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
   voting trustee status 3f9a2c5e81d04b6f9c7a1e2d3b4c5d6e")]
 struct StatusArgs {
-    /// The election: its id; once it is announced also its title, or the beginning of either
+    /// The election: its id; once it is announced also its title, or a prefix of either
     election: String,
 }
 
-/// Which trustee of which election.
+/// The arguments that identify a trustee and an election.
 #[derive(Debug, clap::Args)]
 struct Who {
-    /// The election: its id; once it is announced also its title, or the beginning of either
+    /// The election: its id; once it is announced also its title, or a prefix of either
     election: String,
     /// The trustee's key, as `voting trustee keygen` writes it
     #[arg(long, value_name = "FILE")]
     key: PathBuf,
 }
 
-/// A trustee with its key, and the gateway that it speaks to.
+/// A trustee's key and connection for one election.
 struct Seat {
     key: SigningKey,
     client: Client,
@@ -157,7 +157,7 @@ struct Attended {
     ceremony: Ceremony,
 }
 
-/// A trustee, told.
+/// One trustee in the output.
 #[derive(Debug, Serialize)]
 struct Trustee {
     number: u16,
@@ -169,7 +169,7 @@ struct Trustee {
     awaited: bool,
 }
 
-/// A ceremony, told.
+/// The output for a ceremony.
 #[derive(Debug, Serialize)]
 struct Told {
     election: ElectionId,
@@ -177,7 +177,7 @@ struct Told {
     phase: CeremonyPhase,
     threshold: u16,
     trustees: Vec<Trustee>,
-    /// Hash of everything said: the same for every trustee who saw the same ceremony.
+    /// Hash of all messages. It is equal for all trustees who saw the same ceremony.
     #[serde(skip_serializing_if = "Option::is_none")]
     transcript: Option<String>,
     /// The key that ballots are sealed to.
@@ -289,7 +289,7 @@ async fn decrypt(args: &DecryptArgs, context: &Context) -> Result<()> {
             let dir = tempfile::tempdir().map_err(|error| state::cannot("write", &std::env::temp_dir(), &error))?;
             let path = dir.path().join("bundle");
             match export::download(&seat.client, id, &path, context).await {
-                // Sums that tell too much of single voters are shown to nobody, once they are known, before they are published.
+                // The sums are already decrypted, but hidden until publication because they reveal too much about individuals.
                 Err(error) if error.code.as_deref() == Some("results_hidden") => return not_needed(out, id),
                 downloaded => downloaded?,
             };
@@ -364,7 +364,7 @@ impl Seat {
 }
 
 impl Attended {
-    /// Fetches a ceremony and replays it; it must be of the pinned network, and of the definition that comes with it.
+    /// Fetches and replays a ceremony. It must belong to the pinned network and to the definition that comes with it.
     async fn fetch(client: &Client, genesis: &Genesis, id: ElectionId) -> Result<Self> {
         let answer: CeremonyAnswer = client.get(&format!("/elections/{id}/ceremony"), Auth::None).await?;
         let lies = |reason: String| {
@@ -393,7 +393,7 @@ impl Attended {
         Dealer::of_key(&setup, key.clone()).map_err(|error| cannot_go_on(&error))
     }
 
-    /// This trustee's part of the key, proved against what everyone knows of it.
+    /// Computes this trustee's share of the key, and checks it against its public part.
     fn share(&self, key: &SigningKey) -> Result<ShareOfKey> {
         let share = self.dealer(key)?.finish(&self.ceremony).map_err(|error| cannot_go_on(&error))?;
         let outcome = self.ceremony.outcome();

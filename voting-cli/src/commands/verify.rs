@@ -27,17 +27,16 @@ use crate::pinned;
 use crate::state::{self, ServerDir};
 use crate::wallet::{Held, Wallet};
 
-/// Read this much at a time: bundles are read once, from front to back.
+/// A large buffer suits bundles, which are read once, sequentially.
 const BUFFER_BYTES: usize = 1 << 20;
 
-/// Verify an election from its bundle, without any server.
+/// Verify an election from its bundle, without a server.
 ///
-/// Every signature, certificate and rule is checked again and the ballots are counted again. The first thing
-/// wrong is named, and the command ends with exit code 5.
+/// Checks every signature, certificate and rule, and recounts the ballots. The first failure is reported with exit code 5.
 ///
-/// Everything rests on the genesis, which names the authorities. Give the published digest with --genesis; without it,
-/// the networks pinned on this machine are relied on; if the bundle is of none of these, it is checked in itself
-/// and the digest to compare is printed. Ballots signed on this machine are looked for in the bundle.
+/// All checks depend on the genesis, which names the authorities. Give its published digest with --genesis. Otherwise the
+/// networks pinned on this machine are trusted. A bundle from any other network is checked for consistency, and its digest is
+/// printed for you to compare. The command also checks that the bundle contains the ballots signed on this machine.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -47,7 +46,7 @@ Examples:
 pub(crate) struct Args {
     /// The bundle
     bundle: PathBuf,
-    /// Digest of the genesis to rely on, 64 hexadecimal digits
+    /// Digest of the genesis to trust, 64 hexadecimal digits
     #[arg(long, value_name = "HEX")]
     genesis: Option<Digest>,
 }
@@ -57,7 +56,7 @@ pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
     let opening = open(path)?.ok().map(|reader| reader.opening().clone());
     let mine = match &opening {
         Some(opening) => mine(opening)?,
-        None => Vec::new(), // the verifier says what is wrong with it
+        None => Vec::new(), // the verifier reports the error below
     };
     let genesis = match (args.genesis, &opening) {
         (Some(digest), _) => Some(digest),
@@ -93,7 +92,7 @@ fn open(path: &Path) -> Result<Result<BundleReader<BufReader<File>>, voting_core
     Ok(BundleReader::open(BufReader::with_capacity(BUFFER_BYTES, file)))
 }
 
-/// Verifies a bundle on all cores; the election as it was replayed, if everything holds.
+/// Verifies a bundle on all cores. Also returns the replayed election if all checks pass.
 pub(super) fn check(path: &Path, options: Options, context: &Context) -> Result<(Report, Option<Arc<ElectionState>>)> {
     let scratch: Arc<dyn Scratch> = Arc::new(ScratchFile::default());
     let options = Options { randomness: Some(*random_seed()?), scratch: Some(scratch), ..options };
@@ -131,12 +130,12 @@ fn mine(opening: &Opening) -> Result<Vec<Held>> {
     Ok(mine)
 }
 
-/// A bundle that reaches as far as a receipt must contain its ballot, at its place.
+/// Checks that the bundle contains each ballot at its receipt's position, if the bundle reaches that height.
 fn own_ballots_are_there(summary: &Summary, mine: &[Held], opening: Option<&Opening>, context: &Context) -> Result<()> {
     for held in mine {
         let (Some(receipt), Some(opening)) = (&held.receipt, opening) else { continue };
         let proved = Epochs::proved(&opening.genesis, opening.partition, &opening.handovers);
-        let Ok(epochs) = proved else { continue }; // the bundle holds, so they are
+        let Ok(epochs) = proved else { continue }; // cannot fail for a verified bundle
         let holds = receipt.verify(&epochs, Some(&held.ballot));
         // A bundle that ends earlier knows nothing of later authorities.
         if receipt.position.height <= summary.last.height {
@@ -171,12 +170,12 @@ fn describe(report: &Report, election: Option<&ElectionState>) -> String {
     text
 }
 
-/// A contest as it was counted again here, together with its rules.
+/// Combines a recounted contest with its rules.
 fn counted<'a>(contest: &'a ContestReport, rules: &'a Contest, election: &ElectionState) -> Counted<'a> {
     let roll = Roll { voters: election.roll_size(), weight: election.roll_weight() };
     let stands = |option: &&OptionResult| !rules.withdrawn.contains(&option.option);
     let most = contest.options.iter().filter(stands).map(|option| option.votes).max();
-    // A report does not say who was level at the end of a count by rankings.
+    // A report does not list the options that tied at the end of a ranked count.
     let is_ranked = contest.method.form() == BallotForm::Ranking;
     let level = contest.options.iter().filter(stands).filter(|option| !is_ranked && Some(option.votes) == most);
     Counted {

@@ -25,10 +25,10 @@ use crate::naming::resolve;
 use crate::output::{count, fields};
 use crate::state;
 
-/// Longest file sent: as much as a gateway takes, and no endless pipe.
+/// The most that a gateway accepts. It also guards against endless input.
 const MAX_ROLL_BYTES: u64 = 32 * 1024 * 1024;
 
-/// Say who may vote.
+/// Manage the roll of an election.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
     #[command(subcommand)]
@@ -54,29 +54,29 @@ Examples:
 struct RegisterArgs {
     /// The list that `voting voters credentials` wrote
     file: PathBuf,
-    /// The election: its title, its id, or the beginning of either
+    /// The election: its title, its id, or a prefix of either
     #[arg(long, short, value_name = "ELECTION")]
     election: String,
 }
 
-/// Freeze an election's roll: who is certified now may vote, and nobody else ever (organisers).
+/// Freeze an election's roll, so that only the voters certified so far can vote (organisers).
 ///
-/// There is no way back. The root of the roll is printed: it stands on the ledger, and voters compare it.
+/// This cannot be undone. The command prints the roll's root, which is in the ledger for voters to compare.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
   voting voters freeze \"Board 2026\"")]
 struct FreezeArgs {
-    /// The election: its title, its id, or the beginning of either
+    /// The election: its title, its id, or a prefix of either
     election: String,
     #[command(flatten)]
     consent: Consent,
 }
 
-/// Put the voters of a file on an election's roll; `voting voters add` does the same, and shows before what it would do.
+/// Add the voters in a file to an election's roll; `voting voters add` does the same and offers a preview.
 ///
-/// All lines are taken or none. Voters who are on the roll already are counted, not added twice, so that importing a file again
-/// is harmless. Accounts need not exist yet. The roll is fixed when the election is published.
+/// Either all lines are accepted or none. Nobody is added twice, so importing a file again is harmless. Accounts need not exist
+/// yet. The roll is fixed when the election is published.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -85,7 +85,7 @@ Examples:
 struct ImportArgs {
     /// The file, or `-` for standard input
     file: PathBuf,
-    /// The election: its title, its id, or the beginning of either
+    /// The election: its title, its id, or a prefix of either
     #[arg(long, short, value_name = "ELECTION")]
     election: String,
 }
@@ -157,7 +157,7 @@ async fn import(args: ImportArgs, context: &Context) -> Result<()> {
     added(&answer.and_then(|answer| answer.json()).map_err(|error| client.explain(error))?, context)
 }
 
-/// Says what became of a list.
+/// Prints the outcome of an upload.
 fn added(answer: &VotersAnswer, context: &Context) -> Result<()> {
     context.out.answer(answer, || {
         let voters = |number| count(number, "voter", "voters");
@@ -168,7 +168,7 @@ fn added(answer: &VotersAnswer, context: &Context) -> Result<()> {
     })
 }
 
-/// Reads a list as it is, and catches what would only cost a round trip.
+/// Reads a voter list, and rejects an empty or oversized file before the upload.
 fn read_file(path: &Path) -> Result<Vec<u8>> {
     let mut bytes = Vec::new();
     let read = if path == Path::new("-") {

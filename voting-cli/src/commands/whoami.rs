@@ -6,7 +6,7 @@ use crate::client::Auth;
 use crate::exit::Result;
 use crate::output::fields;
 
-/// Show who is signed in, and as what.
+/// Show the signed-in account and its roles.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:

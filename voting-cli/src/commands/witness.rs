@@ -1,4 +1,4 @@
-//! `voting witness`: looks on from outside, and cosigns boards that only grow.
+//! `voting witness`: cosigns public boards as an independent party.
 
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -24,10 +24,10 @@ use crate::session::now;
 use crate::signals::told_to_stop;
 use crate::state;
 
-/// Cosign the public boards of elections from outside, as long as they only grow.
+/// Cosign the public boards of elections, as long as they only grow.
 ///
-/// A witness remembers each board that it has cosigned, and cosigns the next one only if it extends the last. Who asks for the
-/// cosignature of a witness that they trust cannot be shown another history than everybody else, not even by all authorities together.
+/// A witness stores each board that it cosigns, and cosigns a new one only if it extends the last. A reader who requires the
+/// cosignature of a trusted witness sees the same history as everyone else, even if all authorities collude.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
     #[command(subcommand)]
@@ -40,18 +40,18 @@ enum Command {
     Key(KeyArgs),
 }
 
-/// Who the witness is.
+/// The witness's key and name.
 #[derive(Debug, clap::Args)]
 struct Who {
-    /// Its secret key, as `voting keys generate` writes it; for nothing else
+    /// The witness's secret key, from `voting keys generate`; use it for nothing else
     #[arg(long, value_name = "FILE")]
     key: PathBuf,
-    /// Its name: of a domain that it owns, such as witness.example.org/board
+    /// The witness's name, under a domain that it owns, such as witness.example.org/board
     #[arg(long, value_name = "NAME")]
     name: String,
 }
 
-/// Look at boards again and again, and bring the gateway a cosignature of each.
+/// Check the boards periodically, and send the gateway a cosignature for each.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -61,20 +61,20 @@ Examples:
 struct RunArgs {
     #[command(flatten)]
     who: Who,
-    /// Where it remembers what it has seen. Without this folder it could be shown another history: keep it
+    /// Folder for the boards seen so far. Keep it: without it the witness could be shown another history
     #[arg(long, value_name = "DIR")]
     dir: PathBuf,
-    /// Seconds between two looks
+    /// Seconds between checks
     #[arg(long, default_value_t = 60, value_name = "SECONDS", value_parser = clap::value_parser!(u64).range(1..))]
     every: u64,
-    /// Look once, and end
+    /// Check once and exit
     #[arg(long)]
     once: bool,
-    /// Elections: the title or the id of each, or the beginning of either; all without it
+    /// The elections, each by title, id, or a prefix of either [default: all]
     elections: Vec<String>,
 }
 
-/// Print the public key that gateways and readers are told.
+/// Print the public key to give to gateways and readers.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -143,7 +143,7 @@ impl Witness {
         }
     }
 
-    /// Looks at every board once. One that is not as it should be is told of, and does not keep the others from being seen.
+    /// Checks every board once. A failure is reported and does not stop the other boards from being checked.
     async fn look(&self, client: &Client, elections: &[String], context: &Context) -> Result<Vec<Seen>> {
         let trusted = Trusted::of(client, context).await?;
         let mut asked = Vec::new();
@@ -167,7 +167,7 @@ impl Witness {
         worst.map_or(Ok(seen), Err)
     }
 
-    /// Cosigns a board if it extends the one that was cosigned last, which lies in the folder.
+    /// Cosigns a board if it extends the stored copy.
     async fn see(&self, client: &Client, trusted: &Trusted, election: ElectionId) -> Result<u64> {
         let dir = self.dir.join(election.to_string());
         let mut checkpoint = update(client, trusted, election, &dir).await?.checkpoint;
@@ -180,7 +180,7 @@ impl Witness {
         Ok(size)
     }
 
-    /// What is remembered is on disk, by `update`, before it is cosigned.
+    /// The caller must have stored the checkpoint first, with `update`.
     fn cosign(&self, checkpoint: &mut SignedCheckpoint, dir: &Path) -> Result<()> {
         let seconds = now().as_millis() / 1_000;
         checkpoint.cosign(&self.name, seconds, &self.key).map_err(|error| CliError::usage(error, "choose another --name"))?;

@@ -1,4 +1,4 @@
-//! People at a deployed network.
+//! Helpers for tests against a deployed network.
 
 use std::path::Path;
 
@@ -13,14 +13,14 @@ pub(crate) fn voting() -> &'static Path {
     Path::new(env!("CARGO_BIN_EXE_voting"))
 }
 
-/// Somebody signed in at a gateway.
+/// Returns a user who is signed in at a gateway.
 pub(crate) fn person(network: &Deployment, gateway: usize, email: &str, password: &str) -> Person {
     let person = Person::at(&network.urls()[gateway]);
     person.with_stdin(&format!("{password}\n"), &["login", "--email", email]).exits(0);
     person
 }
 
-/// Stops the authorities, and insists that their ledgers agree and have everything that was acknowledged.
+/// Stops the authorities, and asserts that their ledgers agree and contain every acknowledged ballot.
 pub(crate) fn judged(network: &mut Deployment, noted: &Notes) -> Summary {
     let summary = network.records().and_then(|records| check(network.genesis(), PartitionId(0), &records, noted));
     summary.unwrap_or_else(|violation| panic!("{violation}\n{}", network.logs()))

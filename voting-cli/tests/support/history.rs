@@ -1,5 +1,5 @@
-//! Checks what became of an import: nothing that was acknowledged is lost, nothing counts twice, and the result is
-//! what counting the file by itself gives.
+//! Checks the outcome of an import: no acknowledged ballot is lost, none counts twice, and the result equals an independent count
+//! of the file.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;
@@ -27,18 +27,17 @@ use voting_core::{BallotHash, Canonical as _, Height, PartitionId};
 use super::running::Running;
 use super::{PATIENCE, Person};
 
-/// Where each ballot stands, as its receipt said.
+/// Each ballot's position, according to its receipt.
 pub(crate) type Receipts = BTreeMap<BallotHash, Position>;
 
-/// Waits for something that the import does, or for its end: it has a bound of its own.
+/// Waits for a condition or for the import to exit. The import has its own timeout.
 pub(crate) fn wait_until(import: &mut Running, mut reached: impl FnMut() -> bool) {
     while !reached() && !import.has_ended() {
-        std::thread::sleep(Duration::from_millis(5)); // between two looks
+        std::thread::sleep(Duration::from_millis(5)); // poll interval
     }
 }
 
-/// Lets imports go on while something happens, but not beyond so many ballots: what comes next is to find them under way.
-/// They go on as if nothing had been when it is over.
+/// Runs `meanwhile`, and pauses the imports at `most` ballots until it returns, so that they are still running for the next step.
 pub(crate) fn held_back(imports: &[Running], admins: &[Person], most: usize, meanwhile: impl FnOnce()) {
     struct Over<'a>(&'a AtomicBool);
     impl Drop for Over<'_> {
@@ -51,7 +50,7 @@ pub(crate) fn held_back(imports: &[Running], admins: &[Person], most: usize, mea
         for (import, admin) in imports.iter().zip(admins) {
             let over = &over;
             scope.spawn(move || {
-                let pause = || std::thread::sleep(Duration::from_millis(5)); // between two looks
+                let pause = || std::thread::sleep(Duration::from_millis(5)); // poll interval
                 let mut arriving = Arriving::at(admin);
                 while !over.load(Ordering::SeqCst) && arriving.count() <= most {
                     pause();
@@ -68,7 +67,7 @@ pub(crate) fn held_back(imports: &[Running], admins: &[Person], most: usize, mea
     });
 }
 
-/// Counts the receipts of an import as they come. It is asked over and over, and reads only what is new.
+/// Counts an import's receipts incrementally, so that polling is cheap.
 pub(crate) struct Arriving<'a> {
     admin: &'a Person,
     file: Option<File>,
@@ -80,7 +79,7 @@ impl<'a> Arriving<'a> {
         Self { admin, file: None, lines: 0 }
     }
 
-    /// How many there are now.
+    /// Returns the current number of receipts.
     pub(crate) fn count(&mut self) -> usize {
         if self.file.is_none() {
             self.file = self.admin.files("receipts.jsonl").first().map(|path| File::open(path).unwrap());
@@ -94,7 +93,7 @@ impl<'a> Arriving<'a> {
     }
 }
 
-/// The receipts that the import was given and has verified so far. A line may just be being written.
+/// Returns the receipts that the import has verified so far. The last line may be incomplete.
 pub(crate) fn acknowledged(admin: &Person) -> Receipts {
     let text = admin.files("receipts.jsonl").first().map(|path| std::fs::read_to_string(path).unwrap()).unwrap_or_default();
     let whole = text.rfind('\n').map_or("", |end| &text[..end]);
@@ -107,7 +106,7 @@ pub(crate) fn acknowledged(admin: &Person) -> Receipts {
     whole.lines().map(receipt).collect()
 }
 
-/// The result is what counting the file by itself gives.
+/// Asserts that the result equals an independent count of the file.
 fn agrees_with_the_file(result: &Value, file: &str) {
     let blt = Blt::parse(&std::fs::read(file).unwrap()).unwrap();
     let count = blt.first_preferences().unwrap();
@@ -119,8 +118,8 @@ fn agrees_with_the_file(result: &Value, file: &str) {
     assert_eq!((&result["agrees"], result["ballots"].as_u64()), (&Value::Bool(true), Some(count.ballots)));
 }
 
-/// The exported election verifies, has every acknowledged ballot once and where its receipt said, and no other;
-/// and the receipts that the network gives now prove the same.
+/// Asserts that the bundle verifies and contains exactly the acknowledged ballots at their receipts' positions, and that freshly
+/// fetched receipts agree.
 fn stands_in_the_bundle((url, genesis_digest): (&str, &str), admin: &Person, result: &Value, receipts: &Receipts) {
     let path = admin.path("ward.bundle").display().to_string();
     admin.run(&["export", result["election"].as_str().unwrap(), "-o", &path]).exits(0);
@@ -143,7 +142,7 @@ fn stands_in_the_bundle((url, genesis_digest): (&str, &str), admin: &Person, res
     }
 }
 
-/// Where a ballot is recorded, as the receipt proves that a gateway gives; none if it gives none.
+/// Fetches and verifies a ballot's receipt, and returns its position. Returns `None` if the gateway has no receipt.
 pub(crate) fn proved(url: &str, genesis: &Genesis, ballot: &SignedBallot) -> Option<Position> {
     let answer = get(url, &format!("/ballots/{}/receipt", ballot.hash()))?;
     if answer.status != 200 {
@@ -169,7 +168,7 @@ fn ballots_of(bundle: &Path) -> BTreeMap<BallotHash, SignedBallot> {
     ballots
 }
 
-/// What an import must have led to, whatever happened meanwhile: `noted` are receipts seen on the way.
+/// Asserts all invariants of a finished import. `noted` holds the receipts seen while it ran.
 pub(crate) fn holds(network: (&str, &str), admin: &Person, file: &str, result: &Value, ballots: usize, noted: &Notes) {
     let receipts = acknowledged(admin);
     assert!(noted.iter().all(|(hash, position)| receipts.get(&hash) == Some(&position)), "a receipt was given and is gone");
@@ -179,7 +178,7 @@ pub(crate) fn holds(network: (&str, &str), admin: &Person, file: &str, result: &
     stands_in_the_bundle(network, admin, result, &receipts);
 }
 
-/// Closes an election unless it is closed, waits for its count, and verifies its bundle; returns how many ballots that has.
+/// Closes an election if necessary, waits for the count, and verifies the bundle. Returns its number of ballots.
 pub(crate) fn finished(admin: &Person, election: &str) -> Value {
     let phase = || admin.json(&["elections", "show", election])["phase"].clone();
     if phase() == "open" {

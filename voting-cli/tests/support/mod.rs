@@ -1,5 +1,4 @@
-//! A gateway made for misbehaving: it serves a real chain in memory, and does to single requests what a real one
-//! cannot be made to do on command.
+//! A stub gateway that serves a real in-memory chain and injects faults into single requests, and a user who runs the program.
 
 // Each test binary uses its own part of it.
 // A server made for tests has nobody to report to.
@@ -35,10 +34,10 @@ use voting_core::testing::chain::{key, pseudonym};
 use voting_core::testing::{TestChain, ballot, definition};
 use voting_core::{BallotHash, Canonical as _, ElectionId, PartitionId};
 
-/// Longest that anything takes that is waited for.
+/// The timeout for everything that a test waits for.
 pub(crate) const PATIENCE: Duration = Duration::from_secs(60);
 
-/// What happens to the next `PUT /votes/…`.
+/// A fault to inject into the next `PUT /votes/…`.
 #[derive(Debug, Clone)]
 pub(crate) enum Fault {
     /// Refused with this status and `Retry-After`.
@@ -69,7 +68,7 @@ pub(crate) struct Stub {
 pub(crate) struct State {
     pub(crate) chain: TestChain,
     definition: ElectionDefinition,
-    /// What happens to the next ballots; then they are served well.
+    /// The faults for the next ballots. Later ballots are served normally.
     pub(crate) faults: VecDeque<Fault>,
     /// Bodies of every `PUT /votes/…`, as they came.
     pub(crate) puts: Vec<Vec<u8>>,
@@ -130,7 +129,7 @@ impl Stub {
         self.state.lock().unwrap()
     }
 
-    /// What the next ballots meet.
+    /// Queues faults for the next ballots.
     pub(crate) fn fault(&self, faults: &[Fault]) {
         self.state().faults.extend(faults.iter().cloned());
     }
@@ -164,7 +163,7 @@ impl State {
         })
     }
 
-    /// Somebody else's ballot, recorded.
+    /// Records another voter's ballot.
     fn foreign(&mut self) -> Position {
         let voter = CertifiedVoter { pseudonym: pseudonym(77), key: key(77).public(), weight: 1 };
         self.certify(voter);
@@ -211,7 +210,7 @@ pub(crate) fn user() -> Value {
     json!({ "id": "u1", "email": "alice@example.com", "name": "Alice", "roles": ["voter"] })
 }
 
-/// What a request gets.
+/// The stub's reply to a request.
 enum Reply {
     Json(u16, Value),
     Retry(u16, u64),
@@ -397,15 +396,15 @@ pub(crate) fn nobody() -> String {
     format!("http://{}", listener.local_addr().unwrap())
 }
 
-/// A user of the command: a state directory of their own.
+/// A user of the program, with their own state directory.
 pub(crate) struct Person {
     home: tempfile::TempDir,
-    /// The version of the command that they have.
+    /// The binary that this user runs.
     pub(crate) program: PathBuf,
     pub(crate) url: String,
 }
 
-/// How a command ended.
+/// The exit code and output of a command.
 #[derive(Debug)]
 pub(crate) struct Ended {
     pub(crate) code: i32,
@@ -419,7 +418,7 @@ impl Ended {
         serde_json::from_str(&self.stdout).unwrap_or_else(|error| panic!("stdout is not JSON: {error}\n{self:#?}"))
     }
 
-    /// Insists on an exit code.
+    /// Asserts the exit code.
     #[track_caller]
     pub(crate) fn exits(self, code: i32) -> Self {
         assert_eq!(self.code, code, "{self:#?}");
@@ -449,7 +448,7 @@ impl Person {
         self.home.path().join("state")
     }
 
-    /// A place for files of the test.
+    /// Returns a path for a test file.
     pub(crate) fn path(&self, name: &str) -> PathBuf {
         self.home.path().join(name)
     }
@@ -458,13 +457,13 @@ impl Person {
         self.with_stdin("", args)
     }
 
-    /// The answer of a command that has to succeed.
+    /// Runs a command that must succeed, and returns its JSON output.
     #[track_caller]
     pub(crate) fn json(&self, args: &[&str]) -> Value {
         self.run(&[args, &["--output", "json"]].concat()).exits(0).json()
     }
 
-    /// What the doctor finds in one check; null if it makes none such.
+    /// Returns the doctor's finding for one check, or null if it did not run.
     pub(crate) fn finding(&self, check: &str, args: &[&str]) -> Value {
         let findings = self.run(&[&["doctor", "--output", "json"], args].concat()).json();
         findings.as_array().unwrap().iter().find(|finding| finding["check"] == check).cloned().unwrap_or_default()

@@ -24,7 +24,7 @@ pub(crate) struct Network {
 }
 
 impl Network {
-    /// A network that keeps nothing.
+    /// Starts a network that stores nothing on disk.
     pub(crate) fn start() -> Self {
         Self::spawn(None, "0", Person::at(&nobody()))
     }
@@ -35,7 +35,7 @@ impl Network {
         Self::spawn(Some(home.path("network")), "0", home)
     }
 
-    /// A network on data that was kept elsewhere.
+    /// Starts a network from an existing data folder.
     pub(crate) fn on(data: PathBuf) -> Self {
         Self::spawn(Some(data), "0", Person::at(&nobody()))
     }
@@ -48,7 +48,7 @@ impl Network {
         Self::spawn(self.data.take(), &port, home)
     }
 
-    /// The same, with a gateway that knows a witness.
+    /// Starts a network whose gateway accepts this witness.
     pub(crate) fn witnessed(key: &str) -> Self {
         let home = Person::at(&nobody());
         Self::spawn_with(Some(home.path("network")), "0", home, &["--witness", key])
@@ -78,7 +78,7 @@ impl Network {
         Self { process, url: field("url"), genesis: field("genesis"), data, home }
     }
 
-    /// The number of the process.
+    /// Returns the process id.
     pub(crate) fn process(&self) -> u32 {
         self.process.id()
     }
@@ -88,7 +88,7 @@ impl Network {
         let _ = self.process.wait();
     }
 
-    /// Somebody signed in.
+    /// Returns a signed-in user.
     pub(crate) fn person(&self, email: &str, password: &str) -> Person {
         let person = Person::at(&self.url);
         person.with_stdin(&format!("{password}\n"), &["login", "--email", email]).exits(0);
@@ -107,7 +107,7 @@ impl Stopped {
 }
 
 impl Network {
-    /// Where a durable one keeps its data.
+    /// Returns the data folder of a durable network.
     pub(crate) fn data(&self) -> PathBuf {
         self.data.clone().unwrap()
     }

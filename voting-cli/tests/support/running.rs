@@ -21,14 +21,14 @@ impl Running {
     pub(crate) fn start(person: &Person, args: &[&str]) -> Self {
         let mut command = std::process::Command::new(&person.program);
         command.env_clear().env("VOTING_STATE_DIR", person.state_dir()).env("VOTING_URL", &person.url).args(args);
-        // To files, so that it never waits for a reader.
+        // Redirect to files, so that a full pipe never blocks the process.
         let (stdout, stderr) = (person.path("running.stdout"), person.path("running.stderr"));
         let file = |path: &PathBuf| File::create(path).unwrap();
         let child = command.stdin(Stdio::null()).stdout(file(&stdout)).stderr(file(&stderr)).spawn().unwrap();
         Self { child, stdout, stderr }
     }
 
-    /// What it says once it has started.
+    /// Waits for the startup message and returns it.
     pub(crate) fn started(&mut self) -> Value {
         let since = Instant::now();
         loop {
@@ -37,11 +37,11 @@ impl Running {
                 return started;
             }
             assert!(!self.has_ended() && since.elapsed() < PATIENCE, "it says {said:?}");
-            std::thread::sleep(Duration::from_millis(20)); // between two looks
+            std::thread::sleep(Duration::from_millis(20)); // poll interval
         }
     }
 
-    /// Whether it has ended by itself.
+    /// Whether the process has exited.
     pub(crate) fn has_ended(&mut self) -> bool {
         self.child.try_wait().unwrap().is_some()
     }
@@ -52,7 +52,7 @@ impl Running {
         sent.expect("kill can be run");
     }
 
-    /// Waits for its end.
+    /// Waits for the process to exit.
     pub(crate) fn end(mut self) -> Ended {
         let status = self.child.wait().unwrap();
         let read = |path: &PathBuf| std::fs::read_to_string(path).unwrap();
@@ -68,7 +68,7 @@ impl Running {
                 return;
             }
             assert!(!self.has_ended(), "it ended after {lines} ballots");
-            std::thread::sleep(Duration::from_millis(5)); // between two looks
+            std::thread::sleep(Duration::from_millis(5)); // poll interval
         }
     }
 }

@@ -9,10 +9,10 @@ use voting_cluster::testing::http::request;
 use super::running::Running;
 use super::{Person, nobody};
 
-/// The password of everybody who sets one.
+/// The password of all test accounts.
 pub(crate) const PASSWORD: &str = "correct horse battery staple";
 
-/// Sets a password with a link; what the gateway says to it.
+/// Sets a password with a setup link. Returns the response's status and body.
 pub(crate) fn set_password(url: &str, link: &str) -> (u16, Value) {
     let token = link.trim().split_once("/app/password#").unwrap().1;
     let answer = request(url, "POST /auth/password", &[], &json!({"token": token, "password": PASSWORD}).to_string()).unwrap();
@@ -23,7 +23,7 @@ pub(crate) fn set_password(url: &str, link: &str) -> (u16, Value) {
 pub(crate) struct Server {
     pub(crate) url: String,
     pub(crate) config: PathBuf,
-    /// Whose machine it is.
+    /// The user who operates the server.
     pub(crate) home: Person,
     running: Running,
 }
@@ -56,7 +56,7 @@ impl Server {
         Self { url, config, home, running }
     }
 
-    /// Its first administrator, signed in, who lets themselves in on the server.
+    /// Creates the first administrator with `--config`, and signs them in.
     pub(crate) fn administrator(&self, email: &str) -> Person {
         let add = ["people", "add", email, "--role", "admin", "--config", self.config.to_str().unwrap()];
         let told = self.home.run(&add).exits(0).stdout;

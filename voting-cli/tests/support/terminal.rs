@@ -1,4 +1,4 @@
-//! A person at a terminal.
+//! Runs the program in a pseudo-terminal.
 
 use std::path::Path;
 use std::process::Command;
@@ -7,7 +7,7 @@ use serde_json::json;
 
 use super::{Ended, Person};
 
-/// Types a command at a terminal, and each answer when its question is there. What is to be seen is all in `stdout`.
+/// Runs a command, and types each answer when its prompt appears. All terminal output is returned in `stdout`.
 pub(crate) fn typed(person: &Person, args: &[&str], answers: &[(&str, &str)]) -> Ended {
     let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/support/terminal.py");
     let mut python = Command::new("python3");

@@ -1,4 +1,4 @@
-//! A network as it is deployed: authorities and gateways as processes, on a Redis Cluster of real servers.
+//! Benchmarks a deployed network: authorities and gateways as processes, on a real Redis Cluster.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -16,20 +16,20 @@ use crate::commands::{Context, dev};
 use crate::exit::{CliError, Result};
 use crate::output::table;
 
-/// Gateways that votes are cast at.
+/// Number of gateways that receive votes.
 const GATEWAYS: usize = 2;
-/// Processes that are not ready after this long do not start.
+/// Timeout for the processes to become ready.
 const STARTS_WITHIN: Duration = Duration::from_secs(60);
 
-/// What votes cost in Redis.
+/// The Redis load per vote.
 #[derive(Debug, Serialize)]
 struct RedisCost {
     commands_per_vote: f64,
     bytes_in_per_vote: f64,
     bytes_out_per_vote: f64,
-    /// Commands of each kind per vote, scripts' own included; those above one in a hundred votes.
+    /// Calls per vote of each command, including those inside scripts. Omits commands below 0.01.
     by_command: Vec<(String, f64)>,
-    /// Each master's part of the commands.
+    /// Each master's share of the commands.
     shares: Vec<(String, f64)>,
 }
 
@@ -46,7 +46,7 @@ pub(super) fn failed(error: impl std::fmt::Display) -> CliError {
     CliError::failure(error, "report this, with what RUST_LOG=info shows")
 }
 
-/// A network as it is deployed, for as long as this lives.
+/// A deployed network that runs until it is dropped.
 pub(super) struct Network {
     pub(super) site: Site,
     /// Addresses of the gateways' processes.
@@ -60,7 +60,7 @@ pub(super) struct Network {
 }
 
 impl Network {
-    /// Starts Redis, authorities, and so many gateways, with settings of the bench's own.
+    /// Starts Redis, the authorities and the gateways. `set` overrides the gateways' settings.
     pub(super) async fn start(args: &Args, gateways: usize, set: &[&str], folder: &Path, context: &Context) -> Result<Self> {
         let (servers, config) = dev::redis(&["auto".to_owned()], context).await?;
         let (Some(servers), Some(config)) = (servers, config) else { return Err(failed("there is no Redis")) };
@@ -69,7 +69,7 @@ impl Network {
         let plan = Plan {
             network: "voting bench".to_owned(),
             authorities: args.authorities,
-            gateways: gateways + 1, // the last one is this process's own way in
+            gateways: gateways + 1, // this process uses the last one itself
             quorum: QuorumRule::Byzantine,
             leader: args.leader,
             redis: RedisSettings {

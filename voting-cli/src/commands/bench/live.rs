@@ -1,8 +1,7 @@
-//! Live updates: many clients follow one election at one gateway while votes arrive.
+//! Benchmarks live updates: many clients follow one election at one gateway while votes arrive.
 //!
-//! Every client follows the turnout and the running count. What is measured is how old the newest figure of a frame is
-//! when a client has it: from the time of its block, which the leader gives before any vote on it. Figures wait for up
-//! to a quarter of a second more to be sent together.
+//! Every client subscribes to the turnout and the running result. Latency is measured from the timestamp of a frame's newest
+//! block, which the leader sets before consensus, until the client receives the frame. It includes up to 250 ms of batching.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -29,13 +28,13 @@ use crate::commands::Context;
 use crate::exit::{CliError, Result};
 use crate::output::fields;
 
-/// How long votes arrive before there are clients, for comparison.
+/// Duration of the baseline run without clients.
 const ALONE: u32 = 5;
-/// How long they arrive with all the clients there.
+/// Duration of the run with all clients connected.
 const WATCHED: u32 = 20;
-/// Clients that come at the same time.
+/// Number of clients that connect at a time.
 const COMING: usize = 64;
-/// Requests under way at a time.
+/// Number of concurrent requests.
 const IN_FLIGHT: usize = 64;
 
 #[derive(Debug, Serialize)]
@@ -58,7 +57,7 @@ struct Figures {
     gateway_cores_watched: f64,
 }
 
-/// What a gateway's process takes.
+/// Measures the resource use of a gateway process.
 struct Gauge {
     system: System,
     pid: Pid,
@@ -79,7 +78,7 @@ impl Gauge {
     }
 }
 
-/// What all clients have seen together.
+/// Counters that all clients share.
 #[derive(Default)]
 struct Seen {
     frames: AtomicU64,
@@ -168,7 +167,7 @@ fn cores(after: Duration, before: Duration, took: Duration) -> f64 {
     after.saturating_sub(before).as_secs_f64() / took.as_secs_f64()
 }
 
-/// Comes in, and follows the election.
+/// Connects and subscribes to the election.
 async fn open(address: &str, id: ElectionId) -> Result<WebSocketStream<TcpStream>, String> {
     let stream = TcpStream::connect(address).await.map_err(|error| format!("{address}: {error}"))?;
     let (mut socket, _) = client_async(format!("ws://{address}/ws"), stream).await.map_err(|error| error.to_string())?;
@@ -198,7 +197,7 @@ async fn text(socket: &mut WebSocketStream<TcpStream>) -> Result<String, String>
     }
 }
 
-/// Reads until every vote was seen in both channels; returns how old figures were, in milliseconds.
+/// Reads until both channels have reported every vote. Returns the latencies in milliseconds.
 async fn read(mut socket: WebSocketStream<TcpStream>, seen: Arc<Seen>, votes: u64) -> Result<Vec<u32>, String> {
     let mut ages = Vec::new();
     let (mut voted, mut counted) = (0, 0);
@@ -218,7 +217,7 @@ async fn read(mut socket: WebSocketStream<TcpStream>, seen: Arc<Seen>, votes: u6
     Ok(ages)
 }
 
-/// What stands behind a name: the client is to take as little as it can of the processors that are measured.
+/// Extracts the value after `name` without parsing JSON, to leave the CPU to the servers being measured.
 fn field<'a>(frame: &'a str, name: &str, end: impl FnMut(char) -> bool) -> Option<&'a str> {
     let (_, rest) = frame.split_once(name)?;
     rest.split(end).next()

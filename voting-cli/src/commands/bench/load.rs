@@ -1,7 +1,6 @@
-//! The load: so many connections that each send one request after the other.
+//! The load generator: several connections, each sending requests in sequence.
 //!
-//! The machine that is measured also makes the load, so that a client takes from the servers what it needs for
-//! itself. This one writes prepared bytes and reads of an answer no more than it must.
+//! It shares the CPU with the servers being measured, so it writes prepared bytes and parses as little as possible.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -11,10 +10,10 @@ use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpStream;
 use tokio::task::JoinSet;
 
-/// Far more than an answer of ours.
+/// Far larger than any response of the gateway.
 const LONGEST_ANSWER: usize = 1 << 20;
 
-/// Where requests go.
+/// The target of the requests.
 pub(super) struct Requests {
     /// `HOST:PORT`.
     pub(super) address: String,
@@ -22,8 +21,8 @@ pub(super) struct Requests {
     pub(super) path: String,
 }
 
-/// Puts JSON bodies, each once, to servers in turn, over so many connections; returns how long each took. With a pace
-/// each body has its moment, so long after the one before, and is not sent earlier. Any answer but 201 ends it with an error.
+/// PUTs each JSON body once, spreading the connections over the servers. Returns each request's latency. With `pace`, requests
+/// are scheduled at that interval. Any status but 201 is an error.
 pub(super) async fn put_all(
     servers: &[Requests],
     bodies: Vec<String>,
@@ -96,7 +95,7 @@ impl Client {
     }
 }
 
-/// Bytes of an answer whose head and body are all there; `None` while some are missing.
+/// Returns the length of a complete response, or `None` if more bytes are needed.
 fn answer_length(bytes: &[u8]) -> Result<Option<usize>, String> {
     let Some(head) = bytes.windows(4).position(|window| window == b"\r\n\r\n") else { return Ok(None) };
     let text = String::from_utf8_lossy(&bytes[..head]);

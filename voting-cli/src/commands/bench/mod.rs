@@ -1,7 +1,7 @@
-//! `voting bench`: how fast votes become final on this machine, beside the machine's own limits.
+//! `voting bench`: measures how fast votes become final, and the machine's own limits.
 //!
-//! Four authorities with ledgers on disk, every one verifying every signature; ballots are signed
-//! before the clock starts. What is measured is the time from submission to finality.
+//! By default four authorities run with ledgers on disk, and each verifies every signature. Ballots are signed in advance.
+//! Latency is the time from submission to finality.
 
 mod deployed;
 mod live;
@@ -39,11 +39,11 @@ use super::{Context, dev};
 use crate::exit::{CliError, Result};
 use crate::output::table;
 
-/// Nothing on this machine takes so long unless it stands still.
+/// A step that takes longer than this has stalled.
 const PATIENCE: Duration = Duration::from_secs(60);
-/// Sealed votes at most: sealing them takes longer than casting.
+/// Limits the sealed votes, because sealing them takes longer than casting them.
 const SEALED_VOTES: usize = 5_000;
-/// Trustees of a sealed election, and how many of them could decrypt.
+/// Number of trustees in the sealed election. `THRESHOLD` of them can decrypt.
 const TRUSTEES: u8 = 5;
 const THRESHOLD: u16 = 3;
 /// Votes cast one after the other to see finality at light load.
@@ -53,7 +53,7 @@ const VERIFICATIONS: usize = 4_000;
 /// Flushes timed.
 const FLUSHES: usize = 300;
 
-/// Measure votes per second and time to finality, beside the machine's own limits
+/// Measure votes per second, time to finality, and the machine's own limits
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -67,23 +67,23 @@ pub(crate) struct Args {
     /// Votes to cast in each part
     #[arg(long, default_value_t = 20_000, value_name = "N", value_parser = clap::value_parser!(u32).range(1_000..=1_000_000))]
     votes: u32,
-    /// Votes under way at a time, in process
+    /// Number of concurrent votes, in process
     #[arg(long, default_value_t = 2_000, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=10_000))]
     in_flight: u32,
-    /// Requests under way at a time, over HTTP
+    /// Number of concurrent requests, over HTTP
     #[arg(long, default_value_t = 512, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=2_000))]
     http_in_flight: u32,
     /// Number of authorities
     #[arg(long, default_value_t = 4, value_name = "N")]
     authorities: usize,
-    /// Who leads: round-robin, round-robin:VIEWS, fixed, or with --deployed also elected
+    /// Leader policy: round-robin, round-robin:VIEWS, fixed, or (with --deployed) elected
     #[arg(long, default_value = "round-robin", value_name = "POLICY")]
     leader: LeaderPolicy,
-    /// Measure a deployed network instead: authorities and two gateways as processes, on a Redis Cluster of three masters
-    /// and three replicas that is started for it
+    /// Measure a deployed network: authorities and two gateways as processes, on a temporary Redis Cluster of three masters and
+    /// three replicas
     #[arg(long)]
     deployed: bool,
-    /// Measure live updates: a deployed network with one gateway, so many WebSocket clients at it, and votes at a pace
+    /// Measure live updates with this many WebSocket clients, on a deployed network with one gateway
     #[arg(long, value_name = "CLIENTS", conflicts_with = "deployed", value_parser = clap::value_parser!(u32).range(1..=20_000))]
     live: Option<u32>,
     /// Votes per second that arrive while live updates are measured
@@ -116,7 +116,7 @@ struct Figures {
     machine: Machine,
     authorities: usize,
     parts: Vec<Part>,
-    /// Share of all cores that verifying every ballot at every authority takes at the measured rate.
+    /// Share of all cores spent on verifying signatures at the measured rate.
     verification_share_in_process: f64,
 }
 
@@ -214,7 +214,7 @@ fn measure_machine(folder: &std::path::Path) -> Result<Machine> {
     })
 }
 
-/// Where votes are cast: what is final there, the way in, and the office's keys.
+/// Direct access to the network being measured: its replica, its queue and the office's keys.
 struct Site {
     replica: Arc<Replica>,
     queue: Arc<dyn BallotQueue>,
@@ -244,7 +244,7 @@ impl Site {
         }
     }
 
-    /// The office's next act in an election.
+    /// Signs and submits the office's next act in an election.
     async fn act(&self, election: ElectionId, act: Act) -> Result<()> {
         let state = self.replica.state();
         let sequence = state.election(election).map_or(0, |election| election.acts().len()) as u32 + 1;
@@ -252,7 +252,7 @@ impl Site {
         self.must(&Entry::act(act, &self.officer)).await
     }
 
-    /// Carries a key ceremony through, with all its trustees.
+    /// Runs the key ceremony on behalf of all trustees.
     async fn hold_ceremony(&self, id: ElectionId) -> Result<()> {
         loop {
             let state = self.replica.state();
@@ -275,7 +275,7 @@ fn key(election: u8, voter: usize) -> SigningKey {
     SigningKey::from_seed(Digest::of_parts("voting/bench-key/v1", &[&[election], &(voter as u64).to_le_bytes()]).0)
 }
 
-/// What the ballots of a part are like.
+/// The kind of ballots to cast.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Ballots {
     /// One mark of two.
@@ -309,7 +309,7 @@ impl Ballots {
     }
 }
 
-/// Sets up an open election and signs a ballot for each voter.
+/// Creates and opens an election, and signs a ballot for each voter.
 async fn prepare(site: &Site, number: u8, voters: usize, kind: Ballots) -> Result<(ElectionId, Vec<SignedBallot>)> {
     let now = site.clock.now();
     let definition = ElectionDefinition {
@@ -409,7 +409,7 @@ async fn over_http(network: &Arc<Embedded>, number: u8, votes: usize, in_flight:
     let gateway = dev::gateway(network)?;
     let server = tokio::spawn(voting_gateway::serve(listener, gateway, stopping));
     let part = cast_over_http(&site, "over HTTP, full load", &[format!("http://{address}")], number, votes, in_flight).await;
-    let _ = stop.send(true); // the server may have ended by itself
+    let _ = stop.send(true); // the server may have stopped already
     let _ = tokio::time::timeout(PATIENCE, server).await;
     part
 }
@@ -440,7 +440,7 @@ async fn cast_over_http(
     part(&site.replica, name, id, in_flight, took, first_block, latencies).await
 }
 
-/// Gateways follow a moment behind: waits until each knows that the election is open and every voter certified.
+/// Waits until every gateway sees the election open and all voters certified. Gateways lag slightly behind.
 async fn until_known(gateways: &[String], id: ElectionId, voters: usize) -> Result<()> {
     let failed = |error: &dyn std::fmt::Display| CliError::failure(error, "report this");
     let base = gateways.first().and_then(|url| reqwest::Url::parse(url).ok()).ok_or_else(|| failed(&"no gateway"))?;
@@ -451,7 +451,7 @@ async fn until_known(gateways: &[String], id: ElectionId, voters: usize) -> Resu
             let answer = client.get(format!("{gateway}/elections/{id}")).send().await;
             let text = match answer {
                 Ok(answer) => answer.text().await.unwrap_or_default(),
-                Err(_) => String::new(), // it is asked again
+                Err(_) => String::new(), // retried below
             };
             let is_ready = serde_json::from_str::<serde_json::Value>(&text)
                 .is_ok_and(|shown| shown["phase"] == "open" && shown["certified"].as_u64() == Some(voters as u64));
@@ -467,7 +467,7 @@ async fn until_known(gateways: &[String], id: ElectionId, voters: usize) -> Resu
     Ok(())
 }
 
-/// Checks that every vote counts, and sums up. A gateway may have answered before this process has followed.
+/// Checks that every vote counts, and computes the figures. The local replica may lag behind the gateways.
 async fn part(
     replica: &Replica,
     name: &'static str,
@@ -481,7 +481,7 @@ async fn part(
     let mut heights = replica.heights();
     let counted = || replica.state().election(id).map_or(0, |election| election.voted());
     let all = async { while counted() < latencies.len() as u64 && heights.changed().await.is_ok() {} };
-    let _ = tokio::time::timeout(PATIENCE, all).await; // what is missing then is told below
+    let _ = tokio::time::timeout(PATIENCE, all).await; // missing votes are reported below
     let (state, counted) = (replica.state(), counted());
     if counted != latencies.len() as u64 {
         return Err(CliError::failure(format!("{counted} votes count, {} were acknowledged", latencies.len()), "report this"));

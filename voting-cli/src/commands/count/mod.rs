@@ -1,4 +1,4 @@
-//! `voting count`: a file of ballots, counted here. No server, no network, no trust.
+//! `voting count`: counts a file of ballots offline.
 
 use std::path::PathBuf;
 
@@ -17,9 +17,10 @@ use crate::output::{Format, clean};
 
 /// Count a file of ballots, by any method, without a server
 ///
-/// The file can be a table (CSV, Excel, LibreOffice) as forms, voting machines and people make them, BLT, PrefLib, cast vote records, or rankings
-/// as in `4: Ada > Bob`; `-` is standard input. What it was taken for stands in the first line on standard error. The report has every step of the count, every tie and what
-/// decided it, and what it takes to get the same again: the hash of the file, the method, and the seed of the lots.
+/// The file can be a table (CSV, Excel, LibreOffice) from a form, a voting machine or a person; BLT; PrefLib; cast vote records;
+/// or rankings such as `4: Ada > Bob`. `-` is standard input. The first line on standard error names the detected format. The
+/// report shows every step, every tie and how it was broken, and all you need to repeat the count: the file's hash, the method
+/// and the seed for lots.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -38,53 +39,53 @@ that nobody can know or choose before the file is fixed, or draw an order with -
 pub(crate) struct Args {
     /// The file of ballots
     file: PathBuf,
-    /// How it is counted
+    /// The count method
     #[arg(long, value_name = "METHOD", required_unless_present = "rules", value_parser = methods())]
     method: Option<CountMethodId>,
     #[command(flatten)]
     paper: PaperArgs,
     #[command(flatten)]
     settings: SettingArgs,
-    /// How many win; as many as the file says, or one, if left out
+    /// Number of seats [default: from the file, or 1]
     #[arg(long, value_name = "N")]
     seats: Option<u16>,
     /// A candidate who has withdrawn, by name; may be given several times
     #[arg(long, value_name = "NAME")]
     withdrawn: Vec<String>,
-    /// What winners need beyond the most votes (plurality, approval and score)
+    /// The majority that a winner needs (plurality, approval and score)
     #[arg(long, value_enum, value_name = "RULE", default_value_t)]
     majority: Demand,
     /// Percentage of the roll that must have voted (plurality, approval and score)
     #[arg(long, value_name = "PERCENT", default_value_t = 0, value_parser = clap::value_parser!(u8).range(0..=100))]
     quorum: u8,
-    /// What the quorum is a part of
+    /// The total that --quorum is a percentage of
     #[arg(long, value_enum, value_name = "WHAT", default_value_t)]
     quorum_of: Whole,
     /// How many voters are on the roll
     #[arg(long, value_name = "N")]
     roll: Option<u64>,
-    /// The numbers in the file say what a ballot weighs, and not how many ballots there are: every line is one ballot
+    /// Treat each line as one ballot, and its number as a weight instead of a number of ballots
     #[arg(long)]
     weighted: bool,
-    /// What the votes of the whole roll weigh together
+    /// Total weight of the roll
     #[arg(long, value_name = "N", requires = "weighted")]
     roll_weight: Option<u64>,
-    /// What a tie leads to; if left out, it fails where all candidates are answers to a question, and otherwise a lot decides
+    /// The rule for ties [default: fail between answers like Yes and No, otherwise lot]
     #[arg(long, value_enum, value_name = "WHAT")]
     ties: Option<Tied>,
-    /// Highest score of the scale; the highest in the file if left out
+    /// Highest score of the scale [default: the highest in the file]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=i64::from(MAX_SCORE)))]
     max_score: Option<u16>,
-    /// What lots are drawn from: 64 hexadecimal digits, or any text; the hash of the file if left out
+    /// Seed for drawing lots: 64 hexadecimal digits, or any text [default: the hash of the file]
     #[arg(long, value_name = "SEED")]
     seed: Option<String>,
     /// Title of the report, if not the file's own
     #[arg(long)]
     title: Option<String>,
-    /// Where to write the report; to standard output if left out
+    /// File for the report [default: standard output]
     #[arg(long, short = 'o', value_name = "FILE")]
     out: Option<PathBuf>,
-    /// Replace the file if there is one
+    /// Overwrite an existing file
     #[arg(long)]
     force: bool,
     #[command(flatten)]

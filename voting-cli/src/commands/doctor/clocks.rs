@@ -1,4 +1,4 @@
-//! Whether the machines of a network have the time that its authorities agree on.
+//! Checks each machine's clock against the time that the authorities agree on.
 
 use std::collections::BTreeMap;
 
@@ -7,18 +7,18 @@ use voting_cluster::clock::ClockState;
 
 use super::Finding;
 
-/// Twice what the clock of a machine is taken to be wrong by, unless its settings say otherwise.
+/// Twice the default error bound of a machine's clock.
 const TOLERANCE_US: u64 = 1_000_000;
 
-/// What a machine says of its clock.
+/// A machine's report about its clock.
 #[derive(Debug, Clone, Copy, Deserialize)]
 pub(super) struct Clock {
     pub(super) state: ClockState,
-    /// How far the machine is ahead of the time agreed on; none before there is one.
+    /// How far the machine is ahead of the agreed time, once there is one.
     pub(super) machine_us: Option<i64>,
 }
 
-/// Judges clocks, by the names of their machines; nothing before any of them knows the time.
+/// Checks the clocks, keyed by machine name. Returns `None` if no machine knows the time yet.
 pub(super) fn finding(clocks: &BTreeMap<String, Clock>) -> Option<Finding> {
     let known: Vec<_> = clocks.iter().filter_map(|(name, clock)| Some((name, clock.machine_us?))).collect();
     let off = known.iter().filter(|(_, us)| us.unsigned_abs() > TOLERANCE_US).map(|(name, us)| {

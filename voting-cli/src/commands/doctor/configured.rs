@@ -1,4 +1,4 @@
-//! What only whoever runs a server can look at: its settings, and what they lead to.
+//! Checks that need a server's configuration: disk, keys, Redis, public URL, mail and backups.
 
 use std::path::{Path, PathBuf};
 use std::time::{Duration, SystemTime};
@@ -16,14 +16,14 @@ use super::Finding;
 use crate::client::with_tls;
 use crate::standalone::url_of;
 
-/// What is left on a disk has to be more than this part, and than this much.
+/// At least one tenth of the disk must be free, and at least `MIN_FREE_BYTES`.
 const LEFT_OF: u64 = 10;
 const LEFT_BYTES: u64 = 1 << 30;
-/// Certificates are renewed a month before their end, and by then somebody should know that this fails.
+/// Certificates are renewed a month before they expire. Fewer days than this mean that renewal is failing.
 const CERTIFICATE_DAYS: i64 = 14;
 const PATIENCE: Duration = Duration::from_secs(10);
 
-/// Settings of a server, of whichever kind.
+/// The settings of any kind of server.
 #[derive(Serialize)]
 #[serde(untagged)]
 pub(super) enum Settings {
@@ -33,7 +33,7 @@ pub(super) enum Settings {
 }
 
 impl Settings {
-    /// The kind is told by a setting that no other has.
+    /// Loads the settings. A key that is unique to one kind of server identifies the kind.
     pub(super) fn load(path: &Path) -> Result<Self, ConfigError> {
         let text = std::fs::read_to_string(path).unwrap_or_default();
         let has = |setting: &str| text.lines().any(|line| line.split('=').next().is_some_and(|name| name.trim() == setting));
@@ -47,7 +47,7 @@ impl Settings {
         })
     }
 
-    /// Where its web server can be asked from this machine.
+    /// Returns the local URL of the web server, if there is one.
     pub(super) fn url(&self) -> Option<String> {
         match self {
             Self::Serve(settings) => Some(url_of(settings.listen)),
@@ -66,7 +66,7 @@ impl Settings {
 
     fn keys(&self) -> Vec<&PathBuf> {
         match self {
-            Self::Serve(_) => Vec::new(), // it makes them itself
+            Self::Serve(_) => Vec::new(), // it generates its own keys
             Self::Gateway(settings) => vec![&settings.officer_key, &settings.registrar_key, &settings.pseudonym_secret],
             Self::Node(settings) => std::iter::once(&settings.key).chain(&settings.next_key).collect(),
         }
@@ -88,7 +88,7 @@ impl Settings {
         }
     }
 
-    /// Looks at everything that the settings name.
+    /// Checks every resource that the settings name.
     pub(super) async fn look(&self) -> Vec<Finding> {
         let (public_url, mail, backup) = self.reached();
         let mut findings = vec![disk(self.data())];
@@ -173,7 +173,7 @@ async fn redis(settings: &RedisSettings) -> Finding {
     }
 }
 
-/// Whether people get here by the address that links begin with, and for how long its certificate holds.
+/// Checks that the public URL responds and that its certificate does not expire soon.
 async fn public(url: &str) -> Finding {
     let fix = "look at the proxy and at the name's entry in DNS; docs/deployment.md has settings for proxies";
     let Ok(address) = Url::parse(&format!("{}/version", url.trim_end_matches('/'))) else {

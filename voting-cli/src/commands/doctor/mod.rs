@@ -1,4 +1,4 @@
-//! `voting doctor`: finds out why something does not work, and says how to mend it.
+//! `voting doctor`: diagnoses problems and suggests fixes.
 
 mod clocks;
 mod configured;
@@ -26,16 +26,16 @@ use crate::pinned;
 use crate::session::{Session, now};
 use crate::state;
 
-/// Beyond this, times that this machine prints or asks for mislead people.
+/// A larger clock skew makes printed and entered times misleading.
 const CLOCK_TOLERANCE_S: i64 = 5;
 /// `Date` of HTTP, RFC 9110, section 5.6.7.
 const HTTP_DATE: &[FormatItem<'_>] =
     format_description!("[weekday repr:short], [day] [month repr:short] [year] [hour]:[minute]:[second] GMT");
 
-/// Check this machine and the server, with a fix for each thing wrong
+/// Check this machine and the server, and suggest a fix for each problem
 ///
-/// With --config also what only whoever runs a server can look at: room on the disk, keys, Redis, the public address and its certificate, the
-/// mail server, backups, and the versions of all authorities and gateways.
+/// With --config, also check disk space, keys, Redis, the public address and its certificate, the mail server, backups, and the
+/// versions of all authorities and gateways.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -44,7 +44,7 @@ Examples:
   voting doctor --config /srv/voting/voting.toml          on the machine of a server, gateway or authority
   voting doctor --config voting.toml --report report.json   one file to send with a bug report")]
 pub(crate) struct Args {
-    /// The settings of a server on this machine, of whichever kind
+    /// The configuration of a server, gateway or authority on this machine
     #[arg(long, value_name = "FILE")]
     config: Option<PathBuf>,
     /// Also write a new file for a bug report: findings, versions, settings, status, metrics, sizes of files and logs, without secrets
@@ -55,7 +55,7 @@ pub(crate) struct Args {
     log: Vec<PathBuf>,
 }
 
-/// One thing looked at.
+/// The result of one check.
 #[derive(Debug, Serialize)]
 struct Finding {
     check: &'static str,
@@ -82,7 +82,7 @@ impl Finding {
     }
 }
 
-/// Everything that was looked at.
+/// The results of all checks, and the data behind them.
 struct Examined {
     findings: Vec<Finding>,
     settings: Option<Settings>,
@@ -101,7 +101,7 @@ impl Examined {
         if let Some(path) = config {
             examined.configuration(path).await;
         }
-        // An authority has no address: it answers nobody but its like.
+        // An authority has no HTTP address.
         if let Some(url) = examined.settings.as_ref().map_or_else(|| Some(context.url.clone()), Settings::url) {
             examined.server(url, context).await;
         }
@@ -136,7 +136,7 @@ impl Examined {
                 self.client = Some(client);
             }
             Ok(_) => {
-                // Whoever has its settings needs no other address.
+                // The address came from the configuration, so it cannot be the mistake.
                 let silent = self.findings.iter_mut().find(|finding| finding.check == "server");
                 if let (Some(finding), Some(_)) = (silent, &self.settings) {
                     finding.fix =
@@ -188,11 +188,11 @@ fn writable(root: &Path) -> Finding {
     Finding::of("state directory", written.map(|()| format!("{} can be written", root.display())))
 }
 
-/// Whether others can look into the state directory.
+/// Checks that other users cannot read the state directory.
 #[cfg(unix)]
 fn private(root: &Path) -> Option<Finding> {
     use std::os::unix::fs::PermissionsExt as _;
-    /// A file that others can read; a directory closed to them protects whatever is in it.
+    /// Finds a file that others can read. A private directory protects everything in it.
     fn first_open(path: &Path) -> Option<std::path::PathBuf> {
         let metadata = path.symlink_metadata().ok()?;
         if metadata.is_symlink() || metadata.permissions().mode() & 0o077 == 0 {
@@ -218,7 +218,7 @@ fn private(_: &Path) -> Option<Finding> {
     None
 }
 
-/// Everything that needs the server. Returns whether it answers at all.
+/// Runs the checks that need the server. Returns whether it is reachable.
 async fn look_at_server(client: &Client, findings: &mut Vec<Finding>) -> bool {
     let answer = client.call(Method::GET, "/version", Body::Empty, Auth::None).await;
     let answer = match answer {
@@ -253,7 +253,7 @@ fn version(answer: &Answer) -> Finding {
     }
 }
 
-/// Versions with the same first two numbers understand each other.
+/// Versions are compatible if their major and minor numbers match.
 fn compatible(ours: &str, theirs: &str) -> bool {
     let line = |version: &str| version.splitn(3, '.').take(2).map(str::to_owned).collect::<Vec<_>>();
     line(ours) == line(theirs)
@@ -295,15 +295,15 @@ async fn readiness(client: &Client) -> Finding {
     }
 }
 
-/// What the server tells of the authorities' work.
+/// The part of `GET /network/status` that shows progress.
 #[derive(Debug, Deserialize)]
 struct Decisions {
     height: u64,
-    /// Left out while all is well, and by older servers.
+    /// Omitted by healthy servers and by older versions.
     undecided_since: Option<String>,
 }
 
-/// Whether what waits is decided: servers can be well, and hear of each other, and decide nothing all the same.
+/// Checks that pending entries become final. Consensus can stall even if all servers are healthy and connected.
 async fn deciding(client: &Client) -> Finding {
     match client.get::<Decisions>("/network/status", Auth::None).await {
         Ok(Decisions { height, undecided_since: None }) => {

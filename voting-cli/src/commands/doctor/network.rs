@@ -1,4 +1,4 @@
-//! What the processes of a network say of themselves: in Redis, for whoever has its settings, and through a gateway.
+//! Collects the status of a network's processes, from Redis and from a gateway.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -15,14 +15,14 @@ use crate::client::{Auth, Client};
 use crate::commands::cluster::{OfNetwork, hear};
 use crate::exit::Result;
 
-/// What is known of the processes, by their names.
+/// The status of each process, by name.
 pub(super) struct Processes {
     pub(super) versions: Versions,
     pub(super) heartbeats: BTreeMap<String, Heartbeat>,
     clocks: BTreeMap<String, Clock>,
 }
 
-/// Of `/network/status`.
+/// The part of `GET /network/status` that describes clocks.
 #[derive(Deserialize)]
 struct Status {
     gateway: String,
@@ -42,7 +42,7 @@ impl Processes {
         Self { versions: Versions::new(build()), heartbeats: BTreeMap::new(), clocks: BTreeMap::new() }
     }
 
-    /// Reads what stands in Redis; finds whether all authorities are there.
+    /// Reads heartbeats and versions from Redis, and checks that all authorities are present.
     pub(super) async fn ask_redis(&mut self, config: &Path) -> Result<Finding> {
         let heard = hear(&OfNetwork::at(config)).await?;
         for told in heard.announcements().await? {
@@ -65,7 +65,7 @@ impl Processes {
         Ok(Finding::bad("authorities", found, format!("start {}, or run `voting doctor --config FILE` there", absent.join(", "))))
     }
 
-    /// Adds what a gateway knows. Where it does not answer, other findings say so.
+    /// Adds a gateway's view. Ignores errors, which other checks report.
     pub(super) async fn ask_gateway(&mut self, client: &Client, settings: Option<&Settings>) {
         let Ok(status) = client.get::<Status>("/network/status", Auth::None).await else { return };
         if matches!(settings, Some(Settings::Serve(_))) {
@@ -73,7 +73,7 @@ impl Processes {
                 self.versions.note("the server", Some(build));
             }
         } else if !self.heartbeats.is_empty() {
-            // It runs and Redis answers, so its version stands there if it tells one.
+            // The gateway and Redis both run, so Redis already has its version unless it is too old to announce one.
             self.versions.note(&status.gateway, None);
         }
         self.clocks.insert(status.gateway, status.clock);

@@ -1,4 +1,4 @@
-//! Whether all machines run the same program, and which of them an upgrade has not reached.
+//! Checks that all machines run the same version.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,10 +7,10 @@ use voting_cluster::membership::Build;
 
 use super::Finding;
 
-/// The command that asks counts too: it is newer than a server that was not started again after an upgrade.
+/// This program is compared too, which detects a server that was not restarted after an upgrade.
 const THIS_COMMAND: &str = "this command";
 
-/// What runs, by name; no build stands for a version from before they were told.
+/// The build of each process. `None` means a version too old to announce itself.
 #[derive(Debug, Serialize)]
 #[serde(transparent)]
 pub(super) struct Versions(BTreeMap<String, Option<Build>>);
@@ -20,13 +20,13 @@ impl Versions {
         Self(BTreeMap::from([(THIS_COMMAND.to_owned(), Some(ours))]))
     }
 
-    /// Notes that something runs. What it has told before is kept.
+    /// Records a running process. A build that is already known is not replaced.
     pub(super) fn note(&mut self, name: &str, build: Option<Build>) {
         let known = self.0.entry(name.to_owned()).or_default();
         *known = known.take().or(build);
     }
 
-    /// Nothing where there is nobody to compare with.
+    /// Returns `None` if there is no other process to compare with.
     pub(super) fn finding(&self) -> Option<Finding> {
         if self.0.len() < 2 {
             return None;

@@ -17,17 +17,16 @@ use crate::exit::{CliError, Result};
 use crate::session::now;
 use crate::state;
 
-/// Create an election, as a draft (organisers).
+/// Create a draft election (organisers).
 ///
-/// One question can be given with options on the command line; several with --file, a JSON file in the
-/// form of POST /elections. Times are like 2026-05-01T08:00:00Z, or from now: now, +90m, +2h, +7d. By
-/// default voting opens and closes when you say so and the times are an announcement;
-/// with --timing fixed they bind.
+/// Define one question with the options below, or several with --file: a JSON file in the format of POST /elections. Times are
+/// absolute (2026-05-01T08:00:00Z) or relative (now, +90m, +2h, +7d). By default you open and close voting yourself, and the
+/// times are only announced. With --timing fixed they are binding.
 ///
-/// Ballots are sealed, and trustees decrypt their sums: those named with --trustee, or else the office's own. Rankings cannot be
-/// sealed. With --open the office can read the ballots.
+/// Ballots are sealed, and trustees decrypt their sums. Name the trustees with --trustee, or use the office's own. Rankings
+/// cannot be sealed. With --open the office can read the ballots.
 ///
-/// Then: `voters add`, `elections publish`, `elections open`.
+/// Next steps: `voters add`, `elections publish`, `elections open`.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -51,7 +50,7 @@ pub(super) struct Args {
     /// Title
     #[arg(long, required_unless_present = "file")]
     title: Option<String>,
-    /// What it is about
+    /// Description
     #[arg(long)]
     description: Option<String>,
     /// The question, if it is not the title
@@ -60,33 +59,33 @@ pub(super) struct Args {
     /// A candidate or an answer; repeat it, in the order of the ballot
     #[arg(long, value_name = "NAME", required_unless_present = "file")]
     candidate: Vec<String>,
-    /// How it is counted [default: plurality]
+    /// The count method [default: plurality]
     #[arg(long, value_name = "METHOD", value_parser = methods())]
     method: Option<CountMethodId>,
     #[command(flatten)]
     settings: SettingArgs,
-    /// How many win
+    /// Number of seats
     #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u16).range(1..))]
     seats: u16,
-    /// How many a voter may mark, rank or score [default: one with plurality and lists, otherwise all]
+    /// Number of options that a voter may mark, rank or score [default: one with plurality and lists, otherwise all]
     #[arg(long, value_parser = clap::value_parser!(u16).range(1..))]
     max: Option<u16>,
     /// Highest score, with --method score [default: 5]
     #[arg(long, value_parser = clap::value_parser!(u16).range(1..=100))]
     max_score: Option<u16>,
-    /// What winners need beyond the most votes, with plurality, approval and score
+    /// The majority that a winner needs (plurality, approval and score)
     #[arg(long, value_enum, default_value_t = MajorityChoice::MostVotes)]
     majority: MajorityChoice,
     /// Percentage of the roll that must have voted for anyone to win
     #[arg(long, value_name = "PERCENT", default_value_t = 0, value_parser = clap::value_parser!(u8).range(0..=100))]
     quorum: u8,
-    /// What that percentage is of [default: voters]
+    /// The total that --quorum is a percentage of [default: voters]
     #[arg(long, value_enum, value_name = "WHAT", requires = "quorum")]
     quorum_of: Option<QuorumOfChoice>,
-    /// What a tie leads to [default: fail between answers like Yes and No, lot between anything else]
+    /// The rule for ties [default: fail between answers like Yes and No, otherwise lot]
     #[arg(long, value_enum, value_name = "RULE")]
     ties: Option<TiesChoice>,
-    /// In which order voters see the names
+    /// The order in which voters see the options
     #[arg(long, value_enum, default_value_t = OrderChoice::Listed)]
     order: OrderChoice,
     /// Refuse blank ballots
@@ -98,7 +97,7 @@ pub(super) struct Args {
     /// When voting closes
     #[arg(long, value_name = "TIME", default_value = "+7d", value_parser = parse_time)]
     closes: Timestamp,
-    /// Whether those times bind
+    /// Whether these times are binding
     #[arg(long, value_enum, default_value_t = TimingChoice::Officer)]
     timing: TimingChoice,
     /// Which of a voter's ballots counts
@@ -107,30 +106,30 @@ pub(super) struct Args {
     /// Who may see results before they are published
     #[arg(long, value_enum, default_value_t = ResultsChoice::AfterClose)]
     results: ResultsChoice,
-    /// Do not seal the ballots: the office can read how each voter voted, and everyone how each pseudonym did
+    /// Do not seal the ballots: the office can see each voter's choice, and everyone can see each pseudonym's
     #[arg(long, conflicts_with = "trustees")]
     open: bool,
     #[command(flatten)]
     sealing: SealingArgs,
 }
 
-/// Who decrypts sealed ballots.
+/// The trustees of a sealed election.
 #[derive(Debug, Clone, clap::Args)]
 pub(crate) struct SealingArgs {
-    /// Seal the ballots: name a trustee and the public key that `voting trustee keygen` printed, or the name alone of somebody who is to
-    /// get a link; repeat it for each trustee
+    /// Seal the ballots with this trustee and their public key from `voting trustee keygen`. Give only a name to invite them with
+    /// a link. Repeat for each trustee
     #[arg(long = "trustee", value_name = "NAME[=KEY]", value_parser = parse_trustee)]
     trustees: Vec<NewTrustee>,
-    /// How many of the trustees it takes to decrypt [default: more than half]
+    /// Number of trustees needed to decrypt [default: more than half]
     #[arg(long, value_name = "T", requires = "trustees", value_parser = clap::value_parser!(u16).range(1..))]
     threshold: Option<u16>,
-    /// Fewest ballots whose sums are decrypted [default: 3]
+    /// Decrypt the sums only if there are at least this many ballots [default: 3]
     #[arg(long, value_name = "N", requires = "trustees", value_parser = clap::value_parser!(u64).range(1..))]
     min_ballots: Option<u64>,
 }
 
 impl SealingArgs {
-    /// What an election is created with; none if no trustee is named.
+    /// Returns the trustees for the request, or `None` if none is named.
     pub(crate) fn chosen(&self) -> Option<NewSealing> {
         (!self.trustees.is_empty()).then(|| NewSealing {
             threshold: self.threshold,
@@ -150,7 +149,7 @@ fn parse_trustee(text: &str) -> Result<NewTrustee, String> {
     Ok(NewTrustee { name: name.trim().to_owned(), key: Some(key) })
 }
 
-/// The choices of a rule in the domain, as the command line spells them.
+/// Declares the command-line values of a rule, and their conversion to the core type.
 macro_rules! choices {
     ($name:ident for $target:ident { $($(#[$doc:meta])* $variant:ident),+ }) => {
         #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
@@ -165,35 +164,35 @@ macro_rules! choices {
 }
 
 choices!(MajorityChoice for Majority {
-    /// Nothing
+    /// No majority: the most votes win
     MostVotes,
-    /// More than half of the votes, blank ones left out
+    /// More than half of the votes, excluding blank ones
     Simple,
-    /// At least two thirds of the votes, blank ones left out
+    /// At least two thirds of the votes, excluding blank ones
     TwoThirds,
     /// More than half of the votes of the whole roll, cast or not
     Absolute
 });
 choices!(QuorumOfChoice for QuorumOf {
-    /// Of the voters, each as one
+    /// The number of voters on the roll
     Voters,
-    /// Of all votes on the roll, by their weight
+    /// The total weight of the roll
     Weight
 });
 choices!(TiesChoice for Ties {
     /// A lot decides: for people and lists
     Lot,
-    /// None of those tied wins: for questions, where a tied motion has failed
+    /// None of the tied options wins, so a tied motion fails
     Fail
 });
 choices!(OrderChoice for Order {
-    /// As you give them
+    /// The order in which you give them
     Listed,
-    /// In another one for each voter, drawn, so that nobody wins by standing first
+    /// A random order for each voter, so that no option gains from being first
     Drawn
 });
 choices!(TimingChoice for Timing {
-    /// Whoever runs the election opens and closes
+    /// An organiser opens and closes the election
     Officer,
     /// Nobody can open earlier or close earlier than stated
     Fixed
@@ -205,9 +204,9 @@ choices!(RevoteChoice for RevoteRule {
     LastCounts
 });
 choices!(ResultsChoice for ResultVisibility {
-    /// Nobody; those who run the election once it is counted
+    /// Only the organisers, and only after the count
     AfterClose,
-    /// Those who voted
+    /// Voters who have voted
     Voters,
     /// Everyone, while voting runs
     Public
@@ -276,7 +275,7 @@ fn new_election(args: Args) -> Result<NewElection> {
     })
 }
 
-/// A moment as RFC 3339 writes it, or counted from now.
+/// Parses an RFC 3339 time, `now`, or an offset such as `+2h`.
 pub(super) fn parse_time(text: &str) -> Result<Timestamp, String> {
     if text == "now" {
         return Ok(now());

@@ -1,4 +1,4 @@
-//! `voting elections`: what there is to vote on, and running it.
+//! `voting elections`: lists, shows, creates and runs elections.
 
 mod create;
 mod result;
@@ -20,7 +20,7 @@ use crate::exit::Result;
 use crate::output::{Output, table};
 use crate::when::{noted, spoken};
 
-/// As much of an id as a person needs to name an election by it.
+/// Length of the id prefix that a terminal shows. It is enough to name an election.
 const ID_AT_TERMINALS: usize = 8;
 
 /// List, show, create and run elections.
@@ -42,7 +42,7 @@ enum Command {
     /// Announce an election: its text and its roll are fixed from then on (organisers)
     #[command(after_long_help = "Examples:\n  voting elections publish \"Board 2026\"")]
     Publish(StepArgs),
-    /// Go on with the key ceremony without the trustees that it waits for (organisers)
+    /// Continue the key ceremony without the trustees that it waits for (organisers)
     ///
     /// They take no part in the election from then on. Enough trustees must be left to decrypt.
     #[command(after_long_help = "Examples:\n  voting elections leave-out 3f9a")]
@@ -58,16 +58,16 @@ enum Command {
         after_long_help = "Examples:\n  voting elections close \"Board 2026\"\n  voting elections close \"Board 2026\" --hold-result --yes"
     )]
     Close(CloseArgs),
-    /// Let voting go on for longer than announced (organisers)
+    /// Extend the voting period (organisers)
     #[command(
         after_long_help = "Examples:\n  voting elections prolong \"Board 2026\" --until 2026-05-09T18:00:00Z\n  voting elections prolong 3f9a --until +2h"
     )]
     Prolong(ProlongArgs),
-    /// Leave out of the count who withdraws or dies after the publication (organisers)
+    /// Exclude a candidate from the count after the election was published (organisers)
     ///
-    /// Two people do it: one asks, with a reason, and another one who runs the election agrees. Everybody can see then who was left out,
-    /// when, and for which reason. Ballots that name them stay valid: whatever they say of others counts. Without --option, the requests
-    /// so far are shown.
+    /// This takes two organisers: one makes the request with a reason, and another agrees. The name, time and reason are then
+    /// public. Ballots that name the candidate stay valid, and their other choices count. Without --option, the command lists the
+    /// requests.
     #[command(after_long_help = "\
 Examples:
   voting elections withdraw \"Board 2026\" --option \"Ada Archer\" --reason \"Ada Archer has died.\"
@@ -91,7 +91,7 @@ Examples:
 
 #[derive(Debug, clap::Args)]
 struct Which {
-    /// The election: its title, its id, or the beginning of either
+    /// The election: its title, its id, or a prefix of either
     election: String,
 }
 
@@ -108,7 +108,7 @@ struct CloseArgs {
 struct ProlongArgs {
     #[command(flatten)]
     step: StepArgs,
-    /// The new end, later than the one announced, as RFC 3339 writes it or counted from now, as +2h
+    /// The new, later closing time: RFC 3339, or an offset from now such as +2h
     #[arg(long, value_name = "TIME", value_parser = create::parse_time)]
     until: Timestamp,
 }
@@ -117,7 +117,7 @@ struct ProlongArgs {
 struct CancelArgs {
     #[command(flatten)]
     step: StepArgs,
-    /// Why, for everyone to read
+    /// The reason, which is public
     #[arg(long)]
     reason: String,
 }
@@ -151,7 +151,7 @@ async fn list(client: &Client, context: &Context) -> Result<()> {
         if elections.is_empty() {
             return "no elections that you may see".to_owned();
         }
-        // What a terminal is too narrow for, it breaks in the middle of ids and times.
+        // A narrow terminal would wrap in the middle of full ids and times.
         let is_read_here = context.out.is_read_here();
         let rows = elections.iter().map(|election| {
             let voting = match (election.has_voted, election.eligible) {
@@ -174,12 +174,12 @@ async fn list(client: &Client, context: &Context) -> Result<()> {
     })
 }
 
-/// A moment for whoever reads it: a person by the clock on the wall, a program as it was in all versions.
+/// Formats a time: local time for a terminal, and RFC 3339 for scripts, which rely on it.
 fn at(moment: Timestamp, out: &Output) -> String {
     if out.is_read_here() { spoken(moment) } else { short(moment) }
 }
 
-/// To the second.
+/// Formats a time as RFC 3339, in whole seconds.
 fn short(moment: Timestamp) -> String {
     Timestamp::from_millis(moment.as_millis() / 1_000 * 1_000).unwrap_or(moment).to_string()
 }

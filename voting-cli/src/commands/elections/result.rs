@@ -1,4 +1,4 @@
-//! `voting elections results`: a result in words.
+//! `voting elections results`: prints a result.
 
 use voting_core::count::{Roll, Verdict};
 use voting_core::election::{BallotForm, Contest, CountMethodId, Phase};
@@ -16,12 +16,12 @@ use crate::output::{Format, clean, table};
 pub(super) async fn run(client: &Client, context: &Context, which: &Which) -> Result<()> {
     let id = resolve(client, &which.election).await?;
     let result: ElectionResult = client.get(&format!("/elections/{id}/results"), Auth::IfSignedIn).await?;
-    // Programs get what the server says; words also need the rules.
+    // Only the text form needs the election's rules.
     let rules = if context.out.format() == Format::Json { Vec::new() } else { fetch(client, id).await?.asked() };
     context.out.answer(&result, || result_text(&result, &rules))
 }
 
-/// A result as people read it.
+/// Formats a result as text.
 fn result_text(result: &ElectionResult, rules: &[Contest]) -> String {
     if result.phase == Phase::Cancelled {
         return "The election was cancelled: there is no result.\n".to_owned();
@@ -33,7 +33,7 @@ fn result_text(result: &ElectionResult, rules: &[Contest]) -> String {
             text.push_str(&format!("{}\n", rounds_table(contest)));
         }
         text.push_str(&counted(contest, rules).lines());
-        // A lot may have put those in order who fell short all the same.
+        // Do not mention a lot that only ordered options which all failed.
         if !contest.decided_by_lot.is_empty() && matches!(contest.decision, None | Some(Decision::Elected)) {
             text.push_str(&format!("a tie was decided by lot between {}\n", names(contest, &contest.decided_by_lot).join(", ")));
         }
@@ -72,7 +72,7 @@ fn counted<'a>(contest: &'a ContestResult, rules: &'a Contest) -> Counted<'a> {
     }
 }
 
-/// Names of the options between which a tie failed.
+/// Returns the names of the options in an unresolved tie.
 fn level(contest: &ContestResult) -> Vec<&str> {
     let is_ranked = contest.method.is_some_and(|method| method.form() == BallotForm::Ranking);
     let failed = contest.ties.iter().find(|tie| tie["by"] == "fails");
@@ -85,13 +85,13 @@ fn level(contest: &ContestResult) -> Vec<&str> {
     contest.options.iter().filter(|option| Some(option.votes) == most).map(|option| option.name.as_str()).collect()
 }
 
-/// Names of options by their places on the ballot.
+/// Returns the names of the options with these indexes.
 fn names<'a>(contest: &'a ContestResult, places: &[u16]) -> Vec<&'a str> {
     let name = |place: &u16| contest.options.iter().find(|option| option.place() == Some(*place)).map_or("?", |o| o.name.as_str());
     places.iter().map(name).collect()
 }
 
-/// The options with what they got; with the figure that decided, where that is another.
+/// Formats the options with their votes. Rankings also show the final totals.
 fn options_table(contest: &ContestResult, rules: &Contest, is_final: bool) -> String {
     let outcome = |option: &OptionResult| match option.seats {
         _ if option.place().is_some_and(|place| rules.withdrawn.contains(&place)) => "withdrawn".to_owned(),
@@ -120,7 +120,7 @@ fn options_table(contest: &ContestResult, rules: &Contest, is_final: bool) -> St
     }
 }
 
-/// The count round by round: who gained and lost what.
+/// Formats the rounds of the count.
 fn rounds_table(contest: &ContestResult) -> String {
     let names = |places: &[u16]| names(contest, places).join(", ");
     let rows = (1u32..).zip(&contest.rounds).map(|(number, round)| {

@@ -1,4 +1,4 @@
-//! `voting elections show`: an election in words.
+//! `voting elections show`: prints an election.
 
 use voting_core::election::{BallotForm, Order, Phase};
 
@@ -17,7 +17,7 @@ pub(super) async fn run(client: &Client, context: &Context, which: &Which) -> Re
     context.out.answer(&election, || format!("{}\n{}\n", describe(&election, &context.out), your_standing(&election)))
 }
 
-/// An election as people read it.
+/// Formats an election as text.
 pub(super) fn describe(election: &Election, out: &Output) -> String {
     let mut rows = vec![
         ("id", election.id.to_string()),
@@ -74,7 +74,7 @@ pub(super) fn describe(election: &Election, out: &Output) -> String {
     text
 }
 
-/// Who can read ballots.
+/// Describes whether ballots are sealed, and who decrypts the sums.
 fn kept(election: &Election) -> String {
     let Some(sealing) = &election.sealing else { return "open".to_owned() };
     let trustees = sealing.trustees().trustees;
@@ -82,7 +82,7 @@ fn kept(election: &Election) -> String {
     format!("sealed; {} of {} trustees decrypt the sums: {}", sealing.threshold, names.len(), names.join(", "))
 }
 
-/// What the caller may do with an election.
+/// Describes whether and how the caller can vote.
 fn your_standing(election: &Election) -> String {
     match (election.has_voted, election.reason.as_deref()) {
         (true, _) => "You have voted.".to_owned(),
@@ -98,7 +98,7 @@ fn your_standing(election: &Election) -> String {
     }
 }
 
-/// The server's named reason in words.
+/// Explains the server's code for why the caller cannot vote.
 pub(crate) fn why_not(reason: &str) -> &str {
     match reason {
         "not_signed_in" => "you are not signed in",

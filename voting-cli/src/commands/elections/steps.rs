@@ -1,4 +1,4 @@
-//! Steps in the life of an election that nobody takes back. A person who takes one sees first what it is about.
+//! The irreversible steps of an election. A user at a terminal confirms each one.
 
 use reqwest::Method;
 use serde::Deserialize;
@@ -15,7 +15,7 @@ use crate::exit::Result;
 use crate::naming::resolve;
 use crate::when::spoken;
 
-/// An election that is to take a step.
+/// The arguments that all steps share.
 #[derive(Debug, clap::Args)]
 pub(super) struct StepArgs {
     #[command(flatten)]
@@ -24,7 +24,7 @@ pub(super) struct StepArgs {
     consent: Consent,
 }
 
-/// A step that whoever runs the election takes.
+/// A step that an organiser takes.
 #[derive(Debug)]
 pub(super) enum Step {
     Publish,
@@ -34,12 +34,12 @@ pub(super) enum Step {
     Cancel { reason: String },
 }
 
-/// What a person is told and asked before a step.
+/// The confirmation prompt for a step.
 struct Question {
-    /// What cannot be undone.
+    /// The consequence that cannot be undone.
     warning: &'static str,
     ask: &'static str,
-    /// Whether the end of voting is given up with it.
+    /// Whether the step overrides the announced closing time.
     ends_now: bool,
 }
 
@@ -63,7 +63,7 @@ impl Step {
         }
     }
 
-    /// What to ask in a phase; none where the server refuses the step or has nothing to do.
+    /// Returns the prompt, or `None` if the server would refuse or ignore the step in this phase.
     const fn question(&self, phase: Phase, voters: u64) -> Option<Question> {
         let (warning, ask, ends_now) = match (self, phase) {
             (Self::Publish, Phase::Draft | Phase::Ready) if voters > 0 => {
@@ -85,7 +85,7 @@ impl Step {
     }
 }
 
-/// Takes a step, with the leave of whoever sits there.
+/// Takes a step after confirmation.
 pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, step: Step) -> Result<()> {
     client.signed_in().await?;
     let id = resolve(client, &args.which.election).await?;
@@ -105,7 +105,7 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
     context.out.answer(&election, || format!("{} ({id}) is {}", election.title, election.phase))
 }
 
-/// Throws away an election that was never published.
+/// Deletes an election that was never published.
 pub(super) async fn delete(client: &Client, context: &Context, args: &StepArgs) -> Result<()> {
     client.signed_in().await?;
     let id = resolve(client, &args.which.election).await?;
@@ -119,7 +119,7 @@ pub(super) async fn delete(client: &Client, context: &Context, args: &StepArgs) 
     context.out.answer(&json!({ "deleted": id }), || format!("{id} is deleted"))
 }
 
-/// Ends the phase that an election's key ceremony is in.
+/// Ends the current phase of the key ceremony without the missing trustees.
 pub(super) async fn leave_out(client: &Client, context: &Context, args: &StepArgs) -> Result<()> {
     client.signed_in().await?;
     let id = resolve(client, &args.which.election).await?;
@@ -151,7 +151,7 @@ fn missing(election: &Election) -> Vec<&str> {
     awaited.map(|trustee| trustee.name.as_str()).collect()
 }
 
-/// How many are on the roll. The ledger learns it when the election is published; until then the server's own list has it.
+/// Returns the size of the roll. Before publication only the gateway knows it, not the ledger.
 async fn voters(client: &Client, election: &Election) -> Result<u64> {
     #[derive(Deserialize)]
     struct Roll {
@@ -164,7 +164,7 @@ async fn voters(client: &Client, election: &Election) -> Result<u64> {
     Ok(roll.total)
 }
 
-/// Which election it is, how many have voted, and how long it was to go on.
+/// Describes the election's title, turnout and closing time.
 fn facts(election: &Election, voters: u64, ends_now: bool) -> String {
     let (have, was) = (if election.voted == 1 { "has" } else { "have" }, if ends_now { "was" } else { "is" });
     format!(
@@ -175,7 +175,7 @@ fn facts(election: &Election, voters: u64, ends_now: bool) -> String {
     )
 }
 
-/// What the result would tell of single voters, if it would.
+/// Returns a warning if the result would reveal how individuals voted.
 fn disclosure(election: &Election) -> String {
     let Some(Discloses { few, alike }) = &election.discloses else { return String::new() };
     let few = few.iter().map(|ballots| format!(" Only {ballots} ballots count: whoever voted learns much about the others."));

@@ -1,4 +1,4 @@
-//! `voting elections withdraw`: who withdraws or dies after the publication is left out of the count.
+//! `voting elections withdraw`: excludes an option from the count after publication.
 
 use serde::{Deserialize, Serialize};
 use serde_json::json;
@@ -12,21 +12,21 @@ use crate::exit::{CliError, Result};
 use crate::naming::resolve;
 use crate::output::{clean, table};
 
-/// Who is to be left out, or which request is answered.
+/// The option to withdraw, or the request to answer.
 #[derive(Debug, clap::Args)]
 pub(super) struct WithdrawArgs {
     #[command(flatten)]
     which: Which,
-    /// Who is left out: the name, or its number in the question
+    /// The option to withdraw, by name or number
     #[arg(long, value_name = "NAME", requires = "reason")]
     option: Option<String>,
     /// The question's number from 1; needed where there are several
     #[arg(long, value_name = "NUMBER", requires = "option")]
     question: Option<usize>,
-    /// Why, for everybody to read
+    /// The reason, which is public
     #[arg(long, value_name = "TEXT", requires = "option")]
     reason: Option<String>,
-    /// Agree to a request of somebody else, by its number
+    /// Agree to another organiser's request, by its number
     #[arg(long, value_name = "NUMBER", conflicts_with_all = ["option", "decline"])]
     agree: Option<u32>,
     /// Decline a request, or take back your own

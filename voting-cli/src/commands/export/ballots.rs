@@ -1,4 +1,4 @@
-//! The ballots of an election alone, taken from its bundle once that is verified.
+//! Exports only the ballots of an election, from its verified bundle.
 
 use std::fs::File;
 use std::io::BufReader;
@@ -59,7 +59,7 @@ pub(super) async fn save(args: &Args, client: &Client, id: ElectionId, context: 
     })
 }
 
-/// The place of the question that is wanted.
+/// Returns the index of the requested contest.
 fn question(contests: &[Contest], wanted: Option<&str>) -> Result<usize> {
     let found = match wanted {
         None if contests.len() == 1 => Some(0),

@@ -1,8 +1,7 @@
-//! Many ballots in flight at once.
+//! Casts many ballots concurrently.
 //!
-//! Every ballot keeps trying on its own, so that a gateway that is killed and started again costs time and
-//! nothing else. The first ballot that fails for good ends the import; those under way are dropped, and
-//! the next run sends them again.
+//! Each ballot retries on its own, so a gateway restart only costs time. The first permanent failure ends the import. Ballots in
+//! flight are then dropped, and the next run resends them.
 
 use std::cell::{Cell, RefCell};
 use std::time::Duration;
@@ -20,7 +19,7 @@ use crate::output::Output;
 use crate::sealing::BallotSealer;
 use crate::state;
 
-/// What was done in this run.
+/// The number of ballots that this run cast, and the time it took.
 pub(super) struct Casting {
     pub(super) ballots: u64,
     pub(super) time: Duration,
@@ -70,7 +69,7 @@ pub(super) async fn cast_all(
     outcome.map(|()| Casting { ballots, time: started.elapsed() })
 }
 
-/// The same ballot on every run, so that it can be sent again.
+/// Signs a ballot. Every run produces the same bytes, so resending is safe.
 fn sign(
     journal: &Journal,
     (election, sealer): (&Election, Option<&BallotSealer>),

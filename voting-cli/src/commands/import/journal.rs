@@ -1,14 +1,14 @@
-//! What an import must remember to go on where it stopped, and to end with the same result.
+//! The stored progress of an import, which lets it resume with the same result.
 //!
 //! ```text
-//!  imports/<hash of file, title and limit>-<n>/
-//!      seed             32 secret bytes that every ballot's key is derived from
-//!      import.json      the election, once it is known
-//!      receipts.jsonl   one line per ballot recorded: ballot, hash, height, index
+//!   imports/<hash of file, title and limit>-<n>/
+//!       seed             32 secret bytes that every ballot's key is derived from
+//!       import.json      the election, once it is known
+//!       receipts.jsonl   one line per recorded ballot: ballot, hash, height, index
 //! ```
 //!
-//! Lines are appended only for receipts that were verified. A line lost in a crash costs one ballot
-//! sent again, which gets the same receipt; so they are flushed, but not to the disk one by one.
+//! A line is appended only for a verified receipt. Lines are not synced one by one: if a crash loses one, that ballot is resent
+//! and gets the same receipt.
 
 use std::collections::BTreeMap;
 use std::fs::File;
@@ -25,7 +25,7 @@ use crate::exit::{CliError, Result};
 use crate::keys::random_seed;
 use crate::state::{self, Lock, ServerDir};
 
-/// One import's memory.
+/// The stored progress of one import.
 pub(super) struct Journal {
     dir: PathBuf,
     seed: Zeroizing<[u8; 32]>,
@@ -50,7 +50,7 @@ struct Known {
 }
 
 impl Journal {
-    /// The latest import with this identity, or a new one; with `anew` always a new one.
+    /// Opens the latest import with this identity. Starts a new one if there is none or `anew` is set.
     pub(super) fn open(server: &ServerDir, identity: Digest, anew: bool) -> Result<Self> {
         let imports = server.join("imports");
         let prefix = format!("{}-", identity.to_string().get(..32).unwrap_or_default());
@@ -66,7 +66,7 @@ impl Journal {
         Ok(Self { seed: seed(&dir)?, file: append(&path)?, lines, dir, _lock: lock })
     }
 
-    /// A name for this import that tells nothing about its keys.
+    /// Returns an id for this import that reveals nothing about its keys.
     pub(super) fn id(&self) -> String {
         let digest = Digest::of_parts("voting/import-id/v1", &[self.seed.as_slice()]).to_string();
         digest.get(..16).unwrap_or_default().to_owned()
@@ -85,7 +85,7 @@ impl Journal {
         Ok(Some(known.election))
     }
 
-    /// Remembers the election.
+    /// Stores the election's id.
     pub(super) fn set_election(&self, election: ElectionId) -> Result<()> {
         let path = self.dir.join("import.json");
         let bytes = serde_json::to_vec(&Known { election }).map_err(|error| state::damaged(&path, error))?;
@@ -97,17 +97,17 @@ impl Journal {
         self.lines.contains_key(&ballot)
     }
 
-    /// Ballots recorded.
+    /// Returns the number of recorded ballots.
     pub(super) fn recorded(&self) -> u64 {
         self.lines.len() as u64
     }
 
-    /// Where the receipts are listed.
+    /// Returns the path of the list of receipts.
     pub(super) fn path(&self) -> PathBuf {
         self.dir.join("receipts.jsonl")
     }
 
-    /// Remembers a ballot recorded.
+    /// Appends a recorded ballot.
     pub(super) fn add(&mut self, line: Line) -> Result<()> {
         let mut text = serde_json::to_vec(&line).map_err(|error| state::damaged(&self.path(), error))?;
         text.push(b'\n');
@@ -116,7 +116,7 @@ impl Journal {
         Ok(())
     }
 
-    /// Everything on the disk.
+    /// Syncs the list to disk.
     pub(super) fn sync(&self) -> Result<()> {
         self.file.sync_all().map_err(|error| state::cannot("write", &self.path(), &error))
     }
@@ -139,8 +139,7 @@ fn seed(dir: &Path) -> Result<Zeroizing<[u8; 32]>> {
     bytes.map(Zeroizing::new).ok_or_else(|| state::damaged(&path, "a seed is 64 lower-case hexadecimal digits"))
 }
 
-/// Reads what was recorded. A last line cut off by a crash counts as not written, and is cut away, so that the next
-/// one does not run into it.
+/// Reads the recorded ballots. Removes a last line that a crash truncated, so that the next line starts cleanly.
 fn read_lines(path: &Path) -> Result<BTreeMap<u64, Line>> {
     let bytes = state::read(path)?.unwrap_or_default();
     let whole = bytes.iter().rposition(|byte| *byte == b'\n').map_or(0, |end| end + 1);

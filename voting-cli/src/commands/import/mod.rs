@@ -1,12 +1,12 @@
-//! `voting import`: a file of paper ballots as a real election, cast over HTTP ballot by ballot.
+//! `voting import`: runs a file of paper ballots as a real election, cast over HTTP.
 //!
 //! ```text
-//!  file ─▶ source ─▶ create ─▶ register keys ─▶ publish ─▶ open ─▶ cast, many in flight ─▶ close ─▶ compare
-//!                      └──────────── journal: seed, election, receipts ───────────────┘
+//!   file ─▶ source ─▶ create ─▶ register keys ─▶ publish ─▶ open ─▶ cast, many in flight ─▶ close ─▶ compare
+//!                       └──────────── journal: seed, election, receipts ───────────────┘
 //! ```
 //!
-//! The phase of the election on the server says what to do next, so that an import that was killed goes on where
-//! it stopped: the same file has the same keys and the same ballots, and each counts once.
+//! The election's phase on the server determines the next step, so an interrupted import can resume. The same file gives the same
+//! keys and ballots, and each ballot counts once.
 
 mod casting;
 mod journal;
@@ -46,17 +46,17 @@ use crate::session::now;
 
 /// Keys registered in one request: as many as one certification holds.
 const KEYS_PER_REQUEST: usize = 800;
-/// Pause before a step that failed for a passing reason is tried again.
+/// Delay before retrying a step after a temporary failure.
 const STEP_PAUSE: Duration = Duration::from_secs(1);
-/// Steps without the election getting any further before something must be wrong.
+/// Give up after this many steps without a change of phase.
 const STEPS_MAX: u32 = 20;
 
 /// Import a file of ballots as an election, and compare the result (organisers).
 ///
-/// Each ballot in the file becomes one voter with a key of their own, who casts it over HTTP: its first
-/// preference, or with --method its whole ranking; ballots that occur several times are cast several times. Then the election is closed, and the server's result
-/// compared with this command's own count of the file. A server that dies meanwhile is waited for; an
-/// import that is killed goes on where it stopped when the same command is run again.
+/// Each ballot in the file becomes a voter with their own key, who casts it over HTTP: its first preference, or with --method its
+/// whole ranking. Repeated ballots are cast once for each occurrence. The command then closes the election and compares the
+/// server's result with its own count of the file. It waits for a server that goes down. To resume an interrupted import, run the
+/// same command again.
 ///
 /// Every receipt is verified and listed in a file, whose name is printed at the end.
 #[derive(Debug, clap::Args)]
@@ -75,17 +75,17 @@ pub(crate) struct Args {
     /// Title of the election, if not the file's own
     #[arg(long)]
     title: Option<String>,
-    /// How it is counted [default: plurality]
+    /// The count method [default: plurality]
     #[arg(long, value_name = "METHOD", value_parser = methods())]
     method: Option<CountMethodId>,
-    /// How many win, if not as many as the file says
+    /// Number of seats [default: from the file]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..))]
     seats: Option<u16>,
     #[command(flatten)]
     paper: PaperArgs,
     #[command(flatten)]
     settings: SettingArgs,
-    /// Ballots under way at once
+    /// Number of ballots sent concurrently
     #[arg(long, value_name = "N", default_value_t = 64, value_parser = clap::value_parser!(u16).range(1..=1000))]
     concurrency: u16,
     /// Import the first N ballots only
@@ -103,7 +103,7 @@ pub(crate) struct Args {
     columns: Columns,
 }
 
-/// What is printed at the end.
+/// The output of the command.
 #[derive(Debug, Serialize)]
 struct Imported {
     election: ElectionId,
@@ -111,7 +111,7 @@ struct Imported {
     ballots: u64,
     /// Ballots of the file that no voter could cast, because they have several first preferences.
     left_out: u64,
-    /// Cast by this run; the rest by earlier ones.
+    /// Number of ballots cast by this run. Earlier runs cast the rest.
     cast: u64,
     seconds: f64,
     ballots_per_second: f64,
@@ -121,25 +121,24 @@ struct Imported {
     receipts: PathBuf,
 }
 
-/// One option, counted twice.
+/// One option's figures from the file and from the server.
 #[derive(Debug, Serialize)]
 struct Compared {
     name: String,
     /// Votes, or first preferences.
     file: u64,
     server: u64,
-    /// What the method decides by.
     total: Totals,
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     elected: bool,
 }
 
-/// What a method decides by, counted twice.
+/// The figure that decides under the count method, from the file and from the server.
 #[derive(Debug, Serialize)]
 struct Totals {
     file: String,
     server: String,
-    /// Whether they agree, and on the seats.
+    /// Whether both the totals and the seats agree.
     same: bool,
 }
 
@@ -204,7 +203,7 @@ fn waits_for_trustees(phase: Phase, sealing: &Sealing) -> bool {
 }
 
 impl Import<'_> {
-    /// Says what of the file an election cannot express.
+    /// Warns about contents of the file that an election cannot represent.
     fn introduce(&self) {
         let Source { overvotes, withdrawn, .. } = self.source;
         if *overvotes > 0 {
@@ -219,7 +218,7 @@ impl Import<'_> {
         }
     }
 
-    /// Does what the election's phase calls for, until its result is published.
+    /// Advances the election phase by phase until its result is published.
     async fn carry_out(&self, journal: &mut Journal) -> Result<(Election, Casting)> {
         let genesis = pinned::ensure(self.client, &self.out).await?;
         let id = self.find_or_create(journal).await?;
@@ -228,7 +227,7 @@ impl Import<'_> {
         let mut trustees_since = None;
         loop {
             let election = self.election(id).await?;
-            // Trustees take the time they need; patience is what limits it.
+            // Waiting for trustees is limited by the timeout, not by the number of steps.
             if election.sealing.as_ref().is_some_and(|sealing| waits_for_trustees(election.phase, sealing)) {
                 if trustees_since.get_or_insert_with(Instant::now).elapsed() > self.patience {
                     let next = "run the same command again when they have done their part";
@@ -276,7 +275,7 @@ impl Import<'_> {
         }
     }
 
-    /// Ballots name options by place, so the places must be those of the file.
+    /// Ballots refer to options by index, so the election must list them in the file's order.
     fn check_options(&self, election: &Election) -> Result<()> {
         match election.contests.as_slice() {
             [contest] if contest.options == self.source.contest.options => Ok(()),
@@ -287,8 +286,8 @@ impl Import<'_> {
         }
     }
 
-    /// One step of the election's life. A refusal because it was taken already, by a request whose answer was lost,
-    /// is no failure: the next look at the phase tells.
+    /// Takes one step. A conflict is not an error: an earlier request may have succeeded and lost its response. The caller checks
+    /// the phase again.
     async fn step(&self, id: ElectionId, step: &str, body: &serde_json::Value) -> Result<()> {
         self.out.note(format!("{step} {id}"));
         match self.client.patient(Method::POST, &format!("/elections/{id}/{step}"), Body::Json(body), Auth::Required).await {
@@ -301,7 +300,8 @@ impl Import<'_> {
         }
     }
 
-    /// The election of this import. It is recognised by its description, should the answer to its creation be lost.
+    /// Finds or creates this import's election. A marker in its description identifies it if the response to the creation is
+    /// lost.
     async fn find_or_create(&self, journal: &Journal) -> Result<ElectionId> {
         if let Some(id) = journal.election()? {
             self.out.note(format!("going on with election {id}"));
@@ -368,7 +368,7 @@ impl Import<'_> {
         }
     }
 
-    /// Registers every ballot's key; those registered before are known already.
+    /// Registers every ballot's key. Registering a key again is harmless.
     async fn register(&self, id: ElectionId, journal: &Journal) -> Result<()> {
         let ballots = self.source.selections.len() as u64;
         let bar = self.out.progress(ballots, "registering keys {bar:40} {pos} of {len}");
@@ -394,7 +394,7 @@ impl Import<'_> {
         answer.json().map_err(|error| self.client.explain(error))
     }
 
-    /// A request that may be repeated, repeated until it is answered.
+    /// Sends an idempotent request, and retries temporary failures until the timeout.
     async fn request(&self, method: Method, path: &str, body: Body<'_>) -> Result<Answer> {
         let deadline = Instant::now() + self.patience;
         loop {
@@ -408,11 +408,11 @@ impl Import<'_> {
         }
     }
 
-    /// The file counted here, beside what the server says.
+    /// Compares the local count of the file with the server's result.
     fn compare(&self, election: &Election, result: &ElectionResult, casting: &Casting, journal: &Journal) -> Result<Imported> {
         let odd = |what: &str| CliError::verification(format!("the result {what}"), "compare it with the exported bundle");
         let [contest] = result.contests.as_slice() else { return Err(odd("has not exactly one question")) };
-        // What becomes of a tie, and what winners need, the file does not say: the election does.
+        // The file has no rules for ties and majorities, so use the election's.
         let thresholds = election.contests.first().map_or(self.source.contest.thresholds, |contest| contest.thresholds);
         let (rules, count) = (&Contest { thresholds, ..self.source.contest.clone() }, &self.source.count);
         let lot = Lot { seed: result.lot_seed.unwrap_or(Digest::ZERO), contest: 0 };
@@ -454,7 +454,7 @@ impl Import<'_> {
     }
 }
 
-/// Whether the same request may succeed later: nobody there, busy, or a fault of the server.
+/// Whether a retry may succeed: the server is unreachable, busy or failing.
 fn passes(error: &CallError) -> bool {
     match error {
         CallError::Unreachable(_) | CallError::Lost(_) => true,

@@ -1,4 +1,4 @@
-//! The file: its ballots one by one, and its count.
+//! Converts a ballot file into individual selections and their tally.
 
 use std::path::Path;
 
@@ -17,7 +17,7 @@ use crate::exit::{CliError, Result};
 use crate::output::Output;
 use crate::state;
 
-/// Ballots imported at most: beyond this, keys and receipts would no longer fit memory comfortably.
+/// Limits the memory for keys and receipts.
 const MAX_BALLOTS: u64 = 1_000_000;
 
 /// A file of ballots, ready to be cast.
@@ -28,11 +28,11 @@ pub(super) struct Source {
     pub(super) contest: Contest,
     /// How marks on paper are read.
     settings: Settings,
-    /// What each ballot says; ballots that occur several times stand here several times.
+    /// One selection per ballot. Repeated ballots are expanded.
     pub(super) selections: Vec<Selection>,
-    /// The ballots, counted straight from the file.
+    /// The tally, computed directly from the file.
     pub(super) count: ContestTally,
-    /// Ballots whose first preference is not clear: no voter can cast such a one, so they are left out.
+    /// Number of ballots without a clear first preference. No voter can cast them, so they are skipped.
     pub(super) overvotes: u64,
     /// Candidates that have withdrawn, by name.
     pub(super) withdrawn: Vec<String>,
@@ -50,8 +50,8 @@ impl Source {
             let next = "name the columns that have candidates with --candidate-columns, or the candidates with --candidates";
             return Err(CliError::usage(format!("{}: is `{name}` a candidate?", path.display()), next));
         }
-        // The digest of a file is not its SHA-256, so that an import that is under way goes on with a later version.
-        // What comes through a pipe cannot be read again.
+        // Keep this digest instead of the plain SHA-256, so that imports from older versions can resume. A pipe cannot be read
+        // twice, so it uses the plain one.
         let digest = if path.is_file() {
             let bytes = std::fs::read(path).map_err(|error| state::cannot("read", path, &error))?;
             Digest::of_parts("voting/import-file/v1", &[&bytes])
@@ -96,7 +96,7 @@ impl Source {
                 cast(ballot.count, Some(if scores.is_empty() { Selection::Blank } else { Selection::Scores(scores) }))
             })?,
         }
-        count.ballots = selections.len() as u64; // a line stands for many ballots
+        count.ballots = selections.len() as u64; // one line may represent many ballots
         if selections.is_empty() {
             return Err(CliError::usage("the file has no ballot that could be cast", "check that it is the right file"));
         }
@@ -113,11 +113,11 @@ impl Source {
         })
     }
 
-    /// What makes an import the same as an earlier one.
+    /// Returns the digest that identifies this import across runs.
     pub(super) fn identity(&self, title: &str, limit: Option<u64>) -> Digest {
         let title = Digest::of_parts("voting/import-title/v1", &[title.as_bytes()]);
         let mut rules = self.contest.method.as_str().to_owned();
-        // What is as usual is left out: an import that is under way goes on with a later version.
+        // Default settings are omitted, so that imports from older versions can resume.
         let Settings { overvote, skipped_ranks, unranked, earlier_stages, tie_order } = &self.settings;
         rules.extend(overvote.map(|value| format!(" overvote {value}")));
         rules.extend(skipped_ranks.map(|value| format!(" skipped-ranks {value}")));
@@ -130,7 +130,7 @@ impl Source {
     }
 }
 
-/// The question as the file has it.
+/// Builds the contest from the file.
 fn contest(file: &BallotFile, rules: &Rules) -> Result<Contest> {
     let method = rules.method;
     let title = if file.title.is_empty() { "First preferences" } else { &file.title };
@@ -150,7 +150,7 @@ fn contest(file: &BallotFile, rules: &Rules) -> Result<Contest> {
     }
 }
 
-/// Where the candidates of the file stand in the election: an order for ties is the order of its list.
+/// Maps the file's candidate indexes to the election's. They differ if a tie order reorders the options.
 struct Places(Vec<Option<u16>>);
 
 impl Places {
@@ -185,7 +185,7 @@ impl Places {
     }
 }
 
-/// What a voter would cast who means what the paper says, as the method reads it; `None` for an overvote.
+/// Converts a paper ballot to the equivalent selection under the count method. Returns `None` for an overvote.
 fn selection(contest: &Contest, settings: &Settings, ballot: &BltBallot) -> Option<Selection> {
     let first = ballot.first_preference();
     let is_unclear = ballot.ranking.tiers().find(|tier| !tier.is_skipped()).is_some_and(Tier::is_overvoted);
@@ -199,7 +199,7 @@ fn selection(contest: &Contest, settings: &Settings, ballot: &BltBallot) -> Opti
         Method::Sums(_) => (!matches!(&first, Selection::Marks(marks) if marks.len() > 1)).then_some(first),
         Method::Ranked(method) => {
             let options = contest.options.len() as u16;
-            // Of whom the ballot has no opinion is for the count to say.
+            // The rule for unranked options applies in the count, not here.
             let marks = Settings { unranked: None, ..settings.clone() };
             let read = Profile::read(&marks, method, options, &contest.withdrawn, [(&ballot.ranking, 1)])?;
             if read.overvotes > 0 {
@@ -211,7 +211,7 @@ fn selection(contest: &Contest, settings: &Settings, ballot: &BltBallot) -> Opti
     }
 }
 
-/// The first ballots of a file.
+/// Truncates a file to its first `limit` ballots.
 fn limited(mut file: BallotFile, limit: Option<u64>) -> BallotFile {
     let Some(mut left) = limit else { return file };
     let mut take = |count: &mut u64| {

@@ -1,7 +1,7 @@
-//! `voting simulate`: the consensus engine among faults and liars, one run per seed.
+//! `voting simulate`: runs the consensus engine with simulated faults and dishonest authorities.
 //!
-//! A run depends on its seed and the options and on nothing else, so that whatever breaks a rule can be looked at
-//! again, on any machine. The simulator itself is in `voting_consensus::sim`.
+//! A run depends only on its seed and the options, so any violation can be reproduced on any machine. The simulator itself is
+//! `voting_consensus::sim`.
 
 mod page;
 mod story;
@@ -20,28 +20,27 @@ use super::Context;
 use crate::exit::{CliError, Result};
 use crate::output::{count, fields, table};
 
-/// Seeds of a run in which nobody says how many: seconds, not minutes.
+/// The default number of seeds, which takes a few seconds.
 const SEEDS: u64 = 100;
-/// Seeds at most: years of running; more is a slip of the finger.
+/// This many seeds take years, so a larger number is a typo.
 const SEEDS_MAX: u64 = 10_000_000_000;
-/// Authorities at least: fewer do not tolerate anything.
+/// Fewer authorities tolerate no fault.
 const AUTHORITIES_MIN: usize = 3;
-/// Authorities at most: messages grow with their square, and tell nothing new.
+/// Messages grow quadratically, and larger networks reveal nothing new.
 const AUTHORITIES_MAX: usize = 32;
-/// The fewest authorities that are drawn where nobody says how many.
+/// The smallest network that a seed draws without `--authorities`.
 const AUTHORITIES_DRAWN_MIN: usize = 4;
-/// Violations listed: the first ones tell what is wrong.
+/// Number of violations to list. The first ones are enough for a diagnosis.
 const LISTED: usize = 10;
-/// The rule that the engine's own assertions stand for.
+/// The rule that is reported when the engine panics.
 const NO_PANIC: &str = "no assertion of the engine fails";
 
-/// Run the consensus engine among simulated faults and liars, and see whether a rule is broken.
+/// Test the consensus engine with simulated faults and dishonest authorities.
 ///
-/// Each seed draws a network (4 to 10 authorities, quorum, leaders), its faults (messages lost, doubled, delayed
-/// and cut off; crashes before, within and after writing; disks that are slow or full; processes that hang; clocks that are
-/// off), how its authorities change, and who lies and how, as many as the quorum tolerates. After a while a quorum is healed and whatever ails the rest
-/// lasts; then the quorum must agree and make new entries final. The same seed with the same options is the same run on every
-/// machine.
+/// Each seed determines a network (4 to 10 authorities, quorum, leaders), its changes of authorities, as many liars as the quorum
+/// tolerates, and its faults: lost, duplicated or delayed messages; partitions; crashes before, during and after a write; slow or
+/// full disks; hanging processes; wrong clocks. After a while a quorum recovers, while the others stay faulty. That quorum must
+/// then agree and finalize new entries. The same seed and options give the same run on every machine.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -61,31 +60,31 @@ pub(crate) struct Args {
     /// Number of seeds to run; 100 if neither this nor --seed is given
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..=SEEDS_MAX))]
     seeds: Option<u64>,
-    /// The first seed, 0 if left out; without --seeds this one alone is run, and its report printed
+    /// The first seed [default: 0]; without --seeds, run only this seed and print its report
     #[arg(long, value_name = "S")]
     seed: Option<u64>,
-    /// Number of authorities; drawn from each seed if left out
+    /// Number of authorities [default: drawn from each seed]
     #[arg(long, value_name = "N")]
     authorities: Option<usize>,
-    /// How many authorities make a quorum: byzantine, majority, or a number; drawn if left out
+    /// Size of a quorum: byzantine, majority, or a number [default: drawn from each seed]
     #[arg(long, value_name = "RULE")]
     quorum: Option<QuorumRule>,
     /// Authorities that run twice with one key, and so contradict themselves; may be more than the quorum tolerates
     #[arg(long, value_name = "K", conflicts_with = "silent")]
     twins: Option<usize>,
-    /// Authorities that now and then say nothing; may be more than the quorum tolerates
+    /// Authorities that are sometimes silent; may be more than the quorum tolerates
     #[arg(long, value_name = "K")]
     silent: Option<usize>,
     /// Authorities that lie in this way, such as forger=2; may be more than the quorum tolerates
     #[arg(long, value_name = "KIND=K", value_parser = story::parse_liars, conflicts_with_all = ["twins", "silent"])]
     liars: Option<(Actor, usize)>,
-    /// Tell what happens, line by line
+    /// Print the events of the run
     #[arg(long, requires = "seed", conflicts_with = "seeds")]
     trace: bool,
     /// Write every event to a file, a JSON object a line; an existing file is replaced
     #[arg(long, value_name = "FILE", requires = "seed", conflicts_with = "seeds")]
     events: Option<PathBuf>,
-    /// Write a page to watch the run in a browser: one file that needs nothing else
+    /// Write a self-contained page for watching the run in a browser
     #[arg(long, value_name = "FILE", requires = "seed", conflicts_with = "seeds")]
     page: Option<PathBuf>,
     /// Replace the page if there is one
@@ -94,12 +93,12 @@ pub(crate) struct Args {
     /// If a rule breaks, look for the fewest faults that still break it
     #[arg(long, requires = "seed", conflicts_with = "seeds")]
     shrink: bool,
-    /// Runs at a time; as many as there are processors if left out
+    /// Number of parallel runs [default: the number of processors]
     #[arg(long, value_name = "J", value_parser = clap::value_parser!(u16).range(1..=1024))]
     jobs: Option<u16>,
 }
 
-/// One run, for programs.
+/// The output for one run.
 #[derive(Debug, Serialize)]
 struct Run {
     seed: u64,
@@ -110,13 +109,13 @@ struct Run {
     blocks: usize,
     entries: usize,
     faults: BTreeMap<&'static str, u64>,
-    /// Of every message sent, in order: the same wherever this seed runs with these options.
+    /// Hash of all messages in order. It is the same wherever this seed runs with these options.
     trace: String,
     violation: Option<Broken>,
     /// With --shrink: the fewest acts that break the same rule.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     shortest: Vec<String>,
-    /// With --trace: what happened, of the shortest script if there is one.
+    /// With --trace: the events, taken from the shortest script if there is one.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     story: Vec<String>,
 }
@@ -133,7 +132,7 @@ struct Broken {
     seed: u64,
     rule: String,
     detail: String,
-    /// The command that shows it again.
+    /// The command that reproduces the violation.
     reproduce: String,
 }
 
@@ -152,11 +151,11 @@ struct Summary {
     violations: u64,
     /// The violations with the smallest seeds, in order.
     first_violations: Vec<Broken>,
-    /// Time it took here.
+    /// Elapsed real time.
     seconds: f64,
 }
 
-/// What is added up; the order of the additions does not matter.
+/// Running totals. The order of additions does not matter.
 #[derive(Debug, Default, PartialEq, Eq)]
 struct Sum {
     seeds: u64,
@@ -170,14 +169,14 @@ struct Sum {
     first: BTreeMap<u64, Broken>,
 }
 
-/// What is simulated, and how it is said on the command line.
+/// The simulator's options, and the command-line flags that reproduce them.
 #[derive(Debug)]
 struct Plan {
     options: Options,
     said: String,
 }
 
-/// What became of a seed.
+/// The outcome of one seed.
 enum Outcome {
     Reported(Box<Report>),
     /// An assertion of the engine failed.
@@ -290,7 +289,7 @@ impl Plan {
         Ok(Self { options, said })
     }
 
-    /// Runs a seed. An assertion that fails ends this run and no other, and its seed is known.
+    /// Runs one seed. Catches a panic, so that it ends only this run and is reported with its seed.
     fn run(&self, seed: u64) -> Outcome {
         match catch_unwind(AssertUnwindSafe(|| sim::run(seed, &self.options))) {
             Ok(report) => Outcome::Reported(Box::new(report)),
@@ -310,7 +309,7 @@ impl Plan {
         report.violation.as_ref().map(|violation| self.broken(report.seed, violation.invariant, &violation.detail))
     }
 
-    /// One seed, as a sum of one.
+    /// Runs one seed and returns its totals.
     fn sum(&self, seed: u64) -> Sum {
         let report = match self.run(seed) {
             Outcome::Reported(report) => report,

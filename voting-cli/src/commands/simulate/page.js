@@ -1,4 +1,4 @@
-// The viewer of a simulated run. All that moves follows from one moment: `time`, and `index`, the last event that has happened.
+// The viewer of a simulated run. The display is a function of `time` and of `index`, the latest event.
 'use strict';
 
 const { events, kinds, messages } = JSON.parse(document.getElementById('run').textContent);
@@ -14,10 +14,10 @@ const rowOf = new Map(NODES.map((node, row) => [node, row]));
 
 const lies = new Set(introduction.liars.map(([who]) => who));
 
-/** The authority that a node is: the second of two twins is the same one. */
+/** Returns a node's authority. Twins share one. */
 const authorityOf = (node) => node.replace("'", '');
 
-/** The place of the first item that fails the test; all before it pass, none after it does. */
+/** Returns the index of the first item that fails the test. All passing items must come first. */
 function firstNot(items, passes) {
   let [low, high] = [0, items.length];
   while (low < high) {
@@ -39,7 +39,7 @@ for (let height = 0, at = 0; at < events.length; at += 1) {
 const isNews = (event, at) => news.has(at);
 const isFault = ({ event, nodes }) => event === 'crash' || event === 'violation' || (event === 'fault' && nodes.length > 0);
 
-/** What goes on for a while and ails nodes, until it ends or the trouble does. */
+/** Returns the lasting faults of nodes. Each lasts until its own end or until the network recovers. */
 function troublesOf() {
   const healed = events.find(({ kind }) => kind === 'heal')?.at_ms ?? END_MS;
   return events.filter((event) => event.event === 'fault' && isFault(event)).map((event) => {
@@ -49,7 +49,7 @@ function troublesOf() {
 }
 const troubles = troublesOf();
 
-/** Each node's stretches of time: the view it is in, and whether it leads there; or that it is down. */
+/** Splits each node's timeline into intervals: its view and whether it leads, or its downtime. */
 function stretchesOf() {
   const stretches = [];
   const open = NODES.map((_, row) => ({ row, from: 0, to: END_MS, up: false, view: 0, leads: false }));
@@ -66,7 +66,7 @@ function stretchesOf() {
 }
 const stretches = stretchesOf();
 
-// ---- What is known at a moment ----
+// ---- State at a point in time ----
 
 const beginning = () => ({
   index: -1,
@@ -78,7 +78,7 @@ const beginning = () => ({
 
 const keyOf = (epoch, view) => epoch * 1e9 + view;
 
-/** The votes of a view. Who lies may speak of views that nobody is in: these are not looked at. */
+/** Returns the votes of a view. Ignores views that no node is in, which liars may mention. */
 function viewOf(known, node, view, leader) {
   const { epoch } = known.nodes[rowOf.get(node)];
   const key = keyOf(epoch, view);
@@ -91,7 +91,7 @@ function viewOf(known, node, view, leader) {
   return found;
 }
 
-/** Somebody votes; votes for different blocks are counted apart. */
+/** Records a vote. Votes for different blocks are counted separately. */
 function note(known, node, vote, view, block) {
   const votes = viewOf(known, node, view)?.[vote];
   votes?.set(block, (votes.get(block) ?? new Set()).add(authorityOf(node)));
@@ -119,7 +119,7 @@ const learning = {
   },
 };
 
-/** Goes on from what is known, or begins anew to go back. */
+/** Advances the state to `index`. Replays from the start to go backwards. */
 function knownAt(index, known) {
   const now = index < known.index ? beginning() : known;
   while (now.index < index) {
@@ -141,16 +141,16 @@ function markOf({ event, vote, nodes }) {
   return ['run', 'view', 'end'].includes(event) ? null : event;
 }
 
-/** Where marks stand: above a lane what a node says, below it what it comes to know, on it what befalls it. */
+/** Vertical position of marks: a node's actions above its lane, its observations below, its faults on it. */
 const OFFSETS = { proposal: -1, notarize: -1, finalize: -1, skip: -1, timer: -1, lie: -1, quorum: 1, final: 1, evidence: 1, epoch: 1 };
-/** Who starts does so before its lane begins. */
+/** A start mark is drawn before its lane begins. */
 const BEFORE = { start: -10 };
 
 const shapes = new Map([...document.querySelectorAll('symbol')].map(({ id, firstElementChild: path }) => [id, new Path2D(path.getAttribute('d'))]));
 const inkOfMessage = { certificate: 'quorum', proposal: 'proposal', notarize: 'notarize', finalize: 'finalize', skip: 'skip' };
 let inks;
 
-/** Colours are those of the style sheet, in whichever theme. */
+/** Reads the colours of the current theme from the style sheet. */
 function readInks() {
   const style = getComputedStyle(document.documentElement);
   const names = ['bg', 'surface', 'text', 'muted', 'primary', 'on-primary', 'tint', 'line', 'border', 'danger', 'trouble', 'seal'];
@@ -175,32 +175,32 @@ const icon = (mark) => drawing('svg', { class: `mark ${mark ?? ''}`, 'aria-hidde
 
 // ---- The lanes ----
 
-/** What comes from outside has a strip of its own above the lanes. */
+/** Height of the strip for external events, above the lanes. */
 const STRIP = 28;
 const ROW = NODES.length <= 5 ? 68 : NODES.length <= 8 ? 56 : 48;
 const BAND = 14;
 const MARK = 14;
 const OFFSET = Math.min(ROW * 0.3, 18);
-/** Where the present stands, as a share of the width. */
+/** Position of the current time, as a share of the width. */
 const PRESENT = 0.72;
-/** A lost message is seen to go this share of its way. */
+/** A lost message is drawn for this share of its path. */
 const LOST = 0.55;
 const LONGEST_MS = messages.reduce((longest, [, , , , takes]) => Math.max(longest, takes ?? 0), 1);
 
 const middleOf = (values) => values.sort((a, b) => a - b)[values.length >> 1];
-/** How long a message takes, to show lost ones by. */
+/** The typical latency, used to draw lost messages. */
 const USUAL_MS = middleOf(messages.flatMap(([, , , , takes]) => takes ?? [])) ?? 10;
 
 const lanes = by('lanes');
 const pen = lanes.getContext('2d');
 const middle = (row) => STRIP + ROW * (row + 0.5);
-/** Milliseconds in a pixel: at first, a view is some fingers wide. */
+/** Zoom levels, in milliseconds per pixel. */
 const SCALES = [0.1, 0.2, 0.35, 0.6, 1, 1.7, 3, 5, 9];
 let scale = SCALES.findLastIndex((ms) => ms * 260 <= middleOf(stretches.filter(({ view }) => view > 0).map(({ from, to }) => to - from)));
 scale = Math.max(scale, 1);
 let [width, height] = [0, 0];
 
-/** The moment at the left edge. At the beginning the present moves, and later the picture. */
+/** The time at the left edge. The cursor moves at first; later the picture scrolls. */
 const leftOf = () => Math.max(-20 * SCALES[scale], time - PRESENT * width * SCALES[scale]);
 const placeOf = (at) => (at - leftOf()) / SCALES[scale];
 
@@ -236,7 +236,7 @@ function paintTroubles() {
   }
 }
 
-/** The way of a message as far as it has come. */
+/** Returns the part of its path that a message has travelled. */
 function wayOf([at, from, to, kind, takes]) {
   const share = Math.min((time - at) / (takes ?? USUAL_MS * LOST), 1) * (takes === null ? LOST : 1);
   const [x0, y0, y1] = [placeOf(at), middle(from), middle(to)];
@@ -294,7 +294,7 @@ function paintStretch({ row, from, to, up, view, leads }) {
   }
 }
 
-/** Marks of the same moment stand side by side. */
+/** Draws the marks. Simultaneous ones appear side by side. */
 function paintMarks() {
   const ends = new Map();
   const left = leftOf() - 40 * SCALES[scale];
@@ -314,7 +314,7 @@ function paintMarks() {
   }
 }
 
-/** Sets a mark off from what is under it, and the current one from all others. */
+/** Draws a halo that separates a mark from its background and highlights the current one. */
 function paintHalo(x, y, ink) {
   pen.fillStyle = inks.surface;
   pen.strokeStyle = ink;
@@ -332,7 +332,7 @@ function paintPresent() {
   pen.stroke(new Path2D(`M${x} 0V${height}`));
 }
 
-/** Marks in the picture, to be found by a click. */
+/** Positions of the drawn marks, for hit testing. */
 let spots = [];
 
 function paintLanes() {
@@ -352,7 +352,7 @@ function paintLanes() {
 
 const overview = by('overview');
 const scrub = by('scrub');
-/** Width of the slider's thumb, whose middle tells the time. */
+/** Width of the slider's thumb. Its centre marks the time. */
 const THUMB = 14;
 const OVERVIEW_MARKS = [['final', isNews, 0.74], ['fault', isFault, 0.26]];
 
@@ -364,7 +364,7 @@ function paintOverview() {
   }
 }
 
-// ---- Words ----
+// ---- Text ----
 
 const clockOf = (ms) => `${(ms / 1000).toFixed(3)} s`;
 const lines = by('lines');
@@ -457,12 +457,12 @@ function showTroubles() {
   by('lasting').textContent = troubles.filter(({ from, to }) => from <= time && time < to).map(({ line }) => line).join(' · ');
 }
 
-// ---- The moment ----
+// ---- Current time ----
 
 let [time, index] = [0, 0];
 let known = beginning();
 
-/** Shows another moment: everything on the page follows from it. */
+/** Sets the current time and redraws the page. */
 function show(newTime, newIndex) {
   const isOther = newIndex !== known.index;
   [time, index] = [newTime, newIndex];
@@ -498,9 +498,9 @@ const lastOf = (is) => events.findLastIndex((event, at) => at < index && is(even
 
 /** Pixels a second at speed 1. */
 const PACE = 70;
-/** Where nothing happens for long, time goes by so much faster. */
+/** Speed-up for long periods without events. */
 const HURRY = 8;
-/** Who wants less motion sees one event after the other, each for so long. */
+/** Time per event when the user prefers reduced motion. */
 const EVENT_MS = 1200;
 const calm = matchMedia('(prefers-reduced-motion: reduce)');
 let playing = null;
@@ -529,7 +529,7 @@ function moveCalmly() {
   }, EVENT_MS / speed());
 }
 
-/** Nobody is read a line for every event that flies past. */
+/** Keeps screen readers from announcing every event during playback. */
 function tellPlaying() {
   by('play').textContent = playing === null ? 'Play' : 'Pause';
   by('words').setAttribute('aria-live', playing === null ? 'polite' : 'off');
@@ -551,7 +551,7 @@ function play() {
 
 const toggle = () => (playing === null ? play() : pause());
 
-// ---- Hands ----
+// ---- Input ----
 
 function zoom(by) {
   scale = Math.min(Math.max(scale + by, 0), SCALES.length - 1);
@@ -576,7 +576,7 @@ function press(event) {
   act(event);
 }
 
-/** A click goes to the nearest mark, a drag to other times. */
+/** A click selects the nearest mark; a drag moves through time. */
 function grab({ pointerId, clientX, offsetX, offsetY }) {
   pause();
   const [from, before] = [clientX, time];

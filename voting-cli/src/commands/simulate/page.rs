@@ -1,6 +1,6 @@
-//! A run as a page: one file that needs nothing from elsewhere, to watch how the authorities agree.
+//! Renders a run as a self-contained HTML page.
 //!
-//! The page is given the lines of the story and the messages. What it draws and how it moves is in `page.js`.
+//! This module supplies the events and messages. `page.js` draws and animates them.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD as BASE64;
@@ -12,17 +12,17 @@ const PAGE: &str = include_str!("page.html");
 const STYLE: &str = include_str!("page.css");
 const SCRIPT: &str = include_str!("page.js");
 
-/// What the page is given.
+/// The data embedded in the page.
 #[derive(Debug, Default, Serialize)]
 struct Run<'a> {
-    /// What the story tells, in order.
+    /// The events that have a description, in order.
     events: Vec<Told<'a>>,
-    /// The kinds of messages that there are.
+    /// The message kinds that occur.
     kinds: Vec<&'static str>,
     messages: Vec<Way>,
 }
 
-/// An event, with its line of the story.
+/// An event with its description.
 #[derive(Debug, Serialize)]
 struct Told<'a> {
     #[serde(flatten)]
@@ -30,19 +30,19 @@ struct Told<'a> {
     line: String,
 }
 
-/// The way of a message: when it is sent, from and to which node, its kind, and how long it takes, unless it is lost.
+/// A message's send time, sender, receiver, kind and latency. A lost message has no latency.
 type Way = (u64, usize, usize, usize, Option<u64>);
 
-/// The page of a run.
+/// Renders the page.
 pub(super) fn of(events: &[TraceEvent]) -> String {
-    // The run comes last, so that nothing in it is taken for a place to fill in.
+    // Insert the run last, so that none of its text is treated as a placeholder.
     PAGE.replace("{{script-hash}}", &BASE64.encode(Sha256::digest(SCRIPT)))
         .replace("{{style}}", STYLE)
         .replace("{{script}}", SCRIPT)
         .replace("{{run}}", &data(&Run::of(events)))
 }
 
-/// JSON that cannot end the element it stands in.
+/// Serialises the run as JSON that cannot close the enclosing element.
 fn data(run: &Run<'_>) -> String {
     serde_json::to_string(run).unwrap_or_default().replace('<', "\\u003c")
 }

@@ -1,4 +1,4 @@
-//! One run told in full: its story, its events, its page, and the least that breaks the same rule.
+//! The optional details of one run: its trace, event file, page, and shortest failing script.
 
 use std::fs::File;
 use std::io::{BufWriter, Write as _};
@@ -11,14 +11,14 @@ use crate::commands::generate;
 use crate::exit::Result;
 use crate::state;
 
-/// What is told beside the report.
+/// The details to print with the report.
 #[derive(Debug, Default)]
 pub(super) struct Told {
     pub(super) shortest: Vec<String>,
     pub(super) story: Vec<String>,
 }
 
-/// Tells what was asked for.
+/// Produces the details that the options request.
 pub(super) fn tell(script: &Script, args: &Args) -> Result<Told> {
     let mut told = Told::default();
     let shortest = if args.shrink { sim::shrink(script) } else { None };
@@ -52,7 +52,7 @@ fn write(path: &Path, events: &[TraceEvent]) -> Result<()> {
     write().map_err(|error| state::cannot("write", path, &error))
 }
 
-/// `KIND=K`.
+/// Parses `KIND=K`.
 pub(super) fn parse_liars(text: &str) -> Result<(Actor, usize), String> {
     let kinds = || Actor::ALL.map(Actor::word).join(", ");
     let (kind, number) = text.split_once('=').ok_or("give a kind and a number, such as forger=1")?;

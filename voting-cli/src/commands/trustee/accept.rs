@@ -1,4 +1,4 @@
-//! `voting trustee accept`: the answer to whoever asks by a link.
+//! `voting trustee accept`: accepts an invitation to be a trustee.
 
 use std::path::PathBuf;
 
@@ -13,9 +13,9 @@ use crate::commands::Context;
 use crate::commands::keys::failed;
 use crate::exit::{CliError, Result};
 
-/// Send your public key by the link with which you were asked to be a trustee.
+/// Accept an invitation link by sending your public key.
 ///
-/// The key itself stays in its file. A link takes one key; the same one may be sent again.
+/// The secret key stays in its file. A link accepts only one key, but you can send that key again.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -29,7 +29,7 @@ pub(super) struct Args {
     key: PathBuf,
 }
 
-/// What a trustee's link says.
+/// The parts of an invitation link.
 #[derive(Debug)]
 struct Link<'a> {
     server: &'a str,

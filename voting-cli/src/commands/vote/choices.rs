@@ -1,4 +1,4 @@
-//! From what is typed to what a ballot says, and back.
+//! Converts command-line choices to selections, and selections back to text.
 
 use voting_core::Digest;
 use voting_core::ballot::{Selection, SelectionError};
@@ -10,7 +10,7 @@ use voting_core::text::is_same_name;
 use super::Args;
 use crate::exit::{CliError, Result};
 
-/// The selections asked for; `None` if the command line names none. `draws` are this voter's, where names stand in an order drawn.
+/// Parses the selections, or returns `None` if none is given. `draws` seeds this voter's order of the options.
 pub(super) fn choices(args: &Args, contests: &[Contest], draws: Digest) -> Result<Option<Vec<Selection>>> {
     let single = [(BallotForm::Marks, &args.choice), (BallotForm::Ranking, &args.rank), (BallotForm::Scores, &args.score)];
     let single = single.into_iter().find(|(_, given)| !given.is_empty());
@@ -60,13 +60,13 @@ fn lots(seed: Digest) -> impl Iterator<Item = Lot> {
     (0..).map(move |contest| Lot { seed, contest })
 }
 
-/// The options as this voter sees them, each with its place.
+/// Returns the options in this voter's order, each with its index.
 fn shown(contest: &Contest, lot: Lot) -> impl Iterator<Item = (usize, &str)> {
     let places = contest.shown_by(lot).into_iter().map(usize::from);
     places.filter_map(|at| Some((at, contest.options.get(at)?.name.as_str())))
 }
 
-/// The option of this command that says what a contest asks for.
+/// Returns the option of `voting vote` for a ballot form.
 pub(crate) const fn how(form: BallotForm) -> &'static str {
     match form {
         BallotForm::Marks => "--choice NAME",
@@ -75,7 +75,7 @@ pub(crate) const fn how(form: BallotForm) -> &'static str {
     }
 }
 
-/// The selection that names or numbers mean.
+/// Parses one contest's selection from names or numbers.
 fn selection(contest: &Contest, lot: Lot, given: &[&str]) -> Result<Selection> {
     let selection = match contest.method.form() {
         _ if given.is_empty() => Selection::Blank,
@@ -103,7 +103,7 @@ fn selection(contest: &Contest, lot: Lot, given: &[&str]) -> Result<Selection> {
     Ok(selection)
 }
 
-/// A rule with the names of options instead of their places.
+/// Describes an error with option names instead of indexes.
 fn named(contest: &Contest, error: SelectionError) -> String {
     let name = |option: u16| contest.options.get(usize::from(option)).map_or("?", |option| option.name.as_str());
     match error {
@@ -116,7 +116,7 @@ fn named(contest: &Contest, error: SelectionError) -> String {
     }
 }
 
-/// An option and its score.
+/// Parses `NAME=SCORE`.
 fn score_of(contest: &Contest, lot: Lot, text: &str) -> Result<(u16, u16)> {
     let score = text.rsplit_once('=').and_then(|(name, score)| Some((name.trim(), score.trim().parse::<u16>().ok()?)));
     let (name, score) = score.ok_or_else(|| {
@@ -128,7 +128,7 @@ fn score_of(contest: &Contest, lot: Lot, text: &str) -> Result<(u16, u16)> {
     Ok((option_by(contest, lot, name)?, score))
 }
 
-/// The options of one rank: a name that fits, or several with `=` between them.
+/// Parses one rank: a name, or several joined by `=`.
 fn tier_of(contest: &Contest, lot: Lot, text: &str) -> Result<Vec<u16>> {
     match option_by(contest, lot, text) {
         Ok(option) => Ok(vec![option]),
@@ -137,12 +137,12 @@ fn tier_of(contest: &Contest, lot: Lot, text: &str) -> Result<Vec<u16>> {
     }
 }
 
-/// The place of an option by what is typed for it; see [`option_by`].
+/// Like [`option_by`], but an error lists the options in their listed order.
 pub(crate) fn option_of(contest: &Contest, typed: &str) -> Result<u16> {
     option_by(&contest.clone().with_order(Order::Listed), Lot { seed: Digest::ZERO, contest: 0 }, typed)
 }
 
-/// The place of an option: its exact name, else its name in any case and with any joiners, else its number from 1.
+/// Finds an option's index by exact name, else ignoring case and joiners, else by its number from 1.
 fn option_by(contest: &Contest, lot: Lot, typed: &str) -> Result<u16> {
     let names = || contest.options.iter().map(|option| option.name.as_str());
     let lower = typed.to_lowercase();
@@ -175,7 +175,7 @@ pub(super) fn no_choice(contests: &[Contest], draws: Digest) -> CliError {
     CliError::usage("no choice is given", format!("say what you vote for: {how}; or --blank"))
 }
 
-/// What the ballot says, in words.
+/// Describes the selections, one line per contest.
 pub(super) fn read_back<'a>(contests: &'a [Contest], selections: &'a [Selection]) -> impl Iterator<Item = String> + 'a {
     contests.iter().zip(selections).map(|(contest, selection)| {
         let name = |option: u16| contest.options.get(usize::from(option)).map_or("?", |option| option.name.as_str());

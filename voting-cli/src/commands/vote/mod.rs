@@ -1,8 +1,7 @@
-//! `voting vote`: signs a ballot here, sends it until its outcome is known, and keeps the proof.
+//! `voting vote`: signs a ballot, sends it until its outcome is known, and stores the receipt.
 //!
-//! The order is what makes a lost connection harmless: the key is kept before it is certified, the
-//! signed bytes are kept before they are sent, and as long as their outcome is unknown nothing else is
-//! signed. Running the command again sends the same bytes.
+//! The order of the steps makes a lost connection harmless. The key is stored before it is certified, and the signed bytes are
+//! stored before they are sent. Nothing else is signed while their outcome is unknown: running the command again resends them.
 
 mod choices;
 
@@ -43,10 +42,10 @@ use crate::sealing::BallotSealer;
 use crate::session::now;
 use crate::wallet::{Held, Refusal, Wallet};
 
-/// What to do while an outcome is unknown; the same words wherever they are said.
+/// The advice while an outcome is unknown.
 const RUN_AGAIN: &str = "run the same command again: it sends the same signed bytes, which count at most once";
 
-/// What a voter is told who does not say yes.
+/// The message when the voter does not confirm.
 const NOTHING_CAST: &str = "no ballot was cast";
 
 /// Vote.
@@ -73,7 +72,7 @@ Examples:
   voting vote \"Board 2026\"                                  settle a ballot whose outcome is unknown
   voting vote 3f9a --choice 2 --sign-only > ballot.json     to be sent from elsewhere: PUT /votes/ELECTION")]
 pub(crate) struct Args {
-    /// The election: its title, its id, or the beginning of either; or the link from a mail or letter, in single quotes
+    /// The election: its title, its id, or a prefix of either; or the link from a mail or letter, in single quotes
     election: String,
     /// Mark this option; repeat it where several may be marked
     #[arg(long, short, value_name = "NAME_OR_NUMBER")]
@@ -87,19 +86,19 @@ pub(crate) struct Args {
     /// With several questions: mark, rank (best first) or score (NAME=SCORE) an option of question N, counted from 1
     #[arg(long, value_name = "N:NAME_OR_NUMBER", conflicts_with_all = ["choice", "rank", "score"], value_parser = parse_contest_choice)]
     contest: Vec<(usize, String)>,
-    /// Leave every question blank that no choice is given for
+    /// Leave all questions without a choice blank
     #[arg(long)]
     blank: bool,
     #[command(flatten)]
     consent: Consent,
-    /// In a sealed election, test the seal of so many ballots before the one that is cast: each is opened for everyone to
-    /// recompute, and void
+    /// In a sealed election, first test the encryption of this many ballots. Each is opened publicly, so that anyone can
+    /// recompute it, and does not count
     #[arg(long, value_name = "TIMES", default_value_t = 0, value_parser = clap::value_parser!(u8).range(0..=20))]
     test_seal: u8,
-    /// Vote with a key that was registered beforehand, without an account: the file that the credential authority handed out
+    /// Vote without an account, with a pre-registered key file from the credential authority
     #[arg(long, value_name = "FILE")]
     credential: Option<PathBuf>,
-    /// Sign and keep the ballot, and print the body of the request that casts it, without sending it
+    /// Sign and store the ballot, and print the request body instead of sending it
     #[arg(long)]
     sign_only: bool,
     /// How many seconds to wait for the outcome
@@ -107,7 +106,7 @@ pub(crate) struct Args {
     wait: u64,
 }
 
-/// What is printed about a recorded ballot. Not the choice: that is nobody's business who reads over a shoulder.
+/// The output for a recorded ballot. It omits the choice, because others may see the screen.
 #[derive(Debug, Serialize)]
 struct Answer {
     election: ElectionId,
@@ -123,7 +122,7 @@ struct Answer {
     new: bool,
 }
 
-/// What is at stake in one run.
+/// The state of one run of the command.
 struct Voting<'a> {
     context: &'a Context,
     client: &'a Client,
@@ -132,7 +131,7 @@ struct Voting<'a> {
     wallet: Wallet,
     /// The voter's key, if it was registered beforehand.
     credential: Option<SigningKey>,
-    /// What the order of the names is drawn by, where it is drawn for each voter.
+    /// The seed for this voter's order of the options.
     draws: Digest,
 }
 
@@ -164,8 +163,8 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     voting.send(&ballot, Duration::from_secs(args.wait), earlier).await
 }
 
-/// The draws of a voter come out of the secret key: they are the same with every call, no server has a say in them, and nobody can tell from
-/// an order of names whose it is.
+/// Derives the seed for the order of the options from the voter's secret key. So the order is the same in every run, no server
+/// can influence it, and it does not identify the voter.
 fn draws(election: &Election, wallet: &Wallet, credential: Option<&SigningKey>) -> Result<Digest> {
     if election.contests.iter().all(|contest| contest.order() == Order::Listed) {
         return Ok(Digest::ZERO);
@@ -174,18 +173,18 @@ fn draws(election: &Election, wallet: &Wallet, credential: Option<&SigningKey>) 
     Ok(Digest::of_parts("voting/order-of-names/v1", &[&key.to_seed()]))
 }
 
-/// Who votes, and where.
+/// An authenticated voter and their election.
 struct Entered {
     client: Client,
     genesis: Genesis,
     election: ElectionId,
-    /// Whose ballots are kept together.
+    /// The name of the voter's wallet.
     account: String,
     /// The voter's key, if it was registered beforehand.
     credential: Option<SigningKey>,
 }
 
-/// Finds out who votes: whoever has a link, or a key that was registered beforehand, needs no account.
+/// Identifies the voter. A link or a pre-registered key needs no account.
 async fn enter(args: &Args, context: &Context) -> Result<Entered> {
     let of_key = |key: &SigningKey| format!("credential-{}", key.public().fingerprint());
     if let Some(link) = Link::parse(&args.election)? {
@@ -212,7 +211,7 @@ async fn enter(args: &Args, context: &Context) -> Result<Entered> {
     };
     let genesis = pinned::ensure(&client, &context.out).await?;
     let election = resolve(&client, &args.election).await?;
-    // What the server knows of this key counts, and not whoever else may be signed in here.
+    // Authenticate with the key, even if another user is signed in on this machine.
     let shown = match &credential {
         Some(key) => {
             let proof = proof(election, key);
@@ -225,10 +224,10 @@ async fn enter(args: &Args, context: &Context) -> Result<Entered> {
     Ok(Entered { client, genesis, election, account, credential })
 }
 
-/// Why a server refuses a key, and what it signed, once the voter went on on another device.
+/// The error code for a key and its ballots after the voter has switched to another device.
 const KEY_REPLACED: &str = "key_replaced";
 
-/// What to do, given what is held already and what is wanted now.
+/// The action to take, given the stored ballots and the requested choices.
 enum Plan {
     Recorded(Box<Held>, Recorded),
     Resend(Box<Held>),
@@ -242,12 +241,13 @@ impl Voting<'_> {
             let selections = wanted.ok_or_else(|| no_choice(&self.election.contests, self.draws))?;
             return Ok(Plan::Sign { selections, sequence: self.next_sequence(0) });
         };
-        // Signed here before the voter went on on another device: it counts nowhere, and nor does anything else by that key.
+        // The voter switched devices after signing this ballot. Nothing signed with that key counts.
         if held.refused.as_ref().is_some_and(|refusal| refusal.code == KEY_REPLACED) {
             let selections = wanted.ok_or_else(|| no_choice(&self.election.contests, self.draws))?;
             return Ok(Plan::Sign { selections, sequence: self.next_sequence(held.ballot.ballot.sequence) });
         }
-        // What a sealed ballot says nobody can tell any more: one on its way is settled, and the first counts where it does.
+        // A sealed ballot cannot be compared with the choices. Treat it as equal if it is in doubt or if the first ballot
+        // counts.
         let sealed = self.election.sealing.is_some();
         let same = match &wanted {
             _ if sealed && (held.in_doubt() || self.election.revote == RevoteRule::FirstCounts) => true,
@@ -285,12 +285,12 @@ impl Voting<'_> {
         }
     }
 
-    /// One more than any ballot of this voter that is held here or counts there.
+    /// Returns a sequence number above that of the stored ballot and of the one that counts on the server.
     fn next_sequence(&self, held: u32) -> u32 {
         held.max(self.election.my_sequence.unwrap_or(0)).saturating_add(1)
     }
 
-    /// Makes a new ballot and keeps it. From here on it may be sent.
+    /// Signs and stores a new ballot, which is then safe to send.
     async fn sign(&self, args: &Args, selections: Vec<Selection>, sequence: u32) -> Result<SignedBallot> {
         let about_account = ["already_voted", "not_signed_in", "not_on_roll"];
         let passes = |reason: &str| reason == "already_voted" || (self.credential.is_some() && about_account.contains(&reason));
@@ -328,7 +328,7 @@ impl Voting<'_> {
         Ok(signed)
     }
 
-    /// Seals the choices, again and again as long as the voter wants to test the seal first.
+    /// Seals the choices, and seals them again after each test that the voter requests.
     async fn seal(
         &self,
         args: &Args,
@@ -357,7 +357,7 @@ impl Voting<'_> {
         }
     }
 
-    /// Opens a sealed ballot instead of casting it: what it held stands on the ledger for everyone to recompute.
+    /// Opens a sealed ballot instead of casting it. The ledger records its contents, so anyone can recompute it.
     async fn test(&self, sealer: &BallotSealer, prepared: PreparedBallot, key: &SigningKey) -> Result<()> {
         let code = prepared.hash().code();
         let (ballot, opening) = prepared.challenge();
@@ -374,7 +374,7 @@ impl Voting<'_> {
         Ok(())
     }
 
-    /// The voter's key, certified. If they went on on another device meanwhile, another one takes its place.
+    /// Returns the voter's certified key. Creates a new one if another device has replaced it.
     async fn certified_key(&self) -> Result<SigningKey> {
         let key = self.wallet.key()?;
         match self.certify(&key).await {
@@ -387,7 +387,7 @@ impl Voting<'_> {
         }
     }
 
-    /// Has the voter's key certified; the same key again is harmless.
+    /// Asks the registrar to certify the key. This is idempotent.
     async fn certify(&self, key: &SigningKey) -> Result<()> {
         if self.election.my_key == Some(key.public()) {
             return Ok(());
@@ -416,7 +416,7 @@ impl Voting<'_> {
         }
     }
 
-    /// Keeps what is known about a ballot that is not recorded, and says it.
+    /// Stores the refusal or evidence for an unrecorded ballot, and returns the error for the user.
     fn not_recorded(&self, ballot: &SignedBallot, error: CastError, earlier: bool) -> Result<CliError> {
         let url = self.client.address();
         Ok(match error {
@@ -488,8 +488,8 @@ fn cannot_vote(election: &Election, reason: &str) -> CliError {
     CliError { code: Some(reason.to_owned()), ..CliError::new(Exit::Refused, what, next) }
 }
 
-/// Checks that the server speaks for the pinned network, and that a ballot with the context it gives counts
-/// for the election it shows: same questions, same options, same order.
+/// Checks that the server belongs to the pinned network, and that its context matches the election that it presents: the same
+/// contests and options, in the same order.
 fn check_identity(genesis: &Genesis, election: &Election) -> Result<PartitionId> {
     let partition = pinned::partition(genesis, election.chain)?;
     let shown = election.registrar.map(|registrar| election.definition(registrar).context(election.chain));

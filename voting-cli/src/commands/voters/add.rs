@@ -1,4 +1,4 @@
-//! `voting voters add`: a membership list as it is.
+//! `voting voters add`: uploads a membership list.
 
 use std::path::PathBuf;
 
@@ -15,16 +15,16 @@ use crate::exit::{CliError, Exit, Result};
 use crate::naming::resolve;
 use crate::output::{clean, count, fields, table};
 
-/// Lines with problems, and corrections, that are printed.
+/// Maximum number of problems, and of corrections, to print.
 const SHOWN: usize = 20;
-/// How often the gateway is asked how far it is.
+/// Interval for polling the import's progress.
 const PROGRESS: std::time::Duration = std::time::Duration::from_millis(400);
 
-/// Put a membership list on an election's roll, as it is (organisers).
+/// Add a membership list to an election's roll (organisers).
 ///
-/// The list is a workbook of Excel or LibreOffice, or text with commas, semicolons or tabs, in any usual encoding. Columns are known
-/// by their headings, in English or German; --dry-run shows how they are understood, and changes nothing. All lines are taken or none.
-/// Who is on the roll already is corrected where the list says something else.
+/// The list is an Excel or LibreOffice workbook, or text separated by commas, semicolons or tabs, in any common encoding. Columns
+/// are recognised by their English or German headings; --dry-run shows how. Either all lines are accepted or none. Voters who are
+/// already on the roll are updated from the list.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -32,18 +32,18 @@ Examples:
   voting voters add \"Board 2026\" members.xlsx
   voting voters add 3f9a members.csv --columns number,name,-,email")]
 pub(super) struct AddArgs {
-    /// The election: its title, its id, or the beginning of either
+    /// The election: its title, its id, or a prefix of either
     election: String,
     /// The list, or `-` for standard input
     file: PathBuf,
     /// Show how the list is understood and what it would change, and change nothing
     #[arg(long)]
     dry_run: bool,
-    /// What each column means, in their order: number, email, name, first_name, last_name, weight, language, postal, street,
-    /// house_number, postal_code, city, country, or - for a column that is not read
+    /// The meaning of each column, in order: number, email, name, first_name, last_name, weight, language, postal, street,
+    /// house_number, postal_code, city, country, or - to ignore it
     #[arg(long, value_name = "COLUMNS", allow_hyphen_values = true)]
     columns: Option<String>,
-    /// Encoding of a text that does not say its own, such as windows-1250
+    /// Encoding of a text file that does not declare one, such as windows-1250
     #[arg(long, value_name = "NAME")]
     encoding: Option<String>,
 }
@@ -145,7 +145,7 @@ pub(super) async fn run(args: AddArgs, context: &Context) -> Result<()> {
     added(&answer, context)
 }
 
-/// Shows how far a long import is, as long as somebody waits for it.
+/// Shows the import's progress until the future is dropped.
 async fn watch(client: &Client, path: &str, context: &Context) {
     let bar = context.out.progress(1, "taking the list {bar:40} {percent} %");
     loop {

@@ -1,10 +1,10 @@
-//! `voting voters credentials`: voters' keys, made where no server runs, and the folder that they are kept in.
+//! `voting voters credentials`: generates voters' keys offline.
 //!
 //! ```text
-//!  DIR/0001.key      one voter's key
-//!  DIR/public.json   labels and public halves, for whoever sets up the election
-//!  DIR/voters.csv    who has which label, and their mail address: it stays here
-//!  DIR/sent-E.jsonl  who was sent the link of election E
+//!   DIR/0001.key      one voter's key
+//!   DIR/public.json   labels and public keys, for the organiser
+//!   DIR/voters.csv    each label's name and e-mail address; never leaves this machine
+//!   DIR/sent-E.jsonl  the e-mails sent for election E
 //! ```
 
 use std::collections::HashSet;
@@ -24,24 +24,24 @@ use crate::exit::{CliError, Result};
 use crate::output::{count, fields};
 use crate::state;
 
-/// Voters' labels and the public halves of their keys.
+/// The contents of `public.json`.
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct PublicList {
     pub(super) credentials: Vec<Credential>,
 }
 
-/// The list of public halves in a folder of credentials.
+/// The file with the public keys.
 pub(super) const PUBLIC: &str = "public.json";
-/// The list of who has which label.
+/// The file that maps labels to people.
 pub(super) const VOTERS: &str = "voters.csv";
-/// Lines with mistakes that are named.
+/// Maximum number of invalid lines to print.
 const NAMED: usize = 20;
 
-/// Make voters' keys apart from the servers: one file for each voter, and a list of the public halves (credential authority).
+/// Generate voters' keys offline: one file per voter, and a list of the public keys (credential authority).
 ///
-/// Do this where no gateway runs. Give the list of public halves to whoever sets up the election, and each voter their key: by mail with
-/// `voting voters send`, or as a file by a way that reaches only them. Who votes with such a key needs no account, and once the roll is frozen
+/// Run this on a machine without a gateway. Give the list of public keys to the organiser. Give each voter their key, by e-mail
+/// with `voting voters send` or as a file over a private channel. These voters need no account, and once the roll is frozen
 /// nobody else can vote in their place.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
@@ -50,11 +50,11 @@ Examples:
   voting voters credentials --count 200 -o ./credentials          labels 0001 to 0200
   voting voters credentials --labels members.txt -o ./credentials     a label on each line, such as a member's number")]
 pub(super) struct CredentialsArgs {
-    /// How many, labelled by number
+    /// Number of keys to generate, labelled by number
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=1_000_000), required_unless_present = "labels", conflicts_with = "labels")]
     count: Option<u32>,
-    /// A file with a label on each line, or a membership list with mail addresses, which stay here. Labels are its member numbers; without
-    /// them voters are numbered
+    /// A file with one label per line, or a membership list with e-mail addresses, which stay on this machine. Member numbers
+    /// become the labels; without them, voters are numbered
     #[arg(long, value_name = "FILE")]
     labels: Option<PathBuf>,
     /// The folder, which must not exist yet
@@ -62,7 +62,7 @@ pub(super) struct CredentialsArgs {
     out: PathBuf,
 }
 
-/// The file of the voter who stands at a place on the list, from 1.
+/// Returns the key file of the voter with this position in the list, from 1.
 pub(super) fn key_file(folder: &Path, number: usize) -> PathBuf {
     folder.join(format!("{number:04}.key"))
 }
@@ -115,7 +115,7 @@ fn read_voters(path: &Path) -> Result<Vec<Recipient>> {
         return Ok(labels.map(|label| Recipient { label: label.to_owned(), ..Recipient::default() }).collect());
     }
     let mut voters = read_list(path, &bytes)?;
-    // Servers are told the labels, and are not to know who is behind them.
+    // Servers see the labels, so labels must not identify people.
     if voters.iter().all(|voter| voter.label.contains('@')) {
         for (number, voter) in (1..).zip(&mut voters) {
             voter.label = numbered(number).label;
@@ -137,7 +137,7 @@ pub(super) fn read_list(path: &Path, bytes: &[u8]) -> Result<Vec<Recipient>> {
     })
 }
 
-/// The list with headings that are known when it is read again, in any program for tables.
+/// Formats the voters as CSV that [`read_list`] can read back.
 fn list_of(voters: &[Recipient]) -> String {
     let row = |(number, voter): (usize, &Recipient)| {
         let Recipient { label, name, address, language, postal, .. } = voter.clone();
@@ -147,13 +147,13 @@ fn list_of(voters: &[Recipient]) -> String {
     table(["label", "name", "email", "language", "postal_address", "file"], (1..).zip(voters).map(row))
 }
 
-/// Text with commas that any program for tables reads.
+/// Formats a CSV table.
 pub(super) fn table<const N: usize>(headings: [&str; N], rows: impl IntoIterator<Item = [String; N]>) -> String {
     let rows = rows.into_iter().map(|row| row.map(|text| cell(&text)));
     std::iter::once(headings.map(str::to_owned)).chain(rows).map(|row| row.join(",") + "\r\n").collect()
 }
 
-/// A cell that says what it says: no formula, and no separator.
+/// Escapes a cell, so that a spreadsheet sees neither a formula nor a separator in it.
 fn cell(text: &str) -> String {
     let text = cell_of(text);
     if text.contains([',', ';', '\t', '"', '\n', '\r']) { format!("\"{}\"", text.replace('"', "\"\"")) } else { text }

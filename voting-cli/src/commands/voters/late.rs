@@ -1,4 +1,4 @@
-//! `voting voters late`: voters who were forgotten, once the election is published.
+//! `voting voters late`: adds voters after the election was published.
 
 use std::path::PathBuf;
 
@@ -13,10 +13,10 @@ use crate::exit::Result;
 use crate::naming::resolve;
 use crate::output::{clean, count, table};
 
-/// Add voters who were forgotten, after the election was published.
+/// Add forgotten voters after the election was published.
 ///
-/// Two people do it: one asks, with a list and a reason, and another one who runs the election agrees. Everybody can see then how many
-/// were added, when, and for which reason; so the reason names nobody. Without a list, the requests so far are shown.
+/// This takes two organisers: one makes the request with a list and a reason, and another agrees. The number of voters, the time
+/// and the reason are then public, so the reason should name nobody. Without a list, the command shows the requests.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -24,15 +24,15 @@ Examples:
   voting voters late \"Board 2026\"                 shows what others ask for
   voting voters late \"Board 2026\" --agree 1")]
 pub(super) struct LateArgs {
-    /// The election: its title, its id, or the beginning of either
+    /// The election: its title, its id, or a prefix of either
     election: String,
     /// The voters, as a list of any kind that `voting voters add` takes, or `-` for standard input
     #[arg(requires = "reason")]
     file: Option<PathBuf>,
-    /// Why they were not on the roll, for everybody to read
+    /// The reason why they were not on the roll, which is public
     #[arg(long, value_name = "TEXT", requires = "file")]
     reason: Option<String>,
-    /// Agree to a request of somebody else, by its number
+    /// Agree to another organiser's request, by its number
     #[arg(long, value_name = "NUMBER", conflicts_with_all = ["file", "decline"])]
     agree: Option<u32>,
     /// Decline a request, or take back your own

@@ -1,11 +1,11 @@
-//! `voting voters send`: each voter gets the link with their key by mail, from the machine where the keys were made.
+//! `voting voters send`: e-mails each voter a link with their key, from the machine that generated the keys.
 //!
 //! ```text
-//!  who had it already? ─▶ does the election know the key, and is there no vote yet? ─▶ mail server ─▶ note that it went out
+//!   skip if already sent ─▶ check that the key is registered and has not voted ─▶ send ─▶ log
 //! ```
 //!
-//! The note is on disk before the next mail goes out. So whoever runs the command again after a stop sends at most one mail a second time, with
-//! the same `Message-ID`.
+//! Each e-mail is logged on disk before the next is sent. A rerun after an interruption therefore repeats at most one e-mail,
+//! with the same `Message-ID`.
 
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
@@ -40,16 +40,16 @@ use crate::session::now;
 use crate::signals::told_to_stop;
 use crate::{standalone, state};
 
-/// How often a mail is tried that the server puts off.
+/// Number of attempts for an e-mail that the mail server defers.
 const TRIES: u32 = 8;
 /// Longest time between two tries.
 const LONGEST_WAIT: Duration = Duration::from_secs(12 * 3_600);
 
-/// Send voters the links with their keys by mail (credential authority).
+/// E-mail each voter a link that contains their key (credential authority).
 ///
-/// Run it where the keys were made, once they are registered and the election is announced. The link opens the ballot, without an account, and
-/// signs it with the voter's key; no server is told the key. Everybody gets one mail: after a stop, or with corrected addresses, run the same
-/// command again, and it goes to those who have had none.
+/// Run this where the keys were generated, after they are registered and the election is published. The link opens the ballot
+/// without an account and signs it with the voter's key, which no gateway learns. Each voter gets one e-mail. After an
+/// interruption or after correcting addresses, run the command again to reach the rest.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -70,28 +70,28 @@ well.")]
 pub(super) struct SendArgs {
     /// The folder that `voting voters credentials` made
     folder: PathBuf,
-    /// The election: its title, its id, or the beginning of either
+    /// The election: its title, its id, or a prefix of either
     #[arg(long, short, value_name = "ELECTION")]
     election: String,
     /// The settings: `public_url`, and the section `[mail]`
     #[arg(long, value_name = "FILE")]
     mail: PathBuf,
-    /// Set one setting, over file and environment; may be given several times
+    /// Override one setting of the file or the environment; may be given several times
     #[arg(long, value_name = "KEY=VALUE")]
     set: Vec<String>,
     /// A list with labels and mail addresses [default: voters.csv in the folder]
     #[arg(long, value_name = "LIST")]
     to: Option<PathBuf>,
-    /// Remind those who have not voted yet; each time that it is run to its end, they get one more mail
+    /// Remind voters who have not voted; each completed run sends them one more e-mail
     #[arg(long)]
     reminder: bool,
-    /// Words of your own in the place of the usual ones
+    /// A template to use instead of the default text
     #[arg(long, value_name = "FILE")]
     text: Option<PathBuf>,
-    /// Write names, postal addresses and links of those without a mail address into a table, to print letters from
+    /// Write names, postal addresses and links of voters without an e-mail address to a CSV file, for printing letters
     #[arg(long, value_name = "FILE")]
     letters: Option<PathBuf>,
-    /// Show whom it would go to, and the first mail, and send nothing
+    /// Preview the mailing and its first e-mail, and send nothing
     #[arg(long)]
     dry_run: bool,
     #[command(flatten)]
@@ -107,17 +107,17 @@ struct Unreached {
     reason: String,
 }
 
-/// What it led to.
+/// The output of the command.
 #[derive(Debug, Default, Serialize)]
 struct Outcome {
-    /// Mails that went out now.
+    /// Number of e-mails that this run sent.
     sent: u64,
-    /// Voters who had theirs before.
+    /// Number of voters whose e-mail an earlier run sent.
     before: u64,
-    /// Voters who need none any more.
+    /// Number of voters who have already voted.
     voted: u64,
     unreached: Vec<Unreached>,
-    /// Whether it was stopped before its end.
+    /// Whether the run was interrupted.
     stopped: bool,
 }
 
@@ -128,19 +128,19 @@ impl Outcome {
     }
 }
 
-/// Everything that stays the same from one mail to the next.
+/// The data that all e-mails of a run share.
 struct Sending<'a> {
     folder: &'a Path,
     client: Client,
     election: Election,
     post: Post,
     server: String,
-    /// Place on the list, and public half, by label.
+    /// Each label's position in the list and its public key.
     keys: HashMap<String, (usize, PublicKey)>,
     invitation: Invitation,
 }
 
-/// What became of one voter.
+/// The outcome for one voter.
 enum Became {
     Sent,
     Voted,
@@ -155,7 +155,7 @@ pub(super) async fn run(args: SendArgs, context: &Context) -> Result<()> {
     let keys = read_keys(&args.folder)?;
     let recipients = read_recipients(&args, &keys)?;
 
-    // Where the links lead is where they must be good.
+    // Check the election at the server that the links point to.
     let client = Client::new(&public_url, context.out)?;
     let id = resolve(&client, &args.election).await?;
     let election = fetch(&client, id).await?;
@@ -268,7 +268,7 @@ impl Sending<'_> {
         Ok(())
     }
 
-    /// What a mail would say, with a link that opens nothing.
+    /// Prints a preview with a dummy link.
     fn show(&self, waiting: &[Recipient], outcome: &Outcome, context: &Context) -> Result<()> {
         let link = format!("{}/vote/{}#…", self.server, self.election.id);
         let first = waiting.first().map(|to| self.invitation.to(to, link, &self.post));
@@ -294,7 +294,7 @@ impl Sending<'_> {
         state::write(path, credentials::table(["label", "name", "postal_address", "link"], rows).as_bytes())
     }
 
-    /// The key with a label.
+    /// Loads the key for a label.
     fn key(&self, label: &str) -> Result<SigningKey> {
         let unknown = || state::damaged(&self.folder.join(PUBLIC), format!("there is no key with the label `{label}`"));
         let (place, public) = self.keys.get(label).ok_or_else(unknown)?;
@@ -310,7 +310,7 @@ impl Sending<'_> {
         Link { server: self.server.clone(), election: self.election.id, secret: Secret::Key(Box::new(key)) }
     }
 
-    /// Sends one mail, if the link in it opens a ballot that is yet to be cast.
+    /// Sends one e-mail, if the key is registered and has not voted.
     async fn send(&self, to: &Recipient) -> Result<Became> {
         let (id, key) = (self.election.id, self.key(&to.label)?);
         let voter = self.client.with_own_token(proof(id, &key));
@@ -343,7 +343,7 @@ impl Sending<'_> {
     }
 }
 
-/// Whether there is a vote to ask for.
+/// Checks that the election is published and not yet closed.
 fn check(election: &Election, context: &Context) -> Result<()> {
     if !matches!(election.phase, Phase::Scheduled | Phase::Open) {
         let what = format!("nobody can vote in `{}`: it is {}", election.title, election.phase);

@@ -1,4 +1,4 @@
-//! Who was sent which mail with a key: a file that grows by a line for each, on disk before the next mail goes out.
+//! The append-only log of sent e-mails. Each line is synced before the next e-mail is sent.
 
 use std::collections::HashSet;
 use std::fs::File;
@@ -18,19 +18,19 @@ pub(super) enum Note {
     Sent {
         label: String,
         address: String,
-        /// Which reminder it was; 0 stands for the invitation.
+        /// The reminder's number, or 0 for the invitation.
         reminder: u32,
         at: Timestamp,
     },
-    /// A reminder has gone to everybody.
+    /// This reminder was sent to all voters.
     Reminded(u32),
 }
 
-/// What was noted so far, and where more is written.
+/// The log's entries and its file.
 pub(super) struct Notes {
     path: PathBuf,
     notes: Vec<Note>,
-    /// Whether the last line has its end: it was cut off if the machine went down.
+    /// Whether the last line is complete. A crash may have truncated it.
     is_whole: bool,
     file: Option<File>,
 }
@@ -39,7 +39,7 @@ impl Notes {
     pub(super) fn read(folder: &Path, election: ElectionId) -> Result<Self> {
         let path = folder.join(format!("sent-{election}.jsonl"));
         let text = state::read(&path)?.unwrap_or_default();
-        // A line that was cut off stands for a mail that may have gone out, and goes out again.
+        // Skip a truncated line. Its e-mail may have been sent, and is sent again.
         let notes = text.split(|byte| *byte == b'\n').filter_map(|line| serde_json::from_slice(line).ok()).collect();
         Ok(Self { path, notes, is_whole: text.last().is_none_or(|last| *last == b'\n'), file: None })
     }
@@ -59,12 +59,12 @@ impl Notes {
         Ok(())
     }
 
-    /// The reminder that has not gone to everybody yet.
+    /// Returns the number of the first reminder that is not complete.
     pub(super) fn next_reminder(&self) -> u32 {
         1 + self.notes.iter().map(|note| if let Note::Reminded(number) = note { *number } else { 0 }).max().unwrap_or(0)
     }
 
-    /// Labels of those who were sent a mail, and the addresses that they had.
+    /// Returns the labels and addresses that reminder `wanted` was sent to.
     pub(super) fn sent(&self, wanted: u32) -> HashSet<(&str, &str)> {
         let sent = self.notes.iter().filter_map(|note| match note {
             Note::Sent { label, address, reminder, .. } if *reminder == wanted => Some((label.as_str(), address.as_str())),

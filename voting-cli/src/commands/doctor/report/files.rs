@@ -1,14 +1,14 @@
-//! How large the files of a server are. None of them is opened.
+//! Lists the sizes of a server's files without opening them.
 
 use std::collections::VecDeque;
 use std::path::Path;
 
 use serde_json::{Value, json};
 
-/// A server has a dozen; the setting may name a folder that holds much else.
+/// A server has about a dozen files, but the configured folder may contain many others.
 const MAX_FILES: usize = 200;
 
-/// Names and sizes of the files in and below a folder, the uppermost first. Links are not followed.
+/// Lists names and sizes breadth-first. Does not follow symbolic links.
 pub(super) fn sizes(data: &Path) -> Vec<Value> {
     let (mut found, mut folders) = (Vec::new(), VecDeque::from([data.to_owned()]));
     while let Some(folder) = folders.pop_front().filter(|_| found.len() < MAX_FILES) {

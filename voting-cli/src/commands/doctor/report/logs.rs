@@ -10,9 +10,9 @@ use serde::Serialize;
 
 use crate::exit::{CliError, Result};
 
-/// Enough for the hours before a fault, and few enough to be looked through before they are sent.
+/// Enough for the hours before a fault, and few enough to review before sending.
 const MAX_LINES: usize = 2_000;
-/// Of a larger file only the end is read.
+/// Only this much is read from the end of a file.
 const MAX_BYTES: u64 = 4 << 20;
 /// The services that the package, `voting serve --init` and `voting cluster init` write.
 const UNITS: [&str; 2] = ["--unit=voting.service", "--unit=voting-*.service"];
@@ -24,7 +24,7 @@ pub(super) struct Log {
     lines: VecDeque<String>,
 }
 
-/// The files that are named, else the journal if this is the machine of a server; and what could not be had.
+/// Reads the given files, or else the journal on a server's machine. Also returns warnings about missing data.
 pub(super) fn gather(files: &[PathBuf], config: Option<&Path>) -> Result<(Vec<Log>, Vec<String>)> {
     let lacking = match (files, config) {
         ([], None) => "it has no settings and no log: on the machine of the server, add --config FILE",

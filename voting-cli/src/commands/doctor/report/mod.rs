@@ -1,6 +1,6 @@
-//! One file for a bug report: what the doctor found, and what whoever helps would ask for next.
+//! Writes one file for a bug report: the findings and supporting data.
 //!
-//! Secrets stay out twice over: only what is named here is gathered, and every text of it passes the [`Redactor`].
+//! Two measures keep secrets out: only the data listed here is collected, and all text passes through the [`Redactor`].
 
 mod files;
 mod logs;
@@ -19,7 +19,7 @@ use crate::exit::Result;
 use crate::session::now;
 use crate::state;
 
-/// Writes the report into a new file; returns what it lacks, for people.
+/// Writes the report to a new file. Returns warnings about missing data.
 pub(super) async fn write(to: &Path, examined: &Examined, config: Option<&Path>, log_files: &[PathBuf]) -> Result<Vec<String>> {
     let Examined { findings, settings, client, processes, .. } = examined;
     let (logs, lacking) = logs::gather(log_files, config)?;
@@ -45,7 +45,7 @@ pub(super) async fn write(to: &Path, examined: &Examined, config: Option<&Path>,
     if state::write_new(to, format!("{report:#}\n").as_bytes())? { Ok(lacking) } else { Err(super::report_exists(to)) }
 }
 
-/// What the server tells everybody, as JSON or by lines; or why it does not.
+/// Fetches a public endpoint, and returns its JSON, its lines, or the error.
 async fn ask(client: Option<&Client>, path: &str) -> Value {
     let Some(client) = client else { return Value::Null };
     match client.call(Method::GET, path, Body::Empty, Auth::None).await {

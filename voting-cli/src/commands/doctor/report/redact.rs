@@ -1,7 +1,7 @@
-//! Takes out of texts what opens something or tells of somebody.
+//! Removes secrets and personal data from text.
 //!
-//! Logs are free text, so this goes by shapes and takes too much where in doubt: a hash looks like a key. Addresses and hashes are
-//! numbered, so that a reader still sees which lines speak of the same one.
+//! Logs are free text, so this matches patterns and removes too much when in doubt: a hash looks like a key. Addresses and hashes
+//! are numbered, so a reader can still see which lines refer to the same one.
 
 use std::cmp::Reverse;
 use std::collections::HashMap;
@@ -10,39 +10,39 @@ use std::net::Ipv4Addr;
 use regex::{Captures, Regex};
 use serde_json::Value;
 
-/// What becomes of a match.
+/// The replacement for a match.
 #[derive(Clone, Copy)]
 enum Becomes {
-    /// This text, which may name groups of the match.
+    /// A text, which may refer to capture groups.
     Text(&'static str),
-    /// This word and a number, if the test holds.
+    /// A label and a number, if the predicate accepts the match.
     Numbered(&'static str, fn(&str) -> bool),
 }
 
-/// In this order: each sees what those before have left.
+/// Applied in order, each to the output of the previous one.
 const RULES: [(&str, Becomes); 13] = [
-    // Colours of a terminal, which would stand between a name and its value.
+    // Terminal colour codes, which could separate a name from its value.
     (r"\x1b\[[0-9;]*m", Becomes::Text("")),
     // An error in a configuration quotes its line.
     (r"(?m)((?:^|\s)[0-9]+ \| ).*", Becomes::Text("${1}[left out]")),
     (r#"(invalid (?:type|value): string )".*""#, Becomes::Text("${1}[left out]")),
     (r"://\S*@", Becomes::Text("://[secret]")),
-    // Links have their secret behind `#`; queries have whom somebody searched for.
+    // A link's fragment holds its secret, and a query may hold a person's name.
     (r"(/[^\s#?]*[#?])\S+", Becomes::Text("${1}[secret]")),
     (r#"(?i)((?:pass(?:word|wd)?|secret|token|authorization|cookie)[\\"']*\s*[=:]|bearer ).*"#, Becomes::Text("${1}[secret]")),
     (r#"(?:"[^"]*"|\S+)(?:@|%40)[^\s>,;"]+"#, Becomes::Numbered("mail", |_| true)),
     (r"(?:[0-9]{1,3}\.){3}[0-9]{1,3}", Becomes::Numbered("address", is_elsewhere)),
-    // Whoever comes by IPv6 has four digits in the first group.
+    // A client's IPv6 address has four digits in its first group.
     (r"[0-9A-Fa-f]{4}:[0-9A-Fa-f:]*:[0-9A-Fa-f]*", Becomes::Numbered("address", is_ipv6)),
     (r"(?-u:\b)[0-9A-Fa-f]{32,}(?-u:\b)", Becomes::Numbered("hex", |_| true)),
-    // Tokens, whose parts stand between dots.
+    // Tokens, whose parts are separated by dots.
     (r"[0-9A-Za-z_+/.-]{20,}=*", Becomes::Numbered("code", looks_drawn)),
     // Access codes and ballot codes, as they are printed.
     (r"[0-9A-Za-z]{4}(?:-[0-9A-Za-z]{4}){4,}", Becomes::Numbered("code", |_| true)),
     (r"[0-9A-Z]{4,5}(?:[ -][0-9A-Z]{4,5}){3,}", Becomes::Numbered("code", |_| true)),
 ];
 
-/// Access codes are the shortest secrets that the program draws; words are shorter.
+/// The length of an access code, the shortest generated secret. Words are shorter.
 const SHORTEST_DRAWN: usize = 20;
 
 /// Redacts the texts of one report.
@@ -53,7 +53,7 @@ pub(super) struct Redactor {
 }
 
 impl Redactor {
-    /// These secrets are taken out wherever they stand, whatever they look like.
+    /// Creates a redactor that also removes every occurrence of these literal secrets.
     pub(super) fn new(mut secrets: Vec<String>) -> Self {
         secrets.retain(|secret| !secret.is_empty());
         secrets.sort_by_key(|secret| Reverse(secret.len())); // one may be a part of another
@@ -91,7 +91,7 @@ fn is_elsewhere(address: &str) -> bool {
     !address.parse::<Ipv4Addr>().is_ok_and(|address| address.is_loopback() || address.is_unspecified())
 }
 
-/// Not parsed, as some proxies write the port behind it without brackets. A time of day has fewer colons.
+/// Uses a heuristic, because some proxies append the port without brackets. A time of day has fewer colons.
 fn is_ipv6(text: &str) -> bool {
     text.contains("::") || text.matches(':').count() >= 7
 }

@@ -1,20 +1,20 @@
-//! The settings that a report may have. One that is added to the program stays out until it is named here.
+//! The allowlist of settings for a report. A new setting is excluded until it is listed here.
 
 use serde_json::{Value, json};
 
 use crate::commands::doctor::configured::Settings;
 
-/// Settings, or whole sections, whose values tell of nobody and open nothing.
+/// Settings and sections that contain neither personal data nor secrets.
 const ALLOWED: &str = "name listen public_url data audit_log secure_cookies allowed_origins trusted_proxies proxy_protocol demo \
     connections connections_per_address sockets sockets_per_address clock clock_offset_ms redis.namespace redis.patience_ms \
     links.listen links.addresses trustees.threshold trustees.min_ballots backup.folder backup.every_hours backup.keep \
     mail.port mail.security mail.retry_seconds mail.per_minute mail.time_zone mail.language";
 
-/// The settings in force; of those that are not allowed, only that they are set.
+/// Returns the effective settings, with all values outside the allowlist masked.
 pub(super) fn allowed(settings: &Settings) -> Value {
     let mut all = serde_json::to_value(settings).unwrap_or_default();
     leave_out(&mut all, "");
-    // Hosts and ports, without who signs in there.
+    // Hosts and ports only, without credentials.
     let redis = settings.redis().and_then(|redis| redis.to_config().ok());
     if let (Some(servers), Some(redis)) = (all.pointer_mut("/redis/servers"), redis) {
         *servers = json!(redis.addresses());
@@ -31,7 +31,7 @@ fn leave_out(value: &mut Value, path: &str) {
     }
 }
 
-/// The passwords that the settings lead to: people chose them, so no shape gives them away.
+/// Returns the passwords that the settings refer to. People choose them, so no pattern can detect them.
 pub(super) fn secrets(settings: &Settings) -> Vec<String> {
     let servers = settings.redis().into_iter().flat_map(|redis| &redis.servers);
     let mut secrets: Vec<_> =
@@ -42,7 +42,7 @@ pub(super) fn secrets(settings: &Settings) -> Vec<String> {
     secrets
 }
 
-/// Read leniently: an address that is refused has a password all the same.
+/// Parses leniently, because an invalid URL may still contain a password.
 fn password_in(url: &str) -> Option<&str> {
     let (who, _) = url.split_once("://").map_or(url, |(_, rest)| rest).rsplit_once('@')?;
     Some(who.split_once(':').map_or(who, |(_, password)| password))
