@@ -15,19 +15,18 @@
 
 use std::time::Duration;
 
-use base64::Engine as _;
-use base64::engine::general_purpose::STANDARD as BASE64;
 use reqwest::{Method, StatusCode};
-use serde_json::{Value, json};
+use serde_json::Value;
 use tokio::time::{Instant, sleep};
+use voting_core::BallotHash;
 use voting_core::ballot::SignedBallot;
 use voting_core::receipt::{Receipt, Recorded};
-use voting_core::{BallotHash, Canonical as _};
+use voting_gateway::api::{BallotStage, BallotStatus, CastBallot, ReceiptModel};
 
-use crate::api::{BallotStatus, Problem, ReceiptAnswer, Standing};
-use crate::client::{Answer, Auth, Body, CallError, Client};
+use crate::client::{Answer, Auth, Body, CallError, Client, json_body};
 use crate::exit::CliError;
 use crate::pinned::Trusted;
+use crate::problem::Problem;
 
 /// Delay before the first retry.
 const BACKOFF_MIN: Duration = Duration::from_millis(150);
@@ -78,7 +77,7 @@ enum Step {
 impl Caster<'_> {
     /// Sends a ballot until its outcome is known. Calls `on_retry` with the reason for each retry.
     pub(crate) async fn cast(&self, ballot: &SignedBallot, trouble: impl Fn(&str)) -> Result<Cast, CastError> {
-        let body = body(ballot);
+        let body = body(ballot).map_err(CastError::Local)?;
         let deadline = Instant::now() + self.patience;
         let mut backoff = BACKOFF_MIN;
         let mut any_sent = false;
@@ -123,8 +122,8 @@ impl Caster<'_> {
     async fn really_refused(&self, hash: BallotHash, problem: Box<Problem>, deadline: Instant) -> Result<Step, CliError> {
         let same = problem.ballot_hash.is_some_and(|first| first == hash);
         match self.standing(hash).await? {
-            Ok(BallotStatus { status: Standing::Final, .. }) => self.fetch(hash).await,
-            Ok(BallotStatus { status: Standing::Pending, .. }) => self.await_final(hash, deadline).await,
+            Ok((BallotStage::Final, _)) => self.fetch(hash).await,
+            Ok((BallotStage::Pending, _)) => self.await_final(hash, deadline).await,
             Ok(_) if same => Ok(Step::Again { reason: "the receipt is not there yet".to_owned(), wait: None, sent: true }),
             Ok(_) => Ok(Step::Refused(problem)),
             Err(reason) => Ok(Step::Again { reason, wait: None, sent: true }),
@@ -135,16 +134,16 @@ impl Caster<'_> {
         while Instant::now() < deadline {
             sleep(POLL).await;
             match self.standing(hash).await? {
-                Ok(BallotStatus { status: Standing::Final, .. }) => return self.fetch(hash).await,
-                Ok(BallotStatus { status: Standing::Pending, .. }) => {}
-                Ok(BallotStatus { status: Standing::Unknown, .. }) => {
+                Ok((BallotStage::Final, _)) => return self.fetch(hash).await,
+                Ok((BallotStage::Pending, _)) => {}
+                Ok((BallotStage::Unknown, _)) => {
                     return Ok(Step::Again {
                         reason: "the server has lost the ballot on its way".to_owned(),
                         wait: None,
                         sent: true,
                     });
                 }
-                Ok(BallotStatus { status: Standing::Refused, reason_code, reason }) => {
+                Ok((BallotStage::Refused, BallotStatus { reason_code, reason, .. })) => {
                     return Ok(Step::Refused(Box::new(Problem {
                         status: 422,
                         code: reason_code.unwrap_or_else(|| "refused".to_owned()),
@@ -159,9 +158,9 @@ impl Caster<'_> {
     }
 
     /// Fetches a ballot's status. The inner error is temporary.
-    async fn standing(&self, hash: BallotHash) -> Result<Result<BallotStatus, String>, CliError> {
+    async fn standing(&self, hash: BallotHash) -> Result<Result<(BallotStage, BallotStatus), String>, CliError> {
         let answer = self.client.call(Method::GET, &format!("/ballots/{hash}"), Body::Empty, Auth::None).await;
-        match answer.and_then(|answer| answer.json()) {
+        match answer.and_then(|answer| answer.json()).and_then(|status: BallotStatus| Ok((status.stage()?, status))) {
             Ok(status) => Ok(Ok(status)),
             Err(error) => transient(error),
         }
@@ -180,22 +179,16 @@ impl Caster<'_> {
 
     async fn check(&self, ballot: &SignedBallot, answer: &Answer) -> Result<Cast, CastError> {
         let bad = |reason: String| CastError::BadReceipt { reason, bytes: answer.bytes.clone() };
-        let shown: ReceiptAnswer = serde_json::from_slice(&answer.bytes).map_err(|error| bad(error.to_string()))?;
-        let receipt = decode_proof(&shown).map_err(bad)?;
+        let shown: ReceiptModel = serde_json::from_slice(&answer.bytes).map_err(|error| bad(error.to_string()))?;
+        let receipt = shown.receipt().map_err(|error| bad(error.to_string()))?;
         let recorded = self.trusted.verify(self.client, &receipt, ballot).await.map_err(bad)?;
         Ok(Cast { receipt, recorded })
     }
 }
 
 /// Body of the request that casts a ballot.
-pub(crate) fn body(ballot: &SignedBallot) -> Value {
-    json!({ "ballot": BASE64.encode(ballot.to_canonical()) })
-}
-
-/// The receipt inside a server's answer.
-pub(crate) fn decode_proof(shown: &ReceiptAnswer) -> Result<Receipt, String> {
-    let bytes = BASE64.decode(&shown.proof).map_err(|error| format!("the proof is not base 64: {error}"))?;
-    Receipt::from_canonical(&bytes).map_err(|error| error.to_string())
+pub(crate) fn body(ballot: &SignedBallot) -> Result<Value, CliError> {
+    json_body(&CastBallot::from(ballot))
 }
 
 /// Returns a random 50 to 100 % of `wait`, so that clients do not all retry at once.
@@ -205,8 +198,7 @@ fn jittered(wait: Duration) -> Duration {
 }
 
 fn describe(problem: &Problem) -> String {
-    let text = if problem.detail.is_empty() { &problem.title } else { &problem.detail };
-    format!("the server answers {}: {text}", problem.status)
+    format!("the server answers {}: {}", problem.status, problem.message())
 }
 
 /// Treats every error as temporary, except a local one.

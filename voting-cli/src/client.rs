@@ -14,12 +14,14 @@ use reqwest::header::{CONTENT_TYPE, LOCATION, RETRY_AFTER};
 use reqwest::{Method, StatusCode, Url};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use serde_json::Value;
 use tokio::sync::Mutex;
+use voting_gateway::api::{InvalidField, Refresh};
 
 use crate::address;
-use crate::api::Problem;
 use crate::exit::{CliError, Exit, Result};
 use crate::output::Output;
+use crate::problem::{Problem, explain_refusal};
 use crate::session::{self, Session, now};
 use crate::state::{self, ServerDir};
 
@@ -66,7 +68,7 @@ pub(crate) enum Auth {
 #[derive(Debug, Clone, Copy)]
 pub(crate) enum Body<'a> {
     Empty,
-    Json(&'a serde_json::Value),
+    Json(&'a Value),
     /// Raw bytes with their content type.
     File {
         bytes: &'a [u8],
@@ -190,8 +192,7 @@ impl Client {
 
     /// Sends a JSON body and returns the raw response.
     pub(crate) async fn send_json(&self, method: Method, path: &str, body: &impl Serialize, auth: Auth) -> Result<Answer> {
-        let body = serde_json::to_value(body)
-            .map_err(|error| CliError::failure(format!("the request cannot be written as JSON: {error}"), "report this"))?;
+        let body = json_body(body)?;
         self.patient(method, path, Body::Json(&body), auth).await.map_err(|error| self.explain(error))
     }
 
@@ -252,10 +253,7 @@ impl Client {
                 format!("the connection to {url} was lost before the answer came: {reason}"),
                 "it is not known whether the request took effect: look with `voting elections list`, then run the command again",
             ),
-            CallError::Malformed(reason) => CliError::failure(
-                format!("the answer of {url} makes no sense: {reason}"),
-                "check that the address is a voting gateway, and that its version fits with `voting doctor`",
-            ),
+            CallError::Malformed(reason) => malformed(url, reason),
             CallError::Refused(problem) => explain_refusal(&problem),
         }
     }
@@ -300,10 +298,10 @@ impl Client {
             Session::remove(&self.dir).map_err(CallError::Local)?;
             return Err(CallError::Local(self.session_over()));
         };
-        let body = serde_json::json!({ "refresh_token": refresh_token });
+        let body = json_body(&Refresh { refresh_token: Some(refresh_token) }).map_err(CallError::Local)?;
         match self.once(Method::POST, "/auth/refresh", Body::Json(&body), None).await {
             Ok(answer) => {
-                let session = Session::new(answer.json()?);
+                let session = Session::new(answer.json()?)?;
                 session.save(&self.dir).map_err(CallError::Local)?;
                 *current = Some(session);
                 Ok(())
@@ -357,15 +355,41 @@ impl Answer {
     }
 }
 
-impl Problem {
-    /// Whether the server is rate-limiting or overloaded, so that a retry may succeed.
-    pub(crate) const fn is_busy(&self) -> bool {
-        matches!(self.status, 429 | 503)
+impl From<InvalidField> for CallError {
+    fn from(error: InvalidField) -> Self {
+        Self::Malformed(error.to_string())
     }
+}
 
-    /// Whether the server stopped waiting for an operation that may still complete.
-    pub(crate) fn may_take_effect(&self) -> bool {
-        matches!(self.code.as_str(), "no_quorum" | "queue_unavailable" | "timeout")
+impl From<InvalidField> for CliError {
+    fn from(error: InvalidField) -> Self {
+        malformed("the server", error)
+    }
+}
+
+fn malformed(server: &str, reason: impl std::fmt::Display) -> CliError {
+    CliError::failure(
+        format!("the answer of {server} makes no sense: {reason}"),
+        "check that the address is a voting gateway, and that its version fits with `voting doctor`",
+    )
+}
+
+/// Serializes a request without its unset fields. An older gateway rejects a field that it does not know, even if it is null.
+pub(crate) fn json_body(request: &impl Serialize) -> Result<Value> {
+    let mut body = serde_json::to_value(request)
+        .map_err(|error| CliError::failure(format!("the request cannot be written as JSON: {error}"), "report this"))?;
+    remove_nulls(&mut body);
+    Ok(body)
+}
+
+fn remove_nulls(value: &mut Value) {
+    match value {
+        Value::Object(fields) => {
+            fields.retain(|_, field| !field.is_null());
+            fields.values_mut().for_each(remove_nulls);
+        }
+        Value::Array(items) => items.iter_mut().for_each(remove_nulls),
+        _ => {}
     }
 }
 
@@ -452,75 +476,15 @@ async fn read(mut response: reqwest::Response) -> Result<Vec<u8>, CallError> {
     Ok(bytes)
 }
 
-fn explain_refusal(problem: &Problem) -> CliError {
-    let mut what = if problem.detail.is_empty() { problem.title.clone() } else { problem.detail.clone() };
-    if !problem.code.is_empty() {
-        what = format!("the server refuses ({}): {what}", problem.code);
-    } else {
-        what = format!("the server refuses ({}): {what}", problem.status);
-    }
-    for line in &problem.errors {
-        what.push_str(&format!("\n  line {}: {}", line.line, line.message));
-    }
-    let mut next = next_step(problem);
-    if problem.status >= 500 && !problem.request_id.is_empty() {
-        next.push_str(&format!(" (the operator finds it as request {})", problem.request_id));
-    }
-    let code = Some(problem.code.clone()).filter(|code| !code.is_empty());
-    CliError { exit: Exit::Refused, code, what, next }
-}
-
-fn next_step(problem: &Problem) -> String {
-    match (problem.code.as_str(), problem.status) {
-        ("invalid_voters", _) => "correct these lines and import the file again; nothing was imported".to_owned(),
-        ("unknown_election", _) => "find the election with `voting elections list`".to_owned(),
-        ("already_voted", _) => {
-            "nothing to do: the first ballot counts; `voting receipt show` lists what this machine holds".to_owned()
-        }
-        ("key_already_certified", _) => {
-            "vote with the key that was made for you before voting opened, from where it is kept"
-                .to_owned()
-        }
-        ("key_replaced", _) => {
-            "you went on voting on another device, and this ballot does not count; to vote from here, run the command again with your choices".to_owned()
-        }
-        ("second_person_needed", _) => "ask somebody else who runs the election to agree".to_owned(),
-        ("not_a_witness", _) => {
-            "give the key that `voting witness key` prints to the operator of the gateway: `witnesses` in its configuration"
-                .to_owned()
-        }
-        ("too_early", _) => {
-            "nothing to do: with fixed times an election opens and closes by itself; `voting elections cancel` ends it without a result"
-                .to_owned()
-        }
-        ("cancelled", _) => "nothing to do: no ballot of it counts".to_owned(),
-        ("changed_meanwhile", _) => "look at what it is now, voting elections show ELECTION, and run the command again".to_owned(),
-        ("wrong_phase", _) => "see where it stands: voting elections show ELECTION".to_owned(),
-        ("secrecy_unsaid", _) => {
-            "name trustees with --trustee NAME=KEY, or let the office read the ballots with --open (in a file: `\"secrecy\": \"open\"`)"
-                .to_owned()
-        }
-        ("not_witnessed", _) => "ask for the copy without --witness, or wait until a witness has looked".to_owned(),
-        ("last_administrator", _) => "make somebody else an administrator first, or run the command on the server with --config".to_owned(),
-        ("results_hidden", _) => "run the command again when the result is published".to_owned(),
-        (_, 401) => "check e-mail and password, or sign in again with `voting login --email EMAIL`".to_owned(),
-        (_, 403) => "sign in with an account that may do this; `voting whoami` shows yours".to_owned(),
-        (_, 404) => "check the id; `voting elections list` shows the elections".to_owned(),
-        (_, 503) if problem.may_take_effect() => {
-            "it may still take effect: wait a little, look with `voting elections list`, then run the command again".to_owned()
-        }
-        (_, 429 | 503) => match problem.retry_after {
-            Some(wait) => format!("wait {} seconds and run the command again", wait.as_secs().max(1)),
-            None => "wait a little and run the command again".to_owned(),
-        },
-        (_, 500..) => "run the command again; if it goes on, tell the operator".to_owned(),
-        _ => "correct what it names and run the command again".to_owned(),
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn unset_fields_are_not_sent() {
+        let request = serde_json::json!({ "timing": null, "contests": [{ "order": null, "seats": 1 }] });
+        assert_eq!(json_body(&request).unwrap().to_string(), r#"{"contests":[{"seats":1}]}"#);
+    }
 
     #[test]
     fn addresses_have_one_spelling() {
@@ -531,22 +495,5 @@ mod tests {
         for wrong in ["localhost:8000", "ftp://a", "", "http://", "http://me:secret@a/"] {
             assert_eq!(parse_url(wrong).unwrap_err().exit, Exit::Usage, "{wrong}");
         }
-    }
-
-    #[test]
-    fn a_refusal_names_the_code_the_lines_and_the_next_step() {
-        let problem: Problem = serde_json::from_str(
-            r#"{"type":"about:blank","status":422,"code":"invalid_voters","detail":"2 lines are wrong",
-                "errors":[{"line":3,"message":"`x` is not an e-mail address"}]}"#,
-        )
-        .unwrap();
-        let error = explain_refusal(&problem);
-        assert_eq!((error.exit, error.code.as_deref()), (Exit::Refused, Some("invalid_voters")));
-        assert_eq!(error.what, "the server refuses (invalid_voters): 2 lines are wrong\n  line 3: `x` is not an e-mail address");
-        assert!(error.next.contains("nothing was imported"));
-        let early = Problem { status: 409, code: "too_early".to_owned(), ..Problem::default() };
-        assert!(explain_refusal(&early).next.contains("closes by itself"));
-        let busy = Problem { status: 429, retry_after: Some(Duration::from_secs(40)), ..Problem::default() };
-        assert!(explain_refusal(&busy).next.contains("wait 40 seconds"));
     }
 }

@@ -10,7 +10,6 @@
 //! at first contact.
 
 mod address;
-mod api;
 mod args;
 mod ballots;
 mod cast;
@@ -25,6 +24,7 @@ mod naming;
 mod office;
 mod output;
 mod pinned;
+mod problem;
 mod sealing;
 mod session;
 mod signals;

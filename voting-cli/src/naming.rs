@@ -2,8 +2,8 @@
 
 use unicode_normalization::UnicodeNormalization as _;
 use voting_core::ElectionId;
+use voting_gateway::api::ParsedListItem;
 
-use crate::api::ElectionListItem;
 use crate::client::{Auth, Client};
 use crate::exit::{CliError, Result};
 
@@ -18,13 +18,13 @@ pub(crate) trait Named {
     fn title(&self) -> &str;
 }
 
-impl Named for ElectionListItem {
+impl Named for ParsedListItem {
     fn id(&self) -> ElectionId {
         self.id
     }
 
     fn title(&self) -> &str {
-        &self.title
+        &self.model.title
     }
 }
 
@@ -33,7 +33,7 @@ pub(crate) async fn resolve(client: &Client, typed: &str) -> Result<ElectionId> 
     if let Ok(id) = typed.trim().parse() {
         return Ok(id);
     }
-    let elections: Vec<ElectionListItem> = client.get("/elections", Auth::IfSignedIn).await?;
+    let elections: Vec<ParsedListItem> = client.get("/elections", Auth::IfSignedIn).await?;
     pick(&elections, typed)
 }
 
@@ -55,7 +55,7 @@ pub(crate) fn fitting<T: Named>(elections: impl IntoIterator<Item = T>, typed: &
     if whole.is_empty() { begun } else { whole }
 }
 
-fn pick(elections: &[ElectionListItem], typed: &str) -> Result<ElectionId> {
+fn pick(elections: &[ParsedListItem], typed: &str) -> Result<ElectionId> {
     let found = fitting(elections, typed);
     match found.as_slice() {
         [one] => Ok(one.id),
@@ -64,7 +64,7 @@ fn pick(elections: &[ElectionListItem], typed: &str) -> Result<ElectionId> {
             "`voting elections list` shows them; drafts are shown to those who run them, signed in",
         )),
         several => {
-            let line = |election: &&ElectionListItem| format!("\n  {} ({}) {}", election.title, election.phase, election.id);
+            let line = |election: &&ParsedListItem| format!("\n  {} ({}) {}", election.title(), election.phase, election.id);
             let mut lines: String = several.iter().take(LISTED_MAX).map(line).collect();
             if several.len() > LISTED_MAX {
                 lines.push_str(&format!("\n  … and {} more", several.len() - LISTED_MAX));
@@ -102,7 +102,7 @@ mod tests {
 
     use super::*;
 
-    fn list<const N: usize>(elections: [(u8, &str); N]) -> [ElectionListItem; N] {
+    fn list<const N: usize>(elections: [(u8, &str); N]) -> [ParsedListItem; N] {
         elections.map(|(id, title)| {
             serde_json::from_value(json!({
                 "id": ElectionId([id; 16]), "title": title, "phase": "open",

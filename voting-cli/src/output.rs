@@ -11,11 +11,12 @@ use clap::ValueEnum;
 use comfy_table::{CellAlignment, ContentArrangement, LineStyle, Table, TableStyle};
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use serde::Serialize;
-pub(crate) use voting_core::report::fields;
-pub(crate) use voting_core::text::{count, harmless as clean};
 
 use crate::exit::{CliError, Exit, Result};
 use crate::when::told;
+
+pub(crate) use voting_core::report::fields;
+pub(crate) use voting_core::text::{count, harmless as clean};
 
 /// A terminal that reports fewer columns has an unknown size. Tables are not wrapped for it.
 const NARROWEST: u16 = 40;

@@ -5,8 +5,9 @@
 //! one, or pin it beforehand with `voting trust --genesis`.
 
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 
+use parking_lot::Mutex;
 use reqwest::Method;
 use voting_core::ballot::SignedBallot;
 use voting_core::epoch::Genesis;
@@ -14,8 +15,8 @@ use voting_core::epoch::change::{Epochs, Handover};
 use voting_core::receipt::{ElectionProof, Receipt, ReceiptError, Recorded};
 use voting_core::state::ElectionSummary;
 use voting_core::{Canonical as _, ChainId, Digest, PartitionId, Timestamp};
+use voting_gateway::api;
 
-use crate::api::EpochList;
 use crate::client::{Auth, Body, Client};
 use crate::exit::{CliError, Result};
 use crate::output::Output;
@@ -129,7 +130,7 @@ impl Trusted {
 
     /// Returns the known epochs.
     pub(crate) fn epochs(&self) -> Arc<Epochs> {
-        Arc::clone(&self.epochs.lock().unwrap_or_else(PoisonError::into_inner))
+        Arc::clone(&self.epochs.lock())
     }
 
     /// Verifies a ballot's receipt.
@@ -151,7 +152,7 @@ impl Trusted {
         match verify(&self.epochs()) {
             Err(ReceiptError::Chain(_)) => {
                 let newer = epochs(client, &self.genesis, self.partition).await.map_err(|error| error.what)?;
-                *self.epochs.lock().unwrap_or_else(PoisonError::into_inner) = Arc::new(newer);
+                *self.epochs.lock() = Arc::new(newer);
                 verify(&self.epochs()).map_err(|error| error.to_string())
             }
             verified => verified.map_err(|error| error.to_string()),
@@ -163,7 +164,7 @@ impl Trusted {
 pub(crate) async fn epochs(client: &Client, genesis: &Genesis, partition: PartitionId) -> Result<Epochs> {
     let (known, kept) = offline(client.dir(), genesis, partition)?;
     let answer = client.patient(Method::GET, "/network/epochs", Body::Empty, Auth::None).await;
-    let listed: EpochList = answer.and_then(|answer| answer.json()).map_err(|error| client.explain(error))?;
+    let listed: api::Epochs = answer.and_then(|answer| answer.json()).map_err(|error| client.explain(error))?;
     let handovers = listed.handovers().map_err(|reason| not_proved(client.address(), reason))?;
     if handovers.len() <= kept {
         return Ok(known);
@@ -197,8 +198,8 @@ fn read_epochs(path: &Path, genesis: &Genesis, partition: PartitionId) -> Result
         let what = format!("{} proves no authorities: {reason}", path.display());
         CliError::usage(what, "give the JSON that GET /network/epochs of a gateway serves")
     };
-    let listed: EpochList = serde_json::from_slice(&bytes).map_err(|error| wrong(error.to_string()))?;
-    let handovers = listed.handovers().map_err(wrong)?;
+    let listed: api::Epochs = serde_json::from_slice(&bytes).map_err(|error| wrong(error.to_string()))?;
+    let handovers = listed.handovers().map_err(|error| wrong(error.to_string()))?;
     Epochs::proved(genesis, partition, &handovers).map_err(|error| wrong(error.to_string()))
 }
 

@@ -1,15 +1,12 @@
 //! Sealing ballots on this machine, to a key that a quorum of the authorities has certified.
 
-use base64::Engine as _;
-use base64::engine::general_purpose::STANDARD as BASE64;
+use voting_core::Digest;
 use voting_core::ballot::{Ballot, Selection};
 use voting_core::crypto::{HashRng, PublicKey, SigningKey};
-use voting_core::receipt::ElectionProof;
 use voting_core::sealed::{BallotOpening, PreparedBallot, Sealer};
-use voting_core::{Canonical as _, Digest};
+use voting_gateway::api::{ElectionProofModel, ParsedElection};
 use zeroize::Zeroizing;
 
-use crate::api::{Election, ElectionProofAnswer};
 use crate::client::{Auth, Client};
 use crate::exit::{CliError, Result};
 use crate::keys::random_seed;
@@ -29,17 +26,12 @@ impl BallotSealer {
     ///
     /// A quorum must have certified both the secrecy and the key. Otherwise a server could present a sealed election as open and
     /// learn the voter's choice, even though that ballot would not count.
-    pub(crate) async fn of(client: &Client, trusted: &Trusted, election: &Election) -> Result<Option<Self>> {
+    pub(crate) async fn of(client: &Client, trusted: &Trusted, election: &ParsedElection) -> Result<Option<Self>> {
         let early = || CliError::usage("the election's key is not made yet", "wait until its trustees have held their ceremony");
-        let bound = match &election.sealing {
-            Some(sealing) => Some(sealing.election(election.context).ok_or_else(early)?),
-            None => None,
-        };
-        let context = bound.as_ref().map_or(election.context, |bound| bound.hash().context());
-        let answer: ElectionProofAnswer = client.get(&format!("/elections/{}/proof", election.id), Auth::IfSignedIn).await?;
-        let proof = BASE64.decode(&answer.proof).map_err(|error| error.to_string());
-        let proof = proof.and_then(|bytes| ElectionProof::from_canonical(&bytes).map_err(|error| error.to_string()));
-        let proof = proof.map_err(|reason| lies(format!("what should prove the election is no proof: {reason}")))?;
+        let bound = election.model.sealing.as_ref().map(|_| election.sealed.as_ref().ok_or_else(early)).transpose()?;
+        let context = bound.map_or(election.context, |bound| bound.hash().context());
+        let answer: ElectionProofModel = client.get(&format!("/elections/{}/proof", election.id), Auth::IfSignedIn).await?;
+        let proof = answer.proof().map_err(|reason| lies(format!("what should prove the election is no proof: {reason}")))?;
         let certified = trusted.verify_election(client, &proof).await;
         let (certified, _) =
             certified.map_err(|reason| lies(format!("no quorum of the authorities has certified the election: {reason}")))?;
@@ -49,8 +41,8 @@ impl BallotSealer {
         }
         let Some(bound) = bound else { return Ok(None) };
         let hash = bound.hash();
-        let registrar = election.registrar.ok_or_else(|| lies("the server does not name the registrar".to_owned()))?;
-        let contests = election.definition(registrar).sealed_contests().map_err(|error| lies(error.to_string()))?;
+        let definition = election.definition.as_ref().ok_or_else(|| lies("the server does not name the registrar".to_owned()))?;
+        let contests = definition.sealed_contests().map_err(|error| lies(error.to_string()))?;
         let sealer = Sealer::new(election.id, hash, &bound.key, contests).map_err(|error| lies(error.to_string()))?;
         Ok(Some(Self { sealer }))
     }

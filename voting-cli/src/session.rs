@@ -8,8 +8,8 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use serde::{Deserialize, Serialize};
 use voting_core::Timestamp;
+use voting_gateway::api::{self, InvalidField, User};
 
-use crate::api::{LoginAnswer, User};
 use crate::exit::Result;
 use crate::state::{self, Lock, ServerDir};
 
@@ -31,9 +31,10 @@ pub(crate) struct Session {
 
 impl Session {
     /// Converts the response to a login or a refresh.
-    pub(crate) fn new(answer: LoginAnswer) -> Self {
-        let LoginAnswer { access_token, expires_at, refresh_token, user } = answer;
-        Self { user, access_token, expires_at, refresh_token }
+    pub(crate) fn new(response: api::Session) -> Result<Self, InvalidField> {
+        let expires_at = response.expires_at()?;
+        let api::Session { access_token, refresh_token, user, .. } = response;
+        Ok(Self { user, access_token, expires_at, refresh_token })
     }
 
     /// Whether the access token is about to expire.
@@ -78,10 +79,10 @@ mod tests {
 
     use super::*;
 
-    fn answer() -> LoginAnswer {
-        LoginAnswer {
+    fn answer() -> api::Session {
+        api::Session {
             access_token: "a".into(),
-            expires_at: now().saturating_add(Duration::from_secs(60)),
+            expires_at: now().saturating_add(Duration::from_secs(60)).to_string(),
             refresh_token: Some("r".into()),
             user: User {
                 id: "1".into(),
@@ -98,7 +99,7 @@ mod tests {
         let root = tempfile::tempdir().unwrap();
         let dir = |url: &str| ServerDir::of(root.path(), &url.parse().unwrap());
         let (here, there) = (dir("http://a:1"), dir("http://b:1"));
-        let session = Session::new(answer());
+        let session = Session::new(answer()).unwrap();
         session.save(&here).unwrap();
         assert!(Session::load(&here).unwrap() == Some(session));
         assert!(Session::load(&there).unwrap().is_none());
@@ -119,7 +120,7 @@ mod tests {
     #[test]
     fn tokens_go_stale_a_little_early() {
         let start = now();
-        let session = Session { expires_at: start.saturating_add(Duration::from_secs(60)), ..Session::new(answer()) };
+        let session = Session { expires_at: start.saturating_add(Duration::from_secs(60)), ..Session::new(answer()).unwrap() };
         assert!(!session.is_stale(start.saturating_add(Duration::from_secs(49))));
         assert!(session.is_stale(start.saturating_add(Duration::from_secs(50))));
     }

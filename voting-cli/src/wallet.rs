@@ -19,8 +19,8 @@ use voting_core::ballot::SignedBallot;
 use voting_core::crypto::SigningKey;
 use voting_core::receipt::Receipt;
 use voting_core::{BallotHash, Canonical, ElectionId, Timestamp};
+use voting_gateway::api::ParsedElection;
 
-use crate::api::Election;
 use crate::exit::Result;
 use crate::keys;
 use crate::state::{self, Lock, ServerDir};
@@ -128,14 +128,14 @@ impl Wallet {
     }
 
     /// Stores the election as the server presented it.
-    pub(crate) fn keep_election(&self, election: &Election) -> Result<()> {
+    pub(crate) fn keep_election(&self, election: &ParsedElection) -> Result<()> {
         let path = self.dir.join("election.json");
         let bytes = serde_json::to_vec_pretty(election).map_err(|error| state::damaged(&path, error))?;
         state::write(&path, &bytes)
     }
 
     /// Loads the stored election.
-    pub(crate) fn election(&self) -> Result<Option<Election>> {
+    pub(crate) fn election(&self) -> Result<Option<ParsedElection>> {
         let path = self.dir.join("election.json");
         let Some(bytes) = state::read(&path)? else { return Ok(None) };
         serde_json::from_slice(&bytes).map(Some).map_err(|error| state::damaged(&path, error))

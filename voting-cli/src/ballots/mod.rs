@@ -4,7 +4,7 @@ mod columns;
 mod folder;
 
 use std::fs::File;
-use std::io::{self, Cursor, Read, Seek, SeekFrom, Write};
+use std::io::{self, Cursor, Read, Seek as _, SeekFrom, Write};
 use std::path::Path;
 
 use sha2::{Digest as _, Sha256};
@@ -12,11 +12,12 @@ use voting_core::Digest;
 use voting_core::formats::ballots::{self, BallotFile, BallotFileError, Files as _, Reading, Reason};
 use voting_core::report::Source;
 
-pub(crate) use self::columns::Columns;
 use self::folder::Folder;
 use crate::exit::{CliError, Result};
 use crate::output::Output;
 use crate::state;
+
+pub(crate) use self::columns::Columns;
 
 /// Enough for ten million lines that rank twenty candidates.
 const MAX_FILE_BYTES: u64 = 1024 * 1024 * 1024;

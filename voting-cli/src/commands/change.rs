@@ -7,17 +7,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-use base64::Engine as _;
-use base64::engine::general_purpose::STANDARD as BASE64;
 use reqwest::Method;
 use serde::Serialize;
-use serde_json::json;
 use voting_cluster::deploy::read_key;
 use voting_core::crypto::PublicKey;
-use voting_core::entry::Entry;
 use voting_core::epoch::change::{ApprovedChange, EpochChange, Epochs};
 use voting_core::epoch::{Authority, Epoch, LeaderPolicy, QuorumRule};
-use voting_core::{Canonical as _, Height, PartitionId};
+use voting_core::{Height, PartitionId};
+use voting_gateway::api::Change;
 
 use super::Context;
 use super::keys::failed;
@@ -25,8 +22,7 @@ use crate::client::{Auth, Client};
 use crate::consent::Consent;
 use crate::exit::{CliError, Result};
 use crate::output::{fields, table};
-use crate::pinned;
-use crate::state;
+use crate::{pinned, state};
 
 /// The one chain of a network of processes.
 const PARTITION: PartitionId = PartitionId(0);
@@ -192,7 +188,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
 }
 
 async fn submit(client: &Client, change: &ApprovedChange) -> Result<()> {
-    let body = json!({ "change": BASE64.encode(Entry::Change(change.clone()).to_canonical()) });
+    let body = Change::from(change);
     client.send_json(Method::POST, "/network/epochs", &body, Auth::Required).await.map(|_| ())
 }
 

@@ -15,12 +15,11 @@ use voting_gateway::mail::Post;
 use voting_gateway::{Config, GatewayState, Limits, demo};
 
 use super::Context;
-use crate::address;
 use crate::args::COMMIT;
 use crate::exit::{CliError, Result};
 use crate::output::fields;
 use crate::standalone::{self, Standalone};
-use crate::state;
+use crate::{address, state};
 
 /// The limit is high because all local clients, including imports, share one address.
 const CONNECTIONS: usize = 4_096;

@@ -4,17 +4,15 @@ use std::io::{self, IsTerminal as _, Read as _};
 use std::path::{Path, PathBuf};
 
 use reqwest::Method;
-use serde_json::json;
+use voting_gateway::api::{AccessCodeModel, Login, User};
 use zeroize::Zeroizing;
 
 use super::Context;
-use crate::address;
-use crate::api::User;
 use crate::client::{Answer, Auth, Client};
 use crate::exit::{CliError, Result};
 use crate::links::is_key;
 use crate::session::{self, Session};
-use crate::state;
+use crate::{address, state};
 
 /// More than any gateway accepts. It guards against endless input.
 const MAX_PASSWORD_BYTES: u64 = 4_096;
@@ -58,7 +56,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     }
     let email = args.email.as_deref().unwrap_or_default().trim();
     let password = password(email, args.password_file.as_deref(), context)?;
-    let body = json!({ "email": email, "password": password.as_str(), "client": "cli" });
+    let body = Login { email: email.to_owned(), password: password.to_string(), client: Some("cli".to_owned()) };
     let answer = client.send_json(Method::POST, "/auth/login", &body, Auth::None).await?;
     let user = keep(&client, &answer).await?;
     context.out.answer(&user, || format!("signed in at {} as {} ({})", client.address(), user.email, user.roles.join(", ")))
@@ -66,7 +64,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
 
 /// Stores the session from a login response.
 async fn keep(client: &Client, answer: &Answer) -> Result<User> {
-    let session = Session::new(answer.json().map_err(|error| client.explain(error))?);
+    let session = Session::new(answer.json().map_err(|error| client.explain(error))?)?;
     let user = session.user.clone();
     let _lock = session::lock(client.dir()).await?;
     client.set_session(Some(session)).await?;
@@ -84,7 +82,7 @@ async fn enter(link: &Link, context: &Context) -> Result<()> {
         Some(server) => Client::new(server, context.out)?,
         None => context.client()?,
     };
-    let body = json!({ "code": link.code, "election_id": link.election });
+    let body = AccessCodeModel { code: link.code.clone(), election_id: link.election.clone() };
     let answer = client.send_json(Method::POST, "/auth/link", &body, Auth::None).await?;
     let user = keep(&client, &answer).await?;
     let election = user.election_id.clone().unwrap_or_default();

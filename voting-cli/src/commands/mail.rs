@@ -6,8 +6,7 @@ use std::path::PathBuf;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use clap::Subcommand;
-use serde::{Deserialize, Serialize};
-use serde_json::json;
+use voting_gateway::api::{Bounce, BounceNoted};
 
 use super::Context;
 use crate::exit::{CliError, Result};
@@ -25,7 +24,7 @@ pub(crate) struct Args {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    Bounce(Bounce),
+    Bounce(BounceArgs),
 }
 
 /// Process a bounced e-mail, and mark its voter as unreachable.
@@ -37,7 +36,7 @@ enum Command {
 Examples:
   voting mail bounce --config /srv/voting/voting.toml < message
   votes: \"|/usr/bin/voting mail bounce --config /srv/voting/voting.toml\"     in /etc/aliases")]
-struct Bounce {
+struct BounceArgs {
     /// The configuration of `voting serve` or of a gateway on this machine
     #[arg(long, value_name = "FILE")]
     config: PathBuf,
@@ -46,22 +45,16 @@ struct Bounce {
     set: Vec<String>,
 }
 
-/// What it led to.
-#[derive(Debug, Serialize, Deserialize)]
-struct Noted {
-    voters: u32,
-}
-
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
-    let Command::Bounce(Bounce { config, set }) = args.command;
+    let Command::Bounce(BounceArgs { config, set }) = args.command;
     let mut message = Vec::new();
     // Truncating is safe: the delivery status comes first, and the returned e-mail follows.
     let read = std::io::stdin().take(MAX_BYTES).read_to_end(&mut message);
     read.map_err(|error| CliError::failure(format!("the message cannot be read: {error}"), "pipe it into this command"))?;
     let office = Office::of(&config, &set)?;
     let client = office.client(context.out)?;
-    let body = json!({"message": STANDARD.encode(&message)});
-    let noted: Noted = client.post("/bounces", &body).await.map_err(|error| office.explain(error))?;
+    let body = Bounce { message: STANDARD.encode(&message) };
+    let noted: BounceNoted = client.post("/bounces", &body).await.map_err(|error| office.explain(error))?;
     context.out.line(&noted, || match noted.voters {
         0 => "this is no report on a mail to a voter; nothing was changed".to_owned(),
         _ => "the voter is noted as out of reach".to_owned(),

@@ -3,9 +3,11 @@
 use std::path::PathBuf;
 
 use clap::Subcommand;
+use clap::builder::{PossibleValuesParser, TypedValueParser};
 use reqwest::{Method, Url};
-use serde::{Deserialize, Serialize};
-use serde_json::{Value, json};
+use serde_json::json;
+use voting_gateway::Role;
+use voting_gateway::api::{NewPerson, Person, PersonChange, PersonPage, SetupLink};
 
 use super::Context;
 use crate::client::{Auth, Client};
@@ -14,7 +16,6 @@ use crate::exit::{CliError, Exit, Result};
 use crate::office::Office;
 use crate::output::{fields, table};
 
-const ROLES: [&str; 6] = ["voter", "admin", "organiser", "trustee", "auditor", "observer"];
 /// Number of accounts per request.
 const PAGE: usize = 1_000;
 
@@ -74,8 +75,8 @@ struct Add {
     #[arg(long)]
     name: Option<String>,
     /// Their role; may be given several times
-    #[arg(long, required = true, value_parser = ROLES)]
-    role: Vec<String>,
+    #[arg(long, required = true, value_parser = roles())]
+    role: Vec<Role>,
     /// Public address of the service, if its configuration has none
     #[arg(long, value_name = "URL")]
     public_url: Option<String>,
@@ -94,8 +95,8 @@ struct Change {
     #[arg(long, required_unless_present = "role")]
     name: Option<String>,
     /// Their new roles, which replace the old ones; may be given several times
-    #[arg(long, value_parser = ROLES)]
-    role: Vec<String>,
+    #[arg(long, value_parser = roles())]
+    role: Vec<Role>,
 }
 
 /// Remove somebody's account: they are signed out at once (administrators).
@@ -108,32 +109,6 @@ struct Remove {
     email: String,
     #[command(flatten)]
     consent: Consent,
-}
-
-/// Somebody with an account.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-struct Person {
-    id: String,
-    email: String,
-    name: String,
-    roles: Vec<String>,
-    /// Has not set a password yet.
-    invited: bool,
-}
-
-#[derive(Debug, Deserialize)]
-struct Page {
-    people: Vec<Person>,
-    next: Option<String>,
-}
-
-/// How somebody gets in.
-#[derive(Debug, Serialize, Deserialize)]
-struct SetupLink {
-    person: Person,
-    mailed: bool,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    link: Option<String>,
 }
 
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
@@ -164,14 +139,14 @@ async fn list(args: &List, client: &Client, context: &Context) -> Result<()> {
         }
         let rows = people.iter().map(|person| {
             let state = if person.invited { "invited" } else { "" };
-            [person.name.clone(), person.email.clone(), person.roles.join(", "), state.to_owned()]
+            [person.name.clone(), person.email.clone(), role_names(&person.roles), state.to_owned()]
         });
         table(["name", "email", "roles", ""], rows)
     })
 }
 
 async fn add(args: Add, client: &Client, context: &Context) -> Result<()> {
-    let new = json!({ "email": args.email, "name": args.name, "roles": args.role });
+    let new = NewPerson { email: args.email.clone(), name: args.name.clone(), roles: args.role.clone() };
     let added = match client.post::<SetupLink>("/people", &new).await {
         Err(error) if error.code.as_deref() == Some("account_exists") => again(&args, client).await?,
         added => added?,
@@ -182,8 +157,8 @@ async fn add(args: Add, client: &Client, context: &Context) -> Result<()> {
     context.out.answer(&added, || {
         let Person { email, roles, .. } = &added.person;
         match &added.link {
-            Some(link) => format!("{email} ({}) sets a password here, once and within 24 hours:\n{link}", roles.join(", ")),
-            None => format!("{email} ({}) gets a mail with a link to set a password", roles.join(", ")),
+            Some(link) => format!("{email} ({}) sets a password here, once and within 24 hours:\n{link}", role_names(roles)),
+            None => format!("{email} ({}) gets a mail with a link to set a password", role_names(roles)),
         }
     })
 }
@@ -194,17 +169,17 @@ async fn again(args: &Add, client: &Client) -> Result<SetupLink> {
     let mut roles = person.roles.clone();
     roles.extend(args.role.iter().filter(|role| !person.roles.contains(role)).cloned());
     if roles != person.roles || args.name.is_some() {
-        put(client, &person, &json!({ "name": args.name, "roles": roles })).await?;
+        put(client, &person, &PersonChange { name: args.name.clone(), roles: Some(roles) }).await?;
     }
     client.post(&format!("/people/{}/link", person.id), &json!({})).await
 }
 
 async fn change(args: &Change, client: &Client, context: &Context) -> Result<()> {
     let person = one(client, &args.email).await?;
-    let roles = Some(&args.role).filter(|roles| !roles.is_empty());
-    let person = put(client, &person, &json!({ "name": args.name, "roles": roles })).await?;
+    let roles = Some(args.role.clone()).filter(|roles| !roles.is_empty());
+    let person = put(client, &person, &PersonChange { name: args.name.clone(), roles }).await?;
     context.out.answer(&person, || {
-        fields(&[("name", person.name.clone()), ("email", person.email.clone()), ("roles", person.roles.join(", "))])
+        fields(&[("name", person.name.clone()), ("email", person.email.clone()), ("roles", role_names(&person.roles))])
     })
 }
 
@@ -216,7 +191,7 @@ async fn remove(args: &Remove, client: &Client, context: &Context) -> Result<()>
     context.out.answer(&person, || format!("{} has no account any more", person.email))
 }
 
-async fn put(client: &Client, person: &Person, change: &Value) -> Result<Person> {
+async fn put(client: &Client, person: &Person, change: &PersonChange) -> Result<Person> {
     let answer = client.send_json(Method::PUT, &format!("/people/{}", person.id), change, Auth::Required).await?;
     answer.json().map_err(|error| client.explain(error))
 }
@@ -239,11 +214,21 @@ async fn found(client: &Client, search: &str) -> Result<Vec<Person>> {
         if let Some(after) = &after {
             url.query_pairs_mut().append_pair("after", after);
         }
-        let page: Page = client.get(&format!("/people?{}", url.query().unwrap_or_default()), Auth::Required).await?;
+        let page: PersonPage = client.get(&format!("/people?{}", url.query().unwrap_or_default()), Auth::Required).await?;
         people.extend(page.people);
         after = page.next;
         if after.is_none() {
             return Ok(people);
         }
     }
+}
+
+/// Parses a role by its name in the API.
+fn roles() -> impl TypedValueParser<Value = Role> {
+    let all = [Role::Voter, Role::Admin, Role::Organiser, Role::Trustee, Role::Auditor, Role::Observer];
+    PossibleValuesParser::new(all.map(Role::as_str)).try_map(|name| serde_json::from_value(name.into()))
+}
+
+fn role_names(roles: &[Role]) -> String {
+    roles.iter().map(|role| role.as_str()).collect::<Vec<_>>().join(", ")
 }

@@ -9,11 +9,10 @@ use voting_core::board::{LogProof, LogProofError};
 use voting_core::entry::Entry;
 use voting_core::receipt::{Receipt, ReceiptError, Recorded};
 use voting_core::{BallotHash, Canonical as _, ElectionId, Height, PartitionId, Timestamp};
+use voting_gateway::api::ReceiptModel;
 
-use super::board::{Signed, Trusted};
-use super::{Context, board, generate};
-use crate::api::ReceiptAnswer;
-use crate::cast::decode_proof;
+use super::board::{self, Signed, Trusted};
+use super::{Context, generate};
 use crate::client::parse_url;
 use crate::exit::{CliError, Result};
 use crate::naming::{Named, fitting};
@@ -236,8 +235,8 @@ fn verify_file(path: &Path, bytes: &[u8], relied: &Relied<'_>, server: &ServerDi
 }
 
 fn read_receipt(bytes: &[u8]) -> Result<Receipt, String> {
-    match serde_json::from_slice::<ReceiptAnswer>(bytes) {
-        Ok(shown) => decode_proof(&shown),
+    match serde_json::from_slice::<ReceiptModel>(bytes) {
+        Ok(model) => model.receipt().map_err(|error| error.to_string()),
         Err(_) if bytes.trim_ascii_start().starts_with(b"{") => Err("the JSON has no usable field `proof`".to_owned()),
         Err(_) => Receipt::from_canonical(bytes).map_err(|error| error.to_string()),
     }
@@ -380,7 +379,7 @@ impl Named for Kept {
 fn held(server: &ServerDir, which: Option<&str>) -> Result<Vec<(Wallet, String, Held)>> {
     let mut kept = Vec::new();
     for wallet in Wallet::all(server)? {
-        let title = wallet.election()?.map_or_else(|| "(title not kept)".to_owned(), |election| election.title);
+        let title = wallet.election()?.map_or_else(|| "(title not kept)".to_owned(), |election| election.model.title);
         let ballots = wallet.ballots()?;
         kept.extend(ballots.first().map(|first| first.ballot.ballot.election).map(|id| Kept { wallet, id, title, ballots }));
     }

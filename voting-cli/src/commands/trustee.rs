@@ -8,8 +8,6 @@ mod accept;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use base64::Engine as _;
-use base64::engine::general_purpose::STANDARD as BASE64;
 use clap::Subcommand;
 use serde::Serialize;
 use serde_json::json;
@@ -18,23 +16,22 @@ use voting_core::crypto::{HashRng, SigningKey};
 use voting_core::election::{ElectionDefinition, Phase, Trustees};
 use voting_core::entry::{Entry, TrusteeAct, TrusteeStep};
 use voting_core::epoch::Genesis;
-use voting_core::sealed::ceremony::{Ceremony, CeremonyPhase, CeremonyRecord, Dealer};
+use voting_core::sealed::ceremony::{Ceremony, CeremonyPhase, Dealer};
 use voting_core::sealed::{PartialDecryption, ShareOfKey};
 use voting_core::verify::Options;
 use voting_core::{Canonical as _, ChainId, ElectionId, PartitionId};
+use voting_gateway::api::{CeremonyModel, SignedEntry};
 
 use super::keys::failed;
 use super::{Context, export, verify};
-use crate::api::CeremonyAnswer;
 use crate::client::{Auth, Client};
 use crate::consent::Consent;
 use crate::exit::{CliError, Exit, Result};
 use crate::keys::random_seed;
 use crate::naming::resolve;
 use crate::output::{Output, fields, table};
-use crate::pinned;
 use crate::signals::told_to_stop;
-use crate::state;
+use crate::{pinned, state};
 
 /// Interval for polling the other trustees' progress.
 const LOOK: Duration = Duration::from_secs(1);
@@ -357,7 +354,7 @@ impl Seat {
 
     async fn post(&self, chain: ChainId, step: TrusteeStep) -> Result<()> {
         let act = TrusteeAct { chain, election: self.id, step, trustee: self.key.public() };
-        let body = json!({ "entry": BASE64.encode(Entry::trustee(act, &self.key).to_canonical()) });
+        let body = SignedEntry::from(&Entry::trustee(act, &self.key));
         let path = format!("/elections/{}/trustees", self.id);
         self.client.send_json(reqwest::Method::POST, &path, &body, Auth::None).await.map(|_| ())
     }
@@ -366,16 +363,14 @@ impl Seat {
 impl Attended {
     /// Fetches and replays a ceremony. It must belong to the pinned network and to the definition that comes with it.
     async fn fetch(client: &Client, genesis: &Genesis, id: ElectionId) -> Result<Self> {
-        let answer: CeremonyAnswer = client.get(&format!("/elections/{id}/ceremony"), Auth::None).await?;
+        let answer: CeremonyModel = client.get(&format!("/elections/{id}/ceremony"), Auth::None).await?;
         let lies = |reason: String| {
             let next = "take no part in it; tell the other trustees and whoever runs the election";
             CliError::verification(format!("the server shows a ceremony that does not hold: {reason}"), next)
         };
-        let decode = |text: &str| BASE64.decode(text).map_err(|error| lies(error.to_string()));
-        let definition =
-            ElectionDefinition::from_canonical(&decode(&answer.definition)?).map_err(|error| lies(error.to_string()))?;
+        let definition = answer.definition().map_err(|error| lies(error.to_string()))?;
         definition.check_acceptable().map_err(|error| lies(error.to_string()))?;
-        let record = CeremonyRecord::from_canonical(&decode(&answer.record)?).map_err(|error| lies(error.to_string()))?;
+        let record = answer.record().map_err(|error| lies(error.to_string()))?;
         let chains = (0..genesis.partitions).map(|partition| genesis.chain_id(PartitionId(partition)));
         let fits = |chain: &ChainId| {
             let setup =

@@ -11,13 +11,13 @@ use std::path::{Path, PathBuf};
 
 use clap::Subcommand;
 use reqwest::Method;
-use serde_json::{Value, json};
+use serde_json::json;
 use voting_core::entry::MAX_CERTIFIED_PER_ENTRY;
+use voting_gateway::api::{CredentialsAdded, Election, FrozenRoll, NewCredential, NewCredentials, VotersAdded};
 
 use self::credentials::PublicList;
 use super::Context;
 use super::elections::fetch;
-use crate::api::{Election, VotersAnswer};
 use crate::client::{Auth, Body, Client};
 use crate::consent::Consent;
 use crate::exit::{CliError, Result};
@@ -109,7 +109,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
 async fn freeze(client: &Client, args: &FreezeArgs, context: &Context) -> Result<()> {
     let id = resolve(client, &args.election).await?;
     if args.consent.is_asked(&context.out) {
-        let Election { title, certified, .. } = fetch(client, id).await?;
+        let Election { title, certified, .. } = fetch(client, id).await?.model;
         let certified = count(certified, "voter has a certified key", "voters have a certified key");
         let question = format!(
             "In `{title}`, {certified}. Once the roll is frozen, nobody else can ever vote in it.\nFreeze it at {}?",
@@ -117,11 +117,8 @@ async fn freeze(client: &Client, args: &FreezeArgs, context: &Context) -> Result
         );
         args.consent.get(&context.out, &question, "the roll stays as it is")?;
     }
-    let answer: Value = client.post(&format!("/elections/{id}/roll/freeze"), &json!({})).await?;
-    context.out.answer(&answer, || {
-        let text = |field: &str| answer[field].as_str().map_or_else(|| answer[field].to_string(), str::to_owned);
-        fields(&[("voters", text("roll_size")), ("root of the roll", text("root"))])
-    })
+    let roll: FrozenRoll = client.post(&format!("/elections/{id}/roll/freeze"), &json!({})).await?;
+    context.out.answer(&roll, || fields(&[("voters", roll.roll_size.to_string()), ("root of the roll", roll.root.clone())]))
 }
 
 async fn register(args: &RegisterArgs, context: &Context) -> Result<()> {
@@ -136,9 +133,11 @@ async fn register(args: &RegisterArgs, context: &Context) -> Result<()> {
     let bar = context.out.progress(list.credentials.len() as u64, "registering keys {bar:40} {pos} of {len}");
     let (mut added, mut total) = (0, 0);
     for some in list.credentials.chunks(MAX_CERTIFIED_PER_ENTRY) {
-        let answer: Value = client.post(&format!("/elections/{id}/credentials"), &json!({ "credentials": some })).await?;
-        added += answer["added"].as_u64().unwrap_or_default();
-        total = answer["roll_size"].as_u64().unwrap_or_default();
+        let credentials = some.iter().map(|voter| NewCredential::new(voter.label.clone(), voter.key)).collect();
+        let response: CredentialsAdded =
+            client.post(&format!("/elections/{id}/credentials"), &NewCredentials { credentials }).await?;
+        added += response.added;
+        total = response.roll_size;
         bar.inc(some.len() as u64);
     }
     bar.finish_and_clear();
@@ -158,7 +157,7 @@ async fn import(args: ImportArgs, context: &Context) -> Result<()> {
 }
 
 /// Prints the outcome of an upload.
-fn added(answer: &VotersAnswer, context: &Context) -> Result<()> {
+fn added(answer: &VotersAdded, context: &Context) -> Result<()> {
     context.out.answer(answer, || {
         let voters = |number| count(number, "voter", "voters");
         let mut rows = vec![("added", voters(answer.added)), ("already there", voters(answer.already))];

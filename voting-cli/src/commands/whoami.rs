@@ -1,7 +1,8 @@
 //! `voting whoami`: the account as the server sees it.
 
+use voting_gateway::api::User;
+
 use super::Context;
-use crate::api::User;
 use crate::client::Auth;
 use crate::exit::Result;
 use crate::output::fields;

@@ -11,11 +11,11 @@ use voting_cluster::deploy::read_key;
 use voting_core::ElectionId;
 use voting_core::board::{SignatureKind, SignedCheckpoint, VerifierKey};
 use voting_core::crypto::SigningKey;
+use voting_gateway::api::ParsedListItem;
 
 use super::Context;
 use super::board::{Trusted, update};
 use super::keys::failed;
-use crate::api::ElectionListItem;
 use crate::client::{Auth, Client};
 use crate::exit::{CliError, Result};
 use crate::naming::resolve;
@@ -151,7 +151,7 @@ impl Witness {
             asked.push(resolve(client, typed).await?);
         }
         if elections.is_empty() {
-            let listed: Vec<ElectionListItem> = client.get("/elections", Auth::None).await?;
+            let listed: Vec<ParsedListItem> = client.get("/elections", Auth::None).await?;
             asked = listed.into_iter().map(|election| election.id).collect();
         }
         let (mut seen, mut worst) = (Vec::new(), None);

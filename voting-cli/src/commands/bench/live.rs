@@ -8,8 +8,6 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 
-use base64::Engine as _;
-use base64::engine::general_purpose::STANDARD;
 use futures_util::{SinkExt as _, StreamExt as _, stream};
 use serde::Serialize;
 use sysinfo::{Pid, ProcessRefreshKind, ProcessesToUpdate, System};
@@ -17,13 +15,12 @@ use tokio::net::TcpStream;
 use tokio::task::JoinSet;
 use tokio_tungstenite::tungstenite::Message;
 use tokio_tungstenite::{WebSocketStream, client_async};
-use voting_core::Canonical as _;
 use voting_core::ids::ElectionId;
 use voting_core::time::Timestamp;
 
 use super::deployed::{Network, failed};
 use super::load::{Requests, put_all};
-use super::{Args, Ballots, Machine, PATIENCE, prepare, until_known};
+use super::{Args, Ballots, Machine, PATIENCE, prepare, request_bodies, until_known};
 use crate::commands::Context;
 use crate::exit::{CliError, Result};
 use crate::output::fields;
@@ -92,8 +89,7 @@ pub(super) async fn run(args: &Args, clients: usize, machine: Machine, folder: &
     let network = Network::start(args, 1, &set, folder, context).await?;
     let (alone, watched) = ((args.pace * ALONE) as usize, (args.pace * WATCHED) as usize);
     let (id, ballots) = prepare(&network.site, 1, alone + watched, Ballots::Open).await?;
-    let mut bodies: Vec<String> =
-        ballots.iter().map(|ballot| serde_json::json!({"ballot": STANDARD.encode(ballot.to_canonical())}).to_string()).collect();
+    let mut bodies = request_bodies(&ballots)?;
     until_known(&network.gateways, id, alone + watched).await?;
     let url = network.gateways.first().ok_or_else(|| failed("no gateway"))?;
     let address = url.trim_start_matches("http://").to_owned();

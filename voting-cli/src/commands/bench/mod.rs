@@ -12,16 +12,14 @@ use std::io::Write as _;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use base64::Engine as _;
-use base64::engine::general_purpose::STANDARD;
 use futures_util::{StreamExt as _, stream};
+use load::{Requests, put_all};
 use rayon::prelude::*;
 use serde::Serialize;
 use tokio::net::TcpListener;
 use tokio::sync::watch;
 use voting_cluster::embedded::{Embedded, EmbeddedConfig};
 use voting_cluster::{EntryStatus, Replica};
-use voting_core::Canonical as _;
 use voting_core::ballot::{Ballot, Selection, SignedBallot};
 use voting_core::crypto::{HashRng, SigningKey};
 use voting_core::election::{
@@ -32,10 +30,10 @@ use voting_core::epoch::LeaderPolicy;
 use voting_core::ids::{Digest, ElectionId, Pseudonym};
 use voting_core::sealed::ceremony::{CeremonyPhase, Dealer};
 use voting_core::seams::{BallotQueue, Clock};
-
-use load::{Requests, put_all};
+use voting_gateway::api::ParsedElection;
 
 use super::{Context, dev};
+use crate::cast;
 use crate::exit::{CliError, Result};
 use crate::output::table;
 
@@ -424,10 +422,7 @@ async fn cast_over_http(
     in_flight: usize,
 ) -> Result<Part> {
     let (id, ballots) = prepare(site, number, votes, Ballots::Open).await?;
-    let bodies: Vec<String> = ballots
-        .par_iter()
-        .map(|ballot| serde_json::json!({"ballot": STANDARD.encode(ballot.to_canonical())}).to_string())
-        .collect();
+    let bodies = request_bodies(&ballots)?;
     let failed = |error: &dyn std::fmt::Display| CliError::failure(format!("over HTTP: {error}"), "use a smaller --http-in-flight");
     until_known(gateways, id, votes).await?;
     let address = |url: &String| url.strip_prefix("http://").unwrap_or(url).trim_end_matches('/').to_owned();
@@ -438,6 +433,10 @@ async fn cast_over_http(
     let latencies = put_all(&servers, bodies, in_flight, None).await.map_err(|error| failed(&error))?;
     let took = started.elapsed();
     part(&site.replica, name, id, in_flight, took, first_block, latencies).await
+}
+
+fn request_bodies(ballots: &[SignedBallot]) -> Result<Vec<String>> {
+    ballots.par_iter().map(|ballot| Ok(cast::body(ballot)?.to_string())).collect()
 }
 
 /// Waits until every gateway sees the election open and all voters certified. Gateways lag slightly behind.
@@ -453,8 +452,8 @@ async fn until_known(gateways: &[String], id: ElectionId, voters: usize) -> Resu
                 Ok(answer) => answer.text().await.unwrap_or_default(),
                 Err(_) => String::new(), // retried below
             };
-            let is_ready = serde_json::from_str::<serde_json::Value>(&text)
-                .is_ok_and(|shown| shown["phase"] == "open" && shown["certified"].as_u64() == Some(voters as u64));
+            let is_ready = serde_json::from_str::<ParsedElection>(&text)
+                .is_ok_and(|election| election.phase == Phase::Open && election.model.certified == voters as u64);
             if is_ready {
                 break;
             }

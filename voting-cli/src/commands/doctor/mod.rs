@@ -14,17 +14,16 @@ use time::OffsetDateTime;
 use time::format_description::FormatItem;
 use time::macros::format_description;
 use voting_core::Canonical as _;
+use voting_gateway::api::{Network, User};
 
 use self::configured::Settings;
 use self::network::Processes;
 use super::Context;
-use crate::api::{Network, Readiness, Version};
 use crate::client::{Answer, Auth, Body, CallError, Client};
 use crate::exit::{CliError, Exit, Result};
 use crate::output::table;
-use crate::pinned;
 use crate::session::{Session, now};
-use crate::state;
+use crate::{pinned, state};
 
 /// A larger clock skew makes printed and entered times misleading.
 const CLOCK_TOLERANCE_S: i64 = 5;
@@ -240,6 +239,14 @@ async fn look_at_server(client: &Client, findings: &mut Vec<Finding>) -> bool {
     true
 }
 
+/// The response of `GET /version`.
+#[derive(Debug, Deserialize)]
+struct Version {
+    #[serde(default)]
+    name: String,
+    version: String,
+}
+
 fn version(answer: &Answer) -> Finding {
     let ours = env!("CARGO_PKG_VERSION");
     match answer.json::<Version>() {
@@ -274,6 +281,22 @@ fn clock(answer: &Answer) -> Option<Finding> {
             "synchronise the clock, e.g. timedatectl set-ntp true; votes are not affected, times shown and sessions are",
         )
     })
+}
+
+/// The response of `GET /readyz`.
+#[derive(Debug, Deserialize)]
+struct Readiness {
+    ready: bool,
+    #[serde(default)]
+    checks: Vec<ReadinessCheck>,
+}
+
+#[derive(Debug, Deserialize)]
+struct ReadinessCheck {
+    name: String,
+    ok: bool,
+    #[serde(default)]
+    detail: String,
 }
 
 async fn readiness(client: &Client) -> Finding {
@@ -331,10 +354,11 @@ fn genesis_offline(client: &Client) -> Finding {
 async fn genesis(client: &Client) -> Finding {
     let look = async {
         let network: Network = client.get("/network", Auth::None).await?;
+        let digest = network.genesis()?;
         Ok(match pinned::load(client.dir())? {
             None => format!("nothing is pinned yet; the server's is {}", network.genesis),
             Some(pinned) => {
-                pinned::same(&pinned, network.genesis)?;
+                pinned::same(&pinned, digest)?;
                 format!("network `{}` is the pinned one, {}", network.network, network.genesis)
             }
         })
@@ -346,7 +370,7 @@ async fn session(client: &Client) -> Finding {
     match Session::load(client.dir()) {
         Ok(None) => Finding::good("session", "nobody is signed in"),
         Ok(Some(session)) => {
-            let me = client.get::<crate::api::User>("/auth/me", Auth::Required).await;
+            let me = client.get::<User>("/auth/me", Auth::Required).await;
             Finding::of("session", me.map(|_| format!("signed in as {}", session.user.email)))
         }
         Err(error) => Finding::bad("session", error.what, error.next),

@@ -6,10 +6,11 @@ use std::time::Duration;
 use clap::ValueEnum;
 use voting_core::Timestamp;
 use voting_core::count::{QuorumOf, Ties};
+use voting_core::crypto::PublicKey;
 use voting_core::election::{Contest, CountMethodId, Majority, Order, ResultVisibility, RevoteRule, Timing};
+use voting_gateway::api::{NewContest, NewElection, NewSealing, NewTrustee, ParsedElection, SecrecyRule};
 
 use super::show::describe;
-use crate::api::{Election, Kept, NewContest, NewElection, NewOption, NewSealing, NewTrustee};
 use crate::client::Client;
 use crate::commands::Context;
 use crate::commands::settings::{SettingArgs, methods};
@@ -145,8 +146,8 @@ fn parse_trustee(text: &str) -> Result<NewTrustee, String> {
         let name = text.trim().to_owned();
         return if has_key { Err(format!("`{name}` is not like NAME=KEY")) } else { Ok(NewTrustee { name, key: None }) };
     };
-    let key = key.trim().parse().map_err(|error| format!("the key of `{}`: {error}", name.trim()))?;
-    Ok(NewTrustee { name: name.trim().to_owned(), key: Some(key) })
+    let key: PublicKey = key.trim().parse().map_err(|error| format!("the key of `{}`: {error}", name.trim()))?;
+    Ok(NewTrustee { name: name.trim().to_owned(), key: Some(key.to_string()) })
 }
 
 /// Declares the command-line values of a rule, and their conversion to the core type.
@@ -214,7 +215,7 @@ choices!(ResultsChoice for ResultVisibility {
 
 pub(super) async fn run(client: &Client, context: &Context, args: Args) -> Result<()> {
     client.signed_in().await?;
-    let election: Election = client.post("/elections", &new_election(args)?).await?;
+    let election: ParsedElection = client.post("/elections", &new_election(args)?).await?;
     context.out.answer(&election, || {
         let id = election.id;
         format!(
@@ -241,37 +242,34 @@ fn new_election(args: Args) -> Result<NewElection> {
     let usual = Contest::new(title.as_str(), method, &args.candidate);
     let majority = Majority::from(args.majority);
     let contest = NewContest {
-        title: args.question.unwrap_or_else(|| title.clone()),
-        method,
         seats: Some(args.seats),
         min: Some(1),
         max: Some(args.max.unwrap_or(usual.max)),
         allow_blank: Some(!args.no_blank),
         max_score: args.max_score,
-        majority: (majority != Majority::MostVotes).then_some(majority),
+        majority: (majority != Majority::MostVotes).then(|| majority.into()),
         quorum_percent: (args.quorum > 0).then_some(args.quorum),
-        quorum_of: args.quorum_of.map(QuorumOf::from),
-        ties: args.ties.map(Ties::from),
-        order: (args.order != OrderChoice::Listed).then(|| args.order.into()),
-        unranked: settings.unranked,
-        earlier_stages: settings.earlier_stages,
+        quorum_of: args.quorum_of.map(|choice| QuorumOf::from(choice).into()),
+        ties: args.ties.map(|choice| Ties::from(choice).into()),
+        order: (args.order != OrderChoice::Listed).then(|| Order::from(args.order).into()),
+        unranked: settings.unranked.map(Into::into),
+        earlier_stages: settings.earlier_stages.map(Into::into),
         tie_order: (!tie_order.is_empty())
             .then(|| tie_order.iter().filter_map(|place| args.candidate.get(usize::from(*place)).cloned()).collect()),
-        withdrawn: None,
-        options: usual.options.iter().map(NewOption::from).collect(),
+        ..NewContest::new(args.question.unwrap_or_else(|| title.clone()), method, &usual.options)
     };
     Ok(NewElection {
         title,
-        description: args.description,
-        start_date: args.opens,
-        end_date: args.closes,
-        candidates: Vec::new(),
-        contests: vec![contest],
-        timing: Some(args.timing.into()),
-        revote: Some(args.revote.into()),
-        results: Some(args.results.into()),
-        secrecy: args.open.then_some(Kept::Open),
+        description: args.description.unwrap_or_default(),
+        start_date: args.opens.to_string(),
+        end_date: args.closes.to_string(),
+        contests: Some(vec![contest]),
+        timing: Some(Timing::from(args.timing).into()),
+        revote: Some(RevoteRule::from(args.revote).into()),
+        results: Some(ResultVisibility::from(args.results).into()),
+        secrecy: args.open.then_some(SecrecyRule::Open),
         sealing: args.sealing.chosen(),
+        ..NewElection::default()
     })
 }
 

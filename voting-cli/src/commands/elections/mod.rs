@@ -9,16 +9,17 @@ mod withdraw;
 use clap::Subcommand;
 use voting_core::election::Phase;
 use voting_core::{ElectionId, Timestamp};
+use voting_gateway::api::{ParsedElection, ParsedListItem};
 
-pub(crate) use self::create::SealingArgs;
-pub(crate) use self::show::why_not;
 use self::steps::{Step, StepArgs};
 use super::Context;
-use crate::api::{Election, ElectionListItem};
 use crate::client::{Auth, Client};
 use crate::exit::Result;
 use crate::output::{Output, table};
 use crate::when::{noted, spoken};
+
+pub(crate) use self::create::SealingArgs;
+pub(crate) use self::show::why_not;
 
 /// Length of the id prefix that a terminal shows. It is enough to name an election.
 const ID_AT_TERMINALS: usize = 8;
@@ -141,12 +142,12 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
 }
 
 /// An election in full.
-pub(crate) async fn fetch(client: &Client, id: ElectionId) -> Result<Election> {
+pub(crate) async fn fetch(client: &Client, id: ElectionId) -> Result<ParsedElection> {
     client.get(&format!("/elections/{id}"), Auth::IfSignedIn).await
 }
 
 async fn list(client: &Client, context: &Context) -> Result<()> {
-    let elections: Vec<ElectionListItem> = client.get("/elections", Auth::IfSignedIn).await?;
+    let elections: Vec<ParsedListItem> = client.get("/elections", Auth::IfSignedIn).await?;
     context.out.answer(&elections, || {
         if elections.is_empty() {
             return "no elections that you may see".to_owned();
@@ -154,21 +155,21 @@ async fn list(client: &Client, context: &Context) -> Result<()> {
         // A narrow terminal would wrap in the middle of full ids and times.
         let is_read_here = context.out.is_read_here();
         let rows = elections.iter().map(|election| {
-            let voting = match (election.has_voted, election.eligible) {
+            let voting = match (election.model.has_voted, election.model.eligible) {
                 (true, _) => "voted",
                 (false, true) => "may vote",
                 (false, false) => "",
             };
             let turnout = match election.phase {
                 Phase::Cancelled => String::new(),
-                _ => format!("{} of {}", election.voted, election.roll_size),
+                _ => format!("{} of {}", election.model.voted, election.model.roll_size),
             };
             let mut id = election.id.to_string();
-            let closes = if is_read_here { noted(election.end_date) } else { short(election.end_date) };
+            let closes = if is_read_here { noted(election.closes_at) } else { short(election.closes_at) };
             if is_read_here {
                 id.truncate(ID_AT_TERMINALS);
             }
-            [id, election.title.clone(), election.phase.to_string(), closes, turnout, voting.to_owned()]
+            [id, election.model.title.clone(), election.phase.to_string(), closes, turnout, voting.to_owned()]
         });
         table(["id", "title", "phase", "closes", "turnout", "you"], rows)
     })

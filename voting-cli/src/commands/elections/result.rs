@@ -1,11 +1,9 @@
 //! `voting elections results`: prints a result.
 
-use voting_core::count::{Roll, Verdict};
 use voting_core::election::{BallotForm, Contest, CountMethodId, Phase};
-use voting_core::tally::Decision;
+use voting_gateway::api::{CandidateResult, ContestResult, Decision, ElectionResult, WithdrawalModel};
 
 use super::{Which, fetch};
-use crate::api::{ContestResult, ElectionResult, OptionResult, Withdrawal};
 use crate::client::{Auth, Client};
 use crate::commands::Context;
 use crate::decision::Counted;
@@ -17,13 +15,13 @@ pub(super) async fn run(client: &Client, context: &Context, which: &Which) -> Re
     let id = resolve(client, &which.election).await?;
     let result: ElectionResult = client.get(&format!("/elections/{id}/results"), Auth::IfSignedIn).await?;
     // Only the text form needs the election's rules.
-    let rules = if context.out.format() == Format::Json { Vec::new() } else { fetch(client, id).await?.asked() };
+    let rules = if context.out.format() == Format::Json { Vec::new() } else { fetch(client, id).await?.current_contests() };
     context.out.answer(&result, || result_text(&result, &rules))
 }
 
 /// Formats a result as text.
 fn result_text(result: &ElectionResult, rules: &[Contest]) -> String {
-    if result.phase == Phase::Cancelled {
+    if result.phase() == Ok(Phase::Cancelled) {
         return "The election was cancelled: there is no result.\n".to_owned();
     }
     let mut text = String::new();
@@ -39,7 +37,7 @@ fn result_text(result: &ElectionResult, rules: &[Contest]) -> String {
         }
         text.push('\n');
     }
-    for Withdrawal { name, reason, at, .. } in &result.withdrawals {
+    for WithdrawalModel { name, reason, at, .. } in &result.withdrawals {
         text.push_str(&format!("{} was left out of the count at {at}: {}\n", clean(name), clean(reason)));
     }
     text.push_str(if result.is_final {
@@ -52,34 +50,25 @@ fn result_text(result: &ElectionResult, rules: &[Contest]) -> String {
 
 /// A contest's figures together with its rules.
 fn counted<'a>(contest: &'a ContestResult, rules: &'a Contest) -> Counted<'a> {
-    let number = |field: &str| contest.verdict.as_ref()?.get(field)?.as_u64();
-    let verdict = number("quorum").zip(number("cast").or_else(|| number("ballots"))).map(|(quorum, ballots)| Verdict {
-        needed: number("needed").map(u128::from),
-        quorum,
-        ballots,
-    });
-    let roll = contest.roll.map(|roll| Roll { voters: roll.voters, weight: roll.weight });
     Counted {
         rules,
-        roll: roll.unwrap_or_default(),
+        roll: contest.roll.into(),
         ballots: contest.ballots,
         weight: contest.weight,
         blank: contest.blank,
         share_of: contest.share_of.map(u128::from),
-        verdict,
-        decision: contest.decision,
+        verdict: contest.verdict(),
+        decision: contest.decision.map(Into::into),
         level: level(contest),
     }
 }
 
 /// Returns the names of the options in an unresolved tie.
 fn level(contest: &ContestResult) -> Vec<&str> {
-    let is_ranked = contest.method.is_some_and(|method| method.form() == BallotForm::Ranking);
-    let failed = contest.ties.iter().find(|tie| tie["by"] == "fails");
+    let is_ranked = CountMethodId::from(contest.method).form() == BallotForm::Ranking;
+    let failed = contest.ties.iter().find(|tie| tie.by == "fails");
     if let Some(tie) = failed.or_else(|| contest.ties.last().filter(|_| is_ranked)) {
-        let places = tie["options"].as_array().into_iter().flatten();
-        let places: Vec<u16> = places.filter_map(|place| u16::try_from(place.as_u64()?).ok()).collect();
-        return names(contest, &places);
+        return names(contest, &tie.options);
     }
     let most = contest.options.iter().map(|option| option.votes).max();
     contest.options.iter().filter(|option| Some(option.votes) == most).map(|option| option.name.as_str()).collect()
@@ -87,21 +76,21 @@ fn level(contest: &ContestResult) -> Vec<&str> {
 
 /// Returns the names of the options with these indexes.
 fn names<'a>(contest: &'a ContestResult, places: &[u16]) -> Vec<&'a str> {
-    let name = |place: &u16| contest.options.iter().find(|option| option.place() == Some(*place)).map_or("?", |o| o.name.as_str());
+    let name = |place: &u16| contest.options.iter().find(|option| option.index() == Some(*place)).map_or("?", |o| o.name.as_str());
     places.iter().map(name).collect()
 }
 
 /// Formats the options with their votes. Rankings also show the final totals.
 fn options_table(contest: &ContestResult, rules: &Contest, is_final: bool) -> String {
-    let outcome = |option: &OptionResult| match option.seats {
-        _ if option.place().is_some_and(|place| rules.withdrawn.contains(&place)) => "withdrawn".to_owned(),
+    let outcome = |option: &CandidateResult| match option.seats {
+        _ if option.index().is_some_and(|place| rules.withdrawn.contains(&place)) => "withdrawn".to_owned(),
         _ if !is_final || !option.elected => String::new(),
         0 | 1 => "elected".to_owned(),
         seats => format!("{seats} seats"),
     };
-    let form = contest.method.map_or(BallotForm::Marks, CountMethodId::form);
-    let decided = |option: &OptionResult| option.total.clone().unwrap_or_default();
-    let line = |option: &OptionResult| [option.name.clone(), option.votes.to_string()];
+    let form = CountMethodId::from(contest.method).form();
+    let decided = |option: &CandidateResult| option.total.clone().unwrap_or_default();
+    let line = |option: &CandidateResult| [option.name.clone(), option.votes.to_string()];
     match form {
         BallotForm::Marks | BallotForm::Scores => {
             let rows = contest.options.iter().map(|option| {
@@ -143,6 +132,7 @@ fn rounds_table(contest: &ContestResult) -> String {
 mod tests {
     use serde_json::json;
     use voting_core::ElectionId;
+    use voting_core::count::Verdict;
     use voting_core::testing::definition;
 
     use super::*;
@@ -171,7 +161,7 @@ mod tests {
         result.contests[0].decision = Some(Decision::NoQuorum);
         let missed = result_text(&result, &rules);
         assert!(missed.contains("nobody is elected") && !missed.contains("by lot"), "{missed}");
-        result.phase = Phase::Cancelled;
+        result.phase = Phase::Cancelled.to_string();
         assert_eq!(result_text(&result, &rules), "The election was cancelled: there is no result.\n");
     }
 

@@ -1,9 +1,9 @@
 //! `voting elections show`: prints an election.
 
 use voting_core::election::{BallotForm, Order, Phase};
+use voting_gateway::api::{ParsedElection, RollExtensionModel, WithdrawalModel};
 
 use super::{Which, at, fetch};
-use crate::api::{Election, RollExtension, Withdrawal};
 use crate::client::Client;
 use crate::commands::Context;
 use crate::commands::vote::how;
@@ -18,39 +18,45 @@ pub(super) async fn run(client: &Client, context: &Context, which: &Which) -> Re
 }
 
 /// Formats an election as text.
-pub(super) fn describe(election: &Election, out: &Output) -> String {
+pub(super) fn describe(election: &ParsedElection, out: &Output) -> String {
     let mut rows = vec![
         ("id", election.id.to_string()),
-        ("title", election.title.clone()),
+        ("title", election.model.title.clone()),
         ("phase", election.phase.to_string()),
-        ("opens", at(election.start_date, out)),
-        ("closes", at(election.ends_at(), out)),
+        ("opens", at(election.opens_at, out)),
+        ("closes", at(election.closes_at, out)),
     ];
     if election.phase != Phase::Cancelled {
-        rows.push(("turnout", format!("{} of {} voters", election.voted, election.roll_size)));
+        rows.push(("turnout", format!("{} of {} voters", election.model.voted, election.model.roll_size)));
     }
     rows.extend(
-        election.roll_weight.filter(|weight| *weight != election.roll_size).map(|weight| ("roll weighs", weight.to_string())),
+        election
+            .model
+            .roll_weight
+            .filter(|weight| *weight != election.model.roll_size)
+            .map(|weight| ("roll weighs", weight.to_string())),
     );
-    rows.extend([("set up by", election.created_by.clone()), ("ballots", kept(election))]);
+    rows.extend([("set up by", election.model.created_by.clone()), ("ballots", kept(election))]);
     let mut text = fields(&rows);
-    for RollExtension { voters, reason, at: added, .. } in &election.roll_extensions {
-        text.push_str(&format!("{} added at {}: {}\n", count(*voters, "voter was", "voters were"), at(*added, out), clean(reason)));
+    let time = |text: &str| text.parse().map_or_else(|_| text.to_owned(), |moment| at(moment, out));
+    for RollExtensionModel { voters, reason, at: added, .. } in &election.model.roll_extensions {
+        text.push_str(&format!("{} added at {}: {}\n", count(*voters, "voter was", "voters were"), time(added), clean(reason)));
     }
-    for Withdrawal { name, reason, at: since, .. } in &election.withdrawals {
-        text.push_str(&format!("{} was left out of the count at {}: {}\n", clean(name), at(*since, out), clean(reason)));
+    for WithdrawalModel { name, reason, at: since, .. } in &election.model.withdrawals {
+        text.push_str(&format!("{} was left out of the count at {}: {}\n", clean(name), time(since), clean(reason)));
     }
-    let awaited = election.sealing.iter().flat_map(|sealing| &sealing.trustees).filter(|trustee| trustee.awaited);
+    let awaited =
+        election.model.sealing.iter().flat_map(|sealing| &sealing.trustees).filter(|trustee| trustee.awaited == Some(true));
     for (name, link) in awaited.filter_map(|trustee| Some((&trustee.name, trustee.link.as_ref()?))) {
         text.push_str(&format!("link by which {name} makes a key: {link}\n"));
     }
-    if let Some(reason) = &election.cancel_reason {
+    if let Some(reason) = &election.model.cancel_reason {
         text.push_str(&format!("cancelled: {reason}\n"));
     }
-    if !election.description.is_empty() {
-        text.push_str(&format!("\n{}\n", election.description));
+    if !election.model.description.is_empty() {
+        text.push_str(&format!("\n{}\n", election.model.description));
     }
-    for (at, contest) in election.asked().iter().enumerate() {
+    for (at, contest) in election.current_contests().iter().enumerate() {
         let asked = match (contest.method.form(), contest.min, contest.max) {
             (BallotForm::Marks, _, 1) => "mark one".to_owned(),
             (BallotForm::Marks, min, max) => format!("mark {min} to {max}"),
@@ -75,16 +81,15 @@ pub(super) fn describe(election: &Election, out: &Output) -> String {
 }
 
 /// Describes whether ballots are sealed, and who decrypts the sums.
-fn kept(election: &Election) -> String {
-    let Some(sealing) = &election.sealing else { return "open".to_owned() };
-    let trustees = sealing.trustees().trustees;
-    let names: Vec<_> = trustees.iter().map(|trustee| trustee.name.as_str()).collect();
+fn kept(election: &ParsedElection) -> String {
+    let Some(sealing) = &election.model.sealing else { return "open".to_owned() };
+    let names: Vec<_> = sealing.trustees.iter().map(|trustee| trustee.name.as_str()).collect();
     format!("sealed; {} of {} trustees decrypt the sums: {}", sealing.threshold, names.len(), names.join(", "))
 }
 
 /// Describes whether and how the caller can vote.
-fn your_standing(election: &Election) -> String {
-    match (election.has_voted, election.reason.as_deref()) {
+fn your_standing(election: &ParsedElection) -> String {
+    match (election.model.has_voted, election.model.reason.as_deref()) {
         (true, _) => "You have voted.".to_owned(),
         (false, Some(reason)) => format!("You cannot vote: {}.", why_not(reason)),
         (false, None) => {
@@ -92,7 +97,8 @@ fn your_standing(election: &Election) -> String {
                 [contest] => how(contest.method.form()),
                 _ => "--contest 1:NAME --contest 2:NAME",
             };
-            let weight = election.my_weight.filter(|weight| *weight != 1).map(|weight| format!("Your vote weighs {weight}.\n"));
+            let weight =
+                election.model.my_weight.filter(|weight| *weight != 1).map(|weight| format!("Your vote weighs {weight}.\n"));
             format!("{}Vote with: voting vote {} {how}", weight.unwrap_or_default(), election.id)
         }
     }

@@ -1,14 +1,13 @@
 //! The irreversible steps of an election. A user at a terminal confirms each one.
 
 use reqwest::Method;
-use serde::Deserialize;
 use serde_json::json;
 use voting_core::Timestamp;
 use voting_core::election::Phase;
+use voting_gateway::api::{Cancel, Close, DisclosureModel, ParsedElection, Prolong, VoterPage};
 
 use super::{Which, fetch};
-use crate::api::{Discloses, Election};
-use crate::client::{Auth, Client};
+use crate::client::{Auth, Client, json_body};
 use crate::commands::Context;
 use crate::consent::Consent;
 use crate::exit::Result;
@@ -54,12 +53,12 @@ impl Step {
         }
     }
 
-    fn body(&self) -> serde_json::Value {
+    fn body(&self) -> Result<serde_json::Value> {
         match self {
-            Self::Close { hold_result: true } => json!({ "publish": false }),
-            Self::Prolong { until } => json!({ "end_date": until }),
-            Self::Cancel { reason } => json!({ "reason": reason }),
-            _ => json!({}),
+            Self::Close { hold_result } => json_body(&Close { publish: hold_result.then_some(false) }),
+            Self::Prolong { until } => json_body(&Prolong { end_date: until.to_string() }),
+            Self::Cancel { reason } => json_body(&Cancel { reason: reason.clone() }),
+            Self::Publish | Self::Open => Ok(json!({})),
         }
     }
 
@@ -101,8 +100,8 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
             )?;
         }
     }
-    let election: Election = client.post(&format!("/elections/{id}/{}", step.name()), &step.body()).await?;
-    context.out.answer(&election, || format!("{} ({id}) is {}", election.title, election.phase))
+    let election: ParsedElection = client.post(&format!("/elections/{id}/{}", step.name()), &step.body()?).await?;
+    context.out.answer(&election, || format!("{} ({id}) is {}", election.model.title, election.phase))
 }
 
 /// Deletes an election that was never published.
@@ -110,7 +109,7 @@ pub(super) async fn delete(client: &Client, context: &Context, args: &StepArgs) 
     client.signed_in().await?;
     let id = resolve(client, &args.which.election).await?;
     if args.consent.is_asked(&context.out) {
-        let title = fetch(client, id).await?.title;
+        let title = fetch(client, id).await?.model.title;
         let question =
             format!("Nobody will see `{title}` any more, and it cannot be brought back.\nDelete it at {}?", client.address());
         args.consent.get(&context.out, &question, "the draft stays as it is")?;
@@ -129,7 +128,7 @@ pub(super) async fn leave_out(client: &Client, context: &Context, args: &StepArg
         if !missing.is_empty() {
             let question = format!(
                 "The key ceremony of `{}` waits for {}. Who is left out takes no part in this election any more.\nGo on without them at {}?",
-                election.title,
+                election.model.title,
                 missing.join(", "),
                 client.address()
             );
@@ -139,47 +138,43 @@ pub(super) async fn leave_out(client: &Client, context: &Context, args: &StepArg
     let _: serde_json::Value = client.post(&format!("/elections/{id}/ceremony/close"), &json!({})).await?;
     let election = fetch(client, id).await?;
     context.out.answer(&election, || {
-        let step = election.sealing.as_ref().and_then(|sealing| sealing.ceremony).map(|step| step.to_string()).unwrap_or_default();
-        format!("the ceremony of {} ({id}) goes on without them: its step is `{step}`", election.title)
+        let step = election.ceremony.map(|step| step.to_string()).unwrap_or_default();
+        format!("the ceremony of {} ({id}) goes on without them: its step is `{step}`", election.model.title)
     })
 }
 
 /// Names of the trustees that a ceremony waits for.
-fn missing(election: &Election) -> Vec<&str> {
-    let Some(sealing) = &election.sealing else { return Vec::new() };
+fn missing(election: &ParsedElection) -> Vec<&str> {
+    let Some(sealing) = &election.model.sealing else { return Vec::new() };
     let awaited = sealing.trustees.iter().filter(|trustee| sealing.waits_for.contains(&trustee.number));
     awaited.map(|trustee| trustee.name.as_str()).collect()
 }
 
 /// Returns the size of the roll. Before publication only the gateway knows it, not the ledger.
-async fn voters(client: &Client, election: &Election) -> Result<u64> {
-    #[derive(Deserialize)]
-    struct Roll {
-        total: u64,
-    }
+async fn voters(client: &Client, election: &ParsedElection) -> Result<u64> {
     if !matches!(election.phase, Phase::Draft | Phase::Ready) {
-        return Ok(election.roll_size);
+        return Ok(election.model.roll_size);
     }
-    let roll: Roll = client.get(&format!("/elections/{}/voters?limit=1", election.id), Auth::Required).await?;
+    let roll: VoterPage = client.get(&format!("/elections/{}/voters?limit=1", election.id), Auth::Required).await?;
     Ok(roll.total)
 }
 
 /// Describes the election's title, turnout and closing time.
-fn facts(election: &Election, voters: u64, ends_now: bool) -> String {
-    let (have, was) = (if election.voted == 1 { "has" } else { "have" }, if ends_now { "was" } else { "is" });
+fn facts(election: &ParsedElection, voters: u64, ends_now: bool) -> String {
+    let (have, was) = (if election.model.voted == 1 { "has" } else { "have" }, if ends_now { "was" } else { "is" });
     format!(
         "In `{}`, {} of {voters} voters {have} voted; it {was} to end at {}.",
-        election.title,
-        election.voted,
-        spoken(election.ends_at())
+        election.model.title,
+        election.model.voted,
+        spoken(election.closes_at)
     )
 }
 
 /// Returns a warning if the result would reveal how individuals voted.
-fn disclosure(election: &Election) -> String {
-    let Some(Discloses { few, alike }) = &election.discloses else { return String::new() };
+fn disclosure(election: &ParsedElection) -> String {
+    let Some(DisclosureModel { few, alike }) = &election.model.discloses else { return String::new() };
     let few = few.iter().map(|ballots| format!(" Only {ballots} ballots count: whoever voted learns much about the others."));
-    let title = |place: &usize| election.contests.get(*place).map_or("", |contest| contest.title.as_str());
+    let title = |place: &u16| election.contests.get(usize::from(*place)).map_or("", |contest| contest.title.as_str());
     let alike =
         alike.iter().map(|place| format!(" All ballots answer `{}` alike: everybody knows how everybody voted.", title(place)));
     few.chain(alike).collect()

@@ -1,7 +1,7 @@
 //! `voting elections withdraw`: excludes an option from the count after publication.
 
-use serde::{Deserialize, Serialize};
 use serde_json::json;
+use voting_gateway::api::{NewWithdrawal, WithdrawalRequest, WithdrawalRequests};
 
 use super::{Which, fetch};
 use crate::client::{Auth, Client};
@@ -36,38 +36,17 @@ pub(super) struct WithdrawArgs {
     consent: Consent,
 }
 
-/// A request as the gateway shows it.
-#[derive(Debug, Serialize, Deserialize)]
-struct Request {
-    number: u32,
-    state: String,
-    contest: u16,
-    option: u16,
-    name: String,
-    reason: String,
-    asked_by: String,
-    asked_at: String,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    answered_by: Option<String>,
-    may_agree: bool,
-}
-
-#[derive(Debug, Serialize, Deserialize)]
-struct Requests {
-    requests: Vec<Request>,
-}
-
 pub(super) async fn run(client: &Client, context: &Context, args: &WithdrawArgs) -> Result<()> {
     client.signed_in().await?;
     let id = resolve(client, &args.which.election).await?;
     let path = format!("/elections/{id}/withdrawals");
     if let Some(number) = args.decline {
-        let request: Request = client.post(&format!("{path}/{number}/decline"), &json!({})).await?;
+        let request: WithdrawalRequest = client.post(&format!("{path}/{number}/decline"), &json!({})).await?;
         return context.out.answer(&request, || format!("{} still stands.\n", clean(&request.name)));
     }
     if let Some(number) = args.agree {
         if args.consent.is_asked(&context.out) {
-            let requests: Requests = client.get(&path, Auth::Required).await?;
+            let requests: WithdrawalRequests = client.get(&path, Auth::Required).await?;
             if let Some(request) = requests.requests.iter().find(|request| request.number == number && request.may_agree) {
                 let question = format!(
                     "{} would be left out of the count: {}\nVotes for them count for nobody, and they cannot be brought back.\n\
@@ -79,11 +58,11 @@ pub(super) async fn run(client: &Client, context: &Context, args: &WithdrawArgs)
                 args.consent.get(&context.out, &question, "the election stays as it is")?;
             }
         }
-        let request: Request = client.post(&format!("{path}/{number}/agree"), &json!({})).await?;
+        let request: WithdrawalRequest = client.post(&format!("{path}/{number}/agree"), &json!({})).await?;
         return context.out.answer(&request, || format!("{} is left out of the count.\n", clean(&request.name)));
     }
     let Some((name, reason)) = args.option.as_ref().zip(args.reason.as_ref()) else {
-        let requests: Requests = client.get(&path, Auth::Required).await?;
+        let requests: WithdrawalRequests = client.get(&path, Auth::Required).await?;
         return context.out.answer(&requests, || shown(&requests.requests));
     };
     let election = fetch(client, id).await?;
@@ -98,7 +77,8 @@ pub(super) async fn run(client: &Client, context: &Context, args: &WithdrawArgs)
         }
     };
     let option = option_of(&election.contests[contest], name)?;
-    let request: Request = client.post(&path, &json!({ "contest": contest, "option": option, "reason": reason })).await?;
+    let request: WithdrawalRequest =
+        client.post(&path, &NewWithdrawal { contest: contest as u16, option, reason: reason.clone() }).await?;
     context.out.answer(&request, || {
         format!(
             "Asked to leave {} out of the count.\nIt is done when somebody else who runs the election agrees: voting elections withdraw {id} --agree {}\n",
@@ -108,13 +88,13 @@ pub(super) async fn run(client: &Client, context: &Context, args: &WithdrawArgs)
     })
 }
 
-fn shown(requests: &[Request]) -> String {
+fn shown(requests: &[WithdrawalRequest]) -> String {
     if requests.is_empty() {
         return "Nobody has asked to leave anybody out of the count.\n".to_owned();
     }
     let rows = requests.iter().map(|request| {
         let by = request.answered_by.as_deref().map(clean).unwrap_or_default();
-        let question = (request.contest + 1).to_string();
+        let question = (u32::from(request.contest) + 1).to_string();
         let (name, reason, asked) = (clean(&request.name), clean(&request.reason), clean(&request.asked_by));
         [request.number.to_string(), question, name, reason, asked, request.state.clone(), by]
     });

@@ -9,9 +9,9 @@ use std::time::Duration;
 use futures_util::stream::{self, StreamExt as _, TryStreamExt as _};
 use tokio::time::Instant;
 use voting_core::ballot::{Ballot, Selection, SignedBallot};
+use voting_gateway::api::ParsedElection;
 
 use super::journal::{Journal, Line};
-use crate::api::Election;
 use crate::cast::{Cast, CastError, Caster};
 use crate::client::CallError;
 use crate::exit::{CliError, Exit, Result};
@@ -28,7 +28,7 @@ pub(super) struct Casting {
 /// Casts every ballot that is not recorded yet.
 pub(super) async fn cast_all(
     caster: &Caster<'_>,
-    (election, sealer): (&Election, Option<&BallotSealer>),
+    (election, sealer): (&ParsedElection, Option<&BallotSealer>),
     selections: &[Selection],
     journal: &mut Journal,
     in_flight: usize,
@@ -72,7 +72,7 @@ pub(super) async fn cast_all(
 /// Signs a ballot. Every run produces the same bytes, so resending is safe.
 fn sign(
     journal: &Journal,
-    (election, sealer): (&Election, Option<&BallotSealer>),
+    (election, sealer): (&ParsedElection, Option<&BallotSealer>),
     number: u64,
     selections: &[Selection],
 ) -> Result<SignedBallot> {

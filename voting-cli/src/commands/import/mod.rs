@@ -20,11 +20,15 @@ use serde::Serialize;
 use serde_json::json;
 use tokio::time::Instant;
 use voting_core::count::{Lot, Roll, Settings};
-use voting_core::election::{Contest, CountMethodId, Phase, ResultVisibility, RevoteRule, Timing};
+use voting_core::election::{Contest, CountMethodId, Phase};
 use voting_core::report::Rules;
 use voting_core::sealed::ceremony::CeremonyPhase;
 use voting_core::tally::{ContestReport, count_method};
 use voting_core::{Digest, ElectionId};
+use voting_gateway::api::{
+    ElectionResult, NewContest, NewCredential, NewCredentials, NewElection, NewSealing, ParsedElection, ParsedListItem, Revote,
+    SecrecyRule, TimingRule, Visibility,
+};
 
 use self::casting::{Casting, cast_all};
 use self::journal::Journal;
@@ -32,12 +36,9 @@ use self::source::Source;
 use super::Context;
 use super::elections::SealingArgs;
 use super::settings::{PaperArgs, SettingArgs, methods};
-use crate::api::{
-    Credential, Election, ElectionListItem, ElectionResult, Kept, NewContest, NewElection, NewOption, NewSealing, Sealing,
-};
 use crate::ballots::Columns;
 use crate::cast::Caster;
-use crate::client::{Answer, Auth, Body, CallError, Client};
+use crate::client::{Answer, Auth, Body, CallError, Client, json_body};
 use crate::exit::{CliError, Exit, Result};
 use crate::output::{Output, count, fields, table};
 use crate::pinned;
@@ -161,7 +162,8 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     client.signed_in().await?;
     let title = args.title.clone().unwrap_or_else(|| source.title.clone());
     let sealing = args.sealing.chosen();
-    let trustees = sealing.iter().flat_map(|sealing| &sealing.trustees).filter_map(|trustee| Some(format!(" {}", trustee.key?)));
+    let trustees =
+        sealing.iter().flat_map(|sealing| &sealing.trustees).filter_map(|trustee| Some(format!(" {}", trustee.key.as_ref()?)));
     let identity = source.identity(&format!("{title}{}", trustees.collect::<String>()), args.limit);
     let mut journal = Journal::open(client.dir(), identity, args.new)?;
     let import = Import {
@@ -194,9 +196,10 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
 }
 
 /// Whether nobody but the trustees can take the next step.
-fn waits_for_trustees(phase: Phase, sealing: &Sealing) -> bool {
-    match phase {
-        Phase::Ready => sealing.ceremony != Some(CeremonyPhase::Done),
+fn waits_for_trustees(election: &ParsedElection) -> bool {
+    let Some(sealing) = &election.model.sealing else { return false };
+    match election.phase {
+        Phase::Ready => election.ceremony != Some(CeremonyPhase::Done),
         Phase::Closed => !sealing.decrypted,
         _ => false,
     }
@@ -219,7 +222,7 @@ impl Import<'_> {
     }
 
     /// Advances the election phase by phase until its result is published.
-    async fn carry_out(&self, journal: &mut Journal) -> Result<(Election, Casting)> {
+    async fn carry_out(&self, journal: &mut Journal) -> Result<(ParsedElection, Casting)> {
         let genesis = pinned::ensure(self.client, &self.out).await?;
         let id = self.find_or_create(journal).await?;
         let mut casting = Casting { ballots: 0, time: Duration::ZERO };
@@ -228,7 +231,7 @@ impl Import<'_> {
         loop {
             let election = self.election(id).await?;
             // Waiting for trustees is limited by the timeout, not by the number of steps.
-            if election.sealing.as_ref().is_some_and(|sealing| waits_for_trustees(election.phase, sealing)) {
+            if waits_for_trustees(&election) {
                 if trustees_since.get_or_insert_with(Instant::now).elapsed() > self.patience {
                     let next = "run the same command again when they have done their part";
                     return Err(CliError::new(Exit::Unknown, "the election's trustees have not done their part in time", next));
@@ -246,9 +249,9 @@ impl Import<'_> {
             let step = match election.phase {
                 Phase::Draft | Phase::Ready => {
                     self.register(id, journal).await?;
-                    ("publish", json!({}))
+                    "publish"
                 }
-                Phase::Scheduled => ("open", json!({})),
+                Phase::Scheduled => "open",
                 Phase::Open => {
                     let partition = pinned::partition(&genesis, election.chain)?;
                     self.check_options(&election)?;
@@ -259,24 +262,24 @@ impl Import<'_> {
                     let done =
                         cast_all(&caster, (&election, sealer.as_ref()), selections, journal, self.concurrency, &self.out).await?;
                     casting = Casting { ballots: casting.ballots + done.ballots, time: casting.time + done.time };
-                    ("close", json!({}))
+                    "close"
                 }
-                Phase::Closed | Phase::Tallied => ("close", json!({})),
+                Phase::Closed | Phase::Tallied => "close",
                 Phase::Published => return Ok((election, casting)),
                 Phase::Cancelled => {
-                    let reason = election.cancel_reason.unwrap_or_default();
+                    let reason = election.model.cancel_reason.unwrap_or_default();
                     return Err(CliError::failure(
                         format!("the election of this import was cancelled: {reason}"),
                         "start another with --new",
                     ));
                 }
             };
-            self.step(id, step.0, &step.1).await?;
+            self.step(id, step).await?;
         }
     }
 
     /// Ballots refer to options by index, so the election must list them in the file's order.
-    fn check_options(&self, election: &Election) -> Result<()> {
+    fn check_options(&self, election: &ParsedElection) -> Result<()> {
         match election.contests.as_slice() {
             [contest] if contest.options == self.source.contest.options => Ok(()),
             _ => Err(CliError::verification(
@@ -288,9 +291,9 @@ impl Import<'_> {
 
     /// Takes one step. A conflict is not an error: an earlier request may have succeeded and lost its response. The caller checks
     /// the phase again.
-    async fn step(&self, id: ElectionId, step: &str, body: &serde_json::Value) -> Result<()> {
+    async fn step(&self, id: ElectionId, step: &str) -> Result<()> {
         self.out.note(format!("{step} {id}"));
-        match self.client.patient(Method::POST, &format!("/elections/{id}/{step}"), Body::Json(body), Auth::Required).await {
+        match self.client.patient(Method::POST, &format!("/elections/{id}/{step}"), Body::Json(&json!({})), Auth::Required).await {
             Ok(_) => Ok(()),
             Err(error) if passes(&error) || matches!(&error, CallError::Refused(problem) if problem.status == 409) => {
                 tokio::time::sleep(STEP_PAUSE).await;
@@ -311,14 +314,13 @@ impl Import<'_> {
         let deadline = Instant::now() + self.patience;
         let id = loop {
             let listed = self.request(Method::GET, "/elections", Body::Empty).await?;
-            let listed: Vec<ElectionListItem> = listed.json().map_err(|error| self.client.explain(error))?;
-            if let Some(found) = listed.iter().find(|election| election.description.contains(&mark)) {
+            let listed: Vec<ParsedListItem> = listed.json().map_err(|error| self.client.explain(error))?;
+            if let Some(found) = listed.iter().find(|election| election.model.description.contains(&mark)) {
                 break found.id;
             }
-            let new = serde_json::to_value(self.new_election(&mark))
-                .map_err(|error| CliError::failure(format!("the election cannot be written as JSON: {error}"), "report this"))?;
+            let new = json_body(&self.new_election(&mark))?;
             match self.client.patient(Method::POST, "/elections", Body::Json(&new), Auth::Required).await {
-                Ok(answer) => break answer.json::<Election>().map_err(|error| self.client.explain(error))?.id,
+                Ok(answer) => break answer.json::<ParsedElection>().map_err(|error| self.client.explain(error))?.id,
                 Err(error) if passes(&error) && Instant::now() < deadline => tokio::time::sleep(STEP_PAUSE).await,
                 Err(error) => return Err(self.client.explain(error)),
             }
@@ -337,34 +339,26 @@ impl Import<'_> {
         let Settings { unranked, earlier_stages, tie_order, .. } = contest.settings();
         NewElection {
             title: self.title.clone(),
-            description: Some(format!("{} ballots from a BLT file {mark}", self.source.selections.len())),
-            start_date: start,
-            end_date: start.saturating_add(Duration::from_secs(30 * 86_400)),
-            candidates: Vec::new(),
-            contests: vec![NewContest {
-                title: contest.title.clone(),
-                method: contest.method,
+            description: format!("{} ballots from a BLT file {mark}", self.source.selections.len()),
+            start_date: start.to_string(),
+            end_date: start.saturating_add(Duration::from_secs(30 * 86_400)).to_string(),
+            contests: Some(vec![NewContest {
                 seats: Some(contest.seats),
                 min: Some(contest.min),
                 max: Some(contest.max),
                 allow_blank: Some(contest.allow_blank),
-                max_score: None,
-                majority: None,
-                quorum_percent: None,
-                quorum_of: None,
-                ties: None,
-                order: None,
-                unranked,
-                earlier_stages,
+                unranked: unranked.map(Into::into),
+                earlier_stages: earlier_stages.map(Into::into),
                 tie_order: (!tie_order.is_empty()).then(|| contest.options.iter().map(|option| option.name.clone()).collect()),
                 withdrawn: (!contest.withdrawn.is_empty()).then(|| contest.withdrawn.clone()),
-                options: contest.options.iter().map(NewOption::from).collect(),
-            }],
-            timing: Some(Timing::Officer),
-            revote: Some(RevoteRule::FirstCounts),
-            results: Some(ResultVisibility::Voters),
-            secrecy: Some(if self.sealing.is_some() { Kept::Sealed } else { Kept::Open }),
+                ..NewContest::new(contest.title.clone(), contest.method, &contest.options)
+            }]),
+            timing: Some(TimingRule::Officer),
+            revote: Some(Revote::FirstCounts),
+            results: Some(Visibility::Voters),
+            secrecy: Some(if self.sealing.is_some() { SecrecyRule::Sealed } else { SecrecyRule::Open }),
             sealing: self.sealing.clone(),
+            ..NewElection::default()
         }
     }
 
@@ -374,9 +368,8 @@ impl Import<'_> {
         let bar = self.out.progress(ballots, "registering keys {bar:40} {pos} of {len}");
         let numbers: Vec<u64> = (0..ballots).collect();
         for some in numbers.chunks(KEYS_PER_REQUEST) {
-            let credential = |number: &u64| Credential { label: format!("ballot-{number:07}"), key: journal.key(*number).public() };
-            let credentials: Vec<_> = some.iter().map(credential).collect();
-            let body = json!({ "credentials": credentials });
+            let credential = |number: &u64| NewCredential::new(format!("ballot-{number:07}"), journal.key(*number).public());
+            let body = json_body(&NewCredentials { credentials: some.iter().map(credential).collect() })?;
             self.request(Method::POST, &format!("/elections/{id}/credentials"), Body::Json(&body)).await?;
             bar.inc(some.len() as u64);
         }
@@ -384,7 +377,7 @@ impl Import<'_> {
         Ok(())
     }
 
-    async fn election(&self, id: ElectionId) -> Result<Election> {
+    async fn election(&self, id: ElectionId) -> Result<ParsedElection> {
         let answer = self.request(Method::GET, &format!("/elections/{id}"), Body::Empty).await?;
         answer.json().map_err(|error| self.client.explain(error))
     }
@@ -409,19 +402,25 @@ impl Import<'_> {
     }
 
     /// Compares the local count of the file with the server's result.
-    fn compare(&self, election: &Election, result: &ElectionResult, casting: &Casting, journal: &Journal) -> Result<Imported> {
+    fn compare(
+        &self,
+        election: &ParsedElection,
+        result: &ElectionResult,
+        casting: &Casting,
+        journal: &Journal,
+    ) -> Result<Imported> {
         let odd = |what: &str| CliError::verification(format!("the result {what}"), "compare it with the exported bundle");
         let [contest] = result.contests.as_slice() else { return Err(odd("has not exactly one question")) };
         // The file has no rules for ties and majorities, so use the election's.
         let thresholds = election.contests.first().map_or(self.source.contest.thresholds, |contest| contest.thresholds);
         let (rules, count) = (&Contest { thresholds, ..self.source.contest.clone() }, &self.source.count);
-        let lot = Lot { seed: result.lot_seed.unwrap_or(Digest::ZERO), contest: 0 };
-        let roll = Roll { voters: election.roll_size, weight: election.roll_weight };
+        let lot = Lot { seed: result.lot_seed()?.unwrap_or(Digest::ZERO), contest: 0 };
+        let roll = Roll { voters: election.model.roll_size, weight: election.model.roll_weight };
         let (outcome, verdict) = count_method(rules.method).count_for(roll, rules, count, lot);
         let expected = ContestReport::of(rules, count, &outcome, verdict);
         let mut options = Vec::new();
         for option in &contest.options {
-            let file = expected.options.iter().find(|line| Some(line.option) == option.place());
+            let file = expected.options.iter().find(|line| Some(line.option) == option.index());
             let file = file.ok_or_else(|| odd("names options that the file does not have"))?;
             let (counted, server) = (file.total.to_string(), option.total.clone().unwrap_or_default());
             options.push(Compared {
@@ -440,7 +439,7 @@ impl Import<'_> {
         let seconds = casting.time.as_secs_f64();
         Ok(Imported {
             election: election.id,
-            title: election.title.clone(),
+            title: election.model.title.clone(),
             ballots: self.source.selections.len() as u64,
             left_out: self.source.overvotes,
             cast: casting.ballots,

@@ -3,10 +3,10 @@
 use std::path::PathBuf;
 
 use reqwest::Method;
-use serde::{Deserialize, Serialize};
 use serde_json::json;
 use voting_cluster::deploy::read_key;
 use voting_core::ElectionId;
+use voting_gateway::api::{TrusteeAnswer, TrusteeInvitation};
 
 use crate::client::{Auth, Client};
 use crate::commands::Context;
@@ -45,24 +45,15 @@ impl<'a> Link<'a> {
     }
 }
 
-/// What the server has now.
-#[derive(Debug, Serialize, Deserialize)]
-struct Accepted {
-    name: String,
-    title: String,
-    trustees: Vec<String>,
-    threshold: u16,
-}
-
 pub(super) async fn run(args: &Args, context: &Context) -> Result<()> {
     let link = Link::parse(&args.link).ok_or_else(|| {
         CliError::usage("this is no link for a trustee", "copy the whole link, in single quotes: 'https://…/app/trustee/…#…'")
     })?;
     let public = read_key(&args.key).map_err(failed)?.public();
     let client = Client::new(link.server, context.out)?;
-    let body = json!({ "code": link.code, "key": public });
+    let body = TrusteeAnswer { code: link.code.to_owned(), key: public.to_string() };
     let answer = client.send_json(Method::PUT, &format!("/elections/{}/trustees/key", link.election), &body, Auth::None).await?;
-    let Accepted { name, title, trustees, threshold } = answer.json().map_err(|error| client.explain(error))?;
+    let TrusteeInvitation { name, title, trustees, threshold, .. } = answer.json().map_err(|error| client.explain(error))?;
     let told = json!({
         "election": link.election, "title": title, "name": name, "trustees": trustees, "threshold": threshold,
         "public_key": public, "fingerprint": public.fingerprint(),

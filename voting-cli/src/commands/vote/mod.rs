@@ -8,11 +8,8 @@ mod choices;
 use std::path::PathBuf;
 use std::time::Duration;
 
-use base64::Engine as _;
-use base64::engine::general_purpose::STANDARD as BASE64;
 use reqwest::Method;
 use serde::Serialize;
-use serde_json::json;
 use voting_cluster::deploy::read_key;
 use voting_core::ballot::{Ballot, Selection, SignedBallot};
 use voting_core::crypto::SigningKey;
@@ -21,15 +18,14 @@ use voting_core::entry::{Challenge, Entry};
 use voting_core::epoch::Genesis;
 use voting_core::receipt::Recorded;
 use voting_core::sealed::PreparedBallot;
-use voting_core::{BallotHash, Canonical as _, Digest, ElectionId, Height, PartitionId, Timestamp};
+use voting_core::{BallotHash, Digest, ElectionId, Height, PartitionId, Timestamp};
+use voting_gateway::api::{AccessCodeModel, CertifiedKey, NewKey, ParsedElection, Session, SignedEntry};
 use voting_gateway::proofs::proof;
 
 use self::choices::{choices, no_choice, parse_contest_choice, read_back};
-pub(crate) use self::choices::{how, option_of};
 use super::elections::{fetch, why_not};
 use super::keys::failed;
 use super::{Context, receipt};
-use crate::api::{Election, KeyAnswer, LoginAnswer};
 use crate::cast::{self, Cast, CastError, Caster};
 use crate::client::{Auth, Client};
 use crate::consent::{Consent, declined};
@@ -41,6 +37,8 @@ use crate::pinned;
 use crate::sealing::BallotSealer;
 use crate::session::now;
 use crate::wallet::{Held, Refusal, Wallet};
+
+pub(crate) use self::choices::{how, option_of};
 
 /// The advice while an outcome is unknown.
 const RUN_AGAIN: &str = "run the same command again: it sends the same signed bytes, which count at most once";
@@ -127,7 +125,7 @@ struct Voting<'a> {
     context: &'a Context,
     client: &'a Client,
     trusted: pinned::Trusted,
-    election: Election,
+    election: ParsedElection,
     wallet: Wallet,
     /// The voter's key, if it was registered beforehand.
     credential: Option<SigningKey>,
@@ -145,7 +143,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     let draws = draws(&election, &wallet, credential.as_ref())?;
     let voting = Voting { context, client: &client, trusted, election, wallet, credential, draws };
 
-    let wanted = choices(&args, &voting.election.asked(), draws)?;
+    let wanted = choices(&args, &voting.election.current_contests(), draws)?;
     let (ballot, earlier) = match voting.settle(wanted)? {
         Plan::Recorded(held, recorded) => return voting.answer(&held.ballot, &recorded, false),
         Plan::Resend(held) => {
@@ -158,14 +156,14 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         context
             .out
             .note(format!("the ballot is signed and not sent; `voting vote {}` sends it or asks for its receipt", args.election));
-        return context.out.raw(format!("{}\n", cast::body(&ballot)).as_bytes());
+        return context.out.raw(format!("{}\n", cast::body(&ballot)?).as_bytes());
     }
     voting.send(&ballot, Duration::from_secs(args.wait), earlier).await
 }
 
 /// Derives the seed for the order of the options from the voter's secret key. So the order is the same in every run, no server
 /// can influence it, and it does not identify the voter.
-fn draws(election: &Election, wallet: &Wallet, credential: Option<&SigningKey>) -> Result<Digest> {
+fn draws(election: &ParsedElection, wallet: &Wallet, credential: Option<&SigningKey>) -> Result<Digest> {
     if election.contests.iter().all(|contest| contest.order() == Order::Listed) {
         return Ok(Digest::ZERO);
     }
@@ -197,9 +195,9 @@ async fn enter(args: &Args, context: &Context) -> Result<Entered> {
             Secret::Code(code) => (code, None),
             Secret::Key(key) => (proof(election, &key), Some(*key)),
         };
-        let body = json!({ "code": code, "election_id": election });
+        let body = AccessCodeModel { code, election_id: Some(election.to_string()) };
         let answer = client.send_json(Method::POST, "/auth/link", &body, Auth::None).await?;
-        let LoginAnswer { access_token, user, .. } = answer.json().map_err(|error| client.explain(error))?;
+        let Session { access_token, user, .. } = answer.json().map_err(|error| client.explain(error))?;
         let account = credential.as_ref().map_or(user.id, of_key);
         return Ok(Entered { client: client.with_own_token(access_token), genesis, election, account, credential });
     }
@@ -215,7 +213,7 @@ async fn enter(args: &Args, context: &Context) -> Result<Entered> {
     let shown = match &credential {
         Some(key) => {
             let proof = proof(election, key);
-            let body = json!({ "code": proof });
+            let body = AccessCodeModel { code: proof.clone(), election_id: None };
             client.send_json(Method::POST, "/auth/link", &body, Auth::None).await.is_ok().then(|| client.with_own_token(proof))
         }
         None => None,
@@ -248,7 +246,7 @@ impl Voting<'_> {
         }
         // A sealed ballot cannot be compared with the choices. Treat it as equal if it is in doubt or if the first ballot
         // counts.
-        let sealed = self.election.sealing.is_some();
+        let sealed = self.election.model.sealing.is_some();
         let same = match &wanted {
             _ if sealed && (held.in_doubt() || self.election.revote == RevoteRule::FirstCounts) => true,
             Some(wanted) => !sealed && *wanted == held.ballot.ballot.selections,
@@ -287,24 +285,24 @@ impl Voting<'_> {
 
     /// Returns a sequence number above that of the stored ballot and of the one that counts on the server.
     fn next_sequence(&self, held: u32) -> u32 {
-        held.max(self.election.my_sequence.unwrap_or(0)).saturating_add(1)
+        held.max(self.election.model.my_sequence.unwrap_or(0)).saturating_add(1)
     }
 
     /// Signs and stores a new ballot, which is then safe to send.
     async fn sign(&self, args: &Args, selections: Vec<Selection>, sequence: u32) -> Result<SignedBallot> {
         let about_account = ["already_voted", "not_signed_in", "not_on_roll"];
         let passes = |reason: &str| reason == "already_voted" || (self.credential.is_some() && about_account.contains(&reason));
-        if let Some(reason) = self.election.reason.as_deref().filter(|reason| !passes(reason)) {
+        if let Some(reason) = self.election.model.reason.as_deref().filter(|reason| !passes(reason)) {
             return Err(cannot_vote(&self.election, reason));
         }
         let out = &self.context.out;
         for line in read_back(&self.election.contests, &selections) {
             out.note(line);
         }
-        if let Some(weight) = self.election.my_weight.filter(|weight| *weight != 1) {
+        if let Some(weight) = self.election.model.my_weight.filter(|weight| *weight != 1) {
             out.note(format!("your vote weighs {weight}"));
         }
-        let is_sealed = self.election.sealing.is_some();
+        let is_sealed = self.election.model.sealing.is_some();
         if args.test_seal > 0 && !is_sealed {
             return Err(CliError::usage("this election's ballots are open: there is no seal to test", "vote without --test-seal"));
         }
@@ -363,7 +361,7 @@ impl Voting<'_> {
         let (ballot, opening) = prepared.challenge();
         let held = sealer.open(&ballot, &opening)?;
         let entry = Entry::challenge(Challenge { ballot, opening }, key);
-        let body = json!({ "entry": BASE64.encode(entry.to_canonical()) });
+        let body = SignedEntry::from(&entry);
         let path = format!("/elections/{}/challenges", self.election.id);
         self.client.send_json(Method::POST, &path, &body, Auth::IfSignedIn).await?;
         let out = &self.context.out;
@@ -393,8 +391,8 @@ impl Voting<'_> {
             return Ok(());
         }
         let path = format!("/elections/{}/key", self.election.id);
-        let answer: KeyAnswer = self.client.post(&path, &json!({ "key": key.public() })).await?;
-        if answer.key != key.public() {
+        let answer: CertifiedKey = self.client.post(&path, &NewKey { key: key.public().to_string() }).await?;
+        if answer.key != key.public().to_string() {
             return Err(CliError::verification(
                 format!("the server certified the key {} instead of the one made here", answer.key),
                 "tell whoever runs the election: someone may be voting in your place",
@@ -445,7 +443,7 @@ impl Voting<'_> {
     fn answer(&self, ballot: &SignedBallot, recorded: &Recorded, new: bool) -> Result<()> {
         let answer = Answer {
             election: self.election.id,
-            title: self.election.title.clone(),
+            title: self.election.model.title.clone(),
             ballot_hash: ballot.hash(),
             code: ballot.hash().code(),
             height: recorded.height,
@@ -472,12 +470,12 @@ impl Voting<'_> {
 }
 
 /// The error for somebody whose ballot would be refused.
-fn cannot_vote(election: &Election, reason: &str) -> CliError {
-    let Election { id, title, start_date, .. } = election;
-    let mut what = format!("you cannot vote in `{title}`: {}", why_not(reason));
+fn cannot_vote(election: &ParsedElection, reason: &str) -> CliError {
+    let ParsedElection { id, opens_at, model, .. } = election;
+    let mut what = format!("you cannot vote in `{}`: {}", model.title, why_not(reason));
     let next = match reason {
-        "not_open_yet" if *start_date > now() => {
-            what.push_str(&format!("; it is to open at {start_date}"));
+        "not_open_yet" if *opens_at > now() => {
+            what.push_str(&format!("; it is to open at {opens_at}"));
             "run the command again then".to_owned()
         }
         "not_open_yet" => "wait until whoever runs the election opens it".to_owned(),
@@ -490,12 +488,12 @@ fn cannot_vote(election: &Election, reason: &str) -> CliError {
 
 /// Checks that the server belongs to the pinned network, and that its context matches the election that it presents: the same
 /// contests and options, in the same order.
-fn check_identity(genesis: &Genesis, election: &Election) -> Result<PartitionId> {
+fn check_identity(genesis: &Genesis, election: &ParsedElection) -> Result<PartitionId> {
     let partition = pinned::partition(genesis, election.chain)?;
-    let shown = election.registrar.map(|registrar| election.definition(registrar).context(election.chain));
+    let shown = election.definition.as_ref().map(|definition| definition.context(election.chain));
     match shown {
         Some(context) if context != election.context => Err(CliError::verification(
-            format!("the server shows another election `{}` than the one that ballots would count for", election.title),
+            format!("the server shows another election `{}` than the one that ballots would count for", election.model.title),
             "do not vote here; tell whoever runs the election",
         )),
         _ => Ok(partition),
@@ -504,6 +502,7 @@ fn check_identity(genesis: &Genesis, election: &Election) -> Result<PartitionId>
 
 #[cfg(test)]
 mod tests {
+    use serde_json::json;
     use voting_core::testing::definition;
 
     use super::*;
@@ -512,7 +511,7 @@ mod tests {
     fn names_and_order_that_ballots_would_not_count_for_are_refused() {
         let chain = voting_core::testing::TestChain::new(4);
         let definition = definition(1, &["Ada", "Bob"]);
-        let shown = |names: [usize; 2]| -> Election {
+        let shown = |names: [usize; 2]| -> ParsedElection {
             let mut contest = definition.contests[0].clone();
             contest.options = names.iter().map(|at| definition.contests[0].options[*at].clone()).collect();
             serde_json::from_value(json!({

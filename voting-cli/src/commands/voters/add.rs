@@ -4,13 +4,11 @@ use std::path::PathBuf;
 
 use futures_util::future::{Either, select};
 use reqwest::Method;
-use serde::{Deserialize, Serialize};
-use serde_json::Value;
+use voting_gateway::api::{FactCorrection, ImportProgress, ListPreview, VotersAdded};
 
 use super::super::Context;
 use super::{added, read_file};
-use crate::api::VotersAnswer;
-use crate::client::{Auth, Body, CallError, Client};
+use crate::client::{Auth, Body, Client};
 use crate::exit::{CliError, Exit, Result};
 use crate::naming::resolve;
 use crate::output::{clean, count, fields, table};
@@ -48,59 +46,6 @@ pub(super) struct AddArgs {
     encoding: Option<String>,
 }
 
-/// How the gateway understands a list.
-#[derive(Debug, Serialize, Deserialize)]
-struct Preview {
-    columns: Vec<Column>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    headings: Option<u64>,
-    added: u64,
-    corrected: u64,
-    already: u64,
-    corrections: Vec<Correction>,
-    problems: u64,
-    errors: Vec<LineProblem>,
-    notes: Vec<Note>,
-}
-
-#[derive(Debug, Serialize, Deserialize)]
-struct Column {
-    heading: String,
-    field: String,
-    samples: Vec<String>,
-}
-
-#[derive(Debug, Serialize, Deserialize)]
-struct Correction {
-    line: u64,
-    label: String,
-    name: String,
-    facts: Vec<Fact>,
-}
-
-#[derive(Debug, Serialize, Deserialize)]
-struct Fact {
-    fact: String,
-    old: String,
-    new: String,
-}
-
-#[derive(Debug, Serialize, Deserialize)]
-struct LineProblem {
-    line: u64,
-    code: String,
-    value: String,
-    other: String,
-    message: String,
-}
-
-#[derive(Debug, Serialize, Deserialize)]
-struct Note {
-    code: String,
-    value: String,
-    message: String,
-}
-
 pub(super) async fn run(args: AddArgs, context: &Context) -> Result<()> {
     let bytes = read_file(&args.file)?;
     let client = context.client()?;
@@ -116,7 +61,7 @@ pub(super) async fn run(args: AddArgs, context: &Context) -> Result<()> {
     let explain = |error| client.explain(error);
     if args.dry_run {
         let answer = client.patient(Method::POST, &format!("{path}/preview{query}"), body, Auth::Required).await;
-        let preview: Preview = answer.and_then(|answer| answer.json()).map_err(explain)?;
+        let preview: ListPreview = answer.and_then(|answer| answer.json()).map_err(explain)?;
         context.out.answer(&preview, || shown(&preview))?;
         return match preview.problems {
             0 => Ok(()),
@@ -133,7 +78,7 @@ pub(super) async fn run(args: AddArgs, context: &Context) -> Result<()> {
         Either::Left((answer, _)) => answer,
         Either::Right(((), sending)) => sending.await,
     };
-    let answer: VotersAnswer = answer.and_then(|answer| answer.json()).map_err(|error| {
+    let answer: VotersAdded = answer.and_then(|answer| answer.json()).map_err(|error| {
         let error = explain(error);
         match error.code.as_deref() {
             Some("wrong_phase") => {
@@ -150,14 +95,14 @@ async fn watch(client: &Client, path: &str, context: &Context) {
     let bar = context.out.progress(1, "taking the list {bar:40} {percent} %");
     loop {
         tokio::time::sleep(PROGRESS).await;
-        let told = client.call(Method::GET, path, Body::Empty, Auth::Required).await;
-        let Ok(told) = told.and_then(|told| told.json::<Value>()) as std::result::Result<Value, CallError> else { return };
-        bar.set_length(told["of"].as_u64().unwrap_or(1).max(1));
-        bar.set_position(told["done"].as_u64().unwrap_or_default());
+        let response = client.call(Method::GET, path, Body::Empty, Auth::Required).await;
+        let Ok(ImportProgress { done, of }) = response.and_then(|response| response.json()) else { return };
+        bar.set_length(of.max(1));
+        bar.set_position(done);
     }
 }
 
-fn shown(preview: &Preview) -> String {
+fn shown(preview: &ListPreview) -> String {
     let mut text = String::new();
     if !preview.columns.is_empty() {
         let rows = (1..).zip(&preview.columns).map(|(number, column)| {
@@ -184,7 +129,7 @@ fn shown(preview: &Preview) -> String {
     };
     let notes = preview.notes.iter().map(|note| format!("  {}", clean(&note.message))).collect();
     list("notes", notes, preview.notes.len() as u64);
-    let fact = |fact: &Fact| format!("{} {} → {}", fact.fact, some(&fact.old), some(&fact.new));
+    let fact = |fact: &FactCorrection| format!("{} {} → {}", fact.fact, some(&fact.old), some(&fact.new));
     let corrections = preview.corrections.iter().take(SHOWN).map(|voter| {
         let facts: Vec<String> = voter.facts.iter().map(fact).collect();
         format!("  {}: {}", clean(&voter.label), facts.join("; "))

@@ -13,11 +13,11 @@ use std::path::{Path, PathBuf};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use voting_cluster::deploy::{generate_key, write_key};
+use voting_core::crypto::PublicKey;
 use voting_core::text::cell_of;
 use voting_gateway::mail::Recipient;
 
 use super::read_file;
-use crate::api::Credential;
 use crate::commands::Context;
 use crate::commands::keys::failed;
 use crate::exit::{CliError, Result};
@@ -29,6 +29,14 @@ use crate::state;
 #[serde(deny_unknown_fields)]
 pub(super) struct PublicList {
     pub(super) credentials: Vec<Credential>,
+}
+
+/// One voter in `public.json`.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Credential {
+    pub(super) label: String,
+    pub(super) key: PublicKey,
 }
 
 /// The file with the public keys.

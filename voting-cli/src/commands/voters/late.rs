@@ -3,8 +3,8 @@
 use std::path::PathBuf;
 
 use reqwest::{Method, Url};
-use serde::{Deserialize, Serialize};
 use serde_json::json;
+use voting_gateway::api::{LateRequest, LateRequests, VoterItem};
 
 use super::super::Context;
 use super::read_file;
@@ -40,31 +40,6 @@ pub(super) struct LateArgs {
     decline: Option<u32>,
 }
 
-/// A request as the gateway shows it.
-#[derive(Debug, Serialize, Deserialize)]
-struct Request {
-    number: u32,
-    state: String,
-    reason: String,
-    voters: Vec<Voter>,
-    asked_by: String,
-    asked_at: String,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    answered_by: Option<String>,
-    may_agree: bool,
-}
-
-#[derive(Debug, Serialize, Deserialize)]
-struct Voter {
-    label: String,
-    name: String,
-}
-
-#[derive(Debug, Serialize, Deserialize)]
-struct Requests {
-    requests: Vec<Request>,
-}
-
 pub(super) async fn run(args: LateArgs, context: &Context) -> Result<()> {
     let list = args.file.as_deref().map(read_file).transpose()?;
     let client = context.client()?;
@@ -77,21 +52,21 @@ pub(super) async fn run(args: LateArgs, context: &Context) -> Result<()> {
         (None, None) => None,
     };
     if let Some((number, word)) = answer {
-        let request: Request = client.post(&format!("{path}/{number}/{word}"), &json!({})).await?;
+        let request: LateRequest = client.post(&format!("{path}/{number}/{word}"), &json!({})).await?;
         return context.out.answer(&request, || match request.state.as_str() {
             "declined" => "Nobody was added.\n".to_owned(),
             _ => format!("On the roll now: {}.\n", names(&request)),
         });
     }
     let Some(bytes) = list else {
-        let requests: Requests = client.get(&path, Auth::Required).await?;
+        let requests: LateRequests = client.get(&path, Auth::Required).await?;
         return context.out.answer(&requests, || shown(&requests.requests));
     };
     let written = Url::parse_with_params("http://localhost/", [("reason", args.reason.unwrap_or_default())]);
     let query = written.ok().and_then(|url| url.query().map(str::to_owned)).unwrap_or_default();
     let body = Body::File { bytes: &bytes, kind: "application/octet-stream" };
     let answer = client.patient(Method::POST, &format!("{path}?{query}"), body, Auth::Required).await;
-    let request: Request = answer.and_then(|answer| answer.json()).map_err(|error| client.explain(error))?;
+    let request: LateRequest = answer.and_then(|answer| answer.json()).map_err(|error| client.explain(error))?;
     context.out.answer(&request, || {
         let number = request.number;
         format!(
@@ -102,12 +77,12 @@ pub(super) async fn run(args: LateArgs, context: &Context) -> Result<()> {
     })
 }
 
-fn names(request: &Request) -> String {
-    let name = |voter: &Voter| if voter.name.is_empty() { clean(&voter.label) } else { clean(&voter.name) };
+fn names(request: &LateRequest) -> String {
+    let name = |voter: &VoterItem| if voter.name.is_empty() { clean(&voter.label) } else { clean(&voter.name) };
     request.voters.iter().map(name).collect::<Vec<_>>().join(", ")
 }
 
-fn shown(requests: &[Request]) -> String {
+fn shown(requests: &[LateRequest]) -> String {
     if requests.is_empty() {
         return "Nobody has asked to add voters.\n".to_owned();
     }

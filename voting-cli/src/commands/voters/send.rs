@@ -19,13 +19,13 @@ use tokio::time::{Instant, sleep_until};
 use voting_cluster::deploy::{MailingSettings, Overrides, read_key};
 use voting_core::crypto::{PublicKey, SigningKey};
 use voting_core::election::Phase;
+use voting_gateway::api::ParsedElection;
 use voting_gateway::mail::{Invitation, OwnWords, Post, PostError, Recipient};
 use voting_gateway::proofs::proof;
 
-use super::credentials::{PUBLIC, PublicList, VOTERS, key_file, read_list};
+use super::credentials::{self, PUBLIC, PublicList, VOTERS, key_file, read_list};
+use super::read_file;
 use super::sent::{Note, Notes};
-use super::{credentials, read_file};
-use crate::api::Election;
 use crate::client::{Auth, Body, CallError, Client};
 use crate::commands::Context;
 use crate::commands::elections::fetch;
@@ -132,7 +132,7 @@ impl Outcome {
 struct Sending<'a> {
     folder: &'a Path,
     client: Client,
-    election: Election,
+    election: ParsedElection,
     post: Post,
     server: String,
     /// Each label's position in the list and its public key.
@@ -174,10 +174,10 @@ pub(super) async fn run(args: SendArgs, context: &Context) -> Result<()> {
     let without = waiting.extract_if(.., |to| to.address.is_none()).collect::<Vec<_>>();
     let server = client.address().to_owned();
     let invitation = Invitation {
-        title: election.title.clone(),
-        organiser: election.created_by.clone(),
-        opens_at: election.start_date,
-        closes_at: election.ends_at(),
+        title: election.model.title.clone(),
+        organiser: election.model.created_by.clone(),
+        opens_at: election.opens_at,
+        closes_at: election.closes_at,
         reminds: args.reminder,
         words,
     };
@@ -199,7 +199,7 @@ pub(super) async fn run(args: SendArgs, context: &Context) -> Result<()> {
     if !waiting.is_empty() && args.consent.is_asked(&context.out) {
         let who = if args.reminder { "those who have not voted of " } else { "" };
         let voters = count(waiting.len() as u64, "voter", "voters");
-        let question = format!("Send a mail about `{}`, as {}, to {who}{voters}?", sending.election.title, mail.sender);
+        let question = format!("Send a mail about `{}`, as {}, to {who}{voters}?", sending.election.model.title, mail.sender);
         args.consent.get(&context.out, &question, "nothing was sent")?;
     }
     let sent = sending.send_all(waiting, reminder, &mut notes, &mut outcome, context).await;
@@ -315,17 +315,17 @@ impl Sending<'_> {
         let (id, key) = (self.election.id, self.key(&to.label)?);
         let voter = self.client.with_own_token(proof(id, &key));
         let seen = voter.patient(Method::GET, &format!("/elections/{id}"), Body::Empty, Auth::Required).await;
-        let seen: Election = match seen.and_then(|answer| answer.json()) {
+        let seen: ParsedElection = match seen.and_then(|answer| answer.json()) {
             Err(CallError::Refused(problem)) if problem.status == 401 => {
                 let what = format!(
                     "`{}` does not know the key of `{}`, so that its link would open nothing",
-                    self.election.title, to.label
+                    self.election.model.title, to.label
                 );
                 return Err(CliError::new(Exit::Refused, what, "use the folder whose keys were registered for this election"));
             }
             seen => seen.map_err(|error| self.client.explain(error))?,
         };
-        if seen.has_voted {
+        if seen.model.has_voted {
             return Ok(Became::Voted);
         }
         let letter = self.invitation.to(to, self.link(key).to_string(), &self.post);
@@ -344,13 +344,13 @@ impl Sending<'_> {
 }
 
 /// Checks that the election is published and not yet closed.
-fn check(election: &Election, context: &Context) -> Result<()> {
+fn check(election: &ParsedElection, context: &Context) -> Result<()> {
     if !matches!(election.phase, Phase::Scheduled | Phase::Open) {
-        let what = format!("nobody can vote in `{}`: it is {}", election.title, election.phase);
+        let what = format!("nobody can vote in `{}`: it is {}", election.model.title, election.phase);
         return Err(CliError::new(Exit::Refused, what, "send the keys once the election is announced, and before it closes"));
     }
-    if election.frozen_roll.is_none() {
-        let title = &election.title;
+    if election.model.frozen_roll.is_none() {
+        let title = &election.model.title;
         context.out.warn(format!("the roll of `{title}` is not frozen, so that its office could still certify keys for others"));
     }
     Ok(())

@@ -1,6 +1,7 @@
 //! Mailings, their texts and their delivery status.
 
 use poem_openapi::{Enum, Object};
+use serde::{Deserialize, Serialize};
 
 /// The purpose of a mailing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
@@ -272,7 +273,7 @@ pub struct OutboxMail {
 }
 
 /// A bounce message from a mail server.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, Serialize)]
 #[oai(deny_unknown_fields)]
 pub struct Bounce {
     /// Base64 of the complete, unchanged message.
@@ -280,7 +281,7 @@ pub struct Bounce {
 }
 
 /// The outcome of processing a bounce.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, Serialize, Deserialize)]
 pub struct BounceNoted {
     /// Number of voters marked as unreachable. It is 0 if the message is not a delivery report for an e-mail from this service.
     pub voters: u32,

@@ -1,6 +1,7 @@
 //! Accounts, and the teams that run elections.
 
 use poem_openapi::Object;
+use serde::{Deserialize, Serialize};
 
 use crate::accounts::Role;
 
@@ -25,7 +26,7 @@ pub struct Forgotten {
 }
 
 /// A person with an account.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, Serialize, Deserialize)]
 pub struct Person {
     /// Stable id. The audit log uses it.
     pub id: String,
@@ -40,7 +41,7 @@ pub struct Person {
 }
 
 /// A page of accounts, sorted by name.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, Deserialize)]
 #[oai(skip_serializing_if_is_none)]
 pub struct PersonPage {
     /// Number of matching accounts, across all pages.
@@ -52,7 +53,7 @@ pub struct PersonPage {
 }
 
 /// A request to create an account.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, Serialize)]
 #[oai(deny_unknown_fields)]
 pub struct NewPerson {
     /// The e-mail address to sign in with.
@@ -64,7 +65,7 @@ pub struct NewPerson {
 }
 
 /// Changes to an account. Omitted fields keep their values.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, Serialize)]
 #[oai(deny_unknown_fields)]
 pub struct PersonChange {
     /// Name.
@@ -74,7 +75,7 @@ pub struct PersonChange {
 }
 
 /// An invitation to set a password.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, Serialize, Deserialize)]
 #[oai(skip_serializing_if_is_none)]
 pub struct SetupLink {
     /// The invited person.
@@ -83,6 +84,7 @@ pub struct SetupLink {
     pub mailed: bool,
     /// The link, unless it is sent by e-mail. It works once and expires after 24 hours. If the gateway has no public URL
     /// configured, the link starts with `/`: prepend the service's address.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub link: Option<String>,
 }
 

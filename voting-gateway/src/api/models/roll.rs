@@ -1,18 +1,22 @@
-//! The roll: adding, listing and correcting voters.
+//! Changes to a roll: voter lists, corrections and late additions.
 
 use poem_openapi::Object;
+use serde::{Deserialize, Serialize};
+use voting_core::Timestamp;
 use voting_core::state::RollExtension;
 
-use super::VoterItem;
+use super::fields::valid;
+use super::voters::VoterItem;
 use crate::problem::LineError;
 
 /// The changes that a voter list would make to the roll. A preview changes nothing.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, Serialize, Deserialize)]
 #[oai(skip_serializing_if_is_none)]
 pub struct ListPreview {
     /// The columns, and how each was interpreted.
     pub columns: Vec<ListColumn>,
     /// Line number of the headings. Omitted if there are none.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub headings: Option<u64>,
     /// Number of voters who would be added.
     pub added: u64,
@@ -31,7 +35,7 @@ pub struct ListPreview {
 }
 
 /// A column of a list.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, Serialize, Deserialize)]
 pub struct ListColumn {
     /// Its heading; empty if it has none.
     pub heading: String,
@@ -42,7 +46,7 @@ pub struct ListColumn {
 }
 
 /// The corrections that a list makes to one voter.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, Serialize, Deserialize)]
 pub struct VoterCorrection {
     /// Line in the list.
     pub line: u64,
@@ -55,7 +59,7 @@ pub struct VoterCorrection {
 }
 
 /// A detail that differs between the roll and the list.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, Serialize, Deserialize)]
 pub struct FactCorrection {
     /// `name`, `weight`, `email`, `language` or `postal`.
     pub fact: String,
@@ -66,7 +70,7 @@ pub struct FactCorrection {
 }
 
 /// An invalid line of a voter list.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, Serialize, Deserialize)]
 pub struct ListProblem {
     /// Line in the list, from 1.
     pub line: u64,
@@ -81,7 +85,7 @@ pub struct ListProblem {
 }
 
 /// A remark about a voter list.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, Serialize, Deserialize)]
 pub struct ListNote {
     /// `weights_in_parts`, `columns_ignored`, `encoding_assumed`, `no_headings` or `without_address`.
     pub code: String,
@@ -92,7 +96,7 @@ pub struct ListNote {
 }
 
 /// The progress of an import.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, Deserialize)]
 pub struct ImportProgress {
     /// Number of completed steps.
     pub done: u64,
@@ -154,9 +158,10 @@ pub struct LettersOut {
 }
 
 /// An addition to the roll after the election was published.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, Serialize, Deserialize)]
 pub struct RollExtensionModel {
     /// When the voters were added.
+    #[serde(deserialize_with = "valid::<Timestamp, _>")]
     pub at: String,
     /// Number of voters added.
     pub voters: u64,
@@ -173,7 +178,7 @@ impl From<&RollExtension> for RollExtensionModel {
 }
 
 /// A request to add voters after the election was published.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, Serialize, Deserialize)]
 #[oai(skip_serializing_if_is_none)]
 pub struct LateRequest {
     /// Its number, from 1.
@@ -189,15 +194,17 @@ pub struct LateRequest {
     /// When the request was made.
     pub asked_at: String,
     /// The person who agreed or declined.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub answered_by: Option<String>,
     /// When they agreed or declined.
+    #[serde(skip_serializing)]
     pub answered_at: Option<String>,
     /// Whether the caller can agree: another person made the request, or an earlier agreement was interrupted.
     pub may_agree: bool,
 }
 
 /// All requests to add late voters to an election.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, Serialize, Deserialize)]
 pub struct LateRequests {
     /// The requests, oldest first.
     pub requests: Vec<LateRequest>,

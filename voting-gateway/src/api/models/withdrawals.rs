@@ -1,12 +1,17 @@
 //! Options that are withdrawn after an election was published.
 
 use poem_openapi::Object;
+use serde::{Deserialize, Serialize};
+use voting_core::Timestamp;
 use voting_core::state::{ElectionState, Withdrawal};
 
+use super::fields::valid;
+
 /// An option that was withdrawn after the election was published. The count ignores it.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Object, Serialize, Deserialize)]
 pub struct WithdrawalModel {
     /// When the option was withdrawn.
+    #[serde(deserialize_with = "valid::<Timestamp, _>")]
     pub at: String,
     /// Index of the contest, from 0.
     pub contest: u16,
@@ -33,7 +38,7 @@ impl WithdrawalModel {
 }
 
 /// The option to withdraw.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, Serialize)]
 #[oai(deny_unknown_fields)]
 pub struct NewWithdrawal {
     /// Index of the contest, from 0.
@@ -46,7 +51,7 @@ pub struct NewWithdrawal {
 }
 
 /// A request to withdraw an option.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, Serialize, Deserialize)]
 #[oai(skip_serializing_if_is_none)]
 pub struct WithdrawalRequest {
     /// Its number, from 1.
@@ -66,15 +71,17 @@ pub struct WithdrawalRequest {
     /// When the request was made.
     pub asked_at: String,
     /// The person who agreed or declined.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub answered_by: Option<String>,
     /// When they agreed or declined.
+    #[serde(skip_serializing)]
     pub answered_at: Option<String>,
     /// Whether the caller can agree: another person made the request, or an earlier agreement was interrupted.
     pub may_agree: bool,
 }
 
 /// All withdrawal requests of an election.
-#[derive(Debug, Object)]
+#[derive(Debug, Object, Serialize, Deserialize)]
 pub struct WithdrawalRequests {
     /// The requests, oldest first.
     pub requests: Vec<WithdrawalRequest>,

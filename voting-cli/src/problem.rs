@@ -1,0 +1,145 @@
+//! Error responses of the gateway, and the advice for each.
+
+use std::time::Duration;
+
+use serde::Deserialize;
+use voting_core::BallotHash;
+
+use crate::exit::{CliError, Exit};
+
+/// The next step for each error code. Other codes get general advice by HTTP status.
+const ADVICE: &[(&str, &str)] = &[
+    ("already_voted", "nothing to do: the first ballot counts; `voting receipt show` lists what this machine holds"),
+    ("cancelled", "nothing to do: no ballot of it counts"),
+    ("changed_meanwhile", "look at what it is now, voting elections show ELECTION, and run the command again"),
+    ("invalid_voters", "correct these lines and import the file again; nothing was imported"),
+    ("key_already_certified", "vote with the key that was made for you before voting opened, from where it is kept"),
+    (
+        "key_replaced",
+        "you went on voting on another device, and this ballot does not count; to vote from here, run the command again with your choices",
+    ),
+    ("last_administrator", "make somebody else an administrator first, or run the command on the server with --config"),
+    (
+        "not_a_witness",
+        "give the key that `voting witness key` prints to the operator of the gateway: `witnesses` in its configuration",
+    ),
+    ("not_witnessed", "ask for the copy without --witness, or wait until a witness has looked"),
+    ("results_hidden", "run the command again when the result is published"),
+    ("second_person_needed", "ask somebody else who runs the election to agree"),
+    (
+        "secrecy_unsaid",
+        "name trustees with --trustee NAME=KEY, or let the office read the ballots with --open (in a file: `\"secrecy\": \"open\"`)",
+    ),
+    (
+        "too_early",
+        "nothing to do: with fixed times an election opens and closes by itself; `voting elections cancel` ends it without a result",
+    ),
+    ("unknown_election", "find the election with `voting elections list`"),
+    ("wrong_phase", "see where it stands: voting elections show ELECTION"),
+];
+
+/// An error response. Every field of [`voting_gateway::ProblemBody`] may be missing, because proxies send errors too.
+#[derive(Debug, Clone, Default, PartialEq, Deserialize)]
+#[serde(default)]
+pub(crate) struct Problem {
+    pub(crate) status: u16,
+    pub(crate) code: String,
+    pub(crate) title: String,
+    pub(crate) detail: String,
+    pub(crate) request_id: String,
+    /// With `already_voted`: the ballot that counts.
+    pub(crate) ballot_hash: Option<BallotHash>,
+    /// With `invalid_voters`: the invalid lines.
+    pub(crate) errors: Vec<LineError>,
+    /// From the header `Retry-After`.
+    #[serde(skip)]
+    pub(crate) retry_after: Option<Duration>,
+}
+
+/// An invalid line of an uploaded list.
+#[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
+pub(crate) struct LineError {
+    pub(crate) line: u64,
+    pub(crate) message: String,
+}
+
+impl Problem {
+    /// Returns the most specific description.
+    pub(crate) fn message(&self) -> &str {
+        if self.detail.is_empty() { &self.title } else { &self.detail }
+    }
+
+    /// Whether the server is rate-limiting or overloaded, so that a retry may succeed.
+    pub(crate) const fn is_busy(&self) -> bool {
+        matches!(self.status, 429 | 503)
+    }
+
+    /// Whether the server stopped waiting for an operation that may still complete.
+    pub(crate) fn may_take_effect(&self) -> bool {
+        matches!(self.code.as_str(), "no_quorum" | "queue_unavailable" | "timeout")
+    }
+}
+
+/// Converts an error response into an error for the user.
+pub(crate) fn explain_refusal(problem: &Problem) -> CliError {
+    let label = if problem.code.is_empty() { problem.status.to_string() } else { problem.code.clone() };
+    let mut what = format!("the server refuses ({label}): {}", problem.message());
+    for line in &problem.errors {
+        what.push_str(&format!("\n  line {}: {}", line.line, line.message));
+    }
+    let mut next = next_step(problem);
+    if problem.status >= 500 && !problem.request_id.is_empty() {
+        next.push_str(&format!(" (the operator finds it as request {})", problem.request_id));
+    }
+    let code = Some(problem.code.clone()).filter(|code| !code.is_empty());
+    CliError { exit: Exit::Refused, code, what, next }
+}
+
+fn next_step(problem: &Problem) -> String {
+    if let Some((_, advice)) = ADVICE.iter().find(|(code, _)| *code == problem.code) {
+        return (*advice).to_owned();
+    }
+    match problem.status {
+        401 => "check e-mail and password, or sign in again with `voting login --email EMAIL`".to_owned(),
+        403 => "sign in with an account that may do this; `voting whoami` shows yours".to_owned(),
+        404 => "check the id; `voting elections list` shows the elections".to_owned(),
+        503 if problem.may_take_effect() => {
+            "it may still take effect: wait a little, look with `voting elections list`, then run the command again".to_owned()
+        }
+        429 | 503 => match problem.retry_after {
+            Some(wait) => format!("wait {} seconds and run the command again", wait.as_secs().max(1)),
+            None => "wait a little and run the command again".to_owned(),
+        },
+        500.. => "run the command again; if it goes on, tell the operator".to_owned(),
+        _ => "correct what it names and run the command again".to_owned(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn advice_is_only_for_codes_that_the_gateway_has() {
+        for (code, _) in ADVICE {
+            assert!(voting_gateway::CODES.iter().any(|known| known.0 == *code), "{code}");
+        }
+    }
+
+    #[test]
+    fn a_refusal_names_the_code_the_lines_and_the_next_step() {
+        let problem: Problem = serde_json::from_str(
+            r#"{"type":"about:blank","status":422,"code":"invalid_voters","detail":"2 lines are wrong",
+                "errors":[{"line":3,"message":"`x` is not an e-mail address"}]}"#,
+        )
+        .unwrap();
+        let error = explain_refusal(&problem);
+        assert_eq!((error.exit, error.code.as_deref()), (Exit::Refused, Some("invalid_voters")));
+        assert_eq!(error.what, "the server refuses (invalid_voters): 2 lines are wrong\n  line 3: `x` is not an e-mail address");
+        assert!(error.next.contains("nothing was imported"));
+        let early = Problem { status: 409, code: "too_early".to_owned(), ..Problem::default() };
+        assert!(explain_refusal(&early).next.contains("closes by itself"));
+        let busy = Problem { status: 429, retry_after: Some(Duration::from_secs(40)), ..Problem::default() };
+        assert!(explain_refusal(&busy).next.contains("wait 40 seconds"));
+    }
+}

@@ -1,0 +1,131 @@
+//! Elections from a gateway, with their fields parsed into the types of `voting_core`.
+//!
+//! A client parses once, when it reads the response. Parsing checks only the form: nothing here is verified.
+//! These types have the same JSON as the models that they wrap.
+
+use serde::{Deserialize, Serialize};
+use voting_core::crypto::PublicKey;
+use voting_core::election::{Contest, ElectionDefinition, Phase, RevoteRule};
+use voting_core::sealed::SealedElection;
+use voting_core::sealed::ceremony::CeremonyPhase;
+use voting_core::{ChainId, Digest, ElectionId, Timestamp};
+
+use super::elections::{Election, ElectionListItem};
+use super::fields::{InvalidField, parse};
+use super::rules::SecrecyRule;
+
+/// An [`Election`] whose ids, times, keys and rules are well formed.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(try_from = "Election", into = "Election")]
+#[non_exhaustive]
+pub struct ParsedElection {
+    /// The response, for all fields that need no parsing.
+    pub model: Election,
+    /// The election's id.
+    pub id: ElectionId,
+    /// The current phase.
+    pub phase: Phase,
+    /// The contests as they were published.
+    pub contests: Vec<Contest>,
+    /// When voting opens.
+    pub opens_at: Timestamp,
+    /// When voting closes, including any prolongation.
+    pub closes_at: Timestamp,
+    /// The rule for voters who cast more than one ballot.
+    pub revote: RevoteRule,
+    /// The chain that records the election.
+    pub chain: ChainId,
+    /// The context that the gateway claims. Compare it with [`ElectionDefinition::context`].
+    pub context: Digest,
+    /// The definition, rebuilt from the response. `None` if the gateway omits the registrar.
+    pub definition: Option<ElectionDefinition>,
+    /// The phase of the key ceremony, once it has started.
+    pub ceremony: Option<CeremonyPhase>,
+    /// The parameters that sealed ballots are bound to, once the key is fixed.
+    pub sealed: Option<SealedElection>,
+    /// The caller's certified key.
+    pub my_key: Option<PublicKey>,
+}
+
+impl ParsedElection {
+    /// Returns the contests, with the options that were withdrawn after publication marked as withdrawn.
+    #[must_use]
+    pub fn current_contests(&self) -> Vec<Contest> {
+        let mut contests = self.contests.clone();
+        for withdrawal in &self.model.withdrawals {
+            if let Some(contest) = contests.get_mut(usize::from(withdrawal.contest)) {
+                contest.withdrawn.push(withdrawal.option);
+            }
+        }
+        contests
+    }
+}
+
+impl TryFrom<Election> for ParsedElection {
+    type Error = InvalidField;
+
+    fn try_from(model: Election) -> Result<Self, InvalidField> {
+        let context = parse("context", &model.context)?;
+        let end_date = parse("end_date", &model.end_date)?;
+        let _: SecrecyRule = parse("secrecy", &model.secrecy)?; // an unknown kind of secrecy must not pass as open
+        let (ceremony, sealed) = match &model.sealing {
+            Some(sealing) => (parse("ceremony", &sealing.ceremony)?, sealing.sealed_election(context)?),
+            None => (None, None),
+        };
+        Ok(Self {
+            id: parse("id", &model.id)?,
+            phase: parse("phase", &model.phase)?,
+            contests: parse("contests", &model.contests)?,
+            opens_at: parse("start_date", &model.start_date)?,
+            closes_at: if model.closes_at.is_empty() { end_date } else { parse("closes_at", &model.closes_at)? },
+            revote: parse("revote", &model.revote)?,
+            chain: parse("chain", &model.chain)?,
+            context,
+            definition: if model.registrar.is_empty() { None } else { Some(model.definition()?) },
+            ceremony,
+            sealed,
+            my_key: parse("my_key", &model.my_key)?,
+            model,
+        })
+    }
+}
+
+impl From<ParsedElection> for Election {
+    fn from(parsed: ParsedElection) -> Self {
+        parsed.model
+    }
+}
+
+/// An [`ElectionListItem`] whose id, phase and closing time are well formed.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(try_from = "ElectionListItem", into = "ElectionListItem")]
+#[non_exhaustive]
+pub struct ParsedListItem {
+    /// The response, for all fields that need no parsing.
+    pub model: ElectionListItem,
+    /// The election's id.
+    pub id: ElectionId,
+    /// The current phase.
+    pub phase: Phase,
+    /// When voting closes.
+    pub closes_at: Timestamp,
+}
+
+impl TryFrom<ElectionListItem> for ParsedListItem {
+    type Error = InvalidField;
+
+    fn try_from(model: ElectionListItem) -> Result<Self, InvalidField> {
+        Ok(Self {
+            id: parse("id", &model.id)?,
+            phase: parse("phase", &model.phase)?,
+            closes_at: parse("end_date", &model.end_date)?,
+            model,
+        })
+    }
+}
+
+impl From<ParsedListItem> for ElectionListItem {
+    fn from(parsed: ParsedListItem) -> Self {
+        parsed.model
+    }
+}
