@@ -1,12 +1,13 @@
 //! The command line: global options, the list of commands, and dispatch. Each command declares its own arguments.
 
-use clap::{Parser, Subcommand};
-use voting_cluster::membership::Build;
+use clap::{CommandFactory as _, Parser, Subcommand};
 
 use crate::commands::{
     audit, backup, bench, board, cluster, completions, count, dev, doctor, elections, export, gateway, generate, import, keys,
     login, logout, mail, man, node, people, receipt, serve, simulate, trust, trustee, verify, vote, voters, whoami, witness,
 };
+use crate::context::Context;
+use crate::exit::{CliError, Exit, Result};
 use crate::output::Format;
 
 /// Shown under `voting --help`.
@@ -17,28 +18,12 @@ Examples:
   voting elections list                             what there is to vote on
   voting vote \"Board 2026\" --choice Ada             vote, and keep a receipt that proves it
   voting receipt verify                             check that receipt, offline
-  voting export \"Board 2026\" -o board.bundle && voting verify board.bundle
-
-Exit codes:
-  0  done
-  1  something on this machine failed: a file, a disk
-  2  the command line, or a file given on it, is wrong
-  3  the server refuses
-  4  no server answers; nothing was changed
-  5  a proof does not hold
-  6  sent, but the outcome is not known yet: run the same command again";
-
-/// The commit that this program was built from, if known.
-pub(crate) const COMMIT: Option<&str> = if env!("VOTING_COMMIT").is_empty() { None } else { Some(env!("VOTING_COMMIT")) };
-
-/// Returns this program's version and commit.
-pub(crate) fn build() -> Build {
-    Build { version: env!("CARGO_PKG_VERSION").to_owned(), commit: COMMIT.map(str::to_owned) }
-}
+  voting export \"Board 2026\" -o board.bundle && voting verify board.bundle";
 
 /// Run elections, vote, and verify them without trusting a server.
 #[derive(Debug, Parser)]
-#[command(name = "voting", version = env!("VOTING_VERSION"), after_help = "`voting COMMAND --help` shows a command's options and examples.", after_long_help = EXAMPLES)]
+#[command(name = "voting", version = env!("VOTING_VERSION"), after_help = "`voting COMMAND --help` shows a command's options and examples.")]
+#[command(after_long_help = format!("{EXAMPLES}\n\n{}", Exit::help()))]
 #[command(arg_required_else_help = true, max_term_width = 110)]
 pub(crate) struct Cli {
     #[command(flatten)]
@@ -102,6 +87,49 @@ pub(crate) enum Command {
 }
 
 impl Command {
+    /// Runs the command.
+    pub(crate) async fn run(self, context: &Context) -> Result<()> {
+        if matches!(context.out.format(), Format::Html | Format::Rctab) && !matches!(self, Self::Count(_)) {
+            return Err(CliError::usage(
+                "only `voting count` makes a page or rounds for other programs",
+                "choose --output table or --output json",
+            ));
+        }
+        match self {
+            Self::Audit(args) => audit::run(args, context).await,
+            Self::Backup(args) => backup::run(args, context).await,
+            Self::Bench(args) => bench::run(args, context).await,
+            Self::Dev(args) => dev::run(args, context).await,
+            Self::Serve(args) => serve::run(args, context).await,
+            Self::Node(args) => node::run(args, context).await,
+            Self::Gateway(args) => gateway::run(args, context).await,
+            Self::Cluster(args) => cluster::run(args, context).await,
+            Self::Keys(args) => keys::run(args, context),
+            Self::Login(args) => login::run(args, context).await,
+            Self::Logout(args) => logout::run(args, context).await,
+            Self::Whoami(args) => whoami::run(args, context).await,
+            Self::People(args) => people::run(args, context).await,
+            Self::Mail(args) => mail::run(args, context).await,
+            Self::Elections(args) => elections::run(args, context).await,
+            Self::Voters(args) => voters::run(args, context).await,
+            Self::Vote(args) => vote::run(args, context).await,
+            Self::Receipt(args) => receipt::run(args, context).await,
+            Self::Generate(args) => generate::run(args, context),
+            Self::Import(args) => import::run(args, context).await,
+            Self::Count(args) => count::run(args, context),
+            Self::Board(args) => board::run(args, context).await,
+            Self::Witness(args) => witness::run(args, context).await,
+            Self::Trustee(args) => trustee::run(args, context).await,
+            Self::Export(args) => export::run(args, context).await,
+            Self::Verify(args) => verify::run(args, context),
+            Self::Simulate(args) => simulate::run(args, context).await,
+            Self::Trust(args) => trust::run(args, context).await,
+            Self::Doctor(args) => doctor::run(args, context).await,
+            Self::Completions(args) => completions::run(args, Cli::command(), context),
+            Self::Man(args) => man::run(args, Cli::command(), context),
+        }
+    }
+
     /// Returns the log filter that applies without RUST_LOG. Servers log more, because the log is their only output. `serve`
     /// omits the membership messages of its in-process authorities, which are noise.
     pub(crate) const fn usual_log(&self) -> &'static str {
@@ -115,7 +143,6 @@ impl Command {
 
 #[cfg(test)]
 mod tests {
-    use clap::CommandFactory as _;
 
     use super::*;
 

@@ -3,35 +3,35 @@
 use std::fmt;
 use std::process::ExitCode;
 
-/// Exit codes, documented in `docs/cli.md` and in `voting --help`.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Exit {
-    /// Something on this machine went wrong: a file, a disk, a damaged state directory.
-    Failure = 1,
-    /// The command line or a file given on it makes no sense.
-    Usage = 2,
-    /// The server answered, and the answer is no.
-    Refused = 3,
-    /// No server answers; nothing was changed.
-    Unreachable = 4,
-    /// A proof does not hold. Never ignore this one.
-    Verification = 5,
-    /// A ballot or a request was sent, but its outcome is not known yet. Run the same command again.
-    Unknown = 6,
+use voting_core::report::CountError;
+
+/// Declares [`Exit`] from one table: the code, its name in JSON errors, and its meaning in `voting --help`.
+macro_rules! exit_codes {
+    ($($variant:ident = $code:literal, $kind:literal, $meaning:literal;)+) => {
+        /// The exit code of a failed command. Scripts rely on these codes.
+        #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+        pub(crate) enum Exit { $(#[doc = $meaning] $variant = $code),+ }
+
+        impl Exit {
+            /// Returns the list of exit codes for `voting --help`.
+            pub(crate) const fn help() -> &'static str {
+                concat!("Exit codes:\n  0  done", $("\n  ", $code, "  ", $meaning),+)
+            }
+
+            const fn kind(self) -> &'static str {
+                match self { $(Self::$variant => $kind),+ }
+            }
+        }
+    };
 }
 
-impl Exit {
-    /// A stable word for programs.
-    const fn word(self) -> &'static str {
-        match self {
-            Self::Failure => "failure",
-            Self::Usage => "usage",
-            Self::Refused => "refused",
-            Self::Unreachable => "unreachable",
-            Self::Verification => "verification_failed",
-            Self::Unknown => "outcome_unknown",
-        }
-    }
+exit_codes! {
+    Failure      = 1, "failure",             "something on this machine failed: a file, a disk";
+    Usage        = 2, "usage",               "the command line, or a file given on it, is wrong";
+    Refused      = 3, "refused",             "the server refuses";
+    Unreachable  = 4, "unreachable",         "no server answers; nothing was changed";
+    Verification = 5, "verification_failed", "a proof does not hold";
+    Unknown      = 6, "outcome_unknown",     "sent, but the outcome is not known yet: run the same command again";
 }
 
 /// An error for the user, with advice.
@@ -70,11 +70,16 @@ impl CliError {
         Self::new(Exit::Verification, what, next)
     }
 
+    /// Adds a stable error code.
+    pub(crate) fn with_code(self, code: &str) -> Self {
+        Self { code: Some(code.to_owned()), ..self }
+    }
+
     /// Returns the error in the form for `--output json`.
     pub(crate) fn to_json(&self) -> serde_json::Value {
         serde_json::json!({ "error": {
             "exit_code": self.exit as u8,
-            "kind": self.exit.word(),
+            "kind": self.exit.kind(),
             "code": self.code,
             "what": self.what,
             "next": self.next,
@@ -85,5 +90,11 @@ impl CliError {
 impl From<&CliError> for ExitCode {
     fn from(error: &CliError) -> Self {
         Self::from(error.exit as u8)
+    }
+}
+
+impl From<CountError> for CliError {
+    fn from(CountError { what, next }: CountError) -> Self {
+        Self::usage(what, next)
     }
 }

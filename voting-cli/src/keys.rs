@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use data_encoding::HEXLOWER;
+use voting_cluster::deploy::KeyFileError;
 use voting_core::crypto::SigningKey;
 use zeroize::{Zeroize as _, Zeroizing};
 
@@ -36,6 +37,19 @@ fn load(path: &Path) -> Result<Option<SigningKey>> {
     let seed: Result<[u8; 32], _> = decoded.as_slice().try_into().map_err(|_| damaged());
     decoded.zeroize();
     seed.map(|seed| Some(SigningKey::from_seed(seed)))
+}
+
+/// Adds advice to an error about a key file.
+pub(crate) fn key_file_error(error: KeyFileError) -> CliError {
+    let next = match &error {
+        KeyFileError::File { source, .. } if source.kind() == std::io::ErrorKind::AlreadyExists => {
+            "choose another file; a key that is overwritten is lost"
+        }
+        KeyFileError::Readable { .. } => "a secret key that others could read may be known to them: consider a new one",
+        KeyFileError::Malformed { .. } => "give a file that `voting keys generate` wrote",
+        _ => "check the path and its permissions",
+    };
+    CliError::failure(error, next)
 }
 
 #[cfg(test)]

@@ -12,24 +12,34 @@
 mod address;
 mod args;
 mod ballots;
+mod board;
+mod bundle;
 mod cast;
 mod client;
 mod commands;
 mod consent;
+mod context;
 mod decision;
+mod election;
 mod exit;
+mod files;
+mod heartbeats;
 mod keys;
 mod links;
+mod local;
 mod naming;
 mod office;
 mod output;
 mod pinned;
 mod problem;
+mod rules;
 mod sealing;
+mod server;
 mod session;
 mod signals;
 mod standalone;
 mod state;
+mod version;
 mod wallet;
 mod when;
 
@@ -39,6 +49,7 @@ use std::process::ExitCode;
 use clap::Parser as _;
 
 use crate::args::Cli;
+use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::output::Output;
 
@@ -75,5 +86,5 @@ fn run(global: args::Global, command: args::Command, out: Output) -> Result<()> 
     let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build().map_err(|error| {
         CliError::failure(format!("the runtime cannot start: {error}"), "check the limits on threads (ulimit -u)")
     })?;
-    runtime.block_on(commands::run(command, commands::Context { url: address::choose(global.url), out }))
+    runtime.block_on(command.run(&Context { url: address::choose(global.url), out }))
 }

@@ -1,7 +1,10 @@
 //! Finds the election or option that a user names. An election is named by its title, its id, or a prefix of either.
 
 use unicode_normalization::UnicodeNormalization as _;
-use voting_core::ElectionId;
+use voting_core::count::Lot;
+use voting_core::election::{Contest, Order};
+use voting_core::text::is_same_name;
+use voting_core::{Digest, ElectionId};
 use voting_gateway::api::ParsedListItem;
 
 use crate::client::{Auth, Client};
@@ -94,6 +97,39 @@ fn folded(text: &str) -> String {
     let letters = words.chars().flat_map(char::to_uppercase).flat_map(char::to_lowercase);
     let seen = letters.filter(|letter| !matches!(letter, '\u{200c}' | '\u{200d}'));
     seen.map(|letter| if letter == '’' { '\'' } else { letter }).nfc().collect()
+}
+
+/// Finds an option's index by exact name, else ignoring case and joiners, else by its number from 1.
+pub(crate) fn option_by(contest: &Contest, lot: Lot, typed: &str) -> Result<u16> {
+    let names = || contest.options.iter().map(|option| option.name.as_str());
+    let lower = typed.to_lowercase();
+    let alike: Vec<_> =
+        names().enumerate().filter(|(_, name)| is_same_name(&name.to_lowercase(), &lower)).map(|(at, _)| at).collect();
+    let number = || typed.parse::<usize>().ok()?.checked_sub(1).filter(|at| *at < contest.options.len());
+    let found = match (names().position(|name| name == typed), alike.as_slice()) {
+        (Some(at), _) => Some(at),
+        (None, [at]) => Some(*at),
+        (None, []) => number(),
+        (None, _) => None,
+    };
+    found.and_then(|at| u16::try_from(at).ok()).ok_or_else(|| {
+        let list: Vec<_> = shown(contest, lot).map(|(at, name)| format!("{} {name}", at + 1)).collect();
+        CliError::usage(
+            format!("`{typed}` is none of the options of `{}`", contest.title),
+            format!("choose one of: {}", list.join(", ")),
+        )
+    })
+}
+
+/// Like [`option_by`], but an error lists the options in their listed order.
+pub(crate) fn option_of(contest: &Contest, typed: &str) -> Result<u16> {
+    option_by(&contest.clone().with_order(Order::Listed), Lot { seed: Digest::ZERO, contest: 0 }, typed)
+}
+
+/// Returns the options in this voter's order, each with its index.
+pub(crate) fn shown(contest: &Contest, lot: Lot) -> impl Iterator<Item = (usize, &str)> {
+    let places = contest.shown_by(lot).into_iter().map(usize::from);
+    places.filter_map(|at| Some((at, contest.options.get(at)?.name.as_str())))
 }
 
 #[cfg(test)]

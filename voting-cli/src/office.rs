@@ -15,9 +15,9 @@ use voting_core::crypto::SigningKey;
 use voting_core::epoch::Genesis;
 
 use crate::client::Client;
-use crate::commands::node::config_wrong;
 use crate::exit::{CliError, Exit, Result};
 use crate::output::Output;
+use crate::server::config_wrong;
 use crate::session::now;
 
 /// The address and credentials for the gateway on this machine.

@@ -12,18 +12,15 @@ use voting_cluster::embedded::{Embedded, EmbeddedError};
 use voting_core::Canonical as _;
 use voting_core::ids::PartitionId;
 use voting_gateway::audit::Trail;
-use voting_gateway::mail::{Post, SmtpSettings};
-use voting_gateway::{Backend, GatewayState, Proxies, scheduler, serve};
+use voting_gateway::{Backend, GatewayState, scheduler, serve};
 
-use crate::commands::node::config_wrong;
-use crate::commands::{Context, audit};
+use crate::context::Context;
 use crate::exit::{CliError, Result};
+use crate::server::{SHUTDOWN, not_opened};
 use crate::signals::told_to_stop;
 
 /// The gateway's name.
 pub(crate) const NAME: &str = "gateway";
-/// Time for the gateway to finish its requests at shutdown.
-const SHUTDOWN: Duration = Duration::from_secs(15);
 
 /// A network that runs in this process, and the gateway that serves it.
 pub(crate) struct Standalone {
@@ -99,7 +96,7 @@ pub(crate) fn backend(network: &Embedded, data: Option<&Path>) -> Result<Backend
     let identity = network.identity();
     let (genesis, key) = (identity.genesis.digest(), identity.officer.clone());
     let audit = match data {
-        Some(data) => Trail::open(&data.join("audit.jsonl"), genesis, NAME, key).map_err(|error| audit::not_opened(&error))?,
+        Some(data) => Trail::open(&data.join("audit.jsonl"), genesis, NAME, key).map_err(|error| not_opened(&error))?,
         None => Trail::in_memory(genesis, NAME, key),
     };
     Ok(Backend {
@@ -117,20 +114,6 @@ pub(crate) fn backend(network: &Embedded, data: Option<&Path>) -> Result<Backend
         audit,
         checks: vec![("authorities", network.health())],
     })
-}
-
-/// Sets up mail delivery. Without a configured mail server, no mail is sent.
-pub(crate) fn post(public_url: Option<&String>, mail: Option<&SmtpSettings>) -> Result<Post> {
-    match (public_url, mail) {
-        (Some(url), Some(mail)) => Post::by_smtp(mail, url.clone()).map_err(|error| config_wrong(format!("mail: {error}"))),
-        _ => Ok(Post::new(public_url.cloned(), None, 0)),
-    }
-}
-
-/// Parses the setting `trusted_proxies`.
-pub(crate) fn proxies(trusted: &[String], begin_with_address: bool) -> Result<Proxies> {
-    let proxies = Proxies::at(trusted).map_err(|error| config_wrong(format!("trusted_proxies: {error}")))?;
-    Ok(proxies.beginning_with_address(begin_with_address))
 }
 
 /// Returns the URL for a local listen address.

@@ -12,16 +12,17 @@
 //! A ballot with neither receipt nor refusal is *in doubt*: it may have been sent. While one exists, no other ballot is signed.
 //! The same bytes are resent until the outcome is known.
 
+use std::fmt;
 use std::path::{Path, PathBuf};
 
 use serde::{Deserialize, Serialize};
 use voting_core::ballot::SignedBallot;
 use voting_core::crypto::SigningKey;
-use voting_core::receipt::Receipt;
+use voting_core::receipt::{Receipt, ReceiptError};
 use voting_core::{BallotHash, Canonical, ElectionId, Timestamp};
 use voting_gateway::api::ParsedElection;
 
-use crate::exit::Result;
+use crate::exit::{CliError, Result};
 use crate::keys;
 use crate::state::{self, Lock, ServerDir};
 
@@ -165,6 +166,15 @@ pub(crate) fn means_ballot(typed: &str, ballot: BallotHash) -> bool {
 fn decode<T: Canonical>(path: &Path) -> Result<Option<T>> {
     let Some(bytes) = state::read(path)? else { return Ok(None) };
     T::from_canonical(&bytes).map(Some).map_err(|error| state::damaged(path, error))
+}
+
+/// The error for an invalid receipt.
+pub(crate) fn invalid_receipt(error: &ReceiptError, place: &impl fmt::Display) -> CliError {
+    CliError::verification(
+        format!("the receipt in {place} does not hold: {error}"),
+        "keep it as it is and tell whoever runs the election; if the network was founded anew, give its genesis with --genesis",
+    )
+    .with_code(error.code())
 }
 
 #[cfg(test)]

@@ -7,14 +7,14 @@ use serde::Deserialize;
 use voting_core::Canonical as _;
 use voting_core::board::SignedCheckpoint;
 use voting_core::epoch::Genesis;
-use voting_gateway::audit::{Chain, ChainError, Record, Summary, TrailError, head_of};
+use voting_gateway::audit::{Chain, ChainError, Record, Summary, head_of};
 
-use super::Context;
-use crate::client::{Auth, Client, parse_url};
+use crate::client::{Auth, Client};
+use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::output::{fields, table};
 use crate::pinned::{self, OfflineArgs, Relied};
-use crate::state::{self, ServerDir};
+use crate::state;
 
 /// The largest page that a gateway returns.
 const PAGE: u64 = 1_000;
@@ -142,7 +142,7 @@ async fn save(file: &Path, context: &Context) -> Result<Summary> {
 }
 
 fn verify(args: &VerifyArgs, context: &Context) -> Result<Summary> {
-    let server = ServerDir::of(&state::root()?, &parse_url(&context.url)?);
+    let server = context.server_dir()?;
     let relied = Relied::on(&args.relied, &server, &context.url)?;
     let Some(text) = state::read(&args.file)? else {
         return Err(CliError::usage(format!("{} is not there", args.file.display()), "make a copy first: voting audit save FILE"));
@@ -178,24 +178,11 @@ fn read_head(path: &Path) -> Result<SignedCheckpoint> {
 }
 
 fn does_not_hold(error: &ChainError, place: &str) -> CliError {
-    CliError {
-        code: Some(error.code().to_owned()),
-        ..CliError::verification(
-            format!("the audit log of {place} does not hold: {error}"),
-            "keep both copies, and ask who could write to the gateway's disk since the last one that held",
-        )
-    }
-}
-
-/// Adds advice to an error from opening the audit log.
-pub(crate) fn not_opened(error: &TrailError) -> CliError {
-    let next = match error {
-        TrailError::Damaged { .. } => {
-            "find out who changed it. To begin another log, move this file and the one with `.head` behind its name elsewhere, and keep them"
-        }
-        _ => "check that the disk is not full and that the gateway may write there",
-    };
-    CliError::failure(format!("the audit log cannot be gone on with: {error}"), next)
+    CliError::verification(
+        format!("the audit log of {place} does not hold: {error}"),
+        "keep both copies, and ask who could write to the gateway's disk since the last one that held",
+    )
+    .with_code(error.code())
 }
 
 fn describe(summary: &Summary) -> String {

@@ -16,11 +16,11 @@ use voting_core::ids::Height;
 use voting_core::seams::{Clock as _, KeyClass, Store, StoreError, StoreKey};
 use voting_gateway::backup::{self, About, BackupError, Options, Restored, Summary};
 
-use super::Context;
-use super::node::config_wrong;
 use crate::consent::Consent;
+use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
 use crate::output::{count, fields};
+use crate::server::config_wrong;
 use crate::state;
 
 /// Back up and restore accounts and rolls

@@ -1,10 +1,8 @@
 //! `voting completions`: generates shell completions.
 
-use clap::CommandFactory as _;
 use clap_complete::{Shell, generate};
 
-use super::Context;
-use crate::args::Cli;
+use crate::context::Context;
 use crate::exit::Result;
 
 /// Print the completions for a shell.
@@ -19,8 +17,8 @@ pub(crate) struct Args {
     shell: Shell,
 }
 
-pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
+pub(crate) fn run(args: Args, mut cli: clap::Command, context: &Context) -> Result<()> {
     let mut script = Vec::new();
-    generate(args.shell, &mut Cli::command(), "voting", &mut script);
+    generate(args.shell, &mut cli, "voting", &mut script);
     context.out.raw(&script)
 }

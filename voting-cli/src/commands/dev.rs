@@ -6,23 +6,18 @@ use std::sync::Arc;
 
 use serde::Serialize;
 use voting_cluster::embedded::{Embedded, EmbeddedConfig};
-use voting_cluster::local::{RedisServers, redis_server};
-use voting_cluster::redis::{Namespace, RedisConfig, RedisConfigError};
 use voting_core::Canonical as _;
 use voting_core::board::VerifierKey;
 use voting_core::epoch::QuorumRule;
 use voting_gateway::mail::Post;
-use voting_gateway::{Config, GatewayState, Limits, demo};
+use voting_gateway::{GatewayState, demo};
 
-use super::Context;
-use crate::args::COMMIT;
+use crate::context::Context;
 use crate::exit::{CliError, Result};
+use crate::local::{demo_config, prepare_redis};
 use crate::output::fields;
 use crate::standalone::{self, Standalone};
 use crate::{address, state};
-
-/// The limit is high because all local clients, including imports, share one address.
-const CONNECTIONS: usize = 4_096;
 
 /// Start a whole network on this machine: four authorities, the gateway, demo accounts and elections
 #[derive(Debug, clap::Args)]
@@ -83,7 +78,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         (None, false) => Some(state::root()?.join("dev")),
     };
     let (listener, address) = standalone::listen((args.host, args.port).into(), "--port").await?;
-    let (_servers, redis) = redis(&args.redis, context).await?;
+    let (_servers, redis) = prepare_redis(&args.redis, context).await?;
     context.out.note("starting the authorities …");
     let config = EmbeddedConfig {
         redis,
@@ -97,7 +92,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     let url = standalone::url_of(address);
     let backend = standalone::backend(&network, data.as_deref())?;
     let post = Post::to_outbox(url.clone(), Arc::clone(&backend.store), Arc::clone(&backend.clock));
-    let gateway = GatewayState::with_post(backend, config_of(&network, args.witness.clone()), post);
+    let gateway = GatewayState::with_post(backend, demo_config(&network, args.witness.clone()), post);
     demo::seed(&gateway).await.map_err(|problem| {
         CliError::failure(
             format!("the demonstration cannot be set up: {problem:?}"),
@@ -108,52 +103,6 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     server.also(demo::run_trustees);
     announce(context, server.network(), &url, data.clone())?;
     server.run(data.as_deref(), context).await
-}
-
-/// Resolves `--redis`. For `auto`, also returns the started servers, which stop when dropped.
-pub(crate) async fn redis(given: &[String], context: &Context) -> Result<(Option<RedisServers>, Option<RedisConfig>)> {
-    if given.is_empty() {
-        return Ok((None, None));
-    }
-    let wrong = |error: RedisConfigError| CliError::usage(error, "write --redis auto, or --redis redis://HOST:PORT");
-    let namespace = Namespace::new("voting").map_err(wrong)?;
-    if given != ["auto"] {
-        return RedisConfig::new(given, namespace).map(|config| (None, Some(config))).map_err(wrong);
-    }
-    if redis_server().is_none() {
-        return Err(CliError::failure("redis-server is not installed", "install it with: sudo apt-get install -y redis-server"));
-    }
-    context.out.note("starting a Redis Cluster of three masters and three replicas …");
-    let started = tokio::task::spawn_blocking(|| RedisServers::cluster(3)).await;
-    let servers = started.map_err(|error| CliError::failure(format!("the Redis Cluster does not start: {error}"), "see above"))?;
-    let config = RedisConfig::new(servers.urls(), namespace).map_err(wrong)?;
-    Ok((Some(servers), Some(config)))
-}
-
-/// The gateway of a demonstration, with limits for a single machine.
-pub(crate) fn gateway(network: &Embedded) -> Result<GatewayState> {
-    Ok(GatewayState::new(standalone::backend(network, None)?, config_of(network, Vec::new())))
-}
-
-fn config_of(network: &Embedded, witnesses: Vec<VerifierKey>) -> Config {
-    let limits = Limits {
-        connections_per_address: CONNECTIONS,
-        connections: CONNECTIONS,
-        sockets: CONNECTIONS,
-        sockets_per_address: CONNECTIONS,
-        ..Limits::default()
-    };
-    Config {
-        commit: COMMIT,
-        name: standalone::NAME.to_owned(),
-        is_demo: true,
-        limits,
-        secure_cookies: false,
-        office: "Demo Administrator".to_owned(),
-        witnesses,
-        trustees: Some(demo::trustees(&network.identity().pseudonym_secret)),
-        ..Config::default()
-    }
 }
 
 fn announce(context: &Context, network: &Embedded, url: &str, data: Option<PathBuf>) -> Result<()> {

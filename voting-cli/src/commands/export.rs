@@ -2,18 +2,14 @@
 
 mod ballots;
 
-use std::io::Write as _;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use clap::ValueEnum;
-use data_encoding::HEXLOWER;
 use serde_json::json;
-use sha2::{Digest as _, Sha256};
-use voting_core::ElectionId;
 
-use super::Context;
-use crate::client::Client;
-use crate::exit::{CliError, Result};
+use crate::bundle::{download, download_from};
+use crate::context::Context;
+use crate::exit::Result;
 use crate::naming::resolve;
 use crate::output::fields;
 use crate::state;
@@ -73,7 +69,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         return ballots::save(&args, &client, id, context).await;
     }
     let (length, hash) = if args.to_newest_block {
-        fetch(&client, &format!("/elections/{id}/bundle"), path, context).await?
+        download_from(&client, &format!("/elections/{id}/bundle"), path, context).await?
     } else {
         download(&client, id, path, context).await?
     };
@@ -81,49 +77,4 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         let rows = [("file", path.display().to_string()), ("bytes", length.to_string()), ("sha256", hash.clone())];
         format!("{}Check it with: voting verify {}\n", fields(&rows), path.display())
     })
-}
-
-/// Downloads an election's bundle atomically. Returns its length in bytes and its SHA-256.
-pub(super) async fn download(client: &Client, id: ElectionId, path: &Path, context: &Context) -> Result<(u64, String)> {
-    fetch(client, &format!("/elections/{id}/bundle?short=true"), path, context).await
-}
-
-async fn fetch(client: &Client, from: &str, path: &Path, context: &Context) -> Result<(u64, String)> {
-    let mut response = client.download(from).await?;
-    let parent = path.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
-    let cannot = |error: std::io::Error| state::cannot("write", path, &error);
-    let mut file = tempfile::NamedTempFile::new_in(parent).map_err(cannot)?;
-    let bar = context.out.progress(response.content_length().unwrap_or(0), "{bytes} received, {bytes_per_sec}");
-    let (mut hasher, mut length) = (Sha256::new(), 0u64);
-    loop {
-        let piece = response.chunk().await.map_err(|error| {
-            CliError::new(
-                crate::exit::Exit::Unreachable,
-                format!("the download broke off after {length} bytes: {error}"),
-                "run the command again; nothing was written",
-            )
-        })?;
-        let Some(piece) = piece else { break };
-        file.write_all(&piece).map_err(cannot)?;
-        hasher.update(&piece);
-        length += piece.len() as u64;
-        bar.set_position(length);
-    }
-    bar.finish_and_clear();
-    file.as_file().sync_all().map_err(cannot)?;
-    share(&file).map_err(cannot)?;
-    file.persist(path).map_err(|error| cannot(error.error))?;
-    Ok((length, HEXLOWER.encode(&hasher.finalize())))
-}
-
-/// Makes a temporary file, which starts out private, readable by everyone.
-#[cfg(unix)]
-pub(super) fn share(file: &tempfile::NamedTempFile) -> std::io::Result<()> {
-    use std::os::unix::fs::PermissionsExt as _;
-    file.as_file().set_permissions(std::fs::Permissions::from_mode(0o644))
-}
-
-#[cfg(not(unix))]
-pub(super) fn share(_: &tempfile::NamedTempFile) -> std::io::Result<()> {
-    Ok(())
 }

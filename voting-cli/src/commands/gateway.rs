@@ -12,20 +12,18 @@ use voting_cluster::deploy::{GatewayParts, GatewaySettings, Overrides, TrusteesS
 use voting_cluster::leadership::{DEFAULT_LEASE, Leadership};
 use voting_cluster::lock::LockGuard;
 use voting_cluster::membership::Announcement;
+use voting_cluster::shutdown;
 use voting_core::{Canonical as _, Height};
 use voting_gateway::audit::Trail;
 use voting_gateway::backup::schedule as backups;
 use voting_gateway::{Backend, Config, GatewayState, Limits, demo, scheduler, serve};
 
-use super::node::{config_wrong, not_started};
-use super::{Context, audit};
-use crate::args::{COMMIT, build};
+use crate::context::Context;
 use crate::exit::{CliError, Result};
+use crate::server::{self, SHUTDOWN, backup_plan, config_wrong, deploy_error, not_opened};
 use crate::signals::told_to_stop;
-use crate::standalone;
+use crate::version::{COMMIT, build};
 
-/// How long the gateway may take to finish its requests at the end.
-const SHUTDOWN: Duration = Duration::from_secs(15);
 /// Time to wait for the authorities at startup. After it, the gateway serves requests anyway.
 const CATCH_UP: Duration = Duration::from_secs(20);
 /// Time to wait while another gateway creates the demo data.
@@ -74,11 +72,11 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         )
     })?;
     let address = listener.local_addr().map_err(|error| CliError::failure(error, "try again"))?;
-    let proxies = standalone::proxies(&settings.trusted_proxies, settings.proxy_protocol)?;
-    let parts = GatewayParts::start(&settings).await.map_err(not_started)?;
+    let proxies = server::proxies(&settings.trusted_proxies, settings.proxy_protocol)?;
+    let parts = GatewayParts::start(&settings).await.map_err(deploy_error)?;
     tokio::spawn(Announcement { name: settings.name.clone(), build: build() }.keep(Arc::clone(&parts.store), parts.partition));
     catch_up(&parts, context).await;
-    let post = standalone::post(settings.public_url.as_ref(), settings.mail.as_ref())?;
+    let post = server::post(settings.public_url.as_ref(), settings.mail.as_ref())?;
     let config = Config { proxies, commit: COMMIT, ..config(&settings, &parts) };
     let state = GatewayState::with_post(backend(&parts, audit_log(&settings, &parts)?), config, post);
 
@@ -89,7 +87,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     let server = tokio::spawn(serve(listener, state.clone(), stopping.clone()));
     let (_fitness, fit) = watch::channel(true);
     let leadership = Leadership::run_for(Arc::clone(&parts.locks), "scheduler", DEFAULT_LEASE, fit);
-    let scheduler = tokio::spawn(schedule(state, (backup_plan(&settings), settings.demo), leadership, stopping));
+    let scheduler = tokio::spawn(schedule(state, (settings.backup.as_ref().map(backup_plan), settings.demo), leadership, stopping));
     let started = Started {
         gateway: settings.name.clone(),
         url: format!("http://{address}"),
@@ -141,7 +139,7 @@ async fn catch_up(parts: &GatewayParts, context: &Context) {
 fn audit_log(settings: &GatewaySettings, parts: &GatewayParts) -> Result<Trail> {
     let (genesis, key) = (parts.genesis.digest(), parts.officer.clone());
     match &settings.audit_log {
-        Some(path) => Trail::open(path, genesis, &settings.name, key).map_err(|error| audit::not_opened(&error)),
+        Some(path) => Trail::open(path, genesis, &settings.name, key).map_err(|error| not_opened(&error)),
         None => Ok(Trail::in_memory(genesis, &settings.name, key)),
     }
 }
@@ -198,13 +196,6 @@ async fn seed(parts: &GatewayParts, state: &GatewayState) -> Result<()> {
     seeded.map_err(|problem| failed(format!("{problem:?}")))
 }
 
-/// When and where this gateway makes backups, if it does.
-fn backup_plan(settings: &GatewaySettings) -> Option<backups::Plan> {
-    let backup = settings.backup.as_ref()?;
-    let every = Duration::from_secs(u64::from(backup.every_hours) * 3_600);
-    Some(backups::Plan { folder: backup.folder.clone(), every, keep: backup.keep })
-}
-
 /// Runs the election scheduler, backups and demo trustees while this gateway holds the scheduler lease.
 async fn schedule(
     state: GatewayState,
@@ -215,7 +206,7 @@ async fn schedule(
     let mut leading = leadership.leading();
     loop {
         tokio::select! {
-            _ = stopping.wait_for(|stop| *stop) => return,
+            () = shutdown::requested(&mut stopping) => return,
             led = leading.wait_for(|leading| leading.token.is_some()) => if led.is_err() { return },
         }
         let (stop, stopped) = watch::channel(false);
@@ -223,7 +214,7 @@ async fn schedule(
         let trustees = is_demo.then(|| tokio::spawn(demo::run_trustees(state.clone(), stopped.clone())));
         let backups = plan.clone().map(|plan| tokio::spawn(backups::run(state.clone(), plan, stopped)));
         tokio::select! {
-            _ = stopping.wait_for(|stop| *stop) => {}
+            () = shutdown::requested(&mut stopping) => {}
             _ = leading.wait_for(|leading| leading.token.is_none()) => {}
         }
         let _ = stop.send(true); // each task finishes its current step

@@ -5,19 +5,17 @@
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
-use std::io::Write as _;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use clap::Subcommand;
 use serde_json::json;
 use voting_core::formats::blt::{Blt, BltBallot};
 use voting_core::ranking::Ranking;
 
-use super::Context;
-use super::export::share;
+use crate::context::Context;
 use crate::exit::{CliError, Result};
+use crate::files;
 use crate::output::fields;
-use crate::state;
 
 /// The most that an import accepts.
 const BALLOTS_MAX: u64 = 1_000_000;
@@ -101,7 +99,7 @@ pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
     }
     let blt = blt(&args);
     let Some(path) = &args.out else { return context.out.raw(blt.to_string().as_bytes()) };
-    write(path, &blt.to_string(), args.force)?;
+    files::write(path, &blt.to_string(), args.force)?;
     let lines = blt.ballots.len();
     context.out.answer(&json!({ "file": path, "title": blt.title, "ballots": args.ballots, "lines": lines }), || {
         let rows = [
@@ -111,21 +109,6 @@ pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
         ];
         format!("{}Cast them with: voting import {}\n", fields(&rows), path.display())
     })
-}
-
-/// Writes a file atomically. Replaces an existing file only with `force`.
-pub(super) fn write(path: &Path, text: &str, force: bool) -> Result<()> {
-    let cannot = |error: std::io::Error| state::cannot("write", path, &error);
-    let parent = path.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
-    let mut file = tempfile::NamedTempFile::new_in(parent).map_err(cannot)?;
-    file.write_all(text.as_bytes()).map_err(cannot)?;
-    share(&file).map_err(cannot)?;
-    let persisted = if force { file.persist(path) } else { file.persist_noclobber(path) };
-    match persisted {
-        Ok(_) => Ok(()),
-        Err(error) if error.error.kind() == std::io::ErrorKind::AlreadyExists => Err(state::exists(path)),
-        Err(error) => Err(cannot(error.error)),
-    }
 }
 
 fn blt(args: &BltArgs) -> Blt {

@@ -3,11 +3,12 @@
 use std::path::PathBuf;
 
 use serde::Serialize;
-use voting_cluster::deploy::{KeyFileError, generate_key, read_key, write_key};
+use voting_cluster::deploy::{generate_key, read_key, write_key};
 use voting_core::crypto::SigningKey;
 
-use super::Context;
-use crate::exit::{CliError, Result};
+use crate::context::Context;
+use crate::exit::Result;
+use crate::keys::key_file_error;
 use crate::output::fields;
 
 /// Generate and inspect key files
@@ -51,12 +52,12 @@ struct Key {
 pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
     let (file, key) = match args.command {
         Command::Generate { file } => {
-            let key = generate_key().map_err(failed)?;
-            write_key(&file, &key).map_err(failed)?;
+            let key = generate_key().map_err(key_file_error)?;
+            write_key(&file, &key).map_err(key_file_error)?;
             (file, key)
         }
         Command::Show { file } => {
-            let key = read_key(&file).map_err(failed)?;
+            let key = read_key(&file).map_err(key_file_error)?;
             (file, key)
         }
     };
@@ -73,16 +74,4 @@ fn show(file: PathBuf, key: &SigningKey, context: &Context) -> Result<()> {
             ("fingerprint", shown.fingerprint.clone()),
         ])
     })
-}
-
-pub(crate) fn failed(error: KeyFileError) -> CliError {
-    let next = match &error {
-        KeyFileError::File { source, .. } if source.kind() == std::io::ErrorKind::AlreadyExists => {
-            "choose another file; a key that is overwritten is lost"
-        }
-        KeyFileError::Readable { .. } => "a secret key that others could read may be known to them: consider a new one",
-        KeyFileError::Malformed { .. } => "give a file that `voting keys generate` wrote",
-        _ => "check the path and its permissions",
-    };
-    CliError::failure(error, next)
 }

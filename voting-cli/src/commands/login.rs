@@ -7,8 +7,8 @@ use reqwest::Method;
 use voting_gateway::api::{AccessCodeModel, Login, User};
 use zeroize::Zeroizing;
 
-use super::Context;
 use crate::client::{Answer, Auth, Client};
+use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::links::is_key;
 use crate::session::{self, Session};

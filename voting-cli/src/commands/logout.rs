@@ -3,8 +3,8 @@
 use reqwest::Method;
 use serde_json::json;
 
-use super::Context;
 use crate::client::{Auth, CallError};
+use crate::context::Context;
 use crate::exit::Result;
 use crate::session;
 

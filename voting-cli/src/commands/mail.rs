@@ -8,7 +8,7 @@ use base64::engine::general_purpose::STANDARD;
 use clap::Subcommand;
 use voting_gateway::api::{Bounce, BounceNoted};
 
-use super::Context;
+use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::office::Office;
 

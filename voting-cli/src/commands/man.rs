@@ -2,11 +2,9 @@
 
 use std::path::{Path, PathBuf};
 
-use clap::CommandFactory as _;
 use serde_json::json;
 
-use super::Context;
-use crate::args::Cli;
+use crate::context::Context;
 use crate::exit::Result;
 use crate::state;
 
@@ -22,15 +20,15 @@ pub(crate) struct Args {
     dir: Option<PathBuf>,
 }
 
-pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
+pub(crate) fn run(args: Args, cli: clap::Command, context: &Context) -> Result<()> {
     let Some(dir) = args.dir else {
         let mut page = Vec::new();
-        let rendered = clap_mangen::Man::new(Cli::command()).render(&mut page);
+        let rendered = clap_mangen::Man::new(cli).render(&mut page);
         rendered.map_err(|error| state::cannot("write", Path::new("voting.1"), &error))?;
         return context.out.raw(&page);
     };
     std::fs::create_dir_all(&dir).map_err(|error| state::cannot("create", &dir, &error))?;
-    clap_mangen::generate_to(Cli::command(), &dir).map_err(|error| state::cannot("write to", &dir, &error))?;
+    clap_mangen::generate_to(cli, &dir).map_err(|error| state::cannot("write to", &dir, &error))?;
     context.out.answer(&json!({ "dir": dir }), || {
         format!("the pages are in {}; read them with: man -l {}/voting.1", dir.display(), dir.display())
     })

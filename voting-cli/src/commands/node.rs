@@ -4,14 +4,14 @@ use std::path::PathBuf;
 
 use serde::Serialize;
 use voting_cluster::Node;
-use voting_cluster::deploy::{Authority, DeployError, NodeSettings, Overrides};
-use voting_cluster::node::NodeError;
+use voting_cluster::deploy::{Authority, NodeSettings, Overrides};
 use voting_core::Height;
 
-use super::Context;
-use crate::args::build;
+use crate::context::Context;
 use crate::exit::{CliError, Result};
+use crate::server::{config_wrong, deploy_error};
 use crate::signals::{StepSignals, told_to_stop};
+use crate::version::build;
 
 /// Run one authority of a network
 ///
@@ -46,7 +46,7 @@ struct Started {
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     let overrides = Overrides::parse(&args.set).map_err(config_wrong)?;
     let settings = NodeSettings::load(&args.config, &overrides).map_err(config_wrong)?;
-    let mut authority = Authority::start(&settings).await.map_err(not_started)?;
+    let mut authority = Authority::start(&settings).await.map_err(deploy_error)?;
     authority.announce(build());
     let started = Started {
         authority: authority.name().to_owned(),
@@ -82,23 +82,4 @@ async fn step_when_told(node: &Node, context: &Context) {
             Err(error) => context.out.note(format!("the clock was not stepped: {error}")),
         }
     }
-}
-
-pub(crate) fn config_wrong(error: impl std::fmt::Display) -> CliError {
-    CliError::usage(error, "mend the setting in the file, the environment (VOTING__…) or with --set")
-}
-
-pub(super) fn not_started(error: DeployError) -> CliError {
-    let next = match &error {
-        DeployError::Config(_) => return config_wrong(error),
-        DeployError::Key(_) | DeployError::NotAnAuthority { .. } => {
-            "give each machine the key that `voting cluster init` wrote for it"
-        }
-        DeployError::Redis(_) => "start Redis, or mend redis.servers; `redis-cli -u URL ping` tells whether it answers",
-        DeployError::Ledger { .. } | DeployError::Node(NodeError::Ledger(_) | NodeError::Journal(_)) => {
-            "if it runs already, stop that one; a damaged file is restored from a backup, never edited"
-        }
-        _ => "mend that and start again",
-    };
-    CliError::failure(error, next)
 }

@@ -9,9 +9,9 @@ use serde_json::json;
 use voting_gateway::Role;
 use voting_gateway::api::{NewPerson, Person, PersonChange, PersonPage, SetupLink};
 
-use super::Context;
 use crate::client::{Auth, Client};
 use crate::consent::Consent;
+use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
 use crate::office::Office;
 use crate::output::{fields, table};

@@ -11,15 +11,15 @@ use voting_core::receipt::{Receipt, ReceiptError, Recorded};
 use voting_core::{BallotHash, Canonical as _, ElectionId, Height, PartitionId, Timestamp};
 use voting_gateway::api::ReceiptModel;
 
-use super::board::{self, Signed, Trusted};
-use super::{Context, generate};
-use crate::client::parse_url;
+use crate::board::{self, Signed, Trusted};
+use crate::context::Context;
 use crate::exit::{CliError, Result};
+use crate::files;
 use crate::naming::{Named, fitting};
 use crate::output::{fields, table};
 use crate::pinned::{OfflineArgs, Relied};
 use crate::state::{self, ServerDir};
-use crate::wallet::{Held, Wallet, means_ballot};
+use crate::wallet::{Held, Wallet, invalid_receipt, means_ballot};
 
 /// Show and verify the receipts of your votes, offline.
 #[derive(Debug, clap::Args)]
@@ -118,22 +118,11 @@ struct Proved {
 }
 
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
-    let server = ServerDir::of(&state::root()?, &parse_url(&context.url)?);
+    let server = context.server_dir()?;
     match args.command {
         Command::Show(args) => show(&args, &server, context),
         Command::Verify(args) => verify(&args, &server, context),
         Command::Proof(args) => save_proof(&args, &server, context).await,
-    }
-}
-
-/// The error for an invalid receipt.
-pub(crate) fn does_not_hold(error: &ReceiptError, place: &impl fmt::Display) -> CliError {
-    CliError {
-        code: Some(error.code().to_owned()),
-        ..CliError::verification(
-            format!("the receipt in {place} does not hold: {error}"),
-            "keep it as it is and tell whoever runs the election; if the network was founded anew, give its genesis with --genesis",
-        )
     }
 }
 
@@ -212,7 +201,7 @@ fn verify_held(which: Option<&str>, relied: &Relied<'_>, server: &ServerDir, con
     for (wallet, _, held) in held(server, which)? {
         if let Some(receipt) = &held.receipt {
             let recorded = check(receipt, relied, Some(&held))?;
-            let recorded = recorded.map_err(|error| does_not_hold(&error, &wallet.path().display()))?;
+            let recorded = recorded.map_err(|error| invalid_receipt(&error, &wallet.path().display()))?;
             proved.push(prove(receipt, recorded));
         }
     }
@@ -230,7 +219,7 @@ fn verify_file(path: &Path, bytes: &[u8], relied: &Relied<'_>, server: &ServerDi
         )
     })?;
     let mine = held(server, Some(&receipt.ballot.to_string()))?.pop().map(|(_, _, held)| held);
-    let recorded = check(&receipt, relied, mine.as_ref())?.map_err(|error| does_not_hold(&error, &path.display()))?;
+    let recorded = check(&receipt, relied, mine.as_ref())?.map_err(|error| invalid_receipt(&error, &path.display()))?;
     Ok(prove(&receipt, recorded))
 }
 
@@ -298,7 +287,7 @@ async fn save_proof(args: &ProofArgs, server: &ServerDir, context: &Context) -> 
         let what = format!("{} answered with the proof of another ballot, {}", client.address(), found.code);
         return Err(CliError::verification(what, "ask another gateway"));
     }
-    generate::write(&args.out, &String::from_utf8_lossy(&bytes), args.force)?;
+    files::write(&args.out, &String::from_utf8_lossy(&bytes), args.force)?;
     context.out.answer(&found, || found.describe())
 }
 
@@ -319,12 +308,11 @@ struct OnBoard {
 impl OnBoard {
     /// Verifies a proof's signatures, and finds the stored ballot that it includes.
     fn find(text: &[u8], place: &impl fmt::Display, trusted: &Trusted, server: &ServerDir) -> Result<Self> {
-        let wrong = |error: LogProofError| CliError {
-            code: Some(error.code().to_owned()),
-            ..CliError::verification(
+        let wrong = |error: LogProofError| {
+            CliError::verification(
                 format!("the proof in {place} does not hold: {error}"),
                 "keep it as it is and tell whoever runs the election; if the network was founded anew, give its genesis with --genesis",
-            )
+            ).with_code(error.code())
         };
         let text = std::str::from_utf8(text).map_err(|_| wrong(LogProofError::Text("it is not UTF-8")))?;
         let proof: LogProof = text.parse().map_err(wrong)?;

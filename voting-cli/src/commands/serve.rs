@@ -2,7 +2,6 @@
 
 use std::net::SocketAddr;
 use std::path::PathBuf;
-use std::time::Duration;
 
 use serde::Serialize;
 use voting_cluster::deploy::{NewServer, Overrides, PlanError, ServeSettings, TrusteesSettings};
@@ -11,12 +10,12 @@ use voting_core::Canonical as _;
 use voting_gateway::backup::schedule as backups;
 use voting_gateway::{Config, GatewayState, Limits};
 
-use super::Context;
-use super::node::config_wrong;
-use crate::args::COMMIT;
+use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::output::fields;
+use crate::server::{self, config_wrong};
 use crate::standalone::{self, Standalone};
+use crate::version::COMMIT;
 
 /// Run the voting server of an organisation on this machine
 ///
@@ -104,13 +103,12 @@ async fn serve(config: &std::path::Path, args: &Args, context: &Context) -> Resu
         EmbeddedConfig { data: Some(settings.data.clone()), network: settings.organisation.clone(), ..EmbeddedConfig::default() };
     let network = Embedded::start(network).await.map_err(|error| standalone::not_started(&error, "the setting `data`"))?;
     let backend = standalone::backend(&network, Some(&settings.data))?;
-    let post = standalone::post(Some(&settings.public_url), settings.mail.as_ref())?;
-    let proxies = standalone::proxies(&settings.trusted_proxies, settings.proxy_protocol)?;
+    let post = server::post(Some(&settings.public_url), settings.mail.as_ref())?;
+    let proxies = server::proxies(&settings.trusted_proxies, settings.proxy_protocol)?;
     let gateway = GatewayState::with_post(backend, Config { proxies, commit: COMMIT, ..gateway_config(&settings) }, post);
     let mut server = Standalone::start(network, gateway, listener);
     if let Some(backup) = &settings.backup {
-        let every = Duration::from_secs(u64::from(backup.every_hours) * 3_600);
-        let plan = backups::Plan { folder: backup.folder.clone(), every, keep: backup.keep };
+        let plan = server::backup_plan(backup);
         server.also(|gateway, stopping| backups::run(gateway, plan, stopping));
     }
     let started = Started {

@@ -4,7 +4,7 @@ use serde::Serialize;
 use voting_core::epoch::{Epoch, Genesis};
 use voting_core::{Canonical as _, Digest, PartitionId, Timestamp};
 
-use super::Context;
+use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::output::{fields, table};
 use crate::pinned;

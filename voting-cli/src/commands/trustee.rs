@@ -22,16 +22,15 @@ use voting_core::verify::Options;
 use voting_core::{Canonical as _, ChainId, ElectionId, PartitionId};
 use voting_gateway::api::{CeremonyModel, SignedEntry};
 
-use super::keys::failed;
-use super::{Context, export, verify};
 use crate::client::{Auth, Client};
 use crate::consent::Consent;
+use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
-use crate::keys::random_seed;
+use crate::keys::{key_file_error, random_seed};
 use crate::naming::resolve;
 use crate::output::{Output, fields, table};
 use crate::signals::told_to_stop;
-use crate::{pinned, state};
+use crate::{bundle, pinned, state};
 
 /// Interval for polling the other trustees' progress.
 const LOOK: Duration = Duration::from_secs(1);
@@ -205,8 +204,8 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
 }
 
 fn keygen(file: &Path, context: &Context) -> Result<()> {
-    let key = generate_key().map_err(failed)?;
-    write_key(file, &key).map_err(failed)?;
+    let key = generate_key().map_err(key_file_error)?;
+    write_key(file, &key).map_err(key_file_error)?;
     let public = key.public();
     let answer = json!({ "file": file, "public_key": public, "fingerprint": public.fingerprint() });
     context.out.answer(&answer, || {
@@ -281,16 +280,16 @@ async fn decrypt(args: &DecryptArgs, context: &Context) -> Result<()> {
     let (out, id) = (&context.out, seat.id);
     let options = Options { genesis: Some(seat.genesis.digest()), ..Options::default() };
     let (report, election) = match &args.bundle {
-        Some(path) => verify::check(path, options, context)?,
+        Some(path) => bundle::check(path, options, context)?,
         None => {
             let dir = tempfile::tempdir().map_err(|error| state::cannot("write", &std::env::temp_dir(), &error))?;
             let path = dir.path().join("bundle");
-            match export::download(&seat.client, id, &path, context).await {
+            match bundle::download(&seat.client, id, &path, context).await {
                 // The sums are already decrypted, but hidden until publication because they reveal too much about individuals.
                 Err(error) if error.code.as_deref() == Some("results_hidden") => return not_needed(out, id),
                 downloaded => downloaded?,
             };
-            verify::check(&path, options, context)?
+            bundle::check(&path, options, context)?
         }
     };
     if let Some(failure) = &report.failure {
@@ -304,7 +303,7 @@ async fn decrypt(args: &DecryptArgs, context: &Context) -> Result<()> {
     let sums = sealed.sums().filter(|_| election.phase() != Phase::Open && election.phase() != Phase::Scheduled);
     let sums = sums.ok_or_else(|| {
         let what = format!("the election is {}: its sums are decrypted when it is closed", election.phase());
-        CliError { code: Some("wrong_phase".to_owned()), ..CliError::new(Exit::Refused, what, "run the command again then") }
+        CliError::new(Exit::Refused, what, "run the command again then").with_code("wrong_phase")
     })?;
     if sealed.decryption().is_some() {
         return not_needed(out, id);
@@ -339,7 +338,7 @@ fn decrypt_sums(share: &ShareOfKey, sums: &voting_core::sealed::Aggregate, trust
 
 impl Who {
     async fn seat(&self, context: &Context) -> Result<Seat> {
-        let key = read_key(&self.key).map_err(failed)?;
+        let key = read_key(&self.key).map_err(key_file_error)?;
         let client = context.client()?;
         let genesis = pinned::ensure(&client, &context.out).await?;
         let id = resolve(&client, &self.election).await?;

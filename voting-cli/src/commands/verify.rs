@@ -3,32 +3,24 @@
 use std::fs::File;
 use std::io::BufReader;
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
 
-use rayon::iter::{IntoParallelIterator as _, ParallelIterator as _};
-use voting_cluster::scratch::ScratchFile;
 use voting_core::bundle::{BundleReader, Opening};
 use voting_core::count::Roll;
 use voting_core::election::{BallotForm, Contest};
 use voting_core::epoch::change::Epochs;
-use voting_core::seams::Scratch;
 use voting_core::state::{ElectionState, RollExtension, Withdrawal};
 use voting_core::tally::{ContestReport, OptionResult};
-use voting_core::verify::{CheckResult, Options, Outcome, Progress, Report, Summary, verify_election};
+use voting_core::verify::{CheckResult, Options, Outcome, Report, Summary};
 use voting_core::{Canonical as _, Digest};
 
-use super::Context;
-use super::receipt::does_not_hold;
+use crate::bundle::{BUFFER_BYTES, check};
+use crate::context::Context;
 use crate::decision::Counted;
 use crate::exit::{CliError, Result};
-use crate::keys::random_seed;
 use crate::output::{clean, count, fields, table};
 use crate::pinned;
 use crate::state::{self, ServerDir};
-use crate::wallet::{Held, Wallet};
-
-/// A large buffer suits bundles, which are read once, sequentially.
-const BUFFER_BYTES: usize = 1 << 20;
+use crate::wallet::{Held, Wallet, invalid_receipt};
 
 /// Verify an election from its bundle, without a server.
 ///
@@ -73,13 +65,11 @@ pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
         return Err(CliError::failure(format!("{}: {failure}", path.display()), next));
     }
     if let Some(failure) = &report.failure {
-        return Err(CliError {
-            code: Some(failure.check.code().to_owned()),
-            ..CliError::verification(
-                format!("{}: {failure}", path.display()),
-                "do not rely on this file; export the election again, from another gateway too, and tell whoever runs it",
-            )
-        });
+        return Err(CliError::verification(
+            format!("{}: {failure}", path.display()),
+            "do not rely on this file; export the election again, from another gateway too, and tell whoever runs it",
+        )
+        .with_code(failure.check.code()));
     }
     match &report.summary {
         Some(summary) => own_ballots_are_there(summary, &mine, opening.as_ref(), context),
@@ -90,23 +80,6 @@ pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
 fn open(path: &Path) -> Result<Result<BundleReader<BufReader<File>>, voting_core::bundle::ReadBundleError>> {
     let file = File::open(path).map_err(|error| state::cannot("read", path, &error))?;
     Ok(BundleReader::open(BufReader::with_capacity(BUFFER_BYTES, file)))
-}
-
-/// Verifies a bundle on all cores. Also returns the replayed election if all checks pass.
-pub(super) fn check(path: &Path, options: Options, context: &Context) -> Result<(Report, Option<Arc<ElectionState>>)> {
-    let scratch: Arc<dyn Scratch> = Arc::new(ScratchFile::default());
-    let options = Options { randomness: Some(*random_seed()?), scratch: Some(scratch), ..options };
-    let file = File::open(path).map_err(|error| state::cannot("read", path, &error))?;
-    let length = file.metadata().map_or(0, |metadata| metadata.len());
-    let bar = context.out.progress(length, "verifying {bar:40} {percent:>3} %  {msg}");
-    let mut show = |progress: Progress| {
-        bar.set_position(progress.bytes);
-        bar.set_message(format!("{} blocks, {} entries", progress.blocks, progress.entries));
-    };
-    let all_cores = |jobs: usize, job: &(dyn Fn(usize) + Sync)| (0..jobs).into_par_iter().for_each(job);
-    let verified = verify_election(BufReader::with_capacity(BUFFER_BYTES, file), &options, &all_cores, &mut show);
-    bar.finish_and_clear();
-    Ok(verified)
 }
 
 /// The digest, if a network with it is pinned on this machine.
@@ -139,7 +112,7 @@ fn own_ballots_are_there(summary: &Summary, mine: &[Held], opening: Option<&Open
         let holds = receipt.verify(&epochs, Some(&held.ballot));
         // A bundle that ends earlier knows nothing of later authorities.
         if receipt.position.height <= summary.last.height {
-            holds.map_err(|error| does_not_hold(&error, &"the state directory"))?;
+            holds.map_err(|error| invalid_receipt(&error, &"the state directory"))?;
         }
         let hash = held.ballot.hash();
         let found = summary.ballots.iter().find(|finding| finding.ballot == hash).and_then(|finding| finding.position);

@@ -16,10 +16,10 @@ use voting_core::entry::MAX_CERTIFIED_PER_ENTRY;
 use voting_gateway::api::{CredentialsAdded, Election, FrozenRoll, NewCredential, NewCredentials, VotersAdded};
 
 use self::credentials::PublicList;
-use super::Context;
-use super::elections::fetch;
 use crate::client::{Auth, Body, Client};
 use crate::consent::Consent;
+use crate::context::Context;
+use crate::election::fetch;
 use crate::exit::{CliError, Result};
 use crate::naming::resolve;
 use crate::output::{count, fields};

@@ -2,8 +2,8 @@
 
 use voting_gateway::api::User;
 
-use super::Context;
 use crate::client::Auth;
+use crate::context::Context;
 use crate::exit::Result;
 use crate::output::fields;
 

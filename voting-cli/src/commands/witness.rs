@@ -13,11 +13,11 @@ use voting_core::board::{SignatureKind, SignedCheckpoint, VerifierKey};
 use voting_core::crypto::SigningKey;
 use voting_gateway::api::ParsedListItem;
 
-use super::Context;
-use super::board::{Trusted, update};
-use super::keys::failed;
+use crate::board::{Trusted, update};
 use crate::client::{Auth, Client};
+use crate::context::Context;
 use crate::exit::{CliError, Result};
+use crate::keys::key_file_error;
 use crate::naming::resolve;
 use crate::output::fields;
 use crate::session::now;
@@ -126,7 +126,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
 }
 
 fn open(who: &Who) -> Result<(SigningKey, VerifierKey)> {
-    let key = read_key(&who.key).map_err(failed)?;
+    let key = read_key(&who.key).map_err(key_file_error)?;
     let shown = VerifierKey::new(who.name.as_str(), SignatureKind::Cosignature, key.public())
         .map_err(|error| CliError::usage(error, "a name has no spaces and no `+`: take a domain and a path"))?;
     Ok((key, shown))

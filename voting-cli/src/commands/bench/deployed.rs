@@ -11,9 +11,10 @@ use voting_cluster::local::{Process, RedisServers, free_ports, start_part};
 use voting_cluster::redis::{Redis, Usage};
 use voting_core::epoch::QuorumRule;
 
-use super::{Args, LIGHT_VOTES, Machine, Part, Site, cast_over_http};
-use crate::commands::{Context, dev};
+use super::{Args, LIGHT_VOTES, Machine, Part, Site, cast_over_http, parts_table};
+use crate::context::Context;
 use crate::exit::{CliError, Result};
+use crate::local;
 use crate::output::table;
 
 /// Number of gateways that receive votes.
@@ -62,7 +63,7 @@ pub(super) struct Network {
 impl Network {
     /// Starts Redis, the authorities and the gateways. `set` overrides the gateways' settings.
     pub(super) async fn start(args: &Args, gateways: usize, set: &[&str], folder: &Path, context: &Context) -> Result<Self> {
-        let (servers, config) = dev::redis(&["auto".to_owned()], context).await?;
+        let (servers, config) = local::prepare_redis(&["auto".to_owned()], context).await?;
         let (Some(servers), Some(config)) = (servers, config) else { return Err(failed("there is no Redis")) };
         let dir = folder.join("network");
         let (links, ports) = (free_ports(args.authorities as u16), free_ports(gateways as u16));
@@ -163,24 +164,13 @@ fn cost(before: &[Usage], after: &[Usage], votes: usize) -> RedisCost {
 }
 
 fn show(figures: &Figures) -> String {
-    let rows = figures.parts.iter().map(|part| {
-        [
-            part.name.to_owned(),
-            part.votes.to_string(),
-            part.in_flight.to_string(),
-            format!("{:.0}", part.votes_per_second),
-            format!("{:.1} ms", part.finality_ms_p50),
-            format!("{:.1} ms", part.finality_ms_p99),
-            format!("{:.1}", part.votes as f64 / part.blocks.max(1) as f64),
-        ]
-    });
     let cost = &figures.redis;
     let commands = cost.by_command.iter().map(|(name, calls)| [name.clone(), format!("{calls:.2}")]);
     let shares: Vec<_> = cost.shares.iter().map(|(address, share)| format!("{address} {:.0} %", share * 100.0)).collect();
     format!(
         "{}\n{} authorities, {} gateways and six Redis servers, each a process, on {} cores\n\n{}\n\
          Redis: {:.2} commands, {:.0} bytes in and {:.0} bytes out per vote; spread: {}",
-        table(["part", "votes", "in flight", "votes/s", "finality p50", "p99", "votes/block"], rows),
+        parts_table(&figures.parts),
         figures.authorities,
         figures.gateways,
         figures.machine.cores,

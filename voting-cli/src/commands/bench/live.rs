@@ -21,7 +21,7 @@ use voting_core::time::Timestamp;
 use super::deployed::{Network, failed};
 use super::load::{Requests, put_all};
 use super::{Args, Ballots, Machine, PATIENCE, prepare, request_bodies, until_known};
-use crate::commands::Context;
+use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::output::fields;
 

@@ -13,7 +13,6 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use futures_util::{StreamExt as _, stream};
-use load::{Requests, put_all};
 use rayon::prelude::*;
 use serde::Serialize;
 use tokio::net::TcpListener;
@@ -30,12 +29,14 @@ use voting_core::epoch::LeaderPolicy;
 use voting_core::ids::{Digest, ElectionId, Pseudonym};
 use voting_core::sealed::ceremony::{CeremonyPhase, Dealer};
 use voting_core::seams::{BallotQueue, Clock};
+use voting_gateway::GatewayState;
 use voting_gateway::api::ParsedElection;
 
-use super::{Context, dev};
-use crate::cast;
+use self::load::{Requests, put_all};
+use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::output::table;
+use crate::{cast, local, standalone};
 
 /// A step that takes longer than this has stalled.
 const PATIENCE: Duration = Duration::from_secs(60);
@@ -165,7 +166,21 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
 
 fn show(figures: &Figures) -> String {
     let machine = figures.machine;
-    let rows = figures.parts.iter().map(|part| {
+
+    format!(
+        "{}\nmachine: {} cores, {:.0} strict verifications/s per core, {:.0} flushes/s\n\
+         {} authorities, each verifying every signature: at the full load that alone takes {:.0} % of all cores",
+        parts_table(&figures.parts),
+        machine.cores,
+        machine.verifications_per_second_and_core,
+        machine.flushes_per_second,
+        figures.authorities,
+        figures.verification_share_in_process * 100.0
+    )
+}
+
+fn parts_table(parts: &[Part]) -> String {
+    let rows = parts.iter().map(|part| {
         [
             part.name.to_owned(),
             part.votes.to_string(),
@@ -176,16 +191,7 @@ fn show(figures: &Figures) -> String {
             format!("{:.1}", part.votes as f64 / part.blocks.max(1) as f64),
         ]
     });
-    format!(
-        "{}\nmachine: {} cores, {:.0} strict verifications/s per core, {:.0} flushes/s\n\
-         {} authorities, each verifying every signature: at the full load that alone takes {:.0} % of all cores",
-        table(["part", "votes", "in flight", "votes/s", "finality p50", "p99", "votes/block"], rows),
-        machine.cores,
-        machine.verifications_per_second_and_core,
-        machine.flushes_per_second,
-        figures.authorities,
-        figures.verification_share_in_process * 100.0
-    )
+    table(["part", "votes", "in flight", "votes/s", "finality p50", "p99", "votes/block"], rows)
 }
 
 fn measure_machine(folder: &std::path::Path) -> Result<Machine> {
@@ -404,7 +410,7 @@ async fn over_http(network: &Arc<Embedded>, number: u8, votes: usize, in_flight:
     let listener = TcpListener::bind(("127.0.0.1", 0)).await.map_err(|error| failed(&error))?;
     let address = listener.local_addr().map_err(|error| failed(&error))?;
     let (stop, stopping) = watch::channel(false);
-    let gateway = dev::gateway(network)?;
+    let gateway = GatewayState::new(standalone::backend(network, None)?, local::demo_config(network, Vec::new()));
     let server = tokio::spawn(voting_gateway::serve(listener, gateway, stopping));
     let part = cast_over_http(&site, "over HTTP, full load", &[format!("http://{address}")], number, votes, in_flight).await;
     let _ = stop.send(true); // the server may have stopped already

@@ -2,18 +2,17 @@
 
 use std::path::PathBuf;
 
-use clap::ValueEnum;
 use serde_json::json;
-use voting_core::count::{Majority, QuorumOf, Thresholds, Ties};
+use voting_core::count::{Thresholds, Ties};
 use voting_core::election::{CountMethodId, MAX_SCORE};
-use voting_core::report::{CountError, Counted, Rules, Seed};
+use voting_core::report::{Counted, Rules, Seed};
 
-use super::Context;
-use super::generate::write;
-use super::settings::{PaperArgs, SettingArgs, methods};
 use crate::ballots::{self, Columns};
+use crate::context::Context;
 use crate::exit::{CliError, Result};
+use crate::files;
 use crate::output::{Format, clean};
+use crate::rules::{MajorityChoice, PaperArgs, QuorumOfChoice, SettingArgs, TiesChoice, methods};
 
 /// Count a file of ballots, by any method, without a server
 ///
@@ -53,14 +52,14 @@ pub(crate) struct Args {
     #[arg(long, value_name = "NAME")]
     withdrawn: Vec<String>,
     /// The majority that a winner needs (plurality, approval and score)
-    #[arg(long, value_enum, value_name = "RULE", default_value_t)]
-    majority: Demand,
+    #[arg(long, value_enum, value_name = "RULE", default_value_t = MajorityChoice::MostVotes)]
+    majority: MajorityChoice,
     /// Percentage of the roll that must have voted (plurality, approval and score)
     #[arg(long, value_name = "PERCENT", default_value_t = 0, value_parser = clap::value_parser!(u8).range(0..=100))]
     quorum: u8,
     /// The total that --quorum is a percentage of
-    #[arg(long, value_enum, value_name = "WHAT", default_value_t)]
-    quorum_of: Whole,
+    #[arg(long, value_enum, value_name = "WHAT", default_value_t = QuorumOfChoice::Voters)]
+    quorum_of: QuorumOfChoice,
     /// How many voters are on the roll
     #[arg(long, value_name = "N")]
     roll: Option<u64>,
@@ -72,7 +71,7 @@ pub(crate) struct Args {
     roll_weight: Option<u64>,
     /// The rule for ties [default: fail between answers like Yes and No, otherwise lot]
     #[arg(long, value_enum, value_name = "WHAT")]
-    ties: Option<Tied>,
+    ties: Option<TiesChoice>,
     /// Highest score of the scale [default: the highest in the file]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=i64::from(MAX_SCORE)))]
     max_score: Option<u16>,
@@ -90,68 +89,6 @@ pub(crate) struct Args {
     force: bool,
     #[command(flatten)]
     columns: Columns,
-}
-
-/// What winners need beyond the most votes.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, ValueEnum)]
-enum Demand {
-    /// Nothing.
-    #[default]
-    MostVotes,
-    /// More than half of the votes, blank ones left out.
-    Simple,
-    /// At least two thirds of the votes, blank ones left out.
-    TwoThirds,
-    /// More than half of the roll.
-    Absolute,
-}
-
-impl From<Demand> for Majority {
-    fn from(demand: Demand) -> Self {
-        match demand {
-            Demand::MostVotes => Self::MostVotes,
-            Demand::Simple => Self::Simple,
-            Demand::TwoThirds => Self::TwoThirds,
-            Demand::Absolute => Self::Absolute,
-        }
-    }
-}
-
-/// What a quorum is a part of.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, ValueEnum)]
-enum Whole {
-    /// The number of voters on the roll.
-    #[default]
-    Voters,
-    /// What their votes weigh together.
-    Weight,
-}
-
-impl From<Whole> for QuorumOf {
-    fn from(whole: Whole) -> Self {
-        match whole {
-            Whole::Voters => Self::Voters,
-            Whole::Weight => Self::Weight,
-        }
-    }
-}
-
-/// What a tie leads to.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-enum Tied {
-    /// A lot decides.
-    Lot,
-    /// None of those tied is elected.
-    Fail,
-}
-
-impl From<Tied> for Ties {
-    fn from(tied: Tied) -> Self {
-        match tied {
-            Tied::Lot => Self::Lot,
-            Tied::Fail => Self::Fail,
-        }
-    }
 }
 
 pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
@@ -182,14 +119,8 @@ pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
         Format::Rctab => counted.rounds()?,
     };
     let Some(path) = &args.out else { return context.out.raw(report.as_bytes()) };
-    write(path, &report, args.force)?;
+    files::write(path, &report, args.force)?;
     context.out.answer(&json!({ "file": path, "title": counted.title(), "elected": counted.elected() }), || {
         format!("{} is written: {}", path.display(), counted.elected_line())
     })
-}
-
-impl From<CountError> for CliError {
-    fn from(CountError { what, next }: CountError) -> Self {
-        Self::usage(what, next)
-    }
 }

@@ -18,8 +18,8 @@ use voting_gateway::api::{Network, User};
 
 use self::configured::Settings;
 use self::network::Processes;
-use super::Context;
 use crate::client::{Answer, Auth, Body, CallError, Client};
+use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
 use crate::output::table;
 use crate::session::{Session, now};

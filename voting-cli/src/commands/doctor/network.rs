@@ -10,10 +10,10 @@ use super::Finding;
 use super::clocks::{self, Clock};
 use super::configured::Settings;
 use super::versions::Versions;
-use crate::args::build;
 use crate::client::{Auth, Client};
-use crate::commands::cluster::{OfNetwork, hear};
 use crate::exit::Result;
+use crate::heartbeats::{OfNetwork, hear};
+use crate::version::build;
 
 /// The status of each process, by name.
 pub(super) struct Processes {

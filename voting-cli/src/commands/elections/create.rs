@@ -3,18 +3,19 @@
 use std::path::PathBuf;
 use std::time::Duration;
 
-use clap::ValueEnum;
 use voting_core::Timestamp;
 use voting_core::count::{QuorumOf, Ties};
-use voting_core::crypto::PublicKey;
 use voting_core::election::{Contest, CountMethodId, Majority, Order, ResultVisibility, RevoteRule, Timing};
-use voting_gateway::api::{NewContest, NewElection, NewSealing, NewTrustee, ParsedElection, SecrecyRule};
+use voting_gateway::api::{NewContest, NewElection, ParsedElection, SecrecyRule};
 
 use super::show::describe;
 use crate::client::Client;
-use crate::commands::Context;
-use crate::commands::settings::{SettingArgs, methods};
+use crate::context::Context;
 use crate::exit::{CliError, Result};
+use crate::rules::{
+    MajorityChoice, OrderChoice, QuorumOfChoice, ResultsChoice, RevoteChoice, SealingArgs, SettingArgs, TiesChoice, TimingChoice,
+    methods,
+};
 use crate::session::now;
 use crate::state;
 
@@ -113,105 +114,6 @@ pub(super) struct Args {
     #[command(flatten)]
     sealing: SealingArgs,
 }
-
-/// The trustees of a sealed election.
-#[derive(Debug, Clone, clap::Args)]
-pub(crate) struct SealingArgs {
-    /// Seal the ballots with this trustee and their public key from `voting trustee keygen`. Give only a name to invite them with
-    /// a link. Repeat for each trustee
-    #[arg(long = "trustee", value_name = "NAME[=KEY]", value_parser = parse_trustee)]
-    trustees: Vec<NewTrustee>,
-    /// Number of trustees needed to decrypt [default: more than half]
-    #[arg(long, value_name = "T", requires = "trustees", value_parser = clap::value_parser!(u16).range(1..))]
-    threshold: Option<u16>,
-    /// Decrypt the sums only if there are at least this many ballots [default: 3]
-    #[arg(long, value_name = "N", requires = "trustees", value_parser = clap::value_parser!(u64).range(1..))]
-    min_ballots: Option<u64>,
-}
-
-impl SealingArgs {
-    /// Returns the trustees for the request, or `None` if none is named.
-    pub(crate) fn chosen(&self) -> Option<NewSealing> {
-        (!self.trustees.is_empty()).then(|| NewSealing {
-            threshold: self.threshold,
-            min_ballots: self.min_ballots,
-            trustees: self.trustees.clone(),
-        })
-    }
-}
-
-fn parse_trustee(text: &str) -> Result<NewTrustee, String> {
-    let Some((name, key)) = text.rsplit_once('=') else {
-        let has_key = text.split(|c: char| !c.is_ascii_hexdigit()).any(|digits| digits.len() == 64);
-        let name = text.trim().to_owned();
-        return if has_key { Err(format!("`{name}` is not like NAME=KEY")) } else { Ok(NewTrustee { name, key: None }) };
-    };
-    let key: PublicKey = key.trim().parse().map_err(|error| format!("the key of `{}`: {error}", name.trim()))?;
-    Ok(NewTrustee { name: name.trim().to_owned(), key: Some(key.to_string()) })
-}
-
-/// Declares the command-line values of a rule, and their conversion to the core type.
-macro_rules! choices {
-    ($name:ident for $target:ident { $($(#[$doc:meta])* $variant:ident),+ }) => {
-        #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-        enum $name { $($(#[$doc])* $variant),+ }
-
-        impl From<$name> for $target {
-            fn from(choice: $name) -> Self {
-                match choice { $($name::$variant => Self::$variant),+ }
-            }
-        }
-    };
-}
-
-choices!(MajorityChoice for Majority {
-    /// No majority: the most votes win
-    MostVotes,
-    /// More than half of the votes, excluding blank ones
-    Simple,
-    /// At least two thirds of the votes, excluding blank ones
-    TwoThirds,
-    /// More than half of the votes of the whole roll, cast or not
-    Absolute
-});
-choices!(QuorumOfChoice for QuorumOf {
-    /// The number of voters on the roll
-    Voters,
-    /// The total weight of the roll
-    Weight
-});
-choices!(TiesChoice for Ties {
-    /// A lot decides: for people and lists
-    Lot,
-    /// None of the tied options wins, so a tied motion fails
-    Fail
-});
-choices!(OrderChoice for Order {
-    /// The order in which you give them
-    Listed,
-    /// A random order for each voter, so that no option gains from being first
-    Drawn
-});
-choices!(TimingChoice for Timing {
-    /// An organiser opens and closes the election
-    Officer,
-    /// Nobody can open earlier or close earlier than stated
-    Fixed
-});
-choices!(RevoteChoice for RevoteRule {
-    /// The first; further ballots are refused
-    FirstCounts,
-    /// The last; each further ballot replaces the one before
-    LastCounts
-});
-choices!(ResultsChoice for ResultVisibility {
-    /// Only the organisers, and only after the count
-    AfterClose,
-    /// Voters who have voted
-    Voters,
-    /// Everyone, while voting runs
-    Public
-});
 
 pub(super) async fn run(client: &Client, context: &Context, args: Args) -> Result<()> {
     client.signed_in().await?;

@@ -7,19 +7,16 @@ mod steps;
 mod withdraw;
 
 use clap::Subcommand;
+use voting_core::Timestamp;
 use voting_core::election::Phase;
-use voting_core::{ElectionId, Timestamp};
-use voting_gateway::api::{ParsedElection, ParsedListItem};
+use voting_gateway::api::ParsedListItem;
 
 use self::steps::{Step, StepArgs};
-use super::Context;
 use crate::client::{Auth, Client};
+use crate::context::Context;
 use crate::exit::Result;
 use crate::output::{Output, table};
 use crate::when::{noted, spoken};
-
-pub(crate) use self::create::SealingArgs;
-pub(crate) use self::show::why_not;
 
 /// Length of the id prefix that a terminal shows. It is enough to name an election.
 const ID_AT_TERMINALS: usize = 8;
@@ -139,11 +136,6 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         Command::Cancel(CancelArgs { step, reason }) => steps::take(&client, context, &step, Step::Cancel { reason }).await,
         Command::Results(which) => result::run(&client, context, &which).await,
     }
-}
-
-/// An election in full.
-pub(crate) async fn fetch(client: &Client, id: ElectionId) -> Result<ParsedElection> {
-    client.get(&format!("/elections/{id}"), Auth::IfSignedIn).await
 }
 
 async fn list(client: &Client, context: &Context) -> Result<()> {

@@ -3,10 +3,11 @@
 use voting_core::election::{BallotForm, Contest, CountMethodId, Phase};
 use voting_gateway::api::{CandidateResult, ContestResult, Decision, ElectionResult, WithdrawalModel};
 
-use super::{Which, fetch};
+use super::Which;
 use crate::client::{Auth, Client};
-use crate::commands::Context;
+use crate::context::Context;
 use crate::decision::Counted;
+use crate::election::fetch;
 use crate::exit::Result;
 use crate::naming::resolve;
 use crate::output::{Format, clean, table};

@@ -3,11 +3,11 @@
 use voting_core::election::{BallotForm, Order, Phase};
 use voting_gateway::api::{ParsedElection, RollExtensionModel, WithdrawalModel};
 
-use super::{Which, at, fetch};
+use super::{Which, at};
 use crate::client::Client;
-use crate::commands::Context;
-use crate::commands::vote::how;
+use crate::context::Context;
 use crate::decision::rules;
+use crate::election::{fetch, how, why_not};
 use crate::exit::Result;
 use crate::naming::resolve;
 use crate::output::{Output, clean, count, fields};
@@ -101,18 +101,5 @@ fn your_standing(election: &ParsedElection) -> String {
                 election.model.my_weight.filter(|weight| *weight != 1).map(|weight| format!("Your vote weighs {weight}.\n"));
             format!("{}Vote with: voting vote {} {how}", weight.unwrap_or_default(), election.id)
         }
-    }
-}
-
-/// Explains the server's code for why the caller cannot vote.
-pub(crate) fn why_not(reason: &str) -> &str {
-    match reason {
-        "not_signed_in" => "you are not signed in",
-        "not_on_roll" => "you are not on the roll",
-        "not_open_yet" => "it is not open yet",
-        "closed" => "it is closed",
-        "already_voted" => "you have voted already",
-        "cancelled" => "it was cancelled",
-        other => other,
     }
 }

@@ -6,10 +6,11 @@ use voting_core::Timestamp;
 use voting_core::election::Phase;
 use voting_gateway::api::{Cancel, Close, DisclosureModel, ParsedElection, Prolong, VoterPage};
 
-use super::{Which, fetch};
+use super::Which;
 use crate::client::{Auth, Client, json_body};
-use crate::commands::Context;
 use crate::consent::Consent;
+use crate::context::Context;
+use crate::election::fetch;
 use crate::exit::Result;
 use crate::naming::resolve;
 use crate::when::spoken;

@@ -3,13 +3,13 @@
 use serde_json::json;
 use voting_gateway::api::{NewWithdrawal, WithdrawalRequest, WithdrawalRequests};
 
-use super::{Which, fetch};
+use super::Which;
 use crate::client::{Auth, Client};
-use crate::commands::Context;
-use crate::commands::vote::option_of;
 use crate::consent::Consent;
+use crate::context::Context;
+use crate::election::fetch;
 use crate::exit::{CliError, Result};
-use crate::naming::resolve;
+use crate::naming::{option_of, resolve};
 use crate::output::{clean, table};
 
 /// The option to withdraw, or the request to answer.

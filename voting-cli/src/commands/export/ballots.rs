@@ -12,14 +12,13 @@ use voting_core::formats::ballots::{BallotFile, BallotFileError};
 use voting_core::report::command_for;
 use voting_core::verify::Options;
 
-use super::{Args, Contents, download};
+use super::{Args, Contents};
+use crate::bundle::{check, download};
 use crate::client::Client;
-use crate::commands::Context;
-use crate::commands::generate::write;
-use crate::commands::verify::check;
+use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::output::{count, fields};
-use crate::state;
+use crate::{files, state};
 
 pub(super) async fn save(args: &Args, client: &Client, id: ElectionId, context: &Context) -> Result<()> {
     let folder = tempfile::tempdir().map_err(|error| state::cannot("make a folder in", &std::env::temp_dir(), &error))?;
@@ -49,7 +48,7 @@ pub(super) async fn save(args: &Args, client: &Client, id: ElectionId, context: 
     let cast = chosen.iter().map(|(selection, weight)| (selection, *weight));
     let ballots = BallotFile::of_contest(&contests[at], cast, is_weighted).map_err(wrong)?;
     let text = if args.format == Contents::Blt { ballots.to_blt() } else { ballots.to_csv() }.map_err(wrong)?;
-    write(&args.out, &text, args.force)?;
+    files::write(&args.out, &text, args.force)?;
     let counting = command_for(&args.out.display().to_string(), &contests[at], roll, is_weighted);
     let answer =
         json!({ "election": id, "file": args.out, "question": contests[at].title, "ballots": chosen.len(), "command": counting });

@@ -33,15 +33,14 @@ use voting_gateway::api::{
 use self::casting::{Casting, cast_all};
 use self::journal::Journal;
 use self::source::Source;
-use super::Context;
-use super::elections::SealingArgs;
-use super::settings::{PaperArgs, SettingArgs, methods};
 use crate::ballots::Columns;
 use crate::cast::Caster;
 use crate::client::{Answer, Auth, Body, CallError, Client, json_body};
+use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
 use crate::output::{Output, count, fields, table};
 use crate::pinned;
+use crate::rules::{PaperArgs, SealingArgs, SettingArgs, methods};
 use crate::sealing::BallotSealer;
 use crate::session::now;
 

@@ -16,7 +16,7 @@ use serde::Serialize;
 use voting_consensus::sim::{self, Actor, Options, Report, Script};
 use voting_core::epoch::QuorumRule;
 
-use super::Context;
+use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::output::{count, fields, table};
 

@@ -7,9 +7,8 @@ use std::path::Path;
 use voting_consensus::sim::{self, Actor, Script, TraceEvent};
 
 use super::{Args, page};
-use crate::commands::generate;
 use crate::exit::Result;
-use crate::state;
+use crate::{files, state};
 
 /// The details to print with the report.
 #[derive(Debug, Default)]
@@ -34,7 +33,7 @@ pub(super) fn tell(script: &Script, args: &Args) -> Result<Told> {
             write(path, &events)?;
         }
         if let Some(path) = &args.page {
-            generate::write(path, &page::of(&events), args.force)?;
+            files::write(path, &page::of(&events), args.force)?;
         }
     }
     Ok(told)

@@ -9,9 +9,9 @@ use voting_core::ElectionId;
 use voting_gateway::api::{TrusteeAnswer, TrusteeInvitation};
 
 use crate::client::{Auth, Client};
-use crate::commands::Context;
-use crate::commands::keys::failed;
+use crate::context::Context;
 use crate::exit::{CliError, Result};
+use crate::keys::key_file_error;
 
 /// Accept an invitation link by sending your public key.
 ///
@@ -49,7 +49,7 @@ pub(super) async fn run(args: &Args, context: &Context) -> Result<()> {
     let link = Link::parse(&args.link).ok_or_else(|| {
         CliError::usage("this is no link for a trustee", "copy the whole link, in single quotes: 'https://…/app/trustee/…#…'")
     })?;
-    let public = read_key(&args.key).map_err(failed)?.public();
+    let public = read_key(&args.key).map_err(key_file_error)?.public();
     let client = Client::new(link.server, context.out)?;
     let body = TrusteeAnswer { code: link.code.to_owned(), key: public.to_string() };
     let answer = client.send_json(Method::PUT, &format!("/elections/{}/trustees/key", link.election), &body, Auth::None).await?;

@@ -3,12 +3,13 @@
 use voting_core::Digest;
 use voting_core::ballot::{Selection, SelectionError};
 use voting_core::count::Lot;
-use voting_core::election::{BallotForm, Contest, Order};
+use voting_core::election::{BallotForm, Contest};
 use voting_core::ranking::Ranking;
-use voting_core::text::is_same_name;
 
 use super::Args;
+use crate::election::how;
 use crate::exit::{CliError, Result};
+use crate::naming::{option_by, shown};
 
 /// Parses the selections, or returns `None` if none is given. `draws` seeds this voter's order of the options.
 pub(super) fn choices(args: &Args, contests: &[Contest], draws: Digest) -> Result<Option<Vec<Selection>>> {
@@ -58,21 +59,6 @@ pub(super) fn choices(args: &Args, contests: &[Contest], draws: Digest) -> Resul
 /// A lot for each contest.
 fn lots(seed: Digest) -> impl Iterator<Item = Lot> {
     (0..).map(move |contest| Lot { seed, contest })
-}
-
-/// Returns the options in this voter's order, each with its index.
-fn shown(contest: &Contest, lot: Lot) -> impl Iterator<Item = (usize, &str)> {
-    let places = contest.shown_by(lot).into_iter().map(usize::from);
-    places.filter_map(|at| Some((at, contest.options.get(at)?.name.as_str())))
-}
-
-/// Returns the option of `voting vote` for a ballot form.
-pub(crate) const fn how(form: BallotForm) -> &'static str {
-    match form {
-        BallotForm::Marks => "--choice NAME",
-        BallotForm::Ranking => "--rank NAME --rank NAME, the best first",
-        BallotForm::Scores => "--score NAME=SCORE",
-    }
 }
 
 /// Parses one contest's selection from names or numbers.
@@ -137,33 +123,6 @@ fn tier_of(contest: &Contest, lot: Lot, text: &str) -> Result<Vec<u16>> {
     }
 }
 
-/// Like [`option_by`], but an error lists the options in their listed order.
-pub(crate) fn option_of(contest: &Contest, typed: &str) -> Result<u16> {
-    option_by(&contest.clone().with_order(Order::Listed), Lot { seed: Digest::ZERO, contest: 0 }, typed)
-}
-
-/// Finds an option's index by exact name, else ignoring case and joiners, else by its number from 1.
-fn option_by(contest: &Contest, lot: Lot, typed: &str) -> Result<u16> {
-    let names = || contest.options.iter().map(|option| option.name.as_str());
-    let lower = typed.to_lowercase();
-    let alike: Vec<_> =
-        names().enumerate().filter(|(_, name)| is_same_name(&name.to_lowercase(), &lower)).map(|(at, _)| at).collect();
-    let number = || typed.parse::<usize>().ok()?.checked_sub(1).filter(|at| *at < contest.options.len());
-    let found = match (names().position(|name| name == typed), alike.as_slice()) {
-        (Some(at), _) => Some(at),
-        (None, [at]) => Some(*at),
-        (None, []) => number(),
-        (None, _) => None,
-    };
-    found.and_then(|at| u16::try_from(at).ok()).ok_or_else(|| {
-        let list: Vec<_> = shown(contest, lot).map(|(at, name)| format!("{} {name}", at + 1)).collect();
-        CliError::usage(
-            format!("`{typed}` is none of the options of `{}`", contest.title),
-            format!("choose one of: {}", list.join(", ")),
-        )
-    })
-}
-
 pub(super) fn no_choice(contests: &[Contest], draws: Digest) -> CliError {
     let how = match contests {
         [contest] => {
@@ -205,6 +164,7 @@ mod tests {
     use std::collections::BTreeSet;
 
     use clap::Parser as _;
+    use voting_core::election::Order;
     use voting_core::testing::definition;
 
     use super::*;

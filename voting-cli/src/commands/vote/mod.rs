@@ -23,22 +23,20 @@ use voting_gateway::api::{AccessCodeModel, CertifiedKey, NewKey, ParsedElection,
 use voting_gateway::proofs::proof;
 
 use self::choices::{choices, no_choice, parse_contest_choice, read_back};
-use super::elections::{fetch, why_not};
-use super::keys::failed;
-use super::{Context, receipt};
 use crate::cast::{self, Cast, CastError, Caster};
 use crate::client::{Auth, Client};
 use crate::consent::{Consent, declined};
+use crate::context::Context;
+use crate::election::{fetch, why_not};
 use crate::exit::{CliError, Exit, Result};
+use crate::keys::key_file_error;
 use crate::links::{Link, Secret};
 use crate::naming::resolve;
 use crate::output::fields;
 use crate::pinned;
 use crate::sealing::BallotSealer;
 use crate::session::now;
-use crate::wallet::{Held, Refusal, Wallet};
-
-pub(crate) use self::choices::{how, option_of};
+use crate::wallet::{Held, Refusal, Wallet, invalid_receipt};
 
 /// The advice while an outcome is unknown.
 const RUN_AGAIN: &str = "run the same command again: it sends the same signed bytes, which count at most once";
@@ -202,7 +200,7 @@ async fn enter(args: &Args, context: &Context) -> Result<Entered> {
         return Ok(Entered { client: client.with_own_token(access_token), genesis, election, account, credential });
     }
     let client = context.client()?;
-    let credential = args.credential.as_deref().map(read_key).transpose().map_err(failed)?;
+    let credential = args.credential.as_deref().map(read_key).transpose().map_err(key_file_error)?;
     let account = match &credential {
         Some(key) => of_key(key),
         None => client.signed_in().await?.user.id,
@@ -262,19 +260,17 @@ impl Voting<'_> {
         if let Some(proof) = &held.receipt {
             let recorded = proof
                 .verify(&self.trusted.epochs(), Some(&held.ballot))
-                .map_err(|error| receipt::does_not_hold(&error, &self.wallet.path().display()))?;
+                .map_err(|error| invalid_receipt(&error, &self.wallet.path().display()))?;
             if same {
                 return Ok(Plan::Recorded(Box::new(held), recorded));
             }
             if self.election.revote == RevoteRule::FirstCounts {
-                return Err(CliError {
-                    code: Some("already_voted".to_owned()),
-                    ..CliError::new(
-                        Exit::Refused,
-                        format!("you voted at {}, and in this election the first ballot counts", recorded.timestamp),
-                        format!("nothing to do; its receipt: voting receipt show {}", held.ballot.hash()),
-                    )
-                });
+                return Err(CliError::new(
+                    Exit::Refused,
+                    format!("you voted at {}, and in this election the first ballot counts", recorded.timestamp),
+                    format!("nothing to do; its receipt: voting receipt show {}", held.ballot.hash()),
+                )
+                .with_code("already_voted"));
             }
         }
         match wanted {
@@ -483,7 +479,7 @@ fn cannot_vote(election: &ParsedElection, reason: &str) -> CliError {
         "not_on_roll" => "ask whoever runs the election: they keep the roll".to_owned(),
         _ => format!("see what it says: voting elections show {id}"),
     };
-    CliError { code: Some(reason.to_owned()), ..CliError::new(Exit::Refused, what, next) }
+    CliError::new(Exit::Refused, what, next).with_code(reason)
 }
 
 /// Checks that the server belongs to the pinned network, and that its context matches the election that it presents: the same

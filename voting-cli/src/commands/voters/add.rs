@@ -6,9 +6,9 @@ use futures_util::future::{Either, select};
 use reqwest::Method;
 use voting_gateway::api::{FactCorrection, ImportProgress, ListPreview, VotersAdded};
 
-use super::super::Context;
 use super::{added, read_file};
 use crate::client::{Auth, Body, Client};
+use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
 use crate::naming::resolve;
 use crate::output::{clean, count, fields, table};

@@ -18,9 +18,9 @@ use voting_core::text::cell_of;
 use voting_gateway::mail::Recipient;
 
 use super::read_file;
-use crate::commands::Context;
-use crate::commands::keys::failed;
+use crate::context::Context;
 use crate::exit::{CliError, Result};
+use crate::keys::key_file_error;
 use crate::output::{count, fields};
 use crate::state;
 
@@ -93,8 +93,8 @@ pub(super) fn run(args: &CredentialsArgs, context: &Context) -> Result<()> {
     }
     let mut list = PublicList { credentials: Vec::with_capacity(voters.len()) };
     for (number, voter) in (1..).zip(voters) {
-        let key = generate_key().map_err(failed)?;
-        write_key(&key_file(&args.out, number), &key).map_err(failed)?;
+        let key = generate_key().map_err(key_file_error)?;
+        write_key(&key_file(&args.out, number), &key).map_err(key_file_error)?;
         list.credentials.push(Credential { label: voter.label, key: key.public() });
     }
     let path = args.out.join(PUBLIC);

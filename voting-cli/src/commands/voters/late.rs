@@ -6,9 +6,9 @@ use reqwest::{Method, Url};
 use serde_json::json;
 use voting_gateway::api::{LateRequest, LateRequests, VoterItem};
 
-use super::super::Context;
 use super::read_file;
 use crate::client::{Auth, Body};
+use crate::context::Context;
 use crate::exit::Result;
 use crate::naming::resolve;
 use crate::output::{clean, count, table};

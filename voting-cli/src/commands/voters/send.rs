@@ -27,18 +27,18 @@ use super::credentials::{self, PUBLIC, PublicList, VOTERS, key_file, read_list};
 use super::read_file;
 use super::sent::{Note, Notes};
 use crate::client::{Auth, Body, CallError, Client};
-use crate::commands::Context;
-use crate::commands::elections::fetch;
-use crate::commands::keys::failed;
-use crate::commands::node::config_wrong;
 use crate::consent::Consent;
+use crate::context::Context;
+use crate::election::fetch;
 use crate::exit::{CliError, Exit, Result};
+use crate::keys::key_file_error;
 use crate::links::{Link, Secret};
 use crate::naming::resolve;
 use crate::output::{count, fields, table};
+use crate::server::{self, config_wrong};
 use crate::session::now;
 use crate::signals::told_to_stop;
-use crate::{standalone, state};
+use crate::state;
 
 /// Number of attempts for an e-mail that the mail server defers.
 const TRIES: u32 = 8;
@@ -151,7 +151,7 @@ enum Became {
 pub(super) async fn run(args: SendArgs, context: &Context) -> Result<()> {
     let overrides = Overrides::parse(&args.set).map_err(config_wrong)?;
     let MailingSettings { public_url, mail } = MailingSettings::load(&args.mail, &overrides).map_err(config_wrong)?;
-    let post = standalone::post(Some(&public_url), Some(&mail))?;
+    let post = server::post(Some(&public_url), Some(&mail))?;
     let keys = read_keys(&args.folder)?;
     let recipients = read_recipients(&args, &keys)?;
 
@@ -299,7 +299,7 @@ impl Sending<'_> {
         let unknown = || state::damaged(&self.folder.join(PUBLIC), format!("there is no key with the label `{label}`"));
         let (place, public) = self.keys.get(label).ok_or_else(unknown)?;
         let path = key_file(self.folder, *place);
-        let key = read_key(&path).map_err(failed)?;
+        let key = read_key(&path).map_err(key_file_error)?;
         if key.public() != *public {
             return Err(state::damaged(&path, format!("it is not the key of `{label}` in {PUBLIC}")));
         }

@@ -1,24 +1,22 @@
 //! `voting cluster`: sets up and inspects a network of separate processes.
 
+mod change;
+mod clock;
+
 use std::path::{Path, PathBuf};
 
 use serde::Serialize;
 use voting_cluster::clock::{ClockState, SystemClock};
-use voting_cluster::deploy::{
-    ClusterSettings, Listed, Messages, Newcomer, Overrides, Plan, PlanError, RedisSettings, coordinator_of, handovers_of,
-    heartbeats_of,
-};
-use voting_cluster::membership::{Announcement, Heartbeat};
-use voting_cluster::redis::{RedisBackends, Topology};
+use voting_cluster::deploy::{Messages, Newcomer, Plan, PlanError, RedisSettings, coordinator_of};
+use voting_cluster::membership::Heartbeat;
+use voting_cluster::redis::Topology;
 use voting_core::Canonical as _;
-use voting_core::epoch::change::Epochs;
-use voting_core::epoch::{Epoch, Genesis, LeaderPolicy, QuorumRule};
-use voting_core::ids::PartitionId;
+use voting_core::epoch::{LeaderPolicy, QuorumRule};
 use voting_core::seams::{Clock as _, Store};
 
-use super::Context;
-use super::node::config_wrong;
+use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
+use crate::heartbeats::{Heard, OfNetwork, PARTITION, away, hear};
 use crate::output::{fields, table};
 
 /// Set up and inspect a network of separate processes
@@ -32,9 +30,9 @@ pub(crate) struct Args {
 enum Command {
     Init(Init),
     Status(Status),
-    Clock(super::clock::Args),
+    Clock(clock::Args),
     Join(Join),
-    Change(super::change::Args),
+    Change(change::Args),
 }
 
 /// Write keys, configurations and services for a new network
@@ -113,30 +111,13 @@ struct Status {
     network: OfNetwork,
 }
 
-/// Options that select a deployed network.
-#[derive(Debug, clap::Args)]
-pub(super) struct OfNetwork {
-    /// The configuration of any authority or gateway of the network
-    #[arg(long, value_name = "FILE")]
-    config: PathBuf,
-    /// Override one setting of the file or the environment; may be given several times
-    #[arg(long, value_name = "KEY=VALUE")]
-    set: Vec<String>,
-}
-
-impl OfNetwork {
-    pub(super) fn at(config: &Path) -> Self {
-        Self { config: config.to_owned(), set: Vec::new() }
-    }
-}
-
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     match args.command {
         Command::Init(init) => found(init, context),
         Command::Status(status) => show(status, context).await,
-        Command::Clock(clock) => super::clock::run(clock, context).await,
+        Command::Clock(clock) => clock::run(clock, context).await,
         Command::Join(join) => prepare(join, context),
-        Command::Change(change) => super::change::run(change, context).await,
+        Command::Change(change) => change::run(change, context).await,
     }
 }
 
@@ -310,48 +291,6 @@ struct Shown {
     authorities: Vec<AuthorityRow>,
     redis: Topology,
     slots_served: u32,
-}
-
-/// The authorities' latest heartbeats, with verified signatures.
-pub(super) struct Heard {
-    pub(super) genesis: Genesis,
-    /// The authorities in office.
-    pub(super) epoch: Epoch,
-    pub(super) heartbeats: Vec<Listed>,
-    redis: RedisBackends,
-}
-
-impl Heard {
-    /// Returns the versions that authorities and gateways have announced.
-    pub(super) async fn announcements(&self) -> Result<Vec<Announcement>> {
-        Announcement::all(&self.redis.store(), PARTITION).await.map_err(|error| away(&error))
-    }
-}
-
-/// The one partition that processes work on.
-const PARTITION: PartitionId = PartitionId(0);
-
-fn away(error: &dyn std::fmt::Display) -> CliError {
-    CliError::new(Exit::Unreachable, error, "start Redis, or mend redis.servers")
-}
-
-/// Reads the current epoch and its heartbeats from Redis.
-pub(super) async fn hear(OfNetwork { config, set }: &OfNetwork) -> Result<Heard> {
-    let overrides = Overrides::parse(set).map_err(config_wrong)?;
-    let settings = ClusterSettings::load(config, &overrides).map_err(config_wrong)?;
-    let genesis = settings.read_genesis().map_err(config_wrong)?;
-    let redis = RedisBackends::connect(settings.redis.to_config().map_err(config_wrong)?).await.map_err(|error| away(&error))?;
-    let store = redis.store();
-    let handovers = handovers_of(&store as &dyn Store, PARTITION).await.map_err(|error| away(&error))?;
-    let epochs = Epochs::proved(&genesis, PARTITION, &handovers).map_err(|error| {
-        CliError::verification(
-            format!("Redis does not prove who the authorities are: {error}"),
-            "compare the genesis with the network's; if it is the right one, somebody has written to this Redis",
-        )
-    })?;
-    let epoch = Epoch::clone(epochs.last());
-    let heartbeats = heartbeats_of(&store as &dyn Store, epochs.chain(), PARTITION, &epoch).await.map_err(|error| away(&error))?;
-    Ok(Heard { genesis, epoch, heartbeats, redis })
 }
 
 /// Heartbeats are written every second. An authority whose last one is older than this is silent.

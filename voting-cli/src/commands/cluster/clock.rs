@@ -5,9 +5,9 @@ use voting_cluster::clock::{ClockState, ClockSummary};
 use voting_core::epoch::Epoch;
 use voting_core::ids::AuthorityIndex;
 
-use super::Context;
-use super::cluster::{Heard, OfNetwork, hear};
+use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
+use crate::heartbeats::{Heard, OfNetwork, hear};
 use crate::output::table;
 
 /// Show the state of the authorities' clocks

@@ -10,22 +10,20 @@ use std::path::{Path, PathBuf};
 use reqwest::Method;
 use serde::Serialize;
 use voting_cluster::deploy::read_key;
+use voting_core::Height;
 use voting_core::crypto::PublicKey;
 use voting_core::epoch::change::{ApprovedChange, EpochChange, Epochs};
 use voting_core::epoch::{Authority, Epoch, LeaderPolicy, QuorumRule};
-use voting_core::{Height, PartitionId};
 use voting_gateway::api::Change;
 
-use super::Context;
-use super::keys::failed;
 use crate::client::{Auth, Client};
 use crate::consent::Consent;
+use crate::context::Context;
 use crate::exit::{CliError, Result};
+use crate::heartbeats::PARTITION;
+use crate::keys::key_file_error;
 use crate::output::{fields, table};
 use crate::{pinned, state};
-
-/// The one chain of a network of processes.
-const PARTITION: PartitionId = PartitionId(0);
 
 /// Add or remove authorities, or replace their keys
 ///
@@ -160,7 +158,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
             tell(&change, &epochs, None, context)
         }
         Command::Approve(Approve { file, key }) => {
-            let (mut change, key) = (read(&file, &epochs)?, read_key(&key).map_err(failed)?);
+            let (mut change, key) = (read(&file, &epochs)?, read_key(&key).map_err(key_file_error)?);
             if epochs.last().index_of(&key.public()).is_none() {
                 return Err(CliError::usage(
                     format!("{} is not the key of an authority in office", key.public()),

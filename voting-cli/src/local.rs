@@ -1,0 +1,57 @@
+//! Redis and gateway settings for the local networks of `voting dev` and `voting bench`.
+
+use voting_cluster::embedded::Embedded;
+use voting_cluster::local::{RedisServers, redis_server};
+use voting_cluster::redis::{Namespace, RedisConfig, RedisConfigError};
+use voting_core::board::VerifierKey;
+use voting_gateway::{Config, Limits, demo};
+
+use crate::context::Context;
+use crate::exit::{CliError, Result};
+use crate::standalone;
+use crate::version::COMMIT;
+
+/// The limit is high because all local clients, including imports, share one address.
+const MAX_CONNECTIONS: usize = 4_096;
+
+/// Resolves `--redis`. For `auto`, also returns the started servers, which stop when dropped.
+pub(crate) async fn prepare_redis(given: &[String], context: &Context) -> Result<(Option<RedisServers>, Option<RedisConfig>)> {
+    if given.is_empty() {
+        return Ok((None, None));
+    }
+    let wrong = |error: RedisConfigError| CliError::usage(error, "write --redis auto, or --redis redis://HOST:PORT");
+    let namespace = Namespace::new("voting").map_err(wrong)?;
+    if given != ["auto"] {
+        return RedisConfig::new(given, namespace).map(|config| (None, Some(config))).map_err(wrong);
+    }
+    if redis_server().is_none() {
+        return Err(CliError::failure("redis-server is not installed", "install it with: sudo apt-get install -y redis-server"));
+    }
+    context.out.note("starting a Redis Cluster of three masters and three replicas …");
+    let started = tokio::task::spawn_blocking(|| RedisServers::cluster(3)).await;
+    let servers = started.map_err(|error| CliError::failure(format!("the Redis Cluster does not start: {error}"), "see above"))?;
+    let config = RedisConfig::new(servers.urls(), namespace).map_err(wrong)?;
+    Ok((Some(servers), Some(config)))
+}
+
+/// Returns the configuration of a demo gateway, with limits for a single machine.
+pub(crate) fn demo_config(network: &Embedded, witnesses: Vec<VerifierKey>) -> Config {
+    let limits = Limits {
+        connections_per_address: MAX_CONNECTIONS,
+        connections: MAX_CONNECTIONS,
+        sockets: MAX_CONNECTIONS,
+        sockets_per_address: MAX_CONNECTIONS,
+        ..Limits::default()
+    };
+    Config {
+        commit: COMMIT,
+        name: standalone::NAME.to_owned(),
+        is_demo: true,
+        limits,
+        secure_cookies: false,
+        office: "Demo Administrator".to_owned(),
+        witnesses,
+        trustees: Some(demo::trustees(&network.identity().pseudonym_secret)),
+        ..Config::default()
+    }
+}

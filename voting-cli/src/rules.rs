@@ -1,0 +1,173 @@
+//! Options for an election's rules, shared by `elections create`, `import` and `count`.
+//!
+//! `voting_core` supplies the names, values and help of count methods, their settings and statutes.
+
+use clap::ValueEnum;
+use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
+use voting_core::count::{EarlierStages, Overvote, QuorumOf, STATUTES, Setting, Settings, SkippedRanks, Statute, Ties, Unranked};
+use voting_core::crypto::PublicKey;
+use voting_core::election::{CountMethodId, Majority, Order, ResultVisibility, RevoteRule, Timing};
+use voting_core::report::Rules;
+use voting_gateway::api::{NewSealing, NewTrustee};
+
+use crate::exit::Result;
+
+/// Rules for irregular marks, which occur only on paper ballots.
+#[derive(Debug, Clone, Copy, clap::Args)]
+pub(crate) struct PaperArgs {
+    #[arg(long = Setting::Overvote.name(), value_name = Setting::Overvote.values(), help = Setting::Overvote.about())]
+    overvote: Option<Overvote>,
+    #[arg(long = Setting::SkippedRanks.name(), value_name = Setting::SkippedRanks.values(), help = Setting::SkippedRanks.about())]
+    skipped_ranks: Option<SkippedRanks>,
+}
+
+/// Settings of the count method that apply to all ballots.
+#[derive(Debug, Clone, clap::Args)]
+pub(crate) struct SettingArgs {
+    /// Count according to this statute; other options override it
+    #[arg(long, value_name = "NAME", value_parser = statutes())]
+    rules: Option<&'static Statute>,
+    #[arg(long = Setting::Unranked.name(), value_name = Setting::Unranked.values(), help = Setting::Unranked.about())]
+    unranked: Option<Unranked>,
+    #[arg(long = Setting::EarlierStages.name(), value_name = Setting::EarlierStages.values(), help = Setting::EarlierStages.about())]
+    earlier_stages: Option<EarlierStages>,
+    #[arg(long = Setting::TieOrder.name(), value_name = Setting::TieOrder.values(), help = Setting::TieOrder.about())]
+    tie_order: Vec<String>,
+}
+
+impl SettingArgs {
+    /// Returns the given method, or else the statute's.
+    pub(crate) fn method(&self, said: Option<CountMethodId>) -> Option<CountMethodId> {
+        said.or(self.rules.map(|statute| statute.method))
+    }
+
+    /// Returns the rules for electronic ballots.
+    pub(crate) fn rules(self, method: CountMethodId) -> Rules {
+        let Self { rules: statute, unranked, earlier_stages, tie_order } = self;
+        let settings = Settings { unranked, earlier_stages, ..Settings::default() };
+        Rules { statute, settings, tie_order, ..Rules::of(method) }
+    }
+
+    /// Returns the rules for paper ballots.
+    pub(crate) fn on_paper(self, method: CountMethodId, PaperArgs { overvote, skipped_ranks }: PaperArgs) -> Rules {
+        let rules = self.rules(method);
+        Rules { settings: Settings { overvote, skipped_ranks, ..rules.settings }, ..rules }
+    }
+}
+
+/// Parses a count method. The help describes each one.
+pub(crate) fn methods() -> impl TypedValueParser<Value = CountMethodId> {
+    let value = |method: CountMethodId| PossibleValue::new(method.as_str()).help(method.about());
+    PossibleValuesParser::new(CountMethodId::ALL.map(value)).try_map(|name| name.parse::<CountMethodId>())
+}
+
+/// Parses a statute. The help cites each one's source.
+fn statutes() -> impl TypedValueParser<Value = &'static Statute> {
+    let value = |statute: Statute| PossibleValue::new(statute.name).help(format!("{}: {}", statute.elections, statute.source));
+    PossibleValuesParser::new(STATUTES.map(value)).try_map(|name| Statute::named(&name).ok_or("there is no such statute"))
+}
+
+/// The trustees of a sealed election.
+#[derive(Debug, Clone, clap::Args)]
+pub(crate) struct SealingArgs {
+    /// Seal the ballots with this trustee and their public key from `voting trustee keygen`. Give only a name to invite them with
+    /// a link. Repeat for each trustee
+    #[arg(long = "trustee", value_name = "NAME[=KEY]", value_parser = parse_trustee)]
+    trustees: Vec<NewTrustee>,
+    /// Number of trustees needed to decrypt [default: more than half]
+    #[arg(long, value_name = "T", requires = "trustees", value_parser = clap::value_parser!(u16).range(1..))]
+    threshold: Option<u16>,
+    /// Decrypt the sums only if there are at least this many ballots [default: 3]
+    #[arg(long, value_name = "N", requires = "trustees", value_parser = clap::value_parser!(u64).range(1..))]
+    min_ballots: Option<u64>,
+}
+
+impl SealingArgs {
+    /// Returns the trustees for the request, or `None` if none is named.
+    pub(crate) fn chosen(&self) -> Option<NewSealing> {
+        (!self.trustees.is_empty()).then(|| NewSealing {
+            threshold: self.threshold,
+            min_ballots: self.min_ballots,
+            trustees: self.trustees.clone(),
+        })
+    }
+}
+
+fn parse_trustee(text: &str) -> Result<NewTrustee, String> {
+    let Some((name, key)) = text.rsplit_once('=') else {
+        let has_key = text.split(|c: char| !c.is_ascii_hexdigit()).any(|digits| digits.len() == 64);
+        let name = text.trim().to_owned();
+        return if has_key { Err(format!("`{name}` is not like NAME=KEY")) } else { Ok(NewTrustee { name, key: None }) };
+    };
+    let key: PublicKey = key.trim().parse().map_err(|error| format!("the key of `{}`: {error}", name.trim()))?;
+    Ok(NewTrustee { name: name.trim().to_owned(), key: Some(key.to_string()) })
+}
+
+/// Declares the command-line values of a rule, and their conversion to the core type.
+macro_rules! choices {
+    ($name:ident for $target:ident { $($(#[$doc:meta])* $variant:ident),+ }) => {
+        #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
+        pub(crate) enum $name { $($(#[$doc])* $variant),+ }
+
+        impl From<$name> for $target {
+            fn from(choice: $name) -> Self {
+                match choice { $($name::$variant => Self::$variant),+ }
+            }
+        }
+    };
+}
+
+choices!(MajorityChoice for Majority {
+    /// No majority: the most votes win
+    MostVotes,
+    /// More than half of the votes, excluding blank ones
+    Simple,
+    /// At least two thirds of the votes, excluding blank ones
+    TwoThirds,
+    /// More than half of the votes of the whole roll, cast or not
+    Absolute
+});
+
+choices!(QuorumOfChoice for QuorumOf {
+    /// The number of voters on the roll
+    Voters,
+    /// The total weight of the roll
+    Weight
+});
+
+choices!(TiesChoice for Ties {
+    /// A lot decides: for people and lists
+    Lot,
+    /// None of the tied options wins, so a tied motion fails
+    Fail
+});
+
+choices!(OrderChoice for Order {
+    /// The order in which you give them
+    Listed,
+    /// A random order for each voter, so that no option gains from being first
+    Drawn
+});
+
+choices!(TimingChoice for Timing {
+    /// An organiser opens and closes the election
+    Officer,
+    /// Nobody can open earlier or close earlier than stated
+    Fixed
+});
+
+choices!(RevoteChoice for RevoteRule {
+    /// The first; further ballots are refused
+    FirstCounts,
+    /// The last; each further ballot replaces the one before
+    LastCounts
+});
+
+choices!(ResultsChoice for ResultVisibility {
+    /// Only the organisers, and only after the count
+    AfterClose,
+    /// Voters who have voted
+    Voters,
+    /// Everyone, while voting runs
+    Public
+});
