@@ -16,7 +16,6 @@ use argon2::{Algorithm, Argon2, Params, Version};
 use data_encoding::HEXLOWER;
 use poem_openapi::Enum;
 use serde::{Deserialize, Serialize};
-use sha2::{Digest as _, Sha256};
 use thiserror::Error;
 use tokio::sync::{Semaphore, SemaphorePermit};
 use voting_core::crypto::PublicKey;
@@ -24,10 +23,15 @@ use voting_core::ids::{ElectionId, Pseudonym};
 use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
 use voting_core::text::{TextError, check_line};
 
+use self::setup::Setup;
+use crate::codes::Code;
+use crate::problem::Problem;
+use crate::roll::{Entitled, pseudonym};
+use crate::secrets::{RandomnessError, constant_time_eq, hashed, random_bytes};
+use crate::store::{from_json, to_json};
+
 pub use self::address::{MAX_EMAIL_BYTES, normalize_email};
 pub(crate) use self::dismissal::Dismissal;
-use self::setup::Setup;
-use crate::roll::{self, Entitled};
 
 /// Minimum length of a password in characters. There is no second factor.
 pub const MIN_PASSWORD_CHARS: usize = 15;
@@ -131,7 +135,7 @@ impl Account {
     pub(crate) fn pseudonym_in(&self, secret: &[u8; 32], election: ElectionId) -> Option<Pseudonym> {
         match &self.linked {
             Some((only, Linked::Pseudonym(pseudonym))) => (*only == election).then_some(*pseudonym),
-            _ => self.label_in(election).map(|label| roll::pseudonym(secret, election, label)),
+            _ => self.label_in(election).map(|label| pseudonym(secret, election, label)),
         }
     }
 
@@ -159,6 +163,12 @@ impl Account {
     pub(crate) fn of_office() -> Self {
         let id = OFFICE.to_owned();
         Self { name: id.clone(), id, roles: BTreeSet::from([Role::Admin]), ..Self::nobody() }
+    }
+
+    /// Returns the id under which this account's requests are logged. Voters and observers have none.
+    pub(crate) fn audit_id(&self) -> Option<&str> {
+        let is_audited = |role: &Role| matches!(role, Role::Admin | Role::Organiser | Role::Trustee | Role::Auditor);
+        self.roles.iter().any(is_audited).then_some(&self.id)
     }
 
     /// Whether this is the office itself.
@@ -194,6 +204,23 @@ pub enum AccountError {
     Randomness(String),
 }
 
+impl AccountError {
+    /// Converts the error into a response.
+    pub(crate) fn into_problem(self) -> Problem {
+        match self {
+            Self::Store(error) => error.into(),
+            Self::Randomness(reason) => Problem::internal(reason),
+            error => Problem::new(Code::InvalidPerson, error.to_string()),
+        }
+    }
+}
+
+impl From<RandomnessError> for AccountError {
+    fn from(RandomnessError(error): RandomnessError) -> Self {
+        Self::Randomness(error.to_string())
+    }
+}
+
 /// The rule that a new password must satisfy.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum PasswordRule {
@@ -218,11 +245,6 @@ impl std::fmt::Debug for Accounts {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.write_str("Accounts")
     }
-}
-
-/// Returns the SHA-256 of `text` in hexadecimal, for store keys that must not reveal the text.
-pub(crate) fn hashed(text: &str) -> String {
-    HEXLOWER.encode(&Sha256::digest(text.as_bytes()))
 }
 
 /// Returns the account id for an address, whether or not the account exists.
@@ -351,22 +373,4 @@ fn check_name(name: &str) -> Result<(), AccountError> {
 pub(crate) fn check_password(password: &str, rule: PasswordRule) -> Result<(), AccountError> {
     let too_short = rule == PasswordRule::Strong && password.chars().count() < MIN_PASSWORD_CHARS;
     if too_short || password.is_empty() || password.len() > MAX_PASSWORD_BYTES { Err(AccountError::Password) } else { Ok(()) }
-}
-
-pub(crate) fn constant_time_eq(a: &[u8], b: &[u8]) -> bool {
-    a.len() == b.len() && a.iter().zip(b).fold(0, |different, (a, b)| different | (a ^ b)) == 0
-}
-
-pub(crate) fn random_bytes<const N: usize>() -> Result<[u8; N], AccountError> {
-    let mut bytes = [0; N];
-    getrandom::fill(&mut bytes).map_err(|error| AccountError::Randomness(error.to_string()))?;
-    Ok(bytes)
-}
-
-pub(crate) fn to_json<T: Serialize>(value: &T) -> Result<Vec<u8>, StoreError> {
-    serde_json::to_vec(value).map_err(|error| StoreError::Damaged(error.to_string()))
-}
-
-pub(crate) fn from_json<T: for<'de> Deserialize<'de>>(bytes: &[u8]) -> Result<T, StoreError> {
-    serde_json::from_slice(bytes).map_err(|error| StoreError::Damaged(error.to_string()))
 }

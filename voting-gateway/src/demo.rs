@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use tokio::sync::watch;
 use tracing::debug;
-use voting_cluster::EntryStatus;
+use voting_cluster::{EntryStatus, shutdown};
 use voting_core::crypto::{HashRng, SigningKey};
 use voting_core::election::{
     Contest, ContestOption, CountMethodId, ElectionDefinition, Phase, ResultVisibility, RevoteRule, Secrecy, Timing, Trustee,
@@ -18,11 +18,12 @@ use voting_core::entry::{Act, Entry, TrusteeAct, TrusteeStep};
 use voting_core::ids::{Digest, ElectionId};
 use voting_core::sealed::ceremony::{CeremonyPhase, Dealer};
 
-use crate::accounts::{PasswordRule, Role, random_bytes};
+use crate::accounts::{PasswordRule, Role};
+use crate::ledger::submit::undecided;
 use crate::problem::Problem;
 use crate::roll::{self, Entitled};
+use crate::secrets::random_bytes;
 use crate::state::GatewayState;
-use crate::submit::undecided;
 
 /// Accounts of the demonstration: address, name, password, role.
 pub const ACCOUNTS: [(&str, &str, &str, Role); 4] = [
@@ -80,7 +81,7 @@ pub async fn run_trustees(state: GatewayState, mut stop: watch::Receiver<bool>) 
         }
         tokio::select! {
             () = tokio::time::sleep(TRUSTEES_LOOK) => {}
-            () = async { let _ = stop.wait_for(|stop| *stop).await; } => return,
+            () = shutdown::requested(&mut stop) => return,
         }
     }
 }

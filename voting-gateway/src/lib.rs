@@ -1,75 +1,66 @@
 //! The HTTP service of an election network.
 //!
-//! A gateway checks what comes in, cheap things first, puts it on the queue, and waits until the
-//! authorities have made it final. It decides nothing: what it knows is what its [`Replica`] shows,
-//! and whatever it answers about a vote can be proved without it.
+//! A gateway validates requests, puts entries on the queue, and waits until the authorities have made them final. It
+//! decides nothing: it reads the ledger's state from its [`Replica`], and its receipts can be verified without it.
 //!
 //! ```text
-//!  request ─▶ limits ─▶ strict JSON ─▶ api ─▶ queue ─▶ authorities ─▶ replica ─▶ receipt
+//!  request ─▶ server ─▶ middleware ─▶ api ─▶ queue ─▶ authorities ─▶ replica ─▶ receipt
 //! ```
 //!
-//! [`build`] gives the whole service as a poem endpoint for embedding and tests, [`serve`] runs it.
+//! Create a [`GatewayState`] from a [`Backend`] and a [`Config`]. Then [`serve`] it, or [`build`] a poem endpoint to embed.
+//! [`scheduler::run`] opens and closes elections on time, and sends mail.
+//!
+//! # Layers
+//!
+//! | layer, from the top | modules |
+//! |---|---|
+//! | transport | `server`, `router`, `middleware` |
+//! | handlers and background tasks | `api`, `live`, `pages`, `scheduler`, `backup`, `demo` |
+//! | operations: methods of [`GatewayState`] | `auth`, `elections`, `roll`, `mail`, `ledger`, `network`, `audit` |
+//! | shared state | `state`, `config` |
+//! | records and caches | `accounts`, and the files of the modules above that do not import the state |
+//! | tables and helpers | `codes`, `limits`, `problem`, `store`, `secrets`, `meter` |
 
-// A problem ends its request: that it is large costs nothing worth boxing for.
+// A problem ends its request, so boxing it would gain nothing.
 #![allow(clippy::result_large_err)]
 
 pub mod accounts;
-mod agreement;
 pub mod api;
-mod assets;
 pub mod audit;
+mod auth;
 pub mod backup;
-mod board;
-mod bundles;
-mod callers;
-mod clock;
 mod codes;
 pub mod config;
 pub mod demo;
-mod disclosure;
-mod epochs;
-mod events;
-mod failures;
-mod invited;
+mod elections;
+mod ledger;
 mod limits;
-mod links;
 mod live;
 pub mod mail;
 mod meter;
+mod middleware;
 mod network;
-pub mod office;
-mod own_key;
 mod pages;
-mod people;
-mod places;
-mod prefix;
 mod problem;
-pub mod proofs;
-mod receipts;
 mod roll;
+mod router;
 pub mod scheduler;
+mod secrets;
 mod server;
-mod sessions;
-mod shapes;
-mod spec;
-mod standstill;
 mod state;
-mod stream;
-mod strict_json;
-mod submit;
+mod store;
 #[cfg(feature = "testing")]
 pub mod testing;
-mod viable;
-mod walk;
-mod withdrawals;
 
 pub use accounts::{Account, AccountError, Accounts, PasswordRule, Role};
-pub use callers::{NoNetwork, Proxies};
+pub use auth::{office, proofs};
 pub use codes::CODES;
-pub use config::{Config, Limits};
-pub use limits::build;
+pub use config::Config;
+pub use limits::Limits;
 pub use problem::{LineError, Problem, ProblemBody};
-pub use server::serve;
+pub use router::build;
+pub use server::listener::serve;
+pub use server::proxies::{NoNetwork, Proxies};
 pub use state::{Backend, Check, GatewayState};
 
 pub use voting_cluster::Replica;

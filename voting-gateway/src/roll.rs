@@ -9,7 +9,9 @@
 mod change;
 pub(crate) mod columns;
 mod compare;
+mod contact;
 mod correct;
+mod correction;
 mod directory;
 mod issue;
 mod late;
@@ -17,6 +19,7 @@ mod letters;
 mod list;
 mod pending;
 mod progress;
+mod voter;
 mod write;
 
 use std::collections::BTreeSet;
@@ -25,23 +28,27 @@ use futures_util::future::try_join_all;
 use serde::{Deserialize, Serialize};
 use voting_core::count::Roll;
 use voting_core::crypto::PublicKey;
-use voting_core::ids::{Digest, ElectionId, Pseudonym};
+use voting_core::ids::ElectionId;
 use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey, Versioned};
 
-use crate::accounts::{from_json, hashed, to_json};
-use crate::walk::Walk;
-
+use crate::codes::Code;
+use crate::problem::Problem;
+use crate::secrets::hashed;
+use crate::store::{BUCKETS, Walk, from_json, to_json};
 use columns::Weight;
+use voter::is_default;
 
 pub(crate) use change::check_changeable;
 pub(crate) use compare::{Difference, compare};
-pub(crate) use correct::{Correction, note_reach};
+pub(crate) use correct::note_reach;
+pub(crate) use correction::Correction;
 pub(crate) use directory::Directories;
 pub(crate) use issue::{Issue, refused_list};
 pub(crate) use late::Forgotten;
 pub(crate) use letters::{LETTERS, Reach};
 pub(crate) use list::{Wanted, check_name, check_rows, parse};
 pub(crate) use progress::{Imports, Progress};
+pub(crate) use voter::{Entitled, pseudonym};
 pub(crate) use write::add;
 
 /// Longest label or name, in bytes.
@@ -50,51 +57,6 @@ const MAX_LABEL_BYTES: usize = 254;
 const MAX_POSTAL_BYTES: usize = 500;
 /// Voters looked up at a time.
 const READ_AT_ONCE: usize = 1_000;
-
-/// A voter on the roll. The label never changes; the other fields can.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Entitled {
-    pub(crate) label: String,
-    pub(crate) name: String,
-    pub(crate) weight: u64,
-    /// The key of a pre-registered credential.
-    pub(crate) key: Option<PublicKey>,
-    /// The explicit e-mail address; see [`Self::mail_address`].
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(crate) email: Option<String>,
-    /// A language code such as `de`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(crate) language: Option<String>,
-    /// The postal address, with line breaks.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(crate) postal: Option<String>,
-    /// Why mail does not arrive, if that is known.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(crate) undeliverable: Option<String>,
-    /// How often their voting link was replaced.
-    #[serde(default, skip_serializing_if = "is_default")]
-    pub(crate) link: u32,
-    /// Decimals of the weight, the same for the whole roll: with one, a weight of 125 stands for 12.5 votes.
-    #[serde(default, skip_serializing_if = "is_default")]
-    pub(crate) decimals: u8,
-}
-
-fn is_default<T: Default + PartialEq>(value: &T) -> bool {
-    *value == T::default()
-}
-
-impl Entitled {
-    /// Returns a voter with weight 1 and no further details.
-    pub(crate) fn new(label: impl Into<String>) -> Self {
-        Self { label: label.into(), weight: 1, ..Self::default() }
-    }
-
-    /// Returns the voter's e-mail address: `email` if set, otherwise the label if it is an address. An empty `email` means none.
-    pub(crate) fn mail_address(&self) -> Option<&str> {
-        let by_label = Some(self.label.as_str()).filter(|label| label.contains('@'));
-        self.email.as_deref().or(by_label).filter(|address| !address.is_empty())
-    }
-}
 
 /// A voter in an imported list. Fields that are `None` leave the roll unchanged.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -177,14 +139,6 @@ pub(crate) struct Size {
     pub(crate) weight: u64,
 }
 
-/// Derives a voter's pseudonym in an election.
-#[must_use]
-pub(crate) fn pseudonym(secret: &[u8; 32], election: ElectionId, label: &str) -> Pseudonym {
-    Pseudonym(Digest::of_parts("voting/pseudonym/v1", &[secret, &election.0, label.as_bytes()]).0)
-}
-
-/// The first digit of a record's hash selects its bucket, so that accounts and large rolls spread over the store's shards.
-pub(crate) const BUCKETS: &str = "0123456789abcdef";
 /// The prefix of a voter's path in the store.
 pub(crate) const PATHS: &str = "voter:";
 /// The tag of the index of all rolls. It exists because a store cannot list its tags.
@@ -336,6 +290,16 @@ pub(crate) async fn weigh(store: &dyn Store, election: ElectionId) -> Result<Siz
     }));
     let sum = |all: Size, one: Size| Size { voters: all.voters + one.voters, weight: all.weight.saturating_add(one.weight) };
     Ok(buckets.await?.into_iter().fold(Size::default(), sum))
+}
+
+/// Returns a voter and the version of their record.
+async fn find_version(store: &dyn Store, election: ElectionId, label: &str) -> Result<Option<(Entitled, u64)>, StoreError> {
+    let found = store.get(&voter_key(election, label)?).await?;
+    found.map(|found| Ok((from_json(&found.value)?, found.version))).transpose()
+}
+
+fn unknown_voter(label: &str) -> Problem {
+    Problem::new(Code::UnknownVoter, format!("`{}` is not on the roll", label.chars().take(80).collect::<String>()))
 }
 
 #[cfg(test)]

@@ -9,6 +9,7 @@ use std::time::Duration;
 
 use tokio::sync::watch;
 use tracing::{info, warn};
+use voting_cluster::shutdown;
 use voting_core::codec::Canonical;
 use voting_core::election::{Phase, Timing};
 use voting_core::entry::Act;
@@ -17,10 +18,11 @@ use voting_core::state::{ElectionState, Refusal};
 use voting_core::time::Timestamp;
 
 use crate::codes::Code;
-use crate::disclosure::Disclosure;
+use crate::elections::disclosure::Disclosure;
+use crate::elections::preconditions;
+use crate::mail;
 use crate::problem::Problem;
 use crate::state::GatewayState;
-use crate::{mail, viable};
 
 /// How often to check for due steps.
 const TICK: Duration = Duration::from_millis(500);
@@ -44,7 +46,7 @@ async fn keep_times(state: GatewayState, mut stop: watch::Receiver<bool>) {
         }
         tokio::select! {
             () = tokio::time::sleep(TICK) => {}
-            () = async { let _ = stop.wait_for(|stop| *stop).await; } => return,
+            () = shutdown::requested(&mut stop) => return,
         }
     }
 }
@@ -69,7 +71,9 @@ fn due_step(election: &ElectionState, now: Timestamp) -> Option<Step> {
         // A sealed election is counted as soon as it is decrypted, even without fixed times.
         Phase::Closed if election.definition().secrecy.trustees().is_some() => election.tally().map(|_| Step::StateTally),
         _ if definition.timing != Timing::Fixed => None,
-        Phase::Scheduled if now >= definition.opens_at && !viable::has_ended(election, now) => Some(Step::Enter(Phase::Open)),
+        Phase::Scheduled if now >= definition.opens_at && !preconditions::has_ended(election, now) => {
+            Some(Step::Enter(Phase::Open))
+        }
         Phase::Open if now >= election.closes_at() => Some(Step::Enter(Phase::Closed)),
         Phase::Closed => Some(Step::StateTally),
         // A result that would reveal individual votes must be published manually.

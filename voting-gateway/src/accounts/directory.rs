@@ -4,12 +4,8 @@ use std::collections::BTreeSet;
 
 use voting_core::seams::{Condition, KeyClass, Store, StoreError};
 
-use super::{
-    Account, AccountError, Accounts, Dismissal, PATHS, Role, account_id, check_name, from_json, key_of, normalize_email, tag,
-    to_json,
-};
-use crate::roll::BUCKETS;
-use crate::walk::Walk;
+use super::{Account, AccountError, Accounts, Dismissal, PATHS, Role, account_id, check_name, key_of, normalize_email, tag};
+use crate::store::{BUCKETS, Walk, from_json, to_json};
 
 /// Attempts to update an account during concurrent writes.
 const ATTEMPTS: usize = 8;

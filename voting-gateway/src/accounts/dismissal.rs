@@ -7,9 +7,8 @@
 
 use voting_core::seams::{Condition, Store, StoreError};
 
-use super::{Account, Accounts, PATHS, Role, from_json, key_of, tag, to_json};
-use crate::roll::BUCKETS;
-use crate::walk::Walk;
+use super::{Account, Accounts, PATHS, Role, key_of, tag};
+use crate::store::{BUCKETS, Walk, from_json, to_json};
 
 /// Attempts during concurrent writes.
 const ATTEMPTS: usize = 8;

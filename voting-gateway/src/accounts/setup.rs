@@ -14,7 +14,8 @@ use serde::{Deserialize, Serialize};
 use voting_core::seams::{Store, StoreError};
 use voting_core::time::Timestamp;
 
-use super::{Account, AccountError, Accounts, PasswordRule, check_password, constant_time_eq, hashed, random_bytes};
+use super::{Account, AccountError, Accounts, PasswordRule, check_password};
+use crate::secrets::{constant_time_eq, hashed, random_bytes};
 
 /// Lifetime of a link.
 const GOOD_FOR: Duration = Duration::from_secs(24 * 3600);

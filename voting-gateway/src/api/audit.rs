@@ -8,11 +8,9 @@ use poem_openapi::{Object, OpenApi};
 use crate::accounts::Role;
 use crate::audit::TrailError;
 use crate::codes::Code;
+use crate::limits::page_len;
 use crate::problem::Problem;
 use crate::state::GatewayState;
-
-/// Most lines of a page.
-const PAGE_MAX: u64 = 1_000;
 
 pub(crate) struct AuditApi(pub(super) GatewayState);
 
@@ -37,10 +35,10 @@ impl AuditApi {
         &self,
         headers: &HeaderMap,
         after: Query<Option<u64>>,
-        limit: Query<Option<u64>>,
+        limit: Query<Option<usize>>,
     ) -> Result<Json<AuditPage>, Problem> {
         self.0.require_any(headers, &[Role::Auditor, Role::Admin]).await?;
-        let (after, limit) = (after.unwrap_or(0), limit.unwrap_or(PAGE_MAX).clamp(1, PAGE_MAX) as usize);
+        let (after, limit) = (after.unwrap_or(0), page_len(limit.0));
         let trail = self.0.backend.audit.clone();
         let read = tokio::task::spawn_blocking(move || trail.page(after, limit)).await;
         let page = read.map_err(Problem::internal)?.map_err(|error| match error {

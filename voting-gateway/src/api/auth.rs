@@ -11,17 +11,16 @@ use poem_openapi::{ApiResponse, OpenApi};
 use super::models::{AccessCodeModel, Forgotten, Login, NewPassword, Refresh, Session, User};
 use crate::accounts::{Account, AccountError, account_id, normalize_email};
 use crate::audit;
-use crate::callers::home;
+use crate::auth::caller::Caller;
+use crate::auth::links::{self, AccessCode};
+use crate::auth::proofs::KeyProof;
+use crate::auth::sessions::{self, REFRESH_TTL, Tokens};
 use crate::codes::Code;
-use crate::links::{self, AccessCode};
-use crate::people::{self, PersonMail};
+use crate::limits::RESET_RETRY_AFTER;
+use crate::mail::PersonMail;
 use crate::problem::Problem;
-use crate::proofs::KeyProof;
-use crate::sessions::{self, REFRESH_TTL, Tokens};
-use crate::state::{Caller, GatewayState, take_one};
-
-/// The `Retry-After` of a refused password reset.
-const RESETS_WAIT: Duration = Duration::from_secs(600);
+use crate::server::proxies::home;
+use crate::state::GatewayState;
 
 pub(crate) struct AuthApi(pub(super) GatewayState);
 
@@ -66,7 +65,7 @@ impl AuthApi {
             audit::note_about(&account_id(&account_key));
             Problem::from(Code::InvalidCredentials)
         })?;
-        audit::note_caller(&account);
+        audit::note_caller(account.audit_id());
         let tokens = sessions::start(store, &account, state.backend.clock.now()).await?;
         Ok(Json(self.session(&account, tokens, body.client.as_deref() == Some("cli"), cookies)))
     }
@@ -111,13 +110,13 @@ impl AuthApi {
         let set =
             state.accounts.set_password(store, body.token.trim(), &body.password, now).await.map_err(|error| match error {
                 AccountError::Password => Problem::new(Code::InvalidPassword, error.to_string()),
-                error => people::refused(error),
+                error => error.into_problem(),
             })?;
         let account = set.ok_or_else(|| {
             state.buckets.login_address.note(&address);
             Problem::from(Code::InvalidSetupLink)
         })?;
-        audit::note_caller(&account);
+        audit::note_caller(account.audit_id());
         sessions::end_all(store, &account.email).await?;
         let tokens = sessions::start(store, &account, now).await?;
         Ok(Json(self.session(&account, tokens, body.client.as_deref() == Some("cli"), cookies)))
@@ -129,15 +128,14 @@ impl AuthApi {
     #[oai(path = "/auth/forgotten", method = "post", operation_id = "forgotPassword")]
     async fn forgotten(&self, remote: &RemoteAddr, body: Json<Forgotten>) -> Result<Done, Problem> {
         let state = self.0.clone();
-        if !state.sends_mail() {
+        if !state.post.can_send() {
             return Err(Code::NoMail.into());
         }
-        let email = normalize_email(&body.email).map_err(people::refused)?;
-        let is_allowed = take_one(&state.buckets.resets_address, &address_of(remote)) && take_one(&state.buckets.resets, &email);
-        if !is_allowed {
+        let email = normalize_email(&body.email).map_err(AccountError::into_problem)?;
+        if !state.buckets.allows_reset(&address_of(remote), &email) {
             let detail =
                 "this was asked for several times: look into the mailbox, also where unwanted mail goes, or wait some minutes";
-            return Err(Problem::too_many(detail, RESETS_WAIT));
+            return Err(Problem::too_many(detail, RESET_RETRY_AFTER));
         }
         // Run in the background, so that the response time does not reveal whether the account exists.
         tokio::spawn(async move {

@@ -22,12 +22,16 @@ use super::models::{
     NewElection, OptionModel, Prolong, RollExtensionModel, ThresholdsModel, TimingRule, WithdrawalModel, word,
 };
 use super::sealing::{Keys, said_secrecy, sealing_model, secrecy_word, usual_secrecy};
-use crate::accounts::{Role, random_bytes};
+use crate::accounts::Role;
+use crate::auth::caller::Caller;
 use crate::codes::Code;
-use crate::disclosure::Disclosure;
+use crate::elections::disclosure::Disclosure;
+use crate::elections::preconditions;
+use crate::elections::visibility::{DELETED, Turnout, is_visible};
 use crate::problem::Problem;
-use crate::state::{Caller, DELETED, GatewayState, Turnout, is_visible};
-use crate::{roll, viable};
+use crate::roll;
+use crate::secrets::random_bytes;
+use crate::state::GatewayState;
 
 /// Addresses listed with an election; more are paged through `/elections/{id}/voters`.
 const LISTED_VOTERS: usize = 1_000;
@@ -172,7 +176,7 @@ impl ElectionsApi {
         };
         let can_be_held = |election: &ElectionState, roll| {
             self.0.check_trustees(election)?;
-            viable::check(election, roll, self.0.backend.clock.now())
+            preconditions::check(election, roll, self.0.backend.clock.now())
         };
         self.0.announce(id, expected.unwrap_or_else(|| election.context()), changed, can_be_held).await?;
         self.show(id, Some(&caller)).await
@@ -221,7 +225,7 @@ impl ElectionsApi {
     async fn open(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<Election>, Problem> {
         let (_, election) = self.0.manages(headers, &id).await?;
         if election.phase() == Phase::Scheduled {
-            viable::check_end(&election, self.0.backend.clock.now())?;
+            preconditions::check_end(&election, self.0.backend.clock.now())?;
         }
         self.advance(headers, &id, Phase::Open).await
     }

@@ -9,8 +9,8 @@ use poem_openapi::payload::Json;
 
 use super::models::{Helpers, Team, TeamMember};
 use crate::accounts::{Role, normalize_email};
+use crate::auth::teams;
 use crate::codes::Code;
-use crate::people;
 use crate::problem::Problem;
 use crate::roll::columns::folded;
 use crate::state::GatewayState;
@@ -73,7 +73,7 @@ impl HelpersApi {
     }
 
     /// Describes a team, omitting members whose accounts were removed.
-    async fn show(&self, team: people::Team) -> Result<Json<Team>, Problem> {
+    async fn show(&self, team: teams::Team) -> Result<Json<Team>, Problem> {
         let member = async |email: String| -> Result<Option<TeamMember>, Problem> {
             let found = self.0.accounts.find(self.0.backend.store.as_ref(), &email).await?;
             Ok(found.map(|account| TeamMember { email: account.email, name: account.name }))

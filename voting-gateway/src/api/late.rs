@@ -9,7 +9,7 @@ use voting_core::state::ElectionState;
 use super::models::{LateRequest, LateRequests};
 use super::voters::{VoterList, item, read_list};
 use crate::accounts::Account;
-use crate::agreement::{Request, requests};
+use crate::elections::approval::{Request, requests};
 use crate::problem::Problem;
 use crate::roll::{Forgotten, refused_list};
 use crate::state::GatewayState;

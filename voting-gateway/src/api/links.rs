@@ -7,13 +7,11 @@ use poem_openapi::payload::Json;
 use voting_core::ids::ElectionId;
 
 use super::models::{LettersOut, VoterReach, VotingLink, VotingLinkPage};
-use crate::links::AccessCode;
+use crate::auth::links::AccessCode;
+use crate::limits::page_len;
 use crate::problem::Problem;
 use crate::roll::{self, Entitled, Reach};
 use crate::state::GatewayState;
-
-/// Links on one page.
-const PAGE_MAX: usize = 1_000;
 
 pub(crate) struct LinksApi(pub(super) GatewayState);
 
@@ -33,7 +31,7 @@ impl LinksApi {
     ) -> Result<Json<VotingLinkPage>, Problem> {
         let (_, election) = self.0.manages(headers, &id).await?;
         let election = election.id();
-        let limit = limit.unwrap_or(PAGE_MAX).clamp(1, PAGE_MAX);
+        let limit = page_len(limit.0);
         let page = roll::page(self.0.backend.store.as_ref(), election, after.as_deref(), limit).await?;
         let next = if page.len() == limit { page.last().map(|(cursor, _)| cursor.clone()) } else { None };
         let links = page

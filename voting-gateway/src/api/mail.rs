@@ -16,17 +16,18 @@ use super::models::{
     MailedVoter, MailingModel, MailingPage, Mailings, NewMailing, OutboxItem, OutboxList, OutboxMail, SendAgain, Unreached,
     UsualWords,
 };
-use crate::accounts::{Role, hashed, normalize_email};
+use crate::accounts::{Role, normalize_email};
+use crate::auth::caller::Caller;
 use crate::codes::Code;
+use crate::limits::{MAX_PAGE_LEN, page_len};
 use crate::mail::queue::{self, Became, Counts, Fate, Mailing, MailingState, Reason};
 use crate::mail::words::{Kind, Language, Words};
 use crate::mail::{Letter, MailSettings, Outbox, PostError, WordsByLanguage, sample};
 use crate::problem::Problem;
 use crate::roll::{self, Entitled};
-use crate::state::{Caller, GatewayState};
+use crate::secrets::hashed;
+use crate::state::GatewayState;
 
-/// Voters on one page.
-const PAGE_MAX: usize = 1_000;
 /// Maximum number of unreachable voters in a response.
 const UNREACHED_MAX: usize = 100;
 /// Maximum number of outbox mails in a response.
@@ -53,7 +54,7 @@ impl MailApi {
         let (id, store) = (election.id(), self.0.backend.store.as_ref());
         let voters = roll::count(store, id).await?;
         // Use the cached directory: clients poll this route during a mailing.
-        let directory = self.0.directory(id).await?;
+        let directory = self.0.directories.get(store, id).await?;
         let first = directory.unreached().take(UNREACHED_MAX).map(|label| roll::find(store, id, label));
         let first = try_join_all(first).await?.into_iter().flatten().map(|voter| {
             let email = voter.mail_address().map(str::to_owned);
@@ -61,7 +62,7 @@ impl MailApi {
         });
         let mailings = queue::mailings(store, id).await?;
         Ok(Json(Mailings {
-            can_send: self.0.check_post().is_ok(),
+            can_send: self.0.post.can_send(),
             keeps_mail: self.0.post.outbox().is_some(),
             mailings: mailings.into_iter().rev().map(|mailing| self.show(mailing, voters)).collect(),
             settings: settings_model(self.0.mail_settings(id).await?),
@@ -77,7 +78,7 @@ impl MailApi {
     #[oai(path = "/elections/:id/mailings", method = "post", operation_id = "sendMailing")]
     async fn send(&self, headers: &HeaderMap, id: Path<String>, body: Json<NewMailing>) -> Result<Queued, Problem> {
         let (caller, election) = self.0.manages(headers, &id).await?;
-        self.0.check_post()?;
+        self.0.post.check_can_send()?;
         let NewMailing { kind, language, words, hours_before_end } = body.0;
         let kind = Kind::from(kind);
         check_phase(kind, &election)?;
@@ -117,7 +118,7 @@ impl MailApi {
         let (_, election) = self.0.manages(headers, &id).await?;
         let settings = MailSettings { recorded: body.recorded, language: body.language.into() };
         if settings.recorded {
-            self.0.check_post()?;
+            self.0.post.check_can_send()?;
         }
         self.0.set_mail_settings(election.id(), settings).await?;
         Ok(Json(settings_model(settings)))
@@ -157,7 +158,7 @@ impl MailApi {
     #[oai(path = "/elections/:id/mailings/test", method = "post", operation_id = "testMail")]
     async fn test(&self, headers: &HeaderMap, id: Path<String>, body: Json<MailDraft>) -> Result<Json<MailTested>, Problem> {
         let (caller, election) = self.0.manages(headers, &id).await?;
-        self.0.check_post()?;
+        self.0.post.check_can_send()?;
         let to = address_of(&caller).ok_or(Code::NoAddress)?;
         let letter = self.draft(&caller, &election, body.0).await?;
         let id = hashed(&format!("{}{to}{}", letter.text, self.0.backend.clock.now()));
@@ -192,11 +193,11 @@ impl MailApi {
         let (_, election) = self.0.manages(headers, &id).await?;
         let (id, store) = (election.id(), self.0.backend.store.as_ref());
         let (mailing, _) = queue::find(store, id, *number).await?.ok_or(Code::UnknownMailing)?;
-        let limit = limit.unwrap_or(PAGE_MAX).clamp(1, PAGE_MAX);
+        let limit = page_len(limit.0);
         let (mut voters, mut next) = (Vec::new(), after.0);
         loop {
-            let page = queue::page(store, id, *number, next.as_deref(), PAGE_MAX).await?;
-            let is_last = page.len() < PAGE_MAX;
+            let page = queue::page(store, id, *number, next.as_deref(), MAX_PAGE_LEN).await?;
+            let is_last = page.len() < MAX_PAGE_LEN;
             for (cursor, fate) in page {
                 if voters.len() == limit {
                     break;
@@ -242,7 +243,7 @@ impl MailApi {
         body: Json<SendAgain>,
     ) -> Result<Json<MailingModel>, Problem> {
         let (_, election) = self.0.manages(headers, &id).await?;
-        self.0.check_post()?;
+        self.0.post.check_can_send()?;
         let known = queue::find(self.0.backend.store.as_ref(), election.id(), *number).await?;
         check_phase(known.ok_or(Code::UnknownMailing)?.0.kind, &election)?;
         self.change(election.id(), *number, |mailing| {

@@ -15,6 +15,7 @@ mod people;
 mod results;
 mod roll;
 mod sealing;
+pub(crate) mod spec;
 mod trustees;
 mod voters;
 mod votes;

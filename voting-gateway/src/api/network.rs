@@ -12,7 +12,7 @@ use voting_core::epoch::Authority;
 use super::models::{AuthorityModel, Change, DemoAccount, EpochModel, Epochs, Network, NewSealing, NewTrustee};
 use crate::accounts::Role;
 use crate::demo::ACCOUNTS;
-use crate::network::NetworkStatus;
+use crate::network::status::NetworkStatus;
 use crate::problem::Problem;
 use crate::state::GatewayState;
 

@@ -9,16 +9,16 @@ use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
 
 use super::models::{NewPerson, Person, PersonChange, PersonPage, SetupLink};
-use crate::accounts::{Account, Dismissal, Role};
+use crate::accounts::{Account, AccountError, Dismissal, Role};
+use crate::audit;
+use crate::auth::caller::Caller;
+use crate::auth::sessions;
 use crate::codes::Code;
-use crate::people::{self, PersonMail, refused};
+use crate::limits::page_len;
+use crate::mail::{PersonMail, setup_link};
 use crate::problem::Problem;
 use crate::roll::columns::folded;
-use crate::state::{Caller, GatewayState};
-use crate::{audit, sessions};
-
-/// People on one page.
-const PAGE_MAX: usize = 1_000;
+use crate::state::GatewayState;
 
 pub(crate) struct PeopleApi(pub(super) GatewayState);
 
@@ -69,7 +69,7 @@ impl PeopleApi {
         found.sort_by_cached_key(order);
         let total = found.len() as u64;
         let first = after.map_or(0, |after| found.partition_point(|account| order(account) <= after));
-        let limit = limit.unwrap_or(PAGE_MAX).clamp(1, PAGE_MAX);
+        let limit = page_len(limit.0);
         let has_more = found.len() > first + limit;
         let people: Vec<_> = found.into_iter().skip(first).take(limit).collect();
         let next = people.last().filter(|_| has_more).map(|last| BASE64URL_NOPAD.encode(order(last).as_bytes()));
@@ -84,7 +84,12 @@ impl PeopleApi {
         let caller = self.0.require(headers, Role::Admin).await?;
         let name = body.name.as_deref().map_or_else(|| body.email.trim().split('@').next().unwrap_or_default(), str::trim);
         let roles = checked(&body.roles)?;
-        let invited = self.0.accounts.invite(self.0.backend.store.as_ref(), &body.email, name, roles).await.map_err(refused)?;
+        let invited = self
+            .0
+            .accounts
+            .invite(self.0.backend.store.as_ref(), &body.email, name, roles)
+            .await
+            .map_err(AccountError::into_problem)?;
         let account = invited.ok_or(Code::AccountExists)?;
         audit::note_about(&account.id);
         Ok(Invited::Created(self.let_in(&caller, account, PersonMail::Invitation).await?))
@@ -100,7 +105,7 @@ impl PeopleApi {
         let roles = body.roles.as_deref().map(checked).transpose()?;
         let (store, name) = (self.0.backend.store.as_ref(), body.name.as_deref().map(str::trim));
         let described = self.0.accounts.describe(store, &account.email, name, roles.as_ref(), caller.account.is_office());
-        Ok(Json(person(settled(described.await.map_err(refused)?)?)))
+        Ok(Json(person(settled(described.await.map_err(AccountError::into_problem)?)?)))
     }
 
     /// Issue a new password link
@@ -138,12 +143,12 @@ impl PeopleApi {
     /// The office always gets the link. Administrators get it only if there is no mail, so that they cannot secretly take over an
     /// account.
     async fn let_in(&self, caller: &Caller, account: Account, mail: PersonMail) -> Result<Json<SetupLink>, Problem> {
-        let mailed = self.0.sends_mail() && !caller.account.is_office();
+        let mailed = self.0.post.can_send() && !caller.account.is_office();
         let link = if mailed {
             self.0.send_to_person(&account.email, mail).await?;
             None
         } else {
-            people::setup_link(&self.0, &account.email).await?
+            setup_link(&self.0, &account.email).await?
         };
         Ok(Json(SetupLink { person: person(account), mailed, link }))
     }

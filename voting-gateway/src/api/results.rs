@@ -22,19 +22,14 @@ use super::models::{
     CandidateResult, ContestResult, ElectionResult, PairsModel, RollModel, RoundModel, TieModel, VoteRecord, WithdrawalModel,
     is_counted, word,
 };
+use crate::auth::viewer::Viewer;
 use crate::codes::Code;
-use crate::disclosure::Disclosure;
-use crate::events::{self, Events};
-use crate::live::Viewer;
+use crate::elections::disclosure::Disclosure;
+use crate::ledger::cursor;
+use crate::ledger::events::Events;
+use crate::limits::{MAX_EVENT_WAIT, MAX_PAGE_LEN, page_len};
 use crate::problem::Problem;
 use crate::state::GatewayState;
-
-/// Events in one answer.
-const EVENTS_MAX: usize = 1_000;
-/// Ballots whose votes are in one answer.
-const VOTES_MAX: usize = 1_000;
-/// Maximum time that a request waits for a new event.
-const EVENTS_WAIT_MAX: Duration = Duration::from_secs(20);
 
 pub(crate) struct ResultsApi(pub(super) GatewayState);
 
@@ -54,13 +49,13 @@ impl ResultsApi {
         votes_after: Query<Option<String>>,
     ) -> Result<Json<ElectionResult>, Problem> {
         let election = self.visible(headers, &id, Viewer::sees_results).await?;
-        let after = votes_after.as_deref().map(events::parse).transpose()?;
+        let after = votes_after.as_deref().map(cursor::parse).transpose()?;
         let mut result = show(&election);
-        let limit = votes.unwrap_or(0).min(VOTES_MAX);
+        let limit = votes.unwrap_or(0).min(MAX_PAGE_LEN);
         if limit > 0 {
             let walked = self.0.walk(&election, after, limit, |position, at, entry| single(&election, position, at, entry)).await?;
             result.votes = walked.found.into_iter().flatten().collect();
-            result.votes_next = Some(events::show(walked.until));
+            result.votes_next = Some(cursor::format(walked.until));
         }
         Ok(Json(result))
     }
@@ -80,9 +75,9 @@ impl ResultsApi {
     ) -> Result<Json<Events>, Problem> {
         let caller = self.0.caller(headers).await?;
         let election = self.0.election_for(caller.as_ref(), &id).await?;
-        let after = after.as_deref().map(events::parse).transpose()?;
-        let limit = limit.unwrap_or(EVENTS_MAX).clamp(1, EVENTS_MAX);
-        let until = tokio::time::Instant::now() + Duration::from_millis(wait_ms.unwrap_or(0)).min(EVENTS_WAIT_MAX);
+        let after = after.as_deref().map(cursor::parse).transpose()?;
+        let limit = page_len(limit.0);
+        let until = tokio::time::Instant::now() + Duration::from_millis(wait_ms.unwrap_or(0)).min(MAX_EVENT_WAIT);
         let mut blocks = self.0.backend.replica.subscribe();
         loop {
             let found = self.0.events(&election, after, limit).await?;

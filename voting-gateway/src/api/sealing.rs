@@ -6,7 +6,7 @@ use voting_core::state::{ElectionState, SealedState};
 
 use super::models::{NewSealing, NewTrustee, SealingModel, SecrecyRule, TrusteeModel};
 use crate::codes::Code;
-use crate::invited::Invitations;
+use crate::elections::trustees::Invitations;
 use crate::problem::Problem;
 
 /// Chooses each trustee's key: the given one, or a placeholder.

@@ -1,7 +1,6 @@
 //! Routes for trustees, and for voters who challenge a sealed ballot. Their entries are signed, so they need no session.
 
 use std::sync::Arc;
-use std::time::Duration;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -18,10 +17,10 @@ use voting_core::state::{ElectionState, SealedState};
 
 use super::models::{CeremonyModel, EntryPlace, SignedEntry, TrusteeAnswer, TrusteeInvitation, TrusteeLink};
 use crate::codes::Code;
-use crate::invited::Asked;
+use crate::elections::trustees::Asked;
+use crate::ledger::submit::undecided;
 use crate::problem::Problem;
-use crate::state::{GatewayState, take_one};
-use crate::submit::undecided;
+use crate::state::GatewayState;
 
 pub(crate) struct TrusteesApi(pub(super) GatewayState);
 
@@ -140,10 +139,8 @@ impl TrusteesApi {
         if entry.election() != Some(election.id()) {
             return Err(Problem::new(Code::WrongElection, format!("the {what} is for another election")));
         }
-        if let Entry::Challenge(signed) = entry
-            && !take_one(&self.0.buckets.ballots, &signed.content.ballot.voter)
-        {
-            return Err(Problem::too_many("too many ballots under this key; wait a minute", Duration::from_secs(60)));
+        if let Entry::Challenge(signed) = entry {
+            self.0.buckets.check_ballot(&signed.content.ballot.voter)?;
         }
         self.0.judge(&verified)?;
         match self.0.submit(entry, self.0.config.act_wait).await? {

@@ -16,14 +16,12 @@ use super::models::{
     CertifiedKey, CredentialsAdded, FrozenRoll, NewCredentials, NewKey, NewVoters, VoterItem, VoterPage, VotersAdded,
 };
 use crate::codes::Code;
-use crate::limits::SAID_TYPE;
+use crate::limits::page_len;
+use crate::middleware::body::SAID_TYPE;
 use crate::problem::{LineError, Problem};
 use crate::roll::columns::{Reading, Weight, shown_address};
 use crate::roll::{self, Added, Entitled, List, Listed, Wanted, check_changeable, refused_list};
 use crate::state::GatewayState;
-
-/// Voters on one page.
-const PAGE_MAX: usize = 1_000;
 
 pub(crate) struct VotersApi(pub(super) GatewayState);
 
@@ -105,8 +103,9 @@ impl VotersApi {
         search: Query<Option<String>>,
     ) -> Result<Json<VoterPage>, Problem> {
         let (_, election) = self.0.manages(headers, &id).await?;
-        let limit = limit.unwrap_or(PAGE_MAX).clamp(1, PAGE_MAX);
-        let page = self.0.page_of_roll(election.id(), search.0.as_deref(), after.0.as_deref(), limit).await?;
+        let limit = page_len(limit.0);
+        let store = self.0.backend.store.as_ref();
+        let page = self.0.directories.page(store, election.id(), search.0.as_deref(), after.0.as_deref(), limit).await?;
         Ok(Json(VoterPage {
             total: page.total,
             found: search.0.map(|_| page.found),

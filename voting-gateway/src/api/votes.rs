@@ -1,7 +1,6 @@
 //! Routes for ballots and receipts. A ballot signed by a certified key needs no session.
 
 use std::sync::Arc;
-use std::time::Duration;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -19,7 +18,7 @@ use voting_core::state::{ElectionState, Position, Refusal};
 use super::models::{BallotStatus, CastBallot, PendingBallot, ReceiptModel};
 use crate::codes::Code;
 use crate::problem::Problem;
-use crate::state::{GatewayState, take_one};
+use crate::state::GatewayState;
 
 pub(crate) struct VotesApi(pub(super) GatewayState);
 
@@ -62,9 +61,7 @@ impl VotesApi {
             return Ok(Cast::Before(self.receipt_of(hash, position).await?));
         }
         let election = self.0.check_ballot(&signed.ballot).await?;
-        if !take_one(&self.0.buckets.ballots, &signed.ballot.voter) {
-            return Err(Problem::too_many("too many ballots under this key; wait a minute", Duration::from_secs(60)));
-        }
+        self.0.buckets.check_ballot(&signed.ballot.voter)?;
         // Verify inline: it takes about 40 µs, and a thread handoff would add half of that.
         if !signed.verify() {
             let reason = "the signature is not the one of the key that the ballot names";

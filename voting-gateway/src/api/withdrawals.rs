@@ -8,10 +8,10 @@ use voting_core::state::ElectionState;
 
 use super::models::{NewWithdrawal, WithdrawalRequest, WithdrawalRequests};
 use crate::accounts::Account;
-use crate::agreement::{Request, requests};
+use crate::elections::approval::{Request, requests};
+use crate::elections::withdrawals::Gone;
 use crate::problem::Problem;
 use crate::state::GatewayState;
-use crate::withdrawals::Gone;
 
 pub(crate) struct WithdrawalsApi(pub(super) GatewayState);
 

@@ -14,10 +14,14 @@
 
 mod chain;
 mod notes;
+mod refusals;
+mod requests;
 mod trail;
 mod watch;
 
 pub use chain::{Chain, ChainError, Record, Summary};
-pub(crate) use notes::{Refusals, audited, note_about, note_caller, note_refusal};
+pub(crate) use notes::{note_about, note_caller, note_refusal};
+pub(crate) use refusals::Refusals;
+pub(crate) use requests::audited;
 pub use trail::{Trail, TrailError, head_of};
 pub(crate) use watch::run;

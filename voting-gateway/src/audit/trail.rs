@@ -2,10 +2,11 @@
 
 use std::fmt;
 use std::fs::{self, File, OpenOptions};
-use std::io::{self, BufRead, BufReader, Read as _, Seek as _, SeekFrom, Write as _};
+use std::io::{self, BufRead as _, BufReader, Read as _, Seek as _, SeekFrom, Write as _};
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 
+use parking_lot::Mutex;
 use thiserror::Error;
 use voting_core::board::SignedCheckpoint;
 use voting_core::crypto::SigningKey;
@@ -93,7 +94,7 @@ impl Places {
 
 impl fmt::Debug for Trail {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_tuple("Trail").field(&self.lock().chain.origin()).finish()
+        f.debug_tuple("Trail").field(&self.0.lock().chain.origin()).finish()
     }
 }
 
@@ -155,16 +156,12 @@ impl Trail {
         Self(Arc::new(Mutex::new(Inner { key, chain, kept })))
     }
 
-    fn lock(&self) -> MutexGuard<'_, Inner> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// Appends records durably and signs the new head. Blocks on disk I/O.
     ///
     /// # Errors
     /// [`TrailError`]. Either no record was written, or all were and only the head is out of date.
     pub fn write(&self, records: Vec<Record>) -> Result<(), TrailError> {
-        let mut inner = self.lock();
+        let mut inner = self.0.lock();
         let Inner { key, chain, kept } = &mut *inner;
         let mut next = chain.clone();
         let damaged = |kept: &Kept, source| TrailError::Damaged { path: kept.path(), source };
@@ -181,7 +178,7 @@ impl Trail {
     /// # Errors
     /// [`TrailError`].
     pub(crate) fn page(&self, after: u64, limit: usize) -> Result<Page, TrailError> {
-        let inner = self.lock();
+        let inner = self.0.lock();
         let (size, kept) = (inner.chain.lines(), &inner.kept);
         let head = inner.chain.head(&inner.key).map_err(|source| TrailError::Damaged { path: kept.path(), source })?;
         Ok(Page { lines: kept.read(after, limit, size)?, size, head: head.to_string() })
@@ -354,7 +351,7 @@ mod tests {
         let path = folder.path().join("log.jsonl");
         let trail = open(&path).unwrap();
         trail.write(vec![record(0)]).unwrap();
-        let with_file = |other: File| match &mut trail.lock().kept {
+        let with_file = |other: File| match &mut trail.0.lock().kept {
             Kept::File { file, .. } => std::mem::replace(file, other),
             Kept::Memory(_) => unreachable!("it is in a file"),
         };

@@ -6,6 +6,7 @@ use std::time::Duration;
 use tokio::sync::watch;
 use tokio::time::{Instant, MissedTickBehavior};
 use voting_cluster::membership::Health;
+use voting_cluster::shutdown;
 
 use super::Record;
 use crate::state::GatewayState;
@@ -26,7 +27,7 @@ pub(crate) async fn run(state: GatewayState, mut stop: watch::Receiver<bool>) {
     while goes_on {
         goes_on = tokio::select! {
             _ = ticks.tick() => true,
-            _ = stop.wait_for(|stop| *stop) => false,
+            () = shutdown::requested(&mut stop) => false,
         };
         state.look_for_standstill().await;
         let mut records = seen.changes(&state);

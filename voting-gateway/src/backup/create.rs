@@ -7,10 +7,10 @@ use voting_core::seams::Store;
 
 use super::file::Writer;
 use super::{About, BackupError, Summary, blocking};
+use crate::auth::teams;
 use crate::mail::restored as mail;
-use crate::roll::BUCKETS;
-use crate::walk::Walk;
-use crate::{accounts, people, roll};
+use crate::store::{BUCKETS, Walk};
+use crate::{accounts, roll};
 
 /// Values in memory at a time.
 const PAGE: usize = 500;
@@ -61,7 +61,7 @@ pub async fn create(
             roll::register(store, election).await?;
         }
     }
-    writer = walk(store, writer, to, people::TAG, people::PATHS).await?.0;
+    writer = walk(store, writer, to, teams::TAG, teams::PATHS).await?.0;
     blocking(to, move || writer.finish(replace)).await
 }
 

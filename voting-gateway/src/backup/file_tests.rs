@@ -3,7 +3,7 @@ use std::collections::BTreeMap;
 use proptest::prelude::*;
 
 use super::*;
-use crate::accounts::hashed;
+use crate::secrets::hashed;
 use crate::{accounts, roll};
 
 fn about() -> About {

@@ -37,9 +37,10 @@ use voting_core::ids::{Digest, ElectionId, Height};
 use voting_core::seams::{StoreError, StoreKey};
 use voting_core::time::Timestamp;
 
+use crate::auth::teams;
 use crate::mail::restored as mail;
-use crate::roll::BUCKETS;
-use crate::{accounts, people, roll};
+use crate::store::BUCKETS;
+use crate::{accounts, roll};
 
 pub use create::create;
 #[cfg(feature = "testing")]
@@ -200,8 +201,8 @@ enum Kept {
 
 /// Classifies a key. Returns `None` if it does not belong in a backup.
 fn kept(tag: &str, path: &str) -> Option<Kept> {
-    if tag == people::TAG {
-        return people::parse_path(path).map(|_| Kept::Team);
+    if tag == teams::TAG {
+        return teams::parse_path(path).map(|_| Kept::Team);
     }
     if mail::is_mail(tag) {
         return mail::kept(tag, path).map(|is_mailing| if is_mailing { Kept::Mailing } else { Kept::Mail });

@@ -14,7 +14,8 @@ use voting_core::time::Timestamp;
 use super::file::Reader;
 use super::{BackupError, Kept, blocking, kept, verify};
 use crate::mail::restored as mail;
-use crate::roll::{self, BUCKETS};
+use crate::roll;
+use crate::store::BUCKETS;
 
 /// Values in one write: few enough that a server is busy with it for a few milliseconds only.
 const VALUES_PER_WRITE: usize = 200;

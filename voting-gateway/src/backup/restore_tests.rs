@@ -250,7 +250,7 @@ async fn nothing_is_written_from_a_file_that_is_damaged_or_of_another_network() 
 async fn sessions_are_left_out_and_rolls_that_no_list_names_are_found_through_the_ledger() {
     let original = original().await;
     let ada = Accounts::default().find(&original, "ada@example.com").await.unwrap().unwrap();
-    crate::sessions::start(&original, &ada, voting_core::Timestamp::from_millis(0).unwrap()).await.map_err(|_| ()).unwrap();
+    crate::auth::sessions::start(&original, &ada, voting_core::Timestamp::from_millis(0).unwrap()).await.map_err(|_| ()).unwrap();
     for election in [FIRST, SECOND] {
         let listed = StoreKey::new("rolls", KeyClass::Account, format!("election:{election}")).unwrap();
         original.delete(listed, Condition::Any).await.unwrap(); // as a store from before there was a list
@@ -283,7 +283,7 @@ async fn large_rolls_go_through_in_several_writes() {
 #[tokio::test]
 async fn who_runs_an_election_comes_back_with_it() {
     let (store, lost) = (original().await, empty());
-    let key = StoreKey::new(crate::people::TAG, KeyClass::Account, format!("{}{FIRST}", crate::people::PATHS)).unwrap();
+    let key = StoreKey::new(crate::auth::teams::TAG, KeyClass::Account, format!("{}{FIRST}", crate::auth::teams::PATHS)).unwrap();
     let team = br#"{"organiser":"ada@example.com","helpers":[]}"#.to_vec();
     store.put(key.clone(), team.clone(), Condition::Any, None).await.unwrap();
     let file = backup_of(&store).await;

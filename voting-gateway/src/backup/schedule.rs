@@ -3,13 +3,13 @@
 //! The files in the folder and the clock determine whether one is due, so a restart or a new leader makes no extra backup. A
 //! failure is logged, added to the metrics and retried. It never stops the gateway.
 
-use std::fs;
-use std::io;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
+use std::{fs, io};
 
 use tokio::sync::watch;
 use tracing::{info, warn};
+use voting_cluster::shutdown;
 use voting_core::codec::Canonical as _;
 use voting_core::ids::Digest;
 use voting_core::time::Timestamp;
@@ -58,7 +58,7 @@ pub async fn run(state: GatewayState, plan: Plan, mut stop: watch::Receiver<bool
         };
         tokio::select! {
             () = step => {} // a cancelled backup leaves no file behind
-            _ = stop.wait_for(|stop| *stop) => return,
+            () = shutdown::requested(&mut stop) => return,
         }
     }
 }

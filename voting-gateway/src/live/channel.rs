@@ -4,6 +4,8 @@ use std::fmt;
 
 use voting_core::ids::{BallotHash, ElectionId};
 
+use crate::auth::viewer::Drafts;
+
 /// A stream of updates on one subject.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub(super) enum Channel {
@@ -17,18 +19,6 @@ pub(super) enum Channel {
     Ballot(BallotHash),
     /// The network.
     Network,
-}
-
-/// The drafts that a viewer may see.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Hash)]
-pub(crate) enum Drafts {
-    /// None.
-    #[default]
-    None,
-    /// All drafts, for an administrator.
-    All,
-    /// Those that an organiser runs, by the id of the account.
-    Of(String),
 }
 
 /// The part of an election that a channel covers.

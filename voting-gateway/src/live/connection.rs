@@ -15,36 +15,29 @@ use voting_core::state::Position;
 use voting_core::time::Timestamp;
 
 use super::channel::{Aspect, Channel, ChannelError};
+use super::command::{Beginning, ClientId, Command, Farewell, Outbox};
 use super::frame::{self, FromClient, LiveError};
-use super::hub::{Beginning, ClientId, Command, Farewell, Outbox, QUEUE};
-use super::news;
-use super::progress;
-use super::viewer::Viewer;
+use super::{news, progress};
 use crate::accounts::{Account, Role};
 use crate::api::user;
-use crate::events::{self, BallotEvent, MAX_BLOCKS};
-use crate::places::Place;
+use crate::auth::caller::Caller;
+use crate::auth::viewer::Viewer;
+use crate::ledger::cursor;
+use crate::ledger::events::{BallotEvent, MAX_BLOCKS};
+use crate::limits::{
+    FRAME_SEND_TIMEOUT, HELLO_TIMEOUT, MAX_FRAMES_PER_SECOND, MAX_QUEUED_FRAMES, MAX_REPLAYED_BALLOTS, SOCKET_CLOSE_TIMEOUT,
+    SOCKET_IDLE_TIMEOUT,
+};
 use crate::problem::Problem;
-use crate::state::{Caller, GatewayState};
+use crate::server::slots::Place;
+use crate::state::GatewayState;
 
-/// Timeout for a client's first frame.
-const HELLO_WITHIN: Duration = Duration::from_secs(5);
 /// Time between two pings.
 const PING_EVERY: Duration = Duration::from_secs(15);
-/// A client that sends nothing for this long is disconnected.
-const SILENCE_MAX: Duration = Duration::from_secs(40);
-/// Timeout for sending one frame to a client.
-const SEND_WITHIN: Duration = Duration::from_secs(10);
-/// Timeout for the closing handshake.
-const CLOSE_WITHIN: Duration = Duration::from_secs(2);
 /// How often to revalidate the session, so that signing out takes effect within five seconds.
 const SESSION_EVERY: Duration = Duration::from_secs(4);
 /// How early to warn a client that its token expires.
 const EXPIRES_SOON: Duration = Duration::from_secs(60);
-/// Frames a client may send in a second.
-const FRAMES_PER_SECOND: u32 = 20;
-/// Maximum number of ballots replayed to a reconnecting client. If it has missed more, it gets a reset.
-const REPLAY_MAX: usize = 1_000;
 /// Ballots per replayed frame.
 const REPLAY_FRAME: usize = 250;
 
@@ -121,7 +114,7 @@ pub(super) async fn serve(state: GatewayState, hub: mpsc::Sender<Command>, socke
     if connection.client != 0 {
         let _ = connection.hub.send(Command::Leave { client: connection.client }).await; // the hub may have ended
     }
-    let _ = timeout(CLOSE_WITHIN, close(&mut connection.socket, end)).await;
+    let _ = timeout(SOCKET_CLOSE_TIMEOUT, close(&mut connection.socket, end)).await;
     drop(place);
 }
 
@@ -145,13 +138,13 @@ enum Never {}
 
 impl Connection {
     async fn run(&mut self) -> Result<Never, End> {
-        let (token, resume) = timeout(HELLO_WITHIN, self.hello())
+        let (token, resume) = timeout(HELLO_TIMEOUT, self.hello())
             .await
             .map_err(|_| End::Close(code::NO_HELLO, "no hello within 5 s".to_owned()))??;
         if let Some(token) = token {
             self.sign_in(token).await?;
         }
-        let (frames, mut outbox) = mpsc::channel(QUEUE);
+        let (frames, mut outbox) = mpsc::channel(MAX_QUEUED_FRAMES);
         let farewell = Arc::new(OnceLock::new());
         let (reply, entered) = oneshot::channel();
         let enter =
@@ -171,13 +164,13 @@ impl Connection {
                 frame = outbox.recv() => match frame {
                     Some(frame) => self.send(frame.as_ref()).await?,
                     None => return Err(match farewell.get() {
-                        Some(Farewell::Slow) => End::Close(code::TOO_SLOW, format!("more than {QUEUE} frames waited")),
+                        Some(Farewell::Slow) => End::Close(code::TOO_SLOW, format!("more than {MAX_QUEUED_FRAMES} frames waited")),
                         Some(Farewell::Stopping) | None => End::stopping(),
                     }),
                 },
                 message = self.socket.next() => self.message(message).await?,
                 _ = second.tick() => {
-                    if self.heard.elapsed() > SILENCE_MAX {
+                    if self.heard.elapsed() > SOCKET_IDLE_TIMEOUT {
                         return Err(End::Gone);
                     }
                     if pinged.elapsed() >= PING_EVERY {
@@ -279,8 +272,8 @@ impl Connection {
             self.frames = (self.heard, 0);
         }
         self.frames.1 += 1;
-        if self.frames.1 > FRAMES_PER_SECOND {
-            return Err(End::bad_frame(format!("more than {FRAMES_PER_SECOND} frames in a second")));
+        if self.frames.1 > MAX_FRAMES_PER_SECOND {
+            return Err(End::bad_frame(format!("more than {MAX_FRAMES_PER_SECOND} frames in a second")));
         }
         match FromClient::parse(&text).map_err(End::bad_frame)? {
             FromClient::Hello { .. } => Err(End::bad_frame("hello comes once")),
@@ -322,7 +315,7 @@ impl Connection {
             Ok(channel) => channel,
             Err(error) => return Ok(Err(error)),
         };
-        let after = match after.map(events::parse).transpose() {
+        let after = match after.map(cursor::parse).transpose() {
             Ok(after) => after,
             Err(_) => return Ok(Err(LiveError::new("invalid_cursor", "`after` is not a position: HEIGHT.INDEX"))),
         };
@@ -361,8 +354,8 @@ impl Connection {
             Entry::Cast(signed) if position <= until => Some((position, BallotEvent::new(position, at, signed.hash()))),
             _ => None,
         };
-        let walked = self.state.walk(election, Some(after), REPLAY_MAX + 1, pick).await.ok()?;
-        (walked.found.len() <= REPLAY_MAX).then_some(walked.found)
+        let walked = self.state.walk(election, Some(after), MAX_REPLAYED_BALLOTS + 1, pick).await.ok()?;
+        (walked.found.len() <= MAX_REPLAYED_BALLOTS).then_some(walked.found)
     }
 
     async fn replay(
@@ -395,12 +388,12 @@ impl Connection {
     }
 
     async fn put(&mut self, message: Message) -> Result<(), End> {
-        match timeout(SEND_WITHIN, self.socket.send(message)).await {
+        match timeout(FRAME_SEND_TIMEOUT, self.socket.send(message)).await {
             Ok(Ok(())) => Ok(()),
             Ok(Err(_)) => Err(End::Gone),
             Err(_) => {
                 metrics::counter!("live_clients_too_slow_total").increment(1);
-                Err(End::Close(code::TOO_SLOW, format!("a frame was not taken within {SEND_WITHIN:?}")))
+                Err(End::Close(code::TOO_SLOW, format!("a frame was not taken within {FRAME_SEND_TIMEOUT:?}")))
             }
         }
     }

@@ -6,12 +6,11 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 use voting_core::state::Position;
 
-use crate::events;
+use crate::ledger::cursor;
+use crate::limits::MAX_FRAME_ID_BYTES;
 
 /// Version of the protocol.
 const VERSION: u64 = 1;
-/// Maximum length of the `id` in a client's frame.
-pub(super) const MAX_ID_BYTES: usize = 64;
 
 /// A frame from a client.
 #[derive(Debug, PartialEq, Eq, Deserialize)]
@@ -57,9 +56,9 @@ impl FromClient {
         }
         let frame = Self::deserialize(value).map_err(|error| error.to_string())?;
         if let Self::Subscribe { id, .. } = &frame
-            && id.len() > MAX_ID_BYTES
+            && id.len() > MAX_FRAME_ID_BYTES
         {
-            return Err(format!("`id` takes at most {MAX_ID_BYTES} bytes"));
+            return Err(format!("`id` takes at most {MAX_FRAME_ID_BYTES} bytes"));
         }
         Ok(frame)
     }
@@ -102,12 +101,12 @@ pub(super) fn welcome(gateway: &str, height: u64, user: Option<Value>, expires_a
 }
 
 pub(super) fn snapshot(channel: &str, position: Position, data: Value) -> String {
-    frame("snapshot", json!({"ch": channel, "pos": events::show(position), "data": data}))
+    frame("snapshot", json!({"ch": channel, "pos": cursor::format(position), "data": data}))
 }
 
 /// Builds an event frame that covers the range from `after` (exclusive) to `position`.
 pub(super) fn event(channel: &str, after: Position, position: Position, kind: &str, data: &Value) -> String {
-    let (prev, pos) = (events::show(after), events::show(position));
+    let (prev, pos) = (cursor::format(after), cursor::format(position));
     frame("event", json!({"ch": channel, "prev": prev, "pos": pos, "type": kind, "data": data}))
 }
 
@@ -155,7 +154,7 @@ mod tests {
         ] {
             assert!(FromClient::parse(wrong).is_err(), "{wrong}");
         }
-        let long = format!(r#"{{"v":1,"t":"subscribe","ch":"me","id":"{}"}}"#, "x".repeat(MAX_ID_BYTES + 1));
+        let long = format!(r#"{{"v":1,"t":"subscribe","ch":"me","id":"{}"}}"#, "x".repeat(MAX_FRAME_ID_BYTES + 1));
         assert!(FromClient::parse(&long).is_err());
     }
 }

@@ -1,14 +1,14 @@
 //! The hub turns final blocks into frames. It builds each frame once for all subscribers.
 
 use std::collections::{BTreeSet, HashMap, HashSet};
-use std::sync::{Arc, OnceLock};
+use std::sync::Arc;
 
 use poem_openapi::types::ToJSON as _;
 use serde_json::Value;
-use tokio::sync::{broadcast, mpsc, oneshot, watch};
+use tokio::sync::{broadcast, mpsc, watch};
 use tokio::time::Instant;
 use tracing::debug;
-use voting_cluster::{Committed, Replica};
+use voting_cluster::{Committed, Replica, shutdown};
 use voting_core::election::Phase;
 use voting_core::entry::{Act, Entry};
 use voting_core::ids::{BallotHash, Height, Pseudonym};
@@ -16,80 +16,21 @@ use voting_core::seams::Ledger;
 use voting_core::state::{Applied, ElectionState, LedgerState, Position};
 use voting_core::time::Timestamp;
 
-use super::channel::{Aspect, Channel, Drafts};
+use super::channel::{Aspect, Channel};
+use super::command::{Beginning, ClientId, Command, Farewell, Outbox};
 use super::frame::{self, LiveError};
 use super::news::{self, NOWHERE};
 use super::topic::Topic;
-use super::viewer::Viewer;
 use crate::accounts::Account;
+use crate::auth::viewer::{Drafts, Viewer};
 use crate::codes::Code;
-use crate::events::{self, BallotEvent};
-use crate::network;
-use crate::state::{Turnout, is_visible};
+use crate::elections::visibility::{Turnout, is_visible};
+use crate::ledger::events::{self, BallotEvent};
+use crate::limits::MAX_CHANNELS;
+use crate::network::status::block_model;
 
-/// Maximum number of frames queued for one client.
-pub(super) const QUEUE: usize = 64;
-/// Maximum number of subscriptions per client.
-pub(super) const MAX_CHANNELS: usize = 32;
 /// Capacity of the hub's command queue.
 pub(super) const COMMANDS: usize = 1_024;
-
-/// A client of this gateway.
-pub(super) type ClientId = u64;
-
-/// The reason why the hub disconnects a client.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Farewell {
-    /// The client's queue is full.
-    Slow,
-    /// The gateway stops.
-    Stopping,
-}
-
-/// A client's frame queue, and the cell in which the hub stores its reason for disconnecting.
-#[derive(Debug)]
-pub(super) struct Outbox {
-    pub(super) frames: mpsc::Sender<Arc<str>>,
-    pub(super) farewell: Arc<OnceLock<Farewell>>,
-}
-
-/// A message to the hub.
-pub(super) enum Command {
-    Enter {
-        viewer: Viewer,
-        outbox: Outbox,
-        reply: oneshot::Sender<ClientId>,
-    },
-    Subscribe {
-        client: ClientId,
-        channel: Channel,
-        /// The snapshot, for a channel that does not derive from the ledger.
-        looked_up: Option<Value>,
-        reply: oneshot::Sender<Result<Beginning, LiveError>>,
-    },
-    Unsubscribe {
-        client: ClientId,
-        channel: Channel,
-    },
-    Leave {
-        client: ClientId,
-    },
-    /// The set of drafts that the client may see has changed.
-    Relist {
-        client: ClientId,
-    },
-    /// A new network status.
-    Network(Value),
-    /// The progress of pending ballots.
-    Ballots(Vec<(BallotHash, Value)>),
-}
-
-/// The start of a subscription. The hub sends all frames after `position`.
-#[derive(Debug)]
-pub(super) struct Beginning {
-    pub(super) position: Position,
-    pub(super) snapshot: Value,
-}
 
 struct Client {
     outbox: Outbox,
@@ -162,7 +103,7 @@ impl Hub {
             let due = self.next_due();
             tokio::select! {
                 biased;
-                () = async { let _ = stop.wait_for(|stop| *stop).await; } => break,
+                () = shutdown::requested(&mut stop) => break,
                 block = blocks.recv() => match block {
                     Ok(committed) => self.block(committed),
                     Err(broadcast::error::RecvError::Lagged(missed)) => {
@@ -470,7 +411,7 @@ impl Hub {
         if pending.block
             && let Some(newest) = &self.newest
         {
-            let block = network::block(newest).to_json().unwrap_or_default();
+            let block = block_model(newest).to_json().unwrap_or_default();
             self.emit_unplaced(&Channel::Network, "block", &block);
         }
     }

@@ -1,6 +1,9 @@
 //! Tests of the hub when it or a client falls behind.
 
+use std::sync::OnceLock;
+
 use serde_json::json;
+use tokio::sync::oneshot;
 use voting_cluster::boards::Boards;
 use voting_cluster::ledger::MemoryLedger;
 use voting_cluster::replica::SUBSCRIPTION_BLOCKS;
@@ -9,6 +12,7 @@ use voting_core::ids::ElectionId;
 use voting_core::testing::{self, TestChain, definition};
 
 use super::*;
+use crate::limits::MAX_QUEUED_FRAMES;
 
 /// A chain with an open election, and a hub that follows it. The hub sees all changes between two awaits together.
 struct World {
@@ -72,7 +76,7 @@ impl World {
     }
 
     async fn enter(&self) -> Follower {
-        let (frames, received) = mpsc::channel(QUEUE);
+        let (frames, received) = mpsc::channel(MAX_QUEUED_FRAMES);
         let farewell = Arc::new(OnceLock::new());
         let (reply, entered) = oneshot::channel();
         let outbox = Outbox { frames, farewell: Arc::clone(&farewell) };
@@ -145,19 +149,19 @@ async fn a_client_whose_frames_pile_up_is_let_go_and_the_others_stay() {
         world.subscribe(follower, Channel::Elections { drafts: Drafts::None }).await.unwrap();
     }
     // An election that is announced is a frame of its own.
-    for n in 0..QUEUE as u8 {
+    for n in 0..MAX_QUEUED_FRAMES as u8 {
         world.announce(n + 2);
         assert_eq!(other.next().await["data"]["phase"], "scheduled");
     }
     assert_eq!(slow.farewell.get(), None, "just as many as may wait");
-    world.announce(QUEUE as u8 + 2);
+    world.announce(MAX_QUEUED_FRAMES as u8 + 2);
     assert_eq!(other.next().await["type"], "phase");
     assert_eq!(slow.farewell.get(), Some(&Farewell::Slow));
     let mut left = 0;
     while slow.frames.recv().await.is_some() {
         left += 1;
     }
-    assert_eq!(left, QUEUE, "what waited for it, and then the end");
+    assert_eq!(left, MAX_QUEUED_FRAMES, "what waited for it, and then the end");
     assert!(world.subscribe(&slow, world.channel(Aspect::Status)).await.is_err(), "it is a client no more");
     assert_eq!(other.farewell.get(), None);
 }

@@ -9,17 +9,18 @@
 //! Events derive from the ledger, so a client can resume on any gateway.
 
 mod channel;
+mod command;
 mod connection;
 mod frame;
+mod handle;
 mod hub;
 mod news;
 mod progress;
 mod sockets;
 mod topic;
-mod viewer;
 
-pub(crate) use sockets::{Live, upgrade};
-pub(crate) use viewer::Viewer;
+pub(crate) use handle::Live;
+pub(crate) use sockets::upgrade;
 
 /// Fuzzes the parsing of a client's frame. Panics if an invariant fails.
 #[cfg(feature = "testing")]
@@ -28,19 +29,19 @@ pub(crate) fn fuzz(text: &str) {
     let named: Vec<String> = match frame::FromClient::parse(text) {
         Ok(Hello { resume, .. }) => resume.into_keys().collect(),
         Ok(Subscribe { id, ch, .. }) => {
-            assert!(id.len() <= frame::MAX_ID_BYTES);
+            assert!(id.len() <= crate::limits::MAX_FRAME_ID_BYTES);
             vec![ch]
         }
         Ok(Unsubscribe { ch }) => vec![ch],
         Ok(Auth { .. } | Ping {}) => Vec::new(),
         Err(reason) => {
             let told = frame::error(None, None, &frame::LiveError::new("invalid_frame", reason));
-            assert!(crate::strict_json::check(told.as_bytes()).is_ok(), "{told}");
+            assert!(crate::middleware::strict_json::check(told.as_bytes()).is_ok(), "{told}");
             vec![text.to_owned()]
         }
     };
     for name in named {
-        if let Ok(channel) = channel::Channel::parse(&name, Some("account"), channel::Drafts::None) {
+        if let Ok(channel) = channel::Channel::parse(&name, Some("account"), crate::auth::viewer::Drafts::None) {
             assert_eq!(channel.to_string(), name, "a channel has one name");
         }
     }

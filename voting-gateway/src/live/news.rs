@@ -8,11 +8,12 @@ use voting_core::state::{ElectionState, LedgerState, Position};
 use voting_core::tally::ContestTally;
 use voting_core::time::Timestamp;
 
-use super::viewer::Viewer;
 use crate::accounts::Account;
 use crate::api::show_result;
-use crate::events::{self, BallotEvent};
-use crate::state::Turnout;
+use crate::auth::viewer::Viewer;
+use crate::elections::visibility::Turnout;
+use crate::ledger::cursor;
+use crate::ledger::events::BallotEvent;
 
 /// Ballots on the public list.
 pub(super) fn ballots<'a>(ballots: impl IntoIterator<Item = &'a BallotEvent>) -> Vec<Value> {
@@ -92,7 +93,7 @@ pub(super) fn phase(election: &ElectionState, phase: Phase, position: Position, 
     let definition = election.definition();
     let mut change = json!({
         "election_id": election.id(),
-        "position": events::show(position),
+        "position": cursor::format(position),
         "at": at.to_string(),
         "phase": phase,
     });
@@ -121,7 +122,7 @@ pub(super) fn own_votes(state: &LedgerState, secret: &[u8; 32], account: &Accoun
 pub(super) fn own_vote(election: &ElectionState, position: Position, at: Timestamp, hash: BallotHash) -> Value {
     json!({
         "election_id": election.id(),
-        "position": events::show(position),
+        "position": cursor::format(position),
         "at": at.to_string(),
         "ballot_hash": hash,
         "code": hash.code(),
@@ -130,7 +131,7 @@ pub(super) fn own_vote(election: &ElectionState, position: Position, at: Timesta
 
 /// Keys were certified.
 pub(super) fn certified(election: &ElectionState, position: Position, at: Timestamp, count: usize) -> Value {
-    json!({"election_id": election.id(), "position": events::show(position), "at": at.to_string(), "count": count})
+    json!({"election_id": election.id(), "position": cursor::format(position), "at": at.to_string(), "count": count})
 }
 
 /// The position of a chain without blocks.

@@ -10,7 +10,7 @@ use voting_cluster::EntryStatus;
 use voting_core::epoch::Epoch;
 use voting_core::ids::{AuthorityIndex, BallotHash};
 
-use super::hub::Command;
+use super::command::Command;
 use crate::state::{GatewayState, WeakState};
 
 /// How often to poll.

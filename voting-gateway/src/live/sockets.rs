@@ -1,7 +1,7 @@
 //! The WebSocket upgrade: checks the origin and the limits, and starts the hub.
 
 use std::net::IpAddr;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 
 use poem::http::header::{HOST, ORIGIN, SEC_WEBSOCKET_VERSION};
@@ -12,72 +12,19 @@ use poem_openapi::types::ToJSON as _;
 use tokio::sync::{mpsc, watch};
 use tokio::time::{MissedTickBehavior, interval};
 
-use super::hub::{COMMANDS, Command, Hub};
+use super::command::Command;
+use super::hub::{COMMANDS, Hub};
 use super::{connection, progress};
 use crate::codes::Code;
 use crate::config::Config;
-use crate::places::Places;
+use crate::limits::MAX_FRAME_BYTES;
 use crate::problem::Problem;
 use crate::state::{GatewayState, WeakState};
 
-/// Maximum size of a client's frame.
-const MAX_FRAME_BYTES: usize = 4 * 1024;
 /// The write buffer is flushed at this size. Larger frames are still written whole.
 const WRITE_BUFFER_BYTES: usize = 4 * 1024;
 /// How often subscribers get the network status.
 const NETWORK_EVERY: Duration = Duration::from_secs(1);
-
-/// A gateway's live updates; the hub starts with the first socket.
-pub(crate) struct Live {
-    hub: Mutex<Option<mpsc::Sender<Command>>>,
-    stop: watch::Sender<bool>,
-    sockets: Arc<Places>,
-}
-
-impl Live {
-    pub(crate) fn new(max: usize, max_per_address: usize) -> Self {
-        Self { hub: Mutex::default(), stop: watch::Sender::new(false), sockets: Places::new("live_sockets", max, max_per_address) }
-    }
-
-    /// Disconnects every client and waits until all sockets are closed.
-    pub(crate) async fn stop(&self) {
-        self.stop.send_replace(true);
-        let _ = self.sockets.count().wait_for(|open| *open == 0).await; // the sender is ours
-    }
-
-    /// Returns the hub's command queue, and starts the hub if it is not running.
-    fn hub(&self, state: &GatewayState) -> mpsc::Sender<Command> {
-        let mut hub = self.hub.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some(commands) = hub.as_ref().filter(|commands| !commands.is_closed()) {
-            return commands.clone();
-        }
-        let (commands, received) = mpsc::channel(COMMANDS);
-        let backend = &state.backend;
-        let (new, questions) = Hub::new(backend.pseudonym_secret, backend.replica.state());
-        tokio::spawn(new.run(Arc::clone(&backend.replica), Arc::clone(&backend.ledger), received, self.stop.subscribe()));
-        tokio::spawn(tell_of_network(state.downgrade(), commands.downgrade(), questions.network));
-        tokio::spawn(progress::tell(state.downgrade(), commands.downgrade(), questions.ballots));
-        *hub = Some(commands.clone());
-        commands
-    }
-}
-
-/// Sends the hub the network status while it has subscribers.
-async fn tell_of_network(state: WeakState, hub: mpsc::WeakSender<Command>, mut wanted: watch::Receiver<bool>) {
-    let mut tick = interval(NETWORK_EVERY);
-    tick.set_missed_tick_behavior(MissedTickBehavior::Delay);
-    loop {
-        if wanted.wait_for(|wanted| *wanted).await.is_err() {
-            return; // the hub has ended
-        }
-        tick.tick().await;
-        let (Some(state), Some(hub)) = (state.upgrade(), hub.upgrade()) else { return };
-        let status = state.network_status().await.to_json().unwrap_or_default();
-        if hub.send(Command::Network(status)).await.is_err() {
-            return;
-        }
-    }
-}
 
 /// Opens a socket.
 #[handler]
@@ -96,7 +43,7 @@ pub(crate) async fn upgrade(state: Data<&GatewayState>, request: &Request, remot
         .max_frame_size(Some(MAX_FRAME_BYTES))
         .read_buffer_size(MAX_FRAME_BYTES)
         .write_buffer_size(WRITE_BUFFER_BYTES);
-    let hub = state.live.hub(*state);
+    let hub = running_hub(*state);
     let state = (*state).clone();
     let serve = move |stream| connection::serve(state, hub, stream, place);
     Ok(socket.config(config).on_upgrade(serve).into_response())
@@ -112,4 +59,37 @@ fn check_origin(request: &Request, config: &Config) -> Result<(), Problem> {
         return Ok(());
     }
     Err(Code::OriginNotAllowed.into())
+}
+
+/// Returns the hub's command queue, and starts the hub if it is not running.
+fn running_hub(state: &GatewayState) -> mpsc::Sender<Command> {
+    let mut hub = state.live.hub.lock();
+    if let Some(commands) = hub.as_ref().filter(|commands| !commands.is_closed()) {
+        return commands.clone();
+    }
+    let (commands, received) = mpsc::channel(COMMANDS);
+    let backend = &state.backend;
+    let (new, questions) = Hub::new(backend.pseudonym_secret, backend.replica.state());
+    tokio::spawn(new.run(Arc::clone(&backend.replica), Arc::clone(&backend.ledger), received, state.live.stop.subscribe()));
+    tokio::spawn(tell_of_network(state.downgrade(), commands.downgrade(), questions.network));
+    tokio::spawn(progress::tell(state.downgrade(), commands.downgrade(), questions.ballots));
+    *hub = Some(commands.clone());
+    commands
+}
+
+/// Sends the hub the network status while it has subscribers.
+async fn tell_of_network(state: WeakState, hub: mpsc::WeakSender<Command>, mut wanted: watch::Receiver<bool>) {
+    let mut tick = interval(NETWORK_EVERY);
+    tick.set_missed_tick_behavior(MissedTickBehavior::Delay);
+    loop {
+        if wanted.wait_for(|wanted| *wanted).await.is_err() {
+            return; // the hub has ended
+        }
+        tick.tick().await;
+        let (Some(state), Some(hub)) = (state.upgrade(), hub.upgrade()) else { return };
+        let status = state.network_status().await.to_json().unwrap_or_default();
+        if hub.send(Command::Network(status)).await.is_err() {
+            return;
+        }
+    }
 }

@@ -8,8 +8,8 @@ use tokio::time::Instant;
 use voting_core::ids::ElectionId;
 use voting_core::state::Position;
 
-use super::hub::ClientId;
-use crate::events::BallotEvent;
+use super::command::ClientId;
+use crate::ledger::events::BallotEvent;
 
 /// Changes within this interval are sent together.
 pub(super) const COALESCE: Duration = Duration::from_millis(250);

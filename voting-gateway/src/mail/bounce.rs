@@ -9,11 +9,10 @@ use mail_parser::{Message, MessageParser, MimeHeaders as _, PartType};
 use tracing::{info, warn};
 use voting_core::ids::{Digest, ElectionId};
 
-use super::queue;
-use super::sender::brief;
-use crate::accounts::hashed;
+use super::queue::{self, brief};
 use crate::problem::Problem;
 use crate::roll;
+use crate::secrets::hashed;
 use crate::state::GatewayState;
 
 /// Digits of a voter's hash in an id.

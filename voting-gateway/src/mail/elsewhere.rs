@@ -4,9 +4,9 @@ use voting_core::time::Timestamp;
 
 use super::words::{Kind, Language, Values, Words, when};
 use super::{Letter, Post, WordsByLanguage, compose};
-use crate::accounts::hashed;
 use crate::problem::LineError;
 use crate::roll::{self, Wanted};
+use crate::secrets::hashed;
 
 /// A voter's contact details from a list.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

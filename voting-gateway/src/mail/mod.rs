@@ -30,7 +30,6 @@ use voting_core::seams::{Clock, Store};
 
 use crate::codes::Code;
 use crate::problem::Problem;
-use crate::state::GatewayState;
 use words::Language;
 
 pub(crate) use compose::{WordsByLanguage, sample};
@@ -39,6 +38,7 @@ pub(crate) use notices::MailSettings;
 pub(crate) use outbox::KeptMail;
 pub use outbox::Outbox;
 pub use person::PersonMail;
+pub(crate) use person::setup_link;
 pub(crate) use sender::run;
 pub use smtp::{SmtpPostman, SmtpSettingsError};
 pub use voting_cluster::deploy::{Security, SmtpSettings};
@@ -164,6 +164,16 @@ impl Post {
         host.find('/').map_or("", |path| host[path..].trim_end_matches('/'))
     }
 
+    /// Whether mail can be sent: that needs a transport, and a public URL for the links.
+    pub(crate) fn can_send(&self) -> bool {
+        self.postman.is_some() && self.public_url.is_some()
+    }
+
+    /// Checks that mail can be sent.
+    pub(crate) fn check_can_send(&self) -> Result<(), Problem> {
+        if self.can_send() { Ok(()) } else { Err(Code::NoMailServer.into()) }
+    }
+
     pub(crate) fn zone(&self) -> Tz {
         self.time_zone.unwrap_or(Tz::UTC)
     }
@@ -174,16 +184,6 @@ impl Post {
 
     pub(crate) const fn outbox(&self) -> Option<&Outbox> {
         self.outbox.as_ref()
-    }
-}
-
-impl GatewayState {
-    /// Whether mail can be sent from here.
-    pub(crate) fn check_post(&self) -> Result<(), Problem> {
-        if self.sends_mail() {
-            return Ok(());
-        }
-        Err(Code::NoMailServer.into())
     }
 }
 

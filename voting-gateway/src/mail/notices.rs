@@ -16,15 +16,15 @@ use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
 
 use super::person::{self, PersonMail};
-use super::queue::{COMMON, in_order, tag};
-use super::sender::{MAX_TRIES, SILENCE, Sender, brief};
+use super::queue::{COMMON, brief, in_order, tag};
+use super::sender::{MAX_TRIES, SILENCE, Sender};
 use super::words::{Kind, Language};
 use super::{Letter, PostError, compose};
-use crate::accounts::{from_json, hashed, random_bytes, to_json};
 use crate::problem::Problem;
 use crate::roll;
+use crate::secrets::{hashed, random_bytes};
 use crate::state::GatewayState;
-use crate::walk::Walk;
+use crate::store::{Walk, from_json, to_json};
 
 /// Maximum number of notices to send before mailings continue.
 const AT_ONCE: usize = 50;
@@ -88,7 +88,7 @@ impl GatewayState {
     /// # Errors
     /// The store fails.
     pub async fn send_to_person(&self, email: &str, mail: PersonMail) -> Result<(), Problem> {
-        if !self.sends_mail() {
+        if !self.post.can_send() {
             return Ok(());
         }
         let id = random_bytes::<12>().map_err(Problem::internal)?;

@@ -11,7 +11,8 @@ use voting_core::time::Timestamp;
 
 use super::queue::in_order;
 use super::{Letter, PostError, Postman};
-use crate::accounts::{from_json, hashed, to_json};
+use crate::secrets::hashed;
+use crate::store::{from_json, to_json};
 
 /// Maximum number of stored mails.
 const KEPT: usize = 2_000;

@@ -5,7 +5,8 @@ use voting_core::seams::StoreError;
 
 use super::words::{Kind, Values};
 use super::{Letter, compose};
-use crate::people;
+use crate::accounts::AccountError;
+use crate::problem::Problem;
 use crate::state::GatewayState;
 
 /// The kinds of mail to an account holder.
@@ -23,7 +24,7 @@ pub enum PersonMail {
 pub(super) async fn compose(state: &GatewayState, email: &str, mail: PersonMail) -> Result<Option<Letter>, StoreError> {
     let Some(account) = state.accounts.find(state.backend.store.as_ref(), email).await? else { return Ok(None) };
     // Issue the link only now, so that the queue holds no secret.
-    let link = people::setup_link(state, email).await.map_err(|problem| StoreError::Unavailable(problem.code().to_owned()))?;
+    let link = setup_link(state, email).await.map_err(|problem| StoreError::Unavailable(problem.code().to_owned()))?;
     let Some(link) = link else { return Ok(None) };
     let kind = match mail {
         PersonMail::Invitation => Kind::AccountInvitation,
@@ -31,4 +32,14 @@ pub(super) async fn compose(state: &GatewayState, email: &str, mail: PersonMail)
     };
     let values = Values::from([("name", account.name.clone()), ("link", link), ("address", email.to_owned())]);
     Ok(Some(compose::write(kind, None, state.post.language(), &values, (&account.name, email))))
+}
+
+/// Issues a link for setting a password, and invalidates the previous one. Returns `None` if the account does not exist.
+///
+/// The link works once, within 24 hours. It begins with `/` if no public URL is configured.
+pub(crate) async fn setup_link(state: &GatewayState, email: &str) -> Result<Option<String>, Problem> {
+    let (store, now) = (state.backend.store.as_ref(), state.backend.clock.now());
+    let token = state.accounts.draw_token(store, email, now).await.map_err(AccountError::into_problem)?;
+    let here = state.post.public_url.as_deref().unwrap_or_default();
+    Ok(token.map(|token| format!("{here}/app/password#{token}")))
 }

@@ -20,7 +20,8 @@ use voting_core::seams::{Condition, KeyClass, Op, Store, StoreError, StoreKey};
 use voting_core::time::Timestamp;
 
 use super::words::{Kind, Language, Words};
-use crate::accounts::{from_json, to_json};
+use crate::secrets::hashed;
+use crate::store::{from_json, to_json};
 
 /// Maximum number of mailings per election.
 pub(crate) const MAX_MAILINGS: usize = 500;
@@ -183,7 +184,7 @@ fn fates(number: u32) -> String {
 }
 
 pub(super) fn fate_key(election: ElectionId, number: u32, label: &str) -> Result<StoreKey, StoreError> {
-    StoreKey::new(tag(election), KeyClass::Account, format!("{}{}", fates(number), crate::accounts::hashed(label)))
+    StoreKey::new(tag(election), KeyClass::Account, format!("{}{}", fates(number), hashed(label)))
 }
 
 pub(super) fn laters(number: u32) -> String {
@@ -191,7 +192,7 @@ pub(super) fn laters(number: u32) -> String {
 }
 
 pub(super) fn later_key(election: ElectionId, number: u32, at: Timestamp, label: &str) -> Result<StoreKey, StoreError> {
-    let hash = crate::accounts::hashed(label);
+    let hash = hashed(label);
     StoreKey::new(tag(election), KeyClass::Account, format!("{}{}:{hash}", laters(number), in_order(at)))
 }
 
@@ -360,4 +361,11 @@ pub(super) async fn came_back(
             noted => return noted,
         }
     }
+}
+
+/// Maximum length of a stored reason, in characters.
+const MAX_REASON: usize = 300;
+
+pub(super) fn brief(reason: &str) -> String {
+    reason.chars().take(MAX_REASON).collect()
 }

@@ -9,7 +9,7 @@ use voting_core::time::Timestamp;
 
 use super::notices::{SETTINGS, TOLD};
 use super::queue::{COMMON, FATES, MAILINGS, Mailing, MailingState, tag};
-use crate::accounts::{from_json, to_json};
+use crate::store::{from_json, to_json};
 
 /// Digits of a mailing's number in keys.
 const NUMBER: usize = 6;

@@ -18,18 +18,20 @@ use data_encoding::HEXLOWER;
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep};
 use tracing::{info, warn};
+use voting_cluster::shutdown;
 use voting_core::election::Phase;
 use voting_core::ids::ElectionId;
 use voting_core::seams::{Condition, KeyClass, Op, StoreError};
 use voting_core::state::ElectionState;
 
 use super::bounce::MailId;
-use super::queue::{self, Active, Became, Fate, Mailing, MailingState, Reason, Turn, UnderWay};
+use super::queue::{self, Active, Became, Fate, Mailing, MailingState, Reason, Turn, UnderWay, brief};
 use super::words::Kind;
 use super::{Letter, PostError, compose};
-use crate::accounts::{from_json, random_bytes, to_json};
 use crate::roll::{self, Entitled};
+use crate::secrets::random_bytes;
 use crate::state::GatewayState;
+use crate::store::{from_json, to_json};
 
 /// How often to poll an empty queue.
 const TICK: Duration = Duration::from_millis(500);
@@ -51,13 +53,11 @@ const BOUNCES: Duration = Duration::from_secs(10);
 const PAGE: usize = 500;
 /// Maximum number of skipped voters per write.
 const LEFT_AT_ONCE: usize = 200;
-/// Maximum length of a stored reason, in characters.
-const MAX_REASON: usize = 300;
 
 /// Sends until `stop` becomes true.
 pub(crate) async fn run(state: GatewayState, mut stop: watch::Receiver<bool>) {
     if state.post.postman.is_none() {
-        let _ = stop.wait_for(|stop| *stop).await; // nothing can be sent from here
+        shutdown::requested(&mut stop).await; // nothing can be sent from here
         return;
     }
     let mut sender = Sender::new(state);
@@ -72,7 +72,7 @@ pub(crate) async fn run(state: GatewayState, mut stop: watch::Receiver<bool>) {
         };
         tokio::select! {
             () = sleep(wait) => {}
-            () = async { let _ = stop.wait_for(|stop| *stop).await; } => {}
+            () = shutdown::requested(&mut stop) => {}
         }
     }
 }
@@ -556,8 +556,4 @@ impl Sender {
             }
         }
     }
-}
-
-pub(super) fn brief(reason: &str) -> String {
-    reason.chars().take(MAX_REASON).collect()
 }

@@ -39,15 +39,18 @@ use voting_core::ids::{Digest, ElectionId};
 use voting_core::seams::{Condition, Store, StoreError};
 use voting_core::state::{ElectionState, Refusal};
 
-use super::correct::{Correction, find_version, unknown_voter};
+use super::correction::Correction;
 use super::issue::refused_list;
 use super::progress::Progress;
 use super::write::write;
-use super::{Added, Change, Difference, Entitled, List, Size, compare, count, find, pending, pseudonym, register, weigh};
+use super::{
+    Added, Change, Difference, Entitled, List, Size, compare, count, find, find_version, pending, pseudonym, register,
+    unknown_voter, weigh,
+};
 use crate::codes::Code;
+use crate::elections::preconditions;
 use crate::problem::Problem;
 use crate::state::GatewayState;
-use crate::viable;
 
 /// How long to wait for a final act to reach this replica.
 const AHEAD: Duration = Duration::from_secs(5);
@@ -118,7 +121,7 @@ impl GatewayState {
                 return Ok((difference, size));
             }
             may_change?;
-            viable::check_weight(election.definition(), size)?;
+            preconditions::check_weight(election.definition(), size)?;
             let act = match wish {
                 Wish::Extend { reason, .. } => {
                     let weight = changes.iter().map(Change::weighs).sum();
@@ -184,7 +187,7 @@ impl GatewayState {
     /// Returns the changes that importing a list would make.
     pub(crate) async fn compared(&self, id: ElectionId, list: &List, progress: &Progress) -> Result<Difference, Problem> {
         let store = self.backend.store.as_ref();
-        let known = if count(store, id).await? > 0 { Some(self.directory(id).await?) } else { None };
+        let known = if count(store, id).await? > 0 { Some(self.directories.get(store, id).await?) } else { None };
         let difference = compare(store, id, list, known.as_deref(), progress).await?;
         match &difference.other_key {
             Some(label) => Err(label_in_use(label)),

@@ -12,7 +12,7 @@ use super::directory::Directory;
 use super::issue::{Issue, Kind};
 use super::progress::Progress;
 use super::{Change, Entitled, List, Listed, READ_AT_ONCE, decimals, page, voter_key};
-use crate::accounts::from_json;
+use crate::store::from_json;
 
 /// Maximum number of corrections to report in detail.
 const TOLD: usize = 200;

@@ -4,20 +4,21 @@
 //! show whether a cached index is still current.
 
 use std::collections::HashMap;
-use std::sync::{Arc, Mutex, PoisonError, Weak};
+use std::sync::{Arc, Weak};
 use std::time::Duration;
 
 use data_encoding::BASE64URL_NOPAD;
 use futures_util::future::try_join_all;
+use parking_lot::Mutex;
 use voting_core::ids::ElectionId;
 use voting_core::seams::{Store, StoreError};
 
 use super::columns::{folded, shown_address};
-use super::letters::{Mark, Way};
-use super::{BUCKETS, Entitled, READ_AT_ONCE, count_key, find, page};
+use super::contact::{Mark, Way};
+use super::{Entitled, READ_AT_ONCE, count_key, find, page};
 use crate::codes::Code;
 use crate::problem::Problem;
-use crate::state::GatewayState;
+use crate::store::BUCKETS;
 
 /// How long a directory is cached.
 const KEPT: Duration = Duration::from_secs(60);
@@ -105,18 +106,16 @@ async fn stamp(store: &dyn Store, election: ElectionId) -> Result<Vec<Option<u64
     try_join_all(BUCKETS.chars().map(version)).await
 }
 
-impl GatewayState {
+impl Directories {
     /// Returns the current directory of a roll, from the cache if possible.
-    pub(crate) async fn directory(&self, election: ElectionId) -> Result<Arc<Directory>, StoreError> {
-        let store = self.backend.store.as_ref();
+    pub(crate) async fn get(&self, store: &dyn Store, election: ElectionId) -> Result<Arc<Directory>, StoreError> {
         let stamp = stamp(store, election).await?;
-        let kept =
-            |kept: &Directories| kept.0.lock().unwrap_or_else(PoisonError::into_inner).get(&election).and_then(Weak::upgrade);
-        if let Some(known) = kept(&self.directories).filter(|known| known.stamp == stamp) {
+        let cached = self.0.lock().get(&election).and_then(Weak::upgrade);
+        if let Some(known) = cached.filter(|known| known.stamp == stamp) {
             return Ok(known);
         }
         let made = Arc::new(Directory::read(store, election, stamp).await?);
-        let mut all = self.directories.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut all = self.0.lock();
         all.retain(|_, other| other.strong_count() > 0);
         all.insert(election, Arc::downgrade(&made));
         drop(all);
@@ -129,14 +128,15 @@ impl GatewayState {
     }
 
     /// Returns the voters after a cursor who match `search`, sorted by name.
-    pub(crate) async fn page_of_roll(
+    pub(crate) async fn page(
         &self,
+        store: &dyn Store,
         election: ElectionId,
         search: Option<&str>,
         after: Option<&str>,
         limit: usize,
     ) -> Result<Page, Problem> {
-        let directory = self.directory(election).await?;
+        let directory = self.get(store, election).await?;
         let words: Vec<String> = search.unwrap_or_default().split_whitespace().map(folded).collect();
         let begin = match after {
             None => 0,
@@ -153,7 +153,6 @@ impl GatewayState {
         let mut here: Vec<&Person> = rest.take(limit + 1).collect();
         let next = if here.len() > limit { here.get(limit - 1).map(|last| last.cursor()) } else { None };
         here.truncate(limit);
-        let store = self.backend.store.as_ref();
         let voters = try_join_all(here.iter().map(|person| find(store, election, &person.label))).await?;
         Ok(Page { total: all as u64, found: found as u64, voters: voters.into_iter().flatten().collect(), next })
     }

@@ -13,8 +13,8 @@ use super::issue::refused_list;
 use super::progress::Progress;
 use super::{Entitled, List};
 use crate::accounts::Account;
-use crate::agreement::{Answered, Matter, Request};
 use crate::codes::Code;
+use crate::elections::approval::{Answered, Matter, Request};
 use crate::problem::Problem;
 use crate::state::GatewayState;
 

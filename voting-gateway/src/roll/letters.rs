@@ -6,29 +6,14 @@
 use std::collections::BTreeSet;
 
 use futures_util::future::try_join_all;
-use voting_core::ids::{Digest, ElectionId};
+use voting_core::ids::ElectionId;
 use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
 
+use super::contact::{MARK, Mark, Way};
 use super::directory::Person;
-use super::{BUCKETS, Entitled, tag};
+use super::tag;
 use crate::state::GatewayState;
-
-/// The way in which a voter receives their link or key.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Way {
-    /// The voter has an address that has not bounced.
-    Mail,
-    Letter,
-    /// The voter's key was generated offline.
-    OwnKey,
-}
-
-/// A short hash of a voter's label and link number.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Mark([u8; MARK]);
-
-/// Length of a mark. Collisions are very rare, and only make an unsent letter appear as sent.
-const MARK: usize = 8;
+use crate::store::BUCKETS;
 
 /// The number of voters per contact method.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -38,37 +23,6 @@ pub(crate) struct Reach {
     /// The part of `by_letter` whose letter was sent.
     pub(crate) letters_out: u64,
     pub(crate) own_key: u64,
-}
-
-impl Way {
-    pub(super) fn of(voter: &Entitled) -> Self {
-        if voter.key.is_some() {
-            Self::OwnKey
-        } else if voter.undeliverable.is_none() && voter.mail_address().is_some() {
-            Self::Mail
-        } else {
-            Self::Letter
-        }
-    }
-
-    /// Falls back to a letter if the gateway sends no mail.
-    fn without_mail(self, sends_mail: bool) -> Self {
-        if self == Self::Mail && !sends_mail { Self::Letter } else { self }
-    }
-}
-
-impl Mark {
-    pub(super) fn of(voter: &Entitled) -> Self {
-        let Digest(digest) = Digest::of_parts("voting/letter/v1", &[&voter.link.to_be_bytes(), voter.label.as_bytes()]);
-        let mut mark = [0; MARK];
-        mark.copy_from_slice(&digest[..MARK]);
-        Self(mark)
-    }
-
-    /// Returns the mark's bucket, which spreads a large roll over the store's shards.
-    fn bucket(self) -> usize {
-        usize::from(self.0[0] >> 4)
-    }
 }
 
 impl Reach {
@@ -105,15 +59,15 @@ async fn out(store: &dyn Store, election: ElectionId) -> Result<BTreeSet<Mark>, 
 impl GatewayState {
     /// Returns the number of voters per contact method.
     pub(crate) async fn reach(&self, election: ElectionId) -> Result<Reach, StoreError> {
-        let directory = self.directory(election).await?;
+        let directory = self.directories.get(self.backend.store.as_ref(), election).await?;
         let out = out(self.backend.store.as_ref(), election).await?;
-        Ok(Reach::new(directory.people().iter(), self.sends_mail(), &out))
+        Ok(Reach::new(directory.people().iter(), self.post.can_send(), &out))
     }
 
     /// Marks all needed letters as sent, or clears all marks.
     pub(crate) async fn note_letters(&self, election: ElectionId, are_out: bool) -> Result<Reach, StoreError> {
-        let directory = self.directory(election).await?;
-        let needs_one = |person: &&Person| person.way.without_mail(self.sends_mail()) == Way::Letter;
+        let directory = self.directories.get(self.backend.store.as_ref(), election).await?;
+        let needs_one = |person: &&Person| person.way.without_mail(self.post.can_send()) == Way::Letter;
         let marks: BTreeSet<Mark> =
             directory.people().iter().filter(|_| are_out).filter(needs_one).map(|person| person.mark).collect();
         let store = self.backend.store.as_ref();

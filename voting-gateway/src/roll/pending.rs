@@ -12,7 +12,8 @@ use voting_core::ids::ElectionId;
 use voting_core::seams::{Condition, KeyClass, Op, Store, StoreError, StoreKey};
 
 use super::Change;
-use crate::accounts::{from_json, random_bytes, to_json};
+use crate::secrets::random_bytes;
+use crate::store::{from_json, to_json};
 
 /// Voters per part. Even with the longest texts, they fit the store's value limit.
 const PART: usize = 300;

@@ -2,13 +2,14 @@
 
 use std::collections::HashMap;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, PoisonError, Weak};
+use std::sync::{Arc, Weak};
 use std::time::Duration;
 
+use parking_lot::Mutex;
 use voting_core::ids::ElectionId;
 use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
 
-use crate::accounts::{from_json, to_json};
+use crate::store::{from_json, to_json};
 
 /// How often to write the progress to the store.
 const TOLD_EVERY: Duration = Duration::from_millis(500);
@@ -65,7 +66,7 @@ impl Imports {
     pub(super) fn begin(&self, election: ElectionId, voters: usize) -> Arc<Progress> {
         let progress = Arc::new(Progress { voters: voters as u64, ..Progress::default() });
         progress.start_again();
-        let mut here = self.here.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut here = self.here.lock();
         here.retain(|_, other| other.strong_count() > 0);
         here.insert(election, Arc::downgrade(&progress));
         drop(here);
@@ -87,7 +88,7 @@ impl Imports {
 
     /// Returns the completed and the total number of steps, or `None` if no import is running.
     pub(crate) async fn of(&self, election: ElectionId) -> Result<Option<(u64, u64)>, StoreError> {
-        let here = self.here.lock().unwrap_or_else(PoisonError::into_inner).get(&election).and_then(Weak::upgrade);
+        let here = self.here.lock().get(&election).and_then(Weak::upgrade);
         match here {
             Some(progress) => Ok(Some(progress.steps())),
             None => self.store.get(&key_of(election)?).await?.map(|found| from_json(&found.value)).transpose(),

@@ -12,7 +12,8 @@ use voting_core::seams::{Condition, KeyClass, Op, Store, StoreError, StoreKey};
 
 use super::progress::Progress;
 use super::{Added, Change, Entitled, count, count_key, register, tag, voter_key};
-use crate::accounts::{from_json, hashed, to_json};
+use crate::secrets::hashed;
+use crate::store::{from_json, to_json};
 
 /// Voters per atomic batch, leaving room for the total and the act number.
 const WRITTEN_AT_ONCE: usize = MAX_BATCH_OPS - 2;

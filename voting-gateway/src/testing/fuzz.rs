@@ -10,7 +10,9 @@ use sha2::{Digest as _, Sha256};
 use voting_core::Canonical as _;
 use voting_core::testing::fuzz::{Seed, Target, known};
 
-use crate::{backup, events, live, roll, strict_json};
+use crate::ledger::cursor;
+use crate::middleware::strict_json;
+use crate::{backup, live, roll};
 
 /// Every target of this crate.
 pub const TARGETS: [Target; 4] = [
@@ -48,8 +50,8 @@ fn has_fraction(value: &Value) -> bool {
 pub fn live_frame(data: &[u8]) {
     let Ok(text) = std::str::from_utf8(data) else { return };
     live::fuzz(text);
-    if let Ok(position) = events::parse(text) {
-        assert_eq!(events::parse(&events::show(position)).ok(), Some(position));
+    if let Ok(position) = cursor::parse(text) {
+        assert_eq!(cursor::parse(&cursor::format(position)).ok(), Some(position));
     }
 }
 
@@ -82,7 +84,7 @@ fn backups() -> Vec<Seed> {
     let digit = |hash: &str| hash.chars().next().unwrap_or('0');
     let mut records: Vec<(String, String)> = Vec::new();
     for label in ["ada", "bob"] {
-        let hash = crate::accounts::hashed(label);
+        let hash = crate::secrets::hashed(label);
         records.push((crate::accounts::tag(digit(&hash)), format!("{}{hash}", crate::accounts::PATHS)));
         let id = voting_core::ElectionId([1; 16]);
         records.push((roll::tag(id, digit(&hash)), format!("{}{hash}", roll::PATHS)));

@@ -3,11 +3,12 @@
 use std::io;
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::Duration;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use parking_lot::{Condvar, Mutex};
 use tokio::io::{AsyncBufReadExt as _, AsyncRead, AsyncWrite, AsyncWriteExt as _, BufReader};
 use tokio::net::TcpListener;
 use tokio::sync::oneshot;
@@ -178,11 +179,7 @@ impl MailServer {
     /// Returns the mails accepted so far.
     #[must_use]
     pub fn taken(&self) -> Vec<Taken> {
-        self.lock().clone()
-    }
-
-    fn lock(&self) -> MutexGuard<'_, Vec<Taken>> {
-        self.shared.taken.lock().unwrap_or_else(PoisonError::into_inner)
+        self.shared.taken.lock().clone()
     }
 
     /// Waits until the server has accepted `count` mails, and returns them.
@@ -192,8 +189,8 @@ impl MailServer {
     #[must_use]
     pub fn wait_for(&self, count: usize) -> Vec<Taken> {
         let patience = Duration::from_secs(120);
-        let waited = self.shared.news.wait_timeout_while(self.lock(), patience, |taken| taken.len() < count);
-        let (taken, late) = waited.unwrap_or_else(PoisonError::into_inner);
+        let mut taken = self.shared.taken.lock();
+        let late = self.shared.news.wait_while_for(&mut taken, |taken| taken.len() < count, patience);
         assert!(!late.timed_out(), "{} of {count} mails came", taken.len());
         taken.clone()
     }
@@ -284,7 +281,7 @@ impl Session {
                         stream.flush().await?;
                         let data = read_message(&mut stream).await?;
                         let connection = self.number;
-                        self.shared.taken.lock().unwrap_or_else(PoisonError::into_inner).push(Taken { to, data, connection });
+                        self.shared.taken.lock().push(Taken { to, data, connection });
                         self.shared.news.notify_all();
                         "250 2.0.0 it will be delivered"
                     }
@@ -298,7 +295,7 @@ impl Session {
     }
 
     fn asked(&self, address: &str) -> usize {
-        let mut asked = self.shared.asked.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut asked = self.shared.asked.lock();
         let times = asked.entry(address.to_owned()).or_default();
         *times += 1;
         *times - 1

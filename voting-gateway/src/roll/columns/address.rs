@@ -1,7 +1,7 @@
 //! Parses the e-mail addresses in a list, which may include names, brackets and non-ASCII letters.
 
-use super::super::issue::Kind;
 use crate::accounts::normalize_email;
+use crate::roll::issue::Kind;
 
 /// Cell values that mean "no address".
 const NONE: [&str; 9] = ["-", "--", "–", "—", "/", "n/a", "none", "keine", "k.a."];

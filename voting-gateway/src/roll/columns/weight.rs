@@ -2,7 +2,7 @@
 
 use unicode_normalization::UnicodeNormalization as _;
 
-use super::super::issue::Kind;
+use crate::roll::issue::Kind;
 
 /// Most decimals: a vote can be divided into tenths or hundredths.
 const MAX_DECIMALS: usize = 2;

@@ -1,0 +1,68 @@
+//! Limits failed sign-in attempts. Successful ones are free, because a whole assembly may share one address.
+
+use std::collections::HashMap;
+use std::hash::Hash;
+use std::time::Duration;
+
+use parking_lot::Mutex;
+use tokio::time::Instant;
+
+use crate::limits::MAX_RATE_LIMIT_KEYS;
+
+/// A full allowance of failures expires over this period, one failure at a time.
+const WINDOW: Duration = Duration::from_secs(60);
+
+/// Allows each name a fixed number of failures per minute.
+pub(crate) struct Failures<K> {
+    /// When the last failure of each name expires.
+    forgiven_at: Mutex<HashMap<K, Instant>>,
+    /// The time that one failure takes to expire.
+    each: Duration,
+}
+
+impl<K: Clone + Eq + Hash> Failures<K> {
+    pub(crate) fn new(per_minute: u32) -> Self {
+        Self { forgiven_at: Mutex::default(), each: WINDOW / per_minute.max(1) }
+    }
+
+    /// Checks that `name` may try again. The error is the time to wait.
+    pub(crate) fn check(&self, name: &K) -> Result<(), Duration> {
+        let known = self.forgiven_at.lock();
+        let owed = known.get(name).map_or(Duration::ZERO, |at| at.saturating_duration_since(Instant::now()));
+        match (owed + self.each).checked_sub(WINDOW) {
+            None | Some(Duration::ZERO) => Ok(()),
+            Some(wait) => Err(wait),
+        }
+    }
+
+    /// Records a failed attempt.
+    pub(crate) fn note(&self, name: &K) {
+        let now = Instant::now();
+        let mut known = self.forgiven_at.lock();
+        if known.len() >= MAX_RATE_LIMIT_KEYS {
+            known.retain(|_, at| *at > now);
+        }
+        let at = known.entry(name.clone()).or_insert(now);
+        *at = (*at).max(now) + self.each;
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test(start_paused = true)]
+    async fn failures_are_bounded_by_name_and_forgiven_with_time() {
+        let failures = Failures::new(3);
+        for _ in 0..3 {
+            failures.check(&"hall").unwrap();
+            failures.note(&"hall");
+        }
+        assert_eq!(failures.check(&"hall").unwrap_err(), Duration::from_secs(20));
+        assert_eq!(failures.check(&"home"), Ok(()));
+        tokio::time::advance(Duration::from_secs(20)).await;
+        failures.check(&"hall").unwrap();
+        failures.note(&"hall");
+        assert!(failures.check(&"hall").is_err(), "one is forgiven, not all");
+    }
+}

@@ -1,0 +1,268 @@
+//! Voting links: an access code admits a voter to one election without an account.
+//!
+//! A code is derived from the gateways' secret and never stored, so a reminder carries the same one. It has twenty digits in
+//! Crockford's base 32:
+//!
+//! ```text
+//!   3 digits   locator: the start of the hash of the voter's label
+//!  16 digits   80 bits that only the gateways can derive
+//!   1 digit    check digit: detects any one wrong digit, and any swap of two
+//! ```
+//!
+//! In a link the code follows the `#`. Browsers do not send that part, so it appears in no log and no `Referer`. A link can be
+//! used any number of times.
+
+use std::fmt;
+use std::str::FromStr;
+
+use thiserror::Error;
+use voting_core::ids::{CROCKFORD, Digest, ElectionId, crockford_value};
+use voting_core::seams::{Store, StoreError};
+
+use super::caller::Caller;
+use super::sessions::REFRESH_TTL;
+use crate::accounts::Account;
+use crate::codes::Code;
+use crate::elections::visibility::is_visible;
+use crate::problem::Problem;
+use crate::roll::{self, Entitled};
+use crate::secrets::hashed;
+use crate::state::GatewayState;
+
+/// Digits that locate the voter on the roll.
+const PLACE: usize = 3;
+/// Digits that cannot be guessed.
+const SECRET: usize = 16;
+/// Total length, including the check digit.
+const DIGITS: usize = PLACE + SECRET + 1;
+
+/// Maximum number of elections to search for a typed code, starting with those that end last.
+const MAX_SEARCHED: usize = 500;
+
+/// The access code of a voter in an election.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct AccessCode([u8; DIGITS]);
+
+/// The reason why a text is not an access code.
+#[derive(Debug, Clone, PartialEq, Eq, Error)]
+pub(crate) enum ParseAccessCodeError {
+    #[error("`{0}` does not occur in access codes")]
+    Character(char),
+    #[error("an access code has {DIGITS} letters and digits, not {0}")]
+    Length(usize),
+    #[error("there is a typing mistake in the code: compare it with the letter or mail, letter by letter")]
+    Mistyped,
+}
+
+/// The result of looking up an access code.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum Holder {
+    Voter(Box<Entitled>),
+    /// A newer code has replaced this one.
+    Replaced,
+    Nobody,
+}
+
+impl AccessCode {
+    /// Derives a voter's current code.
+    pub(crate) fn of(secret: &[u8; 32], election: ElectionId, voter: &Entitled) -> Self {
+        Self::numbered(secret, election, &voter.label, voter.link)
+    }
+
+    /// Derives a voter's code after `number` replacements.
+    fn numbered(secret: &[u8; 32], election: ElectionId, label: &str, number: u32) -> Self {
+        let parts: [&[u8]; 4] = [secret, &election.0, label.as_bytes(), &number.to_le_bytes()];
+        let drawn = Digest::of_parts("voting/access-code/v1", &parts).0;
+        let bits = drawn.iter().take(SECRET * 5 / 8).fold(0u128, |bits, byte| (bits << 8) | u128::from(*byte));
+        let mut digits = [0; DIGITS];
+        let place = place_of(&hashed(label));
+        for (at, digit) in digits.iter_mut().take(PLACE).enumerate() {
+            *digit = (place >> (5 * (PLACE - 1 - at))) as u8 & 31;
+        }
+        for (at, digit) in digits.iter_mut().skip(PLACE).take(SECRET).enumerate() {
+            *digit = (bits >> (5 * (SECRET - 1 - at))) as u8 & 31;
+        }
+        digits[DIGITS - 1] = sum_of(&digits);
+        Self(digits)
+    }
+
+    /// Finds the voter whose code it is.
+    pub(crate) async fn holder(self, store: &dyn Store, secret: &[u8; 32], election: ElectionId) -> Result<Holder, StoreError> {
+        let place = self.0.iter().take(PLACE).fold(0, |place, digit| (place << 5) | u32::from(*digit));
+        // Twelve bits are three hexadecimal digits of the hash that the store sorts voters by.
+        let beginning = format!("{:03x}", place >> 3);
+        for voter in roll::beginning_with(store, election, &beginning).await? {
+            if place_of(&hashed(&voter.label)) != place {
+                continue;
+            }
+            if self == Self::of(secret, election, &voter) {
+                return Ok(Holder::Voter(Box::new(voter)));
+            }
+            if (0..voter.link).any(|number| self == Self::numbered(secret, election, &voter.label, number)) {
+                return Ok(Holder::Replaced);
+            }
+        }
+        Ok(Holder::Nobody)
+    }
+}
+
+/// The first 15 bits of a hash in hexadecimal.
+fn place_of(hash: &str) -> u32 {
+    hash.get(..4).and_then(|digits| u32::from_str_radix(digits, 16).ok()).unwrap_or_default() >> 1
+}
+
+/// Returns the digit that makes the weighted sum of all digits zero in GF(32).
+///
+/// The weights are distinct powers of one element, so any single error and any swap changes the sum.
+fn sum_of(digits: &[u8; DIGITS]) -> u8 {
+    let double = |digit: u8| if digit & 16 == 0 { digit << 1 } else { (digit << 1 & 31) ^ 0b0_0101 };
+    digits.iter().take(DIGITS - 1).fold(0, |sum, digit| double(sum ^ digit))
+}
+
+/// The prefix of a bearer token that holds an election and a code.
+const TOKEN: &str = "link.";
+
+/// Returns the bearer token for a voter who signed in with a link.
+pub(crate) fn token(election: ElectionId, code: AccessCode) -> String {
+    format!("{TOKEN}{election}.{code}")
+}
+
+/// Parses such a token.
+pub(crate) fn parse_token(token: &str) -> Option<(ElectionId, AccessCode)> {
+    let (election, code) = token.strip_prefix(TOKEN)?.split_once('.')?;
+    Some((election.parse().ok()?, code.parse().ok()?))
+}
+
+impl GatewayState {
+    /// Returns a voter's link, or `None` if no public URL is configured.
+    pub(crate) fn link_of(&self, election: ElectionId, voter: &Entitled) -> Option<String> {
+        let code = AccessCode::of(&self.backend.pseudonym_secret, election, voter);
+        self.post.public_url.as_ref().map(|url| format!("{url}/vote/{election}#{code}"))
+    }
+
+    /// Authenticates a voter by access code. Without `election`, it searches for the election that the code belongs to.
+    pub(crate) async fn enter(&self, election: Option<ElectionId>, code: AccessCode) -> Result<Caller, Problem> {
+        let state = self.backend.replica.state();
+        let mut elections: Vec<_> = state
+            .elections()
+            .filter(|known| election.is_none_or(|election| election == known.id()) && is_visible(known, false))
+            .map(|known| (known.closes_at(), known.id()))
+            .collect();
+        elections.sort_unstable_by(|one, other| other.cmp(one));
+        let mut is_replaced = false;
+        for (_, election) in elections.into_iter().take(MAX_SEARCHED) {
+            match code.holder(self.backend.store.as_ref(), &self.backend.pseudonym_secret, election).await? {
+                Holder::Voter(voter) => {
+                    let expires_at = self.backend.clock.now().saturating_add(REFRESH_TTL);
+                    return Ok(Caller { account: Account::of_link(election, &voter), session: None, expires_at });
+                }
+                Holder::Replaced => is_replaced = true,
+                Holder::Nobody => {}
+            }
+        }
+        Err(if is_replaced { Code::AccessCodeReplaced.into() } else { Code::UnknownAccessCode.into() })
+    }
+}
+
+/// Four groups of five.
+impl fmt::Display for AccessCode {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        for (at, digit) in self.0.iter().enumerate() {
+            if at > 0 && at % 5 == 0 {
+                f.write_str("-")?;
+            }
+            write!(f, "{}", char::from(CROCKFORD[usize::from(*digit & 31)]))?;
+        }
+        Ok(())
+    }
+}
+
+/// Ignores case, hyphens and spaces, and accepts letters that look like digits.
+impl FromStr for AccessCode {
+    type Err = ParseAccessCodeError;
+
+    fn from_str(text: &str) -> Result<Self, Self::Err> {
+        let mut digits = Vec::with_capacity(DIGITS);
+        let typed = text.chars().filter(|typed| !typed.is_whitespace() && !matches!(typed, '-' | '–' | '—' | '‑'));
+        for typed in typed.clone().take(DIGITS + 1) {
+            digits.push(crockford_value(typed).ok_or(ParseAccessCodeError::Character(typed))?);
+        }
+        let digits: [u8; DIGITS] = digits.try_into().map_err(|_| ParseAccessCodeError::Length(typed.count()))?;
+        if sum_of(&digits) != digits[DIGITS - 1] {
+            return Err(ParseAccessCodeError::Mistyped);
+        }
+        Ok(Self(digits))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::sync::Arc;
+
+    use proptest::prelude::*;
+    use voting_cluster::store::MemoryStore;
+    use voting_core::seams::ManualClock;
+
+    use super::*;
+
+    const SECRET_OF_GATEWAYS: [u8; 32] = [7; 32];
+    const ELECTION: ElectionId = ElectionId([3; 16]);
+
+    fn voter(label: &str) -> Entitled {
+        Entitled::new(label)
+    }
+
+    proptest! {
+        #[test]
+        fn a_code_is_read_as_people_type_it(label in "[a-z0-9]{1,12}", link in 0u32..3) {
+            let code = AccessCode::of(&SECRET_OF_GATEWAYS, ELECTION, &Entitled { link, ..voter(&label) });
+            let written = code.to_string();
+            prop_assert_eq!(written.len(), 23);
+            for typed in [written.to_lowercase(), written.replace('-', " "), written.replace('0', "o").replace('1', "l")] {
+                prop_assert_eq!(typed.parse(), Ok(code));
+            }
+        }
+
+        #[test]
+        fn every_mistyped_digit_and_every_exchange_is_found(label in "[a-z0-9]{1,12}", at in 0..DIGITS, other in 0..DIGITS, by in 1u8..32) {
+            let AccessCode(right) = AccessCode::of(&SECRET_OF_GATEWAYS, ELECTION, &voter(&label));
+            let mut wrong = right;
+            wrong[at] ^= by;
+            prop_assert_eq!(AccessCode(wrong).to_string().parse::<AccessCode>(), Err(ParseAccessCodeError::Mistyped));
+            let mut exchanged = right;
+            exchanged.swap(at, other);
+            if exchanged != right {
+                prop_assert_eq!(AccessCode(exchanged).to_string().parse::<AccessCode>(), Err(ParseAccessCodeError::Mistyped));
+            }
+        }
+    }
+
+    #[test]
+    fn what_is_no_code_is_told_apart() {
+        assert_eq!("".parse::<AccessCode>(), Err(ParseAccessCodeError::Length(0)));
+        assert_eq!("ABCDE-FGHJK".parse::<AccessCode>(), Err(ParseAccessCodeError::Length(10)));
+        assert_eq!("ABCDE-FGH!K-MNPQR-STVWX".parse::<AccessCode>(), Err(ParseAccessCodeError::Character('!')));
+    }
+
+    #[tokio::test]
+    async fn a_code_finds_its_voter_and_nobody_else() {
+        let store = MemoryStore::new(Arc::new(ManualClock::default()));
+        let voters: Vec<_> = (0..500).map(|number| voter(&number.to_string())).collect();
+        roll::add(&store, ELECTION, &voters).await.unwrap();
+        let sent_anew = Entitled { link: 2, ..voter("anew") };
+        roll::add(&store, ELECTION, std::slice::from_ref(&sent_anew)).await.unwrap();
+
+        let holder = async |code: AccessCode, election| code.holder(&store, &SECRET_OF_GATEWAYS, election).await.unwrap();
+        for voter in voters.iter().chain([&sent_anew]) {
+            let code = AccessCode::of(&SECRET_OF_GATEWAYS, ELECTION, voter);
+            assert_eq!(holder(code, ELECTION).await, Holder::Voter(Box::new(voter.clone())));
+            assert_eq!(holder(code, ElectionId([4; 16])).await, Holder::Nobody, "another election");
+        }
+        for link in 0..2 {
+            let old = AccessCode::of(&SECRET_OF_GATEWAYS, ELECTION, &Entitled { link, ..sent_anew.clone() });
+            assert_eq!(holder(old, ELECTION).await, Holder::Replaced);
+        }
+        let foreign = AccessCode::of(&[8; 32], ELECTION, &voters[0]);
+        assert_eq!(holder(foreign, ELECTION).await, Holder::Nobody, "of another secret");
+    }
+}

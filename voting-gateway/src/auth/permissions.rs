@@ -1,0 +1,105 @@
+//! Decides who runs an election: its team, and all administrators.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use poem::http::HeaderMap;
+use voting_core::ids::ElectionId;
+use voting_core::state::ElectionState;
+
+use super::caller::Caller;
+use super::teams::{self, Team};
+use crate::accounts::Role;
+use crate::codes::Code;
+use crate::elections::visibility::{is_visible, unknown_election};
+use crate::problem::Problem;
+use crate::state::GatewayState;
+
+impl GatewayState {
+    /// Reads an election's team from the store.
+    pub(crate) async fn team(&self, election: ElectionId) -> Result<Team, Problem> {
+        Ok(teams::find(self.backend.store.as_ref(), election).await?)
+    }
+
+    /// Stores the caller as the organiser of an election that is about to be created.
+    pub(crate) async fn entrust(&self, election: ElectionId, caller: &Caller) -> Result<(), Problem> {
+        let organiser = Some(caller.account.email.clone()).filter(|email| !email.is_empty());
+        let change = |team: &mut Team| {
+            team.organiser.clone_from(&organiser);
+            true
+        };
+        self.teams.change(self.backend.store.as_ref(), election, change).await?;
+        Ok(())
+    }
+
+    /// Replaces an election's helpers, if the team still has the `expected` version.
+    pub(crate) async fn set_helpers(
+        &self,
+        election: ElectionId,
+        expected: Option<&str>,
+        helpers: &BTreeSet<String>,
+    ) -> Result<Team, Problem> {
+        let change = |team: &mut Team| {
+            let is_expected = expected.is_none_or(|expected| expected == team.version());
+            team.helpers.clone_from(helpers);
+            is_expected
+        };
+        let changed = self.teams.change(self.backend.store.as_ref(), election, change).await?;
+        let detail = "somebody else has changed meanwhile who helps: look at it, then say it again";
+        changed.ok_or_else(|| Problem::new(Code::ChangedMeanwhile, detail))
+    }
+
+    /// Whether the caller runs an election.
+    pub(crate) async fn runs(&self, caller: &Caller, election: ElectionId) -> Result<bool, Problem> {
+        if caller.is(Role::Admin) {
+            return Ok(true);
+        }
+        Ok(caller.is(Role::Organiser) && self.team(election).await?.has(&caller.account.email))
+    }
+
+    /// Returns the elections that the caller runs.
+    pub(crate) async fn run_by(&self, caller: Option<&Caller>) -> Result<Run, Problem> {
+        match caller {
+            Some(caller) if caller.is(Role::Admin) => Ok(Run::All),
+            Some(caller) if caller.is(Role::Organiser) => {
+                let teams = teams::all(self.backend.store.as_ref()).await?;
+                let own = teams.into_iter().filter(|(_, team)| team.has(&caller.account.email));
+                Ok(Run::Some(own.map(|(election, _)| election).collect()))
+            }
+            _ => Ok(Run::Some(BTreeSet::new())),
+        }
+    }
+
+    /// Requires that the caller runs the election, and returns both. Other organisers get 404.
+    pub(crate) async fn manages(&self, headers: &HeaderMap, id: &str) -> Result<(Caller, Arc<ElectionState>), Problem> {
+        let caller = self.require_any(headers, &[Role::Admin, Role::Organiser]).await?;
+        let election = self.election(id, true)?;
+        if self.runs(&caller, election.id()).await? { Ok((caller, election)) } else { Err(unknown_election(id)) }
+    }
+
+    /// Returns an election if the caller may see it. Only those who run a draft see it.
+    pub(crate) async fn election_for(&self, caller: Option<&Caller>, id: &str) -> Result<Arc<ElectionState>, Problem> {
+        let election = self.election(id, true)?;
+        let is_public = is_visible(&election, false);
+        match caller {
+            _ if is_public => Ok(election),
+            Some(caller) if self.runs(caller, election.id()).await? => Ok(election),
+            _ => Err(unknown_election(id)),
+        }
+    }
+}
+
+/// The elections that somebody runs.
+pub(crate) enum Run {
+    All,
+    Some(BTreeSet<ElectionId>),
+}
+
+impl Run {
+    pub(crate) fn has(&self, election: ElectionId) -> bool {
+        match self {
+            Self::All => true,
+            Self::Some(own) => own.contains(&election),
+        }
+    }
+}

@@ -1,0 +1,146 @@
+//! Teams: the organiser and the helpers of each election.
+//!
+//! A team is stored before its election is defined, so a crash can leave a team without an election, but never a draft that its
+//! organiser cannot see. Live updates cannot wait for the store, so they use a cache.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use std::time::Duration;
+
+use parking_lot::RwLock;
+use serde::{Deserialize, Serialize};
+use tokio::sync::Mutex;
+use tokio::time::Instant;
+use voting_core::ids::ElectionId;
+use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
+
+use crate::accounts::{Account, Role};
+use crate::secrets::hashed;
+use crate::store::{Walk, from_json, to_json};
+
+/// The store tag of all teams. They are few, and are listed together.
+pub(crate) const TAG: &str = "teams";
+/// The prefix of a team's path in the store.
+pub(crate) const PATHS: &str = "election:";
+/// Maximum age of the cache before a refresh reloads it.
+const FRESH: Duration = Duration::from_secs(1);
+/// Attempts to update a team during concurrent writes.
+const ATTEMPTS: usize = 8;
+
+/// The people of one election, by the addresses of their accounts.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Team {
+    /// The election's creator, unless that was the office.
+    pub(crate) organiser: Option<String>,
+    /// Further organisers who run it.
+    #[serde(default)]
+    pub(crate) helpers: BTreeSet<String>,
+}
+
+impl Team {
+    /// Returns a hash of the members, for `If-Match`.
+    pub(crate) fn version(&self) -> String {
+        let content = [self.organiser.as_slice(), &self.helpers.iter().cloned().collect::<Vec<_>>()].concat();
+        hashed(&content.join("\n"))[..16].to_owned()
+    }
+
+    pub(crate) fn has(&self, email: &str) -> bool {
+        self.organiser.as_deref() == Some(email) || self.helpers.contains(email)
+    }
+}
+
+fn key_of(election: ElectionId) -> Result<StoreKey, StoreError> {
+    StoreKey::new(TAG, KeyClass::Account, format!("{PATHS}{election}"))
+}
+
+/// Parses the election id in a team's path.
+pub(crate) fn parse_path(path: &str) -> Option<ElectionId> {
+    path.strip_prefix(PATHS)?.parse().ok()
+}
+
+pub(crate) async fn find(store: &dyn Store, election: ElectionId) -> Result<Team, StoreError> {
+    let found = store.get(&key_of(election)?).await?;
+    Ok(found.map(|found| from_json(&found.value)).transpose()?.unwrap_or_default())
+}
+
+pub(crate) async fn all(store: &dyn Store) -> Result<BTreeMap<ElectionId, Team>, StoreError> {
+    let (mut teams, mut records) = (BTreeMap::new(), Walk::new(store, TAG, PATHS));
+    while let Some(page) = records.page().await? {
+        for (key, found) in &page {
+            let election = parse_path(key.path()).ok_or_else(|| StoreError::Damaged(format!("{key} names no election")))?;
+            teams.insert(election, from_json(&found.value)?);
+        }
+    }
+    Ok(teams)
+}
+
+/// A cache of all teams.
+#[derive(Debug, Default)]
+pub(crate) struct Teams {
+    known: RwLock<Arc<BTreeMap<ElectionId, Team>>>,
+    /// The time of the last reload. Writers hold this lock too, so that a reload cannot undo a write.
+    read_at: Mutex<Option<Instant>>,
+}
+
+impl Teams {
+    /// Whether the cached team of an election includes `account`.
+    pub(crate) fn has(&self, election: ElectionId, account: &Account) -> bool {
+        account.roles.contains(&Role::Organiser) && self.known().get(&election).is_some_and(|team| team.has(&account.email))
+    }
+
+    /// Returns the elections whose cached team includes `account`.
+    pub(crate) fn of(&self, account: &Account) -> BTreeSet<ElectionId> {
+        let known = self.known();
+        known.keys().copied().filter(|election| self.has(*election, account)).collect()
+    }
+
+    fn known(&self) -> Arc<BTreeMap<ElectionId, Team>> {
+        Arc::clone(&self.known.read())
+    }
+
+    fn replace(&self, teams: BTreeMap<ElectionId, Team>) {
+        *self.known.write() = Arc::new(teams);
+    }
+
+    /// Reloads the cache if it is stale.
+    pub(crate) async fn look(&self, store: &dyn Store) -> Result<(), StoreError> {
+        let mut read_at = self.read_at.lock().await;
+        if read_at.is_none_or(|at| at.elapsed() >= FRESH) {
+            self.replace(all(store).await?);
+            *read_at = Some(Instant::now());
+        }
+        Ok(())
+    }
+
+    /// Updates an election's team and returns it. Returns `None` if `change` returns false.
+    pub(crate) async fn change(
+        &self,
+        store: &dyn Store,
+        election: ElectionId,
+        change: impl Fn(&mut Team) -> bool + Send + Sync,
+    ) -> Result<Option<Team>, StoreError> {
+        let _alone = self.read_at.lock().await;
+        let key = key_of(election)?;
+        for attempt in 1.. {
+            let found = store.get(&key).await?;
+            let (mut team, condition) = match &found {
+                Some(found) => (from_json::<Team>(&found.value)?, Condition::Version(found.version)),
+                None => (Team::default(), Condition::Absent),
+            };
+            if !change(&mut team) {
+                return Ok(None);
+            }
+            match store.put(key.clone(), to_json(&team)?, condition, None).await {
+                Err(StoreError::Conflict { .. }) if attempt < ATTEMPTS => {} // another gateway changed it at the same time
+                Err(error) => return Err(error),
+                Ok(()) => {
+                    let mut known = BTreeMap::clone(&self.known());
+                    known.insert(election, team.clone());
+                    self.replace(known);
+                    return Ok(Some(team));
+                }
+            }
+        }
+        unreachable!("the last attempt returns")
+    }
+}

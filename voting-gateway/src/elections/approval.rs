@@ -1,0 +1,178 @@
+//! Two-person approval: one person who runs an election proposes a change, and another approves it.
+//!
+//! A proposal is immutable, so the second person approves exactly what the first one wrote. The audit log also names both.
+
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+use voting_core::ids::ElectionId;
+use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
+use voting_core::time::Timestamp;
+
+use crate::accounts::Account;
+use crate::codes::Code;
+use crate::problem::Problem;
+use crate::state::GatewayState;
+use crate::store::{from_json, to_json};
+
+/// Maximum number of requests of one kind per election.
+const MAX_REQUESTS: usize = 1_000;
+
+/// A kind of change that needs approval.
+pub(crate) trait Matter: Clone + Serialize + DeserializeOwned {
+    /// The prefix of these requests' paths in the store.
+    const PATHS: &'static str;
+}
+
+/// A stored proposal and its answer.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Request<M> {
+    pub(crate) number: u32,
+    #[serde(flatten)]
+    pub(crate) matter: M,
+    pub(crate) asked: Said,
+    pub(crate) answer: Option<Answer>,
+}
+
+/// The author and the time of a request or an answer.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Said {
+    /// Id of the account.
+    pub(crate) account: String,
+    /// The account's e-mail address, for display.
+    pub(crate) name: String,
+    pub(crate) at: Timestamp,
+}
+
+/// The approval or rejection of a request.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Answer {
+    pub(crate) said: Said,
+    pub(crate) agrees: bool,
+    /// Whether the change has been carried out.
+    pub(crate) is_done: bool,
+}
+
+/// The state of a request after an answer.
+pub(crate) enum Answered<M> {
+    /// Nothing is left to do.
+    Settled(Request<M>),
+    /// The change must now be carried out. The number is the record's version in the store.
+    Agreed(Request<M>, u64),
+}
+
+impl<M> Request<M> {
+    /// Whether `account` can approve it. The author cannot, except to resume an approved change that was interrupted.
+    pub(crate) fn awaits(&self, account: &Account) -> bool {
+        match &self.answer {
+            None => self.asked.account != account.id,
+            Some(answer) => answer.agrees && !answer.is_done,
+        }
+    }
+
+    /// Returns the name of its state in the API. `done` names the state after the change is carried out.
+    pub(crate) fn state(&self, done: &'static str) -> &'static str {
+        match &self.answer {
+            None => "asked",
+            Some(Answer { agrees: false, .. }) => "declined",
+            Some(Answer { is_done: false, .. }) => "agreed",
+            Some(_) => done,
+        }
+    }
+}
+
+fn tag(election: ElectionId) -> String {
+    format!("roll:{election}")
+}
+
+fn key<M: Matter>(election: ElectionId, number: u32) -> Result<StoreKey, StoreError> {
+    StoreKey::new(tag(election), KeyClass::Account, format!("{}{number:06}", M::PATHS))
+}
+
+/// Returns an election's requests of one kind, oldest first.
+pub(crate) async fn requests<M: Matter>(store: &dyn Store, election: ElectionId) -> Result<Vec<Request<M>>, StoreError> {
+    let found = store.list(&tag(election), KeyClass::Account, M::PATHS, None, MAX_REQUESTS).await?;
+    found.iter().map(|(_, found)| from_json(&found.value)).collect()
+}
+
+impl GatewayState {
+    fn said(&self, account: &Account) -> Said {
+        Said { account: account.id.clone(), name: account.email.clone(), at: self.backend.clock.now() }
+    }
+
+    /// Stores a new request under the next free number.
+    pub(crate) async fn ask<M: Matter>(&self, id: ElectionId, account: &Account, matter: M) -> Result<Request<M>, Problem> {
+        let store = self.backend.store.as_ref();
+        let asked = self.said(account);
+        loop {
+            let number = requests::<M>(store, id).await?.last().map_or(0, |last| last.number) + 1;
+            if number as usize > MAX_REQUESTS {
+                return Err(Code::TooManyLateRequests.into());
+            }
+            let request = Request { number, matter: matter.clone(), asked: asked.clone(), answer: None };
+            match store.put(key::<M>(id, number)?, to_json(&request)?, Condition::Absent, None).await {
+                Err(StoreError::Conflict { .. }) => {} // a concurrent request took this number
+                written => return Ok(written.map(|()| request)?),
+            }
+        }
+    }
+
+    /// Stores the answer to a request. `may` checks that the change is still possible.
+    ///
+    /// After an approval, the caller carries out the change and calls [`GatewayState::settle`]. If that fails, approving again
+    /// resumes it.
+    pub(crate) async fn answer<M: Matter>(
+        &self,
+        id: ElectionId,
+        account: &Account,
+        number: u32,
+        agrees: bool,
+        may: impl Fn(&M) -> Result<(), Problem>,
+    ) -> Result<Answered<M>, Problem> {
+        let store = self.backend.store.as_ref();
+        let key = key::<M>(id, number)?;
+        let unknown = || Problem::new(Code::UnknownRequest, format!("there is no request {number} about this election"));
+        let found = store.get(&key).await?.ok_or_else(unknown)?;
+        let mut request: Request<M> = from_json(&found.value)?;
+        match &request.answer {
+            Some(answer) if answer.agrees == agrees && (answer.is_done || !agrees) => Ok(Answered::Settled(request)),
+            Some(answer) if answer.agrees && agrees => Ok(Answered::Agreed(request, found.version)),
+            Some(answer) => {
+                let detail = format!("{} has answered this request already", answer.said.name);
+                Err(Problem::new(Code::AlreadyAnswered, detail))
+            }
+            None if agrees && request.asked.account == account.id => Err(Code::SecondPersonNeeded.into()),
+            None => {
+                if agrees {
+                    may(&request.matter)?;
+                }
+                request.answer = Some(Answer { said: self.said(account), agrees, is_done: false });
+                match store.put(key, to_json(&request)?, Condition::Version(found.version), None).await {
+                    Err(StoreError::Conflict { .. }) => {
+                        Err(Problem::new(Code::AlreadyAnswered, "somebody else has answered at the same moment; look again"))
+                    }
+                    Err(error) => Err(error.into()),
+                    Ok(()) if agrees => Ok(Answered::Agreed(request, found.version + 1)),
+                    Ok(()) => Ok(Answered::Settled(request)),
+                }
+            }
+        }
+    }
+
+    /// Marks a request as carried out.
+    pub(crate) async fn settle<M: Matter>(
+        &self,
+        id: ElectionId,
+        mut request: Request<M>,
+        version: u64,
+    ) -> Result<Request<M>, Problem> {
+        if let Some(answer) = &mut request.answer {
+            answer.is_done = true;
+        }
+        let key = key::<M>(id, request.number)?;
+        match self.backend.store.put(key, to_json(&request)?, Condition::Version(version), None).await {
+            Err(StoreError::Conflict { .. }) => {} // a concurrent call has completed it
+            written => written?,
+        }
+        Ok(request)
+    }
+}

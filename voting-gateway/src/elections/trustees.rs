@@ -1,0 +1,136 @@
+//! Invitation links with which trustees submit their own keys.
+//!
+//! A definition names trustees by key, but a draft exists before they have one. So an invited trustee gets a placeholder key,
+//! derived from the gateways' secret; nothing else is stored. The key submitted through the link replaces the placeholder. An
+//! election with a placeholder cannot be published, and the placeholders' private keys are never used.
+
+use data_encoding::BASE64URL_NOPAD;
+use voting_core::crypto::{PublicKey, SigningKey};
+use voting_core::election::{ElectionDefinition, Phase, Secrecy, Trustee, Trustees};
+use voting_core::entry::Act;
+use voting_core::ids::{Digest, ElectionId};
+use voting_core::state::ElectionState;
+
+use crate::codes::Code;
+use crate::problem::Problem;
+use crate::secrets::constant_time_eq;
+use crate::state::GatewayState;
+
+/// Length of the secret code in a link.
+const CODE: usize = 16;
+/// Attempts to store a key while others change the draft.
+const TRIES: usize = 8;
+
+/// Derives the link codes and placeholder keys of one election from the trustees' names.
+#[derive(Clone, Copy)]
+pub(crate) struct Invitations<'a> {
+    secret: &'a [u8; 32],
+    election: ElectionId,
+}
+
+impl Invitations<'_> {
+    fn derived(self, what: &'static str, name: &str) -> Digest {
+        Digest::of_parts(what, &[self.secret, &self.election.0, name.as_bytes()])
+    }
+
+    /// Returns the code that follows the `#` in a trustee's link.
+    pub(crate) fn code(self, name: &str) -> String {
+        BASE64URL_NOPAD.encode(&self.derived("voting/trustee-link/v1", name).0[..CODE])
+    }
+
+    /// Returns the placeholder for a trustee's key.
+    pub(crate) fn stand_in(self, name: &str) -> PublicKey {
+        SigningKey::from_seed(self.derived("voting/trustee-awaited/v1", name).0).public()
+    }
+
+    /// Whether a trustee has sent no key yet.
+    pub(crate) fn is_awaited(self, trustee: &Trustee) -> bool {
+        trustee.key == self.stand_in(&trustee.name)
+    }
+
+    /// Returns the index of the trustee whose link has this code.
+    fn place_of(self, trustees: &Trustees, code: &str) -> Option<usize> {
+        trustees.trustees.iter().position(|trustee| constant_time_eq(self.code(&trustee.name).as_bytes(), code.as_bytes()))
+    }
+}
+
+/// An invited trustee and their election.
+pub(crate) struct Asked<'a> {
+    pub(crate) definition: &'a ElectionDefinition,
+    pub(crate) trustees: &'a Trustees,
+    pub(crate) trustee: &'a Trustee,
+    pub(crate) is_awaited: bool,
+}
+
+impl GatewayState {
+    /// Returns the trustee invitations of an election.
+    pub(crate) fn invitations(&self, election: ElectionId) -> Invitations<'_> {
+        Invitations { secret: &self.backend.pseudonym_secret, election }
+    }
+
+    /// Returns a trustee's link. It begins with `/` if no public URL is configured.
+    pub(crate) fn trustee_link(&self, election: ElectionId, name: &str) -> String {
+        let here = self.post.public_url.as_deref().unwrap_or_default();
+        format!("{here}/app/trustee/{election}#{}", self.invitations(election).code(name))
+    }
+
+    /// Checks that every invited trustee has submitted a key.
+    pub(crate) fn check_trustees(&self, election: &ElectionState) -> Result<(), Problem> {
+        let Some(trustees) = election.definition().secrecy.trustees() else { return Ok(()) };
+        let invitations = self.invitations(election.id());
+        let awaited: Vec<_> = trustees
+            .trustees
+            .iter()
+            .filter(|trustee| invitations.is_awaited(trustee))
+            .map(|trustee| trustee.name.as_str())
+            .collect();
+        if awaited.is_empty() {
+            return Ok(());
+        }
+        let detail =
+            format!("these trustees have not made their keys yet: {}. Send them their links, or name others", awaited.join(", "));
+        Err(Problem::new(Code::TrusteesAwaited, detail))
+    }
+
+    /// Returns the trustee whose link has this code.
+    pub(crate) fn asked<'a>(&self, election: &'a ElectionState, code: &str) -> Result<Asked<'a>, Problem> {
+        let definition = election.definition();
+        let invitations = self.invitations(election.id());
+        let trustees = definition.secrecy.trustees().filter(|_| election.phase() != Phase::Cancelled);
+        let found = trustees.and_then(|trustees| {
+            let trustee = trustees.trustees.get(invitations.place_of(trustees, code)?)?;
+            Some(Asked { definition, trustees, trustee, is_awaited: invitations.is_awaited(trustee) })
+        });
+        found.ok_or_else(|| Code::UnknownTrusteeLink.into())
+    }
+
+    /// Replaces a trustee's placeholder with their key. Submitting the same key again succeeds.
+    pub(crate) async fn take_trustee_key(&self, id: &str, code: &str, key: PublicKey) -> Result<(), Problem> {
+        for attempt in 1.. {
+            let election = self.election(id, true)?;
+            let Asked { definition, trustees, trustee, is_awaited } = self.asked(&election, code)?;
+            if trustee.key == key {
+                return Ok(());
+            }
+            if election.phase() != Phase::Draft {
+                return Err(Problem::new(Code::WrongPhase, "the election has its trustees: no further keys are taken"));
+            }
+            if !is_awaited {
+                return Err(Code::TrusteeKeySent.into());
+            }
+            let with_key = |other: &Trustee| if other == trustee { Trustee { key, ..other.clone() } } else { other.clone() };
+            let trustees = Trustees { trustees: trustees.trustees.iter().map(with_key).collect(), ..*trustees };
+            trustees.check().map_err(|error| Problem::new(Code::InvalidDefinition, error.to_string()))?;
+            let complete = ElectionDefinition { secrecy: Secrecy::Sealed(trustees), ..definition.clone() };
+            let is_same = |now: Option<&ElectionState>| match now {
+                Some(now) if now.phase() == Phase::Draft && now.context() == election.context() => Ok(()),
+                _ => Err(Problem::draft_changed(election.context())),
+            };
+            match self.act_if(election.id(), Act::Define(complete), is_same).await {
+                Err(problem) if problem.is(Code::ChangedMeanwhile) && attempt < TRIES => {}
+                done => return done,
+            }
+        }
+        unreachable!("the last attempt returns")
+    }
+}

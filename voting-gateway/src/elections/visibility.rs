@@ -1,0 +1,39 @@
+//! Hides drafts, and the turnout of cancelled elections.
+
+use voting_core::election::Phase;
+use voting_core::state::ElectionState;
+
+use crate::codes::Code;
+use crate::problem::Problem;
+
+/// The cancellation reason that marks a draft as deleted on the ledger.
+pub(crate) const DELETED: &str = "This draft was deleted.";
+
+/// Whether an election is visible. A draft, even a cancelled one, needs `sees_drafts`. A deleted draft is never visible.
+pub(crate) fn is_visible(election: &ElectionState, sees_drafts: bool) -> bool {
+    election.was_announced() || (sees_drafts && election.cancel_reason() != Some(DELETED))
+}
+
+/// Returns the problem for an election that does not exist, or that the caller may not see.
+pub(crate) fn unknown_election(id: &str) -> Problem {
+    Problem::new(Code::UnknownElection, format!("there is no election `{}`", id.chars().take(64).collect::<String>()))
+}
+
+/// The turnout that the API shows.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub(crate) struct Turnout {
+    /// Voters whose ballot counts.
+    pub(crate) voted: u64,
+    /// Ballots recorded, replaced ones included.
+    pub(crate) ballots: u64,
+}
+
+impl Turnout {
+    /// Returns an election's turnout, which is zero once it is cancelled.
+    pub(crate) fn of(election: &ElectionState) -> Self {
+        if election.phase() == Phase::Cancelled {
+            return Self::default();
+        }
+        Self { voted: election.voted(), ballots: election.ballots() }
+    }
+}

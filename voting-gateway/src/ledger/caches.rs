@@ -1,0 +1,70 @@
+//! In-memory caches of ledger data: submitted ballots, receipts and checkpoints.
+
+use std::collections::HashMap;
+use std::num::NonZeroUsize;
+use std::sync::Arc;
+
+use lru::LruCache;
+use parking_lot::Mutex;
+use voting_cluster::replica::REMEMBERED_ENTRIES;
+use voting_core::board::SignedCheckpoint;
+use voting_core::ids::{BallotHash, ElectionId, EntryHash, Height};
+use voting_core::receipt::BlockReceipts;
+
+/// As many as the replica remembers the status of.
+const MAX_SUBMITTED_BALLOTS: NonZeroUsize = NonZeroUsize::new(REMEMBERED_ENTRIES).expect("not zero");
+/// Voters ask for receipts right after their block is final, so a few blocks are enough.
+const MAX_RECEIPT_BLOCKS: NonZeroUsize = NonZeroUsize::new(32).expect("not zero");
+
+/// The entry hashes of the newest ballots that this gateway has submitted.
+pub(crate) struct SubmittedBallots(Mutex<LruCache<BallotHash, EntryHash>>);
+
+impl SubmittedBallots {
+    pub(crate) fn new() -> Self {
+        Self(Mutex::new(LruCache::sparse(MAX_SUBMITTED_BALLOTS)))
+    }
+
+    pub(crate) fn insert(&self, ballot: BallotHash, entry: EntryHash) {
+        self.0.lock().put(ballot, entry);
+    }
+
+    pub(crate) fn get(&self, ballot: &BallotHash) -> Option<EntryHash> {
+        self.0.lock().peek(ballot).copied()
+    }
+}
+
+/// The data that all receipts of a block share, for the most recently prepared blocks.
+pub(crate) struct ReceiptCache(Mutex<LruCache<Height, Arc<BlockReceipts>>>);
+
+impl ReceiptCache {
+    pub(crate) fn new() -> Self {
+        Self(Mutex::new(LruCache::new(MAX_RECEIPT_BLOCKS)))
+    }
+
+    pub(super) fn insert(&self, block: &Arc<BlockReceipts>) {
+        self.0.lock().put(block.header().height, Arc::clone(block));
+    }
+
+    pub(super) fn get(&self, height: Height) -> Option<Arc<BlockReceipts>> {
+        self.0.lock().peek(&height).cloned()
+    }
+}
+
+/// The newest signed checkpoint of one election.
+pub(crate) struct CachedCheckpoint {
+    pub(crate) signed: SignedCheckpoint,
+    /// The epoch whose authorities signed it.
+    pub(crate) epoch: u32,
+}
+
+type CheckpointSlot = Arc<tokio::sync::Mutex<Option<CachedCheckpoint>>>;
+
+/// Signed checkpoints by election. Each has a lock, so only one request at a time fetches it.
+#[derive(Default)]
+pub(crate) struct Checkpoints(Mutex<HashMap<ElectionId, CheckpointSlot>>);
+
+impl Checkpoints {
+    pub(crate) fn slot(&self, election: ElectionId) -> CheckpointSlot {
+        Arc::clone(self.0.lock().entry(election).or_default())
+    }
+}

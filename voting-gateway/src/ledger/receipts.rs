@@ -1,0 +1,76 @@
+//! Builds receipts and election proofs on demand.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use tokio::time::{Instant, timeout_at};
+use voting_core::block::FinalizedBlock;
+use voting_core::ids::{ElectionId, Height};
+use voting_core::receipt::{BlockReceipts, BuildReceiptError, ElectionProof, Receipt};
+use voting_core::state::Position;
+use voting_core::time::Timestamp;
+
+use crate::codes::Code;
+use crate::problem::Problem;
+use crate::state::GatewayState;
+
+/// Blocks read at a time in search of the next certificate. Usually the first block has one.
+const PAGE: usize = 8;
+/// Maximum number of blocks between a ballot and a certificate. Pipelining is far shallower.
+const MAX_BLOCKS: usize = 256;
+/// How long to wait for a block that has its own certificate.
+const CERTIFICATE_WAIT: Duration = Duration::from_secs(5);
+
+impl GatewayState {
+    /// Returns the receipt of the ballot at `position`, and the time when it was recorded.
+    pub(crate) async fn receipt(&self, position: Position) -> Result<(Receipt, Timestamp), Problem> {
+        let block = match self.receipts.get(position.height) {
+            Some(block) => block,
+            None => self.prepare(position.height).await?,
+        };
+        Ok((block.receipt(position.index).map_err(Problem::internal)?, block.header().timestamp))
+    }
+
+    /// Returns a proof of an election's state at the newest block. If that block has no certificate of its own, waits for one
+    /// that has.
+    pub(crate) async fn election_proof(&self, election: ElectionId) -> Result<ElectionProof, Problem> {
+        let replica = &self.backend.replica;
+        let (mut heights, until) = (replica.heights(), Instant::now() + CERTIFICATE_WAIT);
+        loop {
+            let state = replica.state();
+            let last = match replica.recent(state.height()) {
+                Some(committed) => Some(Arc::clone(&committed.block)),
+                None => self.backend.ledger.block(state.height()).await.map_err(Problem::internal)?.map(Arc::new),
+            };
+            if let Some(block) = last.filter(|block| block.certificate.is_some()) {
+                let proof = ElectionProof::build(&block, &state, election);
+                return proof.ok_or_else(|| Problem::no_election(election));
+            }
+            if !matches!(timeout_at(until, heights.changed()).await, Ok(Ok(()))) {
+                return Err(Code::NotCertifiedYet.into());
+            }
+        }
+    }
+
+    async fn prepare(&self, height: Height) -> Result<Arc<BlockReceipts>, Problem> {
+        let recent = self.backend.replica.recent(height).map(|committed| committed.block.as_ref().clone());
+        let mut blocks: Vec<FinalizedBlock> = recent.into_iter().collect();
+        loop {
+            match BlockReceipts::new(&blocks, height) {
+                Ok(block) => {
+                    let block = Arc::new(block);
+                    self.receipts.insert(&block);
+                    return Ok(block);
+                }
+                Err(BuildReceiptError::NotCertified(_) | BuildReceiptError::NoBlock(_)) if blocks.len() < MAX_BLOCKS => {}
+                Err(error) => return Err(Problem::internal(error)),
+            }
+            let from = Height(height.0 + blocks.len() as u64);
+            let page = self.backend.ledger.blocks(from, PAGE).await.map_err(Problem::internal)?;
+            if page.is_empty() {
+                return Err(Problem::internal(format!("the ledger ends before a certificate for block {height}")));
+            }
+            blocks.extend(page);
+        }
+    }
+}

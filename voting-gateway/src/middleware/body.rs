@@ -1,0 +1,96 @@
+//! Reads a request body within its size and time limits, and checks its content type.
+
+use bytes::Bytes;
+use poem::error::ReadBodyError;
+use poem::http::header::{CONTENT_ENCODING, CONTENT_LENGTH, CONTENT_TYPE};
+use poem::http::{HeaderName, HeaderValue, Method};
+use poem::{Body, Request};
+
+use super::strict_json;
+use crate::codes::Code;
+use crate::limits::{Limits, VOTER_LIST_BYTES};
+use crate::problem::Problem;
+
+/// Passes a voter list's original `Content-Type`, including its parameters, to the handler.
+pub(crate) const SAID_TYPE: HeaderName = HeaderName::from_static("x-said-content-type");
+
+/// The content types accepted for a voter list. The parser detects the actual format from the bytes.
+const FILES: [&str; 7] = [
+    "text/csv",
+    "text/tab-separated-values",
+    "text/plain",
+    "application/octet-stream",
+    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+    "application/vnd.ms-excel",
+    "application/vnd.oasis.opendocument.spreadsheet",
+];
+
+/// Reads the body within its limits, and validates it against its content type. Returns the request and a copy of the body.
+pub(crate) async fn checked(mut request: Request, limits: Limits) -> Result<(Request, Bytes), Problem> {
+    if request.headers().contains_key(CONTENT_ENCODING) {
+        return Err(Problem::new(Code::UnsupportedMediaType, "send the body as it is: no Content-Encoding is accepted"));
+    }
+    let max = max_body(request.uri().path(), limits);
+    let claimed = request.headers().get(CONTENT_LENGTH).and_then(|value| value.to_str().ok()?.parse::<u64>().ok());
+    if claimed.is_some_and(|bytes| bytes > max as u64) {
+        return Err(Problem::too_large(max));
+    }
+    let body = request.take_body().into_bytes_limit(max);
+    let mut bytes = match tokio::time::timeout(limits.body_timeout, body).await {
+        Ok(Ok(bytes)) => bytes,
+        Ok(Err(ReadBodyError::PayloadTooLarge)) => return Err(Problem::too_large(max)),
+        Ok(Err(_)) => return Err(Code::IncompleteBody.into()),
+        Err(_) => {
+            return Err(Problem::new(Code::SlowBody, format!("the body was not complete after {:?}", limits.body_timeout)));
+        }
+    };
+    let content_type = request.headers().get(CONTENT_TYPE).and_then(|value| value.to_str().ok());
+    let kind = content_type.map(|value| value.split(';').next().unwrap_or_default().trim().to_ascii_lowercase());
+    match kind.as_deref() {
+        // Treat an empty body as an empty object.
+        None | Some("application/json") if bytes.is_empty() && request.method() == Method::POST => {
+            request.headers_mut().insert(CONTENT_TYPE, HeaderValue::from_static("application/json"));
+            bytes = Bytes::from_static(b"{}");
+        }
+        _ if bytes.is_empty() => {}
+        Some("application/json") => {
+            strict_json::check(&bytes).map_err(|detail| Problem::new(Code::InvalidJson, detail))?;
+        }
+        Some(kind) if is_roll(request.uri().path()) && FILES.contains(&kind) => {
+            // The framework needs the content type without parameters.
+            let said =
+                request.headers_mut().insert(CONTENT_TYPE, HeaderValue::from_str(kind).unwrap_or(HeaderValue::from_static("")));
+            request.headers_mut().remove(SAID_TYPE);
+            said.and_then(|said| request.headers_mut().insert(SAID_TYPE, said));
+        }
+        Some("text/csv") => {
+            std::str::from_utf8(&bytes).map_err(|error| Problem::new(Code::InvalidText, format!("not UTF-8: {error}")))?;
+        }
+        _ => {
+            return Err(Problem::new(
+                Code::UnsupportedMediaType,
+                "send application/json; a list of voters may be a file, such as text/csv",
+            ));
+        }
+    }
+    request.set_body(Body::from(bytes.clone()));
+    Ok((request, bytes))
+}
+
+/// Whether this path accepts a voter list.
+fn is_roll(path: &str) -> bool {
+    let path = path.strip_suffix("/preview").unwrap_or(path);
+    path.starts_with("/elections/") && (path.ends_with("/voters") || path.ends_with("/late-voters"))
+}
+
+fn max_body(path: &str, limits: Limits) -> usize {
+    if is_roll(path) {
+        limits.list_body_bytes.max(VOTER_LIST_BYTES)
+    } else if path.starts_with("/votes/") {
+        limits.ballot_body_bytes
+    } else if path.starts_with("/elections") || path == "/bounces" {
+        limits.list_body_bytes
+    } else {
+        limits.body_bytes
+    }
+}

@@ -1,0 +1,12 @@
+//! The steps around every handler. [`pipeline`] runs them in this order:
+//!
+//! ```text
+//!  prefix ─▶ CORS preflight ─▶ body limits, strict JSON ─▶ handler ─▶ audit log ─▶ headers ─▶ metrics
+//! ```
+
+pub(crate) mod body;
+mod headers;
+pub(crate) mod pipeline;
+pub(crate) mod prefix;
+pub(crate) mod schemas;
+pub(crate) mod strict_json;

@@ -1,0 +1,114 @@
+//! Runs each request through the middleware, in order.
+
+use std::any::Any;
+use std::sync::Arc;
+use std::time::Instant;
+
+use data_encoding::HEXLOWER;
+use poem::endpoint::BoxEndpoint;
+use poem::http::header::{ACCESS_CONTROL_REQUEST_METHOD, ALLOW};
+use poem::http::{HeaderValue, Method, StatusCode};
+use poem::middleware::{CatchPanic, CookieJarManager};
+use poem::{Endpoint, EndpointExt as _, IntoResponse as _, Request, Response};
+use voting_cluster::archive::unless_damaged;
+
+use super::prefix::Prefix;
+use super::schemas::Shapes;
+use super::{body, headers};
+use crate::audit;
+use crate::codes::Code;
+use crate::limits::Limits;
+use crate::meter::Meter;
+use crate::problem::{self, Problem, REQUEST_ID};
+use crate::secrets::random_bytes;
+use crate::state::GatewayState;
+
+/// The middleware of one service.
+pub(crate) struct Pipeline {
+    state: GatewayState,
+    prefix: Prefix,
+    shapes: Shapes,
+    meter: Meter,
+    /// Returns the `Allow` header for a path outside the API.
+    page_methods: fn(&str) -> Option<&'static str>,
+}
+
+impl Pipeline {
+    pub(crate) fn new(
+        state: &GatewayState,
+        prefix: Prefix,
+        shapes: Shapes,
+        page_methods: fn(&str) -> Option<&'static str>,
+    ) -> Self {
+        Self { state: state.clone(), prefix, shapes, meter: Meter::new(state.metrics.clone()), page_methods }
+    }
+
+    /// Wraps `routes` in the middleware.
+    pub(crate) fn wrap(self, routes: impl Endpoint + 'static) -> BoxEndpoint<'static> {
+        let pipeline = Arc::new(self);
+        routes
+            .with(CookieJarManager::new())
+            .with(CatchPanic::new().with_handler(panicked))
+            .around(move |endpoint, request| {
+                let pipeline = Arc::clone(&pipeline);
+                async move { Ok(pipeline.respond(endpoint, request).await) }
+            })
+            .map_to_response()
+            .boxed()
+    }
+
+    /// Handles one request. Every outcome becomes a response with the common headers.
+    async fn respond(&self, endpoint: Arc<impl Endpoint>, mut request: Request) -> Response {
+        let (config, started) = (&self.state.config, Instant::now());
+        self.prefix.take_from(&mut request);
+        let (method, path) = (request.method().clone(), request.uri().path().to_owned());
+        let origin = headers::allowed_origin(request.headers(), config);
+        let is_preflight = method == Method::OPTIONS && request.headers().contains_key(ACCESS_CONTROL_REQUEST_METHOD);
+        let id = random_bytes::<8>().map(|bytes| HEXLOWER.encode(&bytes)).unwrap_or_default();
+        let mut response = if origin.is_some() && is_preflight {
+            StatusCode::NO_CONTENT.into_response()
+        } else {
+            let handled = REQUEST_ID.scope(id.clone(), admit(endpoint, request, config.limits, &self.shapes));
+            audit::audited(&self.state, &method, &path, handled).await
+        };
+        headers::add_common(&mut response, config, &id, origin);
+        if response.status() == StatusCode::METHOD_NOT_ALLOWED {
+            response.headers_mut().entry(ALLOW).or_insert_with(|| self.allowed_methods(&path));
+        }
+        self.meter.note(&method, response.status(), started.elapsed());
+        response
+    }
+
+    fn allowed_methods(&self, path: &str) -> HeaderValue {
+        let methods = (self.page_methods)(path).map_or_else(|| self.shapes.methods(path), str::to_owned);
+        HeaderValue::from_str(&methods).unwrap_or(HeaderValue::from_static(""))
+    }
+}
+
+/// Reads the body and calls the handler, within their timeouts. Turns every error into a problem.
+async fn admit(endpoint: Arc<impl Endpoint>, request: Request, limits: Limits, shapes: &Shapes) -> Response {
+    let work = async {
+        let (method, path) = (request.method().clone(), request.uri().path().to_owned());
+        let (request, body) = match body::checked(request, limits).await {
+            Ok(request) => request,
+            Err(problem) => return problem.into_response(),
+        };
+        match endpoint.call(request).await {
+            Ok(response) => response.into_response(),
+            Err(error) => match shapes.fault(method.as_str(), &path, &body).filter(|_| problem::is_misread(&error)) {
+                Some(fault) => Problem::new(Code::InvalidRequest, fault).into_response(),
+                None => problem::answer(error).await,
+            },
+        }
+    };
+    match tokio::time::timeout(limits.handler_timeout + limits.body_timeout, unless_damaged(work)).await {
+        Ok(Some(response)) => response,
+        Ok(None) => Problem::from(Code::ArchiveUnavailable).into_response(),
+        Err(_) => Problem::from(Code::Timeout).into_response(),
+    }
+}
+
+/// Turns a panic into a response that reveals nothing about it.
+fn panicked(_: Box<dyn Any + Send + 'static>) -> Problem {
+    Problem::internal("a handler panicked")
+}

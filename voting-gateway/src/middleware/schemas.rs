@@ -1,0 +1,152 @@
+//! Checks requests against the OpenAPI description, to name the invalid field. The framework reports only the expected type.
+
+use serde_json::{Map, Value};
+
+/// The API's operations and the schemas of their request bodies.
+pub(crate) struct Shapes {
+    bodies: Vec<Body>,
+    /// Path and method of every operation.
+    operations: Vec<(String, String)>,
+    schemas: Map<String, Value>,
+}
+
+struct Body {
+    method: String,
+    /// A path template such as `/elections/{id}`.
+    path: String,
+    schema: Value,
+}
+
+impl Shapes {
+    /// Extracts them from an OpenAPI description.
+    pub(crate) fn of(spec: &str) -> Self {
+        let mut spec: Value = serde_json::from_str(spec).unwrap_or_default();
+        let schemas = match spec["components"]["schemas"].take() {
+            Value::Object(schemas) => schemas,
+            _ => Map::new(),
+        };
+        let (mut bodies, mut operations) = (Vec::new(), Vec::new());
+        for (path, methods) in spec["paths"].as_object().into_iter().flatten() {
+            for (method, operation) in methods.as_object().into_iter().flatten() {
+                operations.push((path.clone(), method.to_uppercase()));
+                let kinds = operation["requestBody"]["content"].as_object().into_iter().flatten();
+                let json = kinds.filter(|(kind, _)| kind.starts_with("application/json")).map(|(_, body)| body["schema"].clone());
+                bodies.extend(json.map(|schema| Body { method: method.to_uppercase(), path: path.clone(), schema }));
+            }
+        }
+        Self { bodies, operations, schemas }
+    }
+
+    /// Returns the `Allow` header for a path.
+    pub(crate) fn methods(&self, path: &str) -> String {
+        let fitting = self.operations.iter().filter(|(described, _)| is_at(path, described));
+        // As in the router, a literal segment takes precedence over a parameter.
+        let best = fitting.clone().map(|(described, _)| described).min_by_key(|described| described.matches('{').count());
+        let methods = fitting.filter(|(described, _)| Some(described) == best);
+        methods.map(|(_, method)| if method == "GET" { "GET, HEAD" } else { method }).collect::<Vec<_>>().join(", ")
+    }
+
+    /// Describes the first field of `body` that does not match the schema, if any.
+    pub(crate) fn fault(&self, method: &str, path: &str, body: &[u8]) -> Option<String> {
+        let body_of = |body: &&Body| body.method == method && is_at(path, &body.path);
+        self.fault_of(&self.bodies.iter().find(body_of)?.schema, &serde_json::from_slice(body).ok()?, "")
+    }
+
+    fn fault_of(&self, schema: &Value, value: &Value, place: &str) -> Option<String> {
+        let name = schema["$ref"].as_str().and_then(|name| name.rsplit('/').next());
+        if let Some(schema) = name.and_then(|name| self.schemas.get(name)) {
+            return self.fault_of(schema, value, place);
+        }
+        if let Some(parts) = schema["allOf"].as_array() {
+            return parts.iter().find_map(|part| self.fault_of(part, value, place));
+        }
+        let is = |kind: &str| {
+            let place = if place.is_empty() { "the body" } else { place };
+            Some(format!("{place} must be {kind}"))
+        };
+        match schema["type"].as_str()? {
+            "object" => {
+                let Value::Object(fields) = value else { return is("an object") };
+                let within = |name: &str| if place.is_empty() { name.to_owned() } else { format!("{place}.{name}") };
+                let required = schema["required"].as_array().into_iter().flatten().filter_map(Value::as_str);
+                let missing = required.into_iter().find(|name| fields.get(*name).is_none_or(Value::is_null));
+                missing.map(|name| format!("{} is missing", within(name))).or_else(|| {
+                    let known = |(name, value): (&String, &Value)| {
+                        let schema = schema["properties"].get(name).filter(|_| !value.is_null())?;
+                        self.fault_of(schema, value, &within(name))
+                    };
+                    fields.iter().find_map(known)
+                })
+            }
+            "array" => {
+                let Value::Array(items) = value else { return is("a list") };
+                items.iter().enumerate().find_map(|(at, item)| self.fault_of(&schema["items"], item, &format!("{place}[{at}]")))
+            }
+            "string" => match schema["enum"].as_array() {
+                Some(words) if !words.contains(value) => {
+                    is(&format!("one of {}", words.iter().filter_map(Value::as_str).collect::<Vec<_>>().join(", ")))
+                }
+                None if !value.is_string() => is("text"),
+                _ => None,
+            },
+            "boolean" if !value.is_boolean() => is("true or false"),
+            "integer" if !value.is_i64() && !value.is_u64() => is("a whole number"),
+            "integer" if schema["format"].as_str().is_some_and(|format| !fits(format, value)) => is("a smaller number, from 0"),
+            "number" if !value.is_number() => is("a number"),
+            _ => None,
+        }
+    }
+}
+
+/// Whether `value` fits an unsigned integer format. True for all other formats.
+fn fits(format: &str, value: &Value) -> bool {
+    let Some(bits) = format.strip_prefix("uint").and_then(|bits| bits.parse::<u32>().ok()) else { return true };
+    value.as_u64().is_some_and(|number| number.checked_shr(bits).unwrap_or(0) == 0)
+}
+
+fn is_at(path: &str, described: &str) -> bool {
+    let (path, described) = (path.trim_end_matches('/').split('/'), described.split('/'));
+    path.clone().count() == described.clone().count()
+        && path.zip(described).all(|(part, said)| said.starts_with('{') || part == said)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_field_at_fault_is_named() {
+        let shapes = Shapes::of(include_str!("../../openapi.json"));
+        let fault = |method: &str, path: &str, body: &str| shapes.fault(method, path, body.as_bytes());
+        let election = |contests: &str| {
+            let body = format!(r#"{{"title": "x", "start_date": "x", "end_date": "x", "contests": {contests}}}"#);
+            fault("POST", "/elections", &body).unwrap_or_default()
+        };
+        assert_eq!(fault("POST", "/elections", r#"{"title": "x", "start_date": "x"}"#).unwrap(), "end_date is missing");
+        assert_eq!(
+            fault("PUT", "/elections/0a", r#"{"title": 7, "start_date": "", "end_date": ""}"#).unwrap(),
+            "title must be text"
+        );
+        assert_eq!(
+            election(r#"[{"title": "x", "method": "borda", "options": [{"name": "a"}, {}]}]"#),
+            "contests[0].options[1].name is missing"
+        );
+        assert_eq!(election(r#"[{"title": "x", "method": "borda", "options": "a"}]"#), "contests[0].options must be a list");
+        assert!(
+            election(r#"[{"title": "x", "method": "stv", "options": []}]"#)
+                .starts_with("contests[0].method must be one of plurality,")
+        );
+        for (seats, kind) in [
+            ("\"2\"", "a whole number"),
+            ("1.5", "a whole number"),
+            ("70000", "a smaller number, from 0"),
+            ("-1", "a smaller number, from 0"),
+        ] {
+            let fault = election(&format!(r#"[{{"title": "x", "method": "borda", "options": [], "seats": {seats}}}]"#));
+            assert_eq!(fault, format!("contests[0].seats must be {kind}"));
+        }
+        assert_eq!(election(r#"[{"title": "x", "method": "borda", "options": [], "seats": null}]"#), "");
+        assert_eq!(fault("POST", "/elections", "[]").unwrap(), "the body must be an object");
+        assert_eq!(fault("POST", "/nowhere", "[]"), None);
+    }
+}

@@ -1,0 +1,6 @@
+//! Monitoring of the authorities, their clocks and Redis.
+
+pub(crate) mod clock;
+mod monitor;
+pub(crate) mod standstill;
+pub(crate) mod status;

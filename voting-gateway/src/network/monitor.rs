@@ -1,0 +1,167 @@
+//! Collects the network's status from heartbeats, the replica, the queue and Redis.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use tokio::time::{Instant, timeout};
+use voting_cluster::membership::{Health, Heartbeat, Member};
+use voting_cluster::redis::{ServerStatus, ShardStatus, Topology};
+use voting_core::epoch::Epoch;
+use voting_core::ids::AuthorityIndex;
+use voting_core::state::{Accused, LedgerState};
+use voting_core::time::Timestamp;
+
+use super::clock::ClockModel;
+use super::status::{AccusedModel, AuthorityStatus, NetworkStatus, RedisModel, RedisServerModel, RedisShardModel, block_model};
+use crate::state::GatewayState;
+
+/// How long a status is cached. Many clients ask at once.
+const FRESH: Duration = Duration::from_millis(900);
+
+/// Timeout for querying Redis, so that a failure appears in the status instead of delaying it.
+const REDIS_PATIENCE: Duration = Duration::from_secs(1);
+
+/// Timeout for reading the queue's depth.
+const QUEUE_TIMEOUT: Duration = Duration::from_secs(1);
+
+impl GatewayState {
+    /// Returns the status of the network. It is collected at most about once a second.
+    pub(crate) async fn network_status(&self) -> Arc<NetworkStatus> {
+        // Hold the lock while querying Redis, so that concurrent callers share one query.
+        let mut cached = self.network_status.0.lock().await;
+        if let Some((_, status)) = cached.as_ref().filter(|(at, _)| at.elapsed() < FRESH) {
+            return Arc::clone(status);
+        }
+        let status = Arc::new(self.find_out().await);
+        *cached = Some((Instant::now(), Arc::clone(&status)));
+        status
+    }
+
+    /// Updates the standstill detector. Call it about once a second.
+    pub(crate) async fn look_for_standstill(&self) {
+        let backend = &self.backend;
+        let queued = match timeout(QUEUE_TIMEOUT, backend.queue.depth()).await {
+            Ok(Ok(depth)) => depth.waiting + depth.taken,
+            _ => 0, // readiness reports a failed queue; the authorities may still hold entries
+        };
+        let members = backend.network.members();
+        let alive = |member: &&Member| member.health == Health::Alive;
+        let heard = || members.iter().filter(alive).filter_map(|member| member.heartbeat.as_ref());
+        let height = heard().map(|said| said.height).max().unwrap_or_default().max(backend.replica.state().height());
+        let is_waiting = queued > 0 || heard().any(|said| said.load.waiting > 0);
+        let at = (backend.clock.monotonic(), backend.clock.now());
+        self.standstill.lock().look(height, is_waiting, at);
+    }
+
+    /// Returns the start of the current standstill, if there is one.
+    pub(crate) fn undecided_since(&self) -> Option<Timestamp> {
+        self.standstill.lock().since(self.backend.clock.monotonic())
+    }
+
+    async fn find_out(&self) -> NetworkStatus {
+        let backend = &self.backend;
+        let state = backend.replica.state();
+        let epoch = state.epoch();
+        let redis = timeout(REDIS_PATIENCE, backend.network.topology());
+        let coordinator = timeout(REDIS_PATIENCE, backend.network.coordinator());
+        let (redis, coordinator) = tokio::join!(redis, coordinator);
+        let redis = match redis {
+            Ok(answer) => {
+                answer.map(|answer| answer.map_or_else(|error| silent(error.to_string()), |topology| redis_model(&topology)))
+            }
+            Err(_) => Some(silent("Redis has not answered in time".to_owned())),
+        };
+        let members = backend.network.members();
+        let height = state.height();
+        let authorities = authorities(&members, epoch, coordinator.ok().flatten());
+        let (view, leader) = most_common_view(&members, epoch);
+        NetworkStatus {
+            at: backend.clock.now().to_string(),
+            gateway: self.config.name.clone(),
+            alive: members.iter().filter(|member| member.health == Health::Alive).count() as u16,
+            quorum: epoch.quorum,
+            height: height.0,
+            undecided_since: self.undecided_since().map(|since| since.to_string()),
+            view,
+            leader,
+            clock: ClockModel::from(&backend.network.clock()),
+            authorities,
+            accused: accused(&state),
+            block: backend.replica.recent(height).map(|committed| block_model(&committed)),
+            redis,
+        }
+    }
+}
+
+fn accused(state: &LedgerState) -> Vec<AccusedModel> {
+    let named = |accused: &Accused| {
+        let epoch = state.epoch_numbered(accused.epoch)?;
+        Some(AccusedModel {
+            name: epoch.name_of(accused.authority)?.to_owned(),
+            epoch: accused.epoch,
+            view: accused.view.0,
+            height: accused.position.height.0,
+            entry: accused.entry.to_string(),
+        })
+    };
+    state.accused().filter_map(named).collect()
+}
+
+fn authorities(members: &[Member], epoch: &Epoch, coordinator: Option<AuthorityIndex>) -> Vec<AuthorityStatus> {
+    let highest = members.iter().filter_map(|member| member.heartbeat.as_ref()).map(|heartbeat| heartbeat.height.0).max();
+    let shown = (0u16..).zip(members).map(|(index, member)| {
+        let said = member.heartbeat.as_ref();
+        AuthorityStatus {
+            name: member.name.clone(),
+            health: member.health.into(),
+            coordinates: coordinator == Some(AuthorityIndex(index)),
+            height: said.map(|said| said.height.0),
+            lag: said.and_then(|said| Some(highest? - said.height.0)),
+            head: said.map(|said| said.head.to_string()),
+            view: said.map(|said| said.view.0),
+            leader: said.and_then(|said| epoch.name_of(said.leader).map(str::to_owned)),
+            silent_ms: member.silent_for().map(|silent| silent.as_millis() as u64),
+            clock_ahead_ms: said.and_then(Heartbeat::clock_ahead_ms),
+            clock: said.map(|said| ClockModel::said(&said.clock, epoch)),
+            cpu_permille: said.map(|said| said.load.cpu_permille),
+            memory_bytes: said.map(|said| said.load.memory_bytes),
+            write_p99_us: said.map(|said| said.load.write_p99_us),
+            waiting: said.map(|said| said.load.waiting),
+            started: said.map(|said| said.started.to_string()),
+        }
+    });
+    shown.collect()
+}
+
+/// Returns the view that most live authorities are in, and its leader. The later view wins a tie.
+fn most_common_view(members: &[Member], epoch: &Epoch) -> (Option<u64>, Option<String>) {
+    let alive = members.iter().filter(|member| member.health == Health::Alive).filter_map(|member| member.heartbeat.as_ref());
+    let mut views: Vec<_> = alive.map(|said| (said.view.0, said.leader)).collect();
+    views.sort_unstable();
+    let runs = views.chunk_by(|a, b| a == b).max_by_key(|run| run.len());
+    match runs.and_then(|run| run.first()) {
+        Some((view, leader)) => (Some(*view), epoch.name_of(*leader).map(str::to_owned)),
+        None => (None, None),
+    }
+}
+
+fn silent(error: String) -> RedisModel {
+    RedisModel { slots_served: 0, shards: Vec::new(), error: Some(error) }
+}
+
+fn redis_model(topology: &Topology) -> RedisModel {
+    let server = |server: &ServerStatus, head: i64| RedisServerModel {
+        address: format!("{}:{}", server.host, server.port),
+        role: server.role.clone(),
+        health: server.health.clone(),
+        behind_bytes: head.saturating_sub(server.offset).max(0) as u64,
+    };
+    let shard = |shard: &ShardStatus| {
+        let head = shard.servers.iter().filter(|server| server.role == "master").map(|server| server.offset).max().unwrap_or(0);
+        RedisShardModel {
+            slots: shard.slots.iter().map(|(first, last)| vec![*first, *last]).collect(),
+            servers: shard.servers.iter().map(|one| server(one, head)).collect(),
+        }
+    };
+    RedisModel { slots_served: topology.slots_served(), shards: topology.shards.iter().map(shard).collect(), error: None }
+}

@@ -1,0 +1,73 @@
+//! The endpoints for monitoring: liveness, readiness, version and metrics.
+
+use std::time::Duration;
+
+use poem::http::StatusCode;
+use poem::web::Data;
+use poem::{IntoResponse as _, Response, handler};
+use serde_json::{Value, json};
+use voting_core::seams::{KeyClass, StoreKey};
+
+use super::typed;
+use crate::network::clock;
+use crate::state::GatewayState;
+
+/// Liveness: succeeds while the process responds.
+#[handler]
+pub(crate) fn healthz() -> Response {
+    typed("text/plain; charset=utf-8", "ok\n")
+}
+
+/// Readiness: lists every check by name, and responds with 503 if one fails.
+#[handler]
+pub(crate) async fn readyz(state: Data<&GatewayState>) -> Response {
+    let backend = state.backend();
+    let store = async {
+        let key = StoreKey::new("accounts:0", KeyClass::Account, "readiness");
+        match key {
+            Ok(key) => backend.store.get(&key).await.map(|_| "reads".to_owned()).map_err(|error| error.to_string()),
+            Err(error) => Err(error.to_string()),
+        }
+    };
+    let queue = async {
+        match backend.queue.depth().await {
+            Ok(depth) if depth.waiting + depth.taken >= depth.capacity => Err(format!("full: {} entries", depth.capacity)),
+            Ok(depth) => Ok(format!("{} waiting, {} taken, of {}", depth.waiting, depth.taken, depth.capacity)),
+            Err(error) => Err(error.to_string()),
+        }
+    };
+    let patience = Duration::from_secs(2);
+    let late = || Err("no answer".to_owned());
+    let mut checks = vec![
+        ("store", tokio::time::timeout(patience, store).await.unwrap_or_else(|_| late())),
+        ("queue", tokio::time::timeout(patience, queue).await.unwrap_or_else(|_| late())),
+    ];
+    checks.push(("clock", clock::readiness(&backend.network)));
+    checks.extend(backend.checks.iter().map(|(name, check)| (*name, check())));
+    let ready = checks.iter().all(|(_, result)| result.is_ok());
+    let listed: Vec<Value> = checks
+        .into_iter()
+        .map(|(name, result)| json!({"name": name, "ok": result.is_ok(), "detail": result.unwrap_or_else(|reason| reason)}))
+        .collect();
+    let status = if ready { StatusCode::OK } else { StatusCode::SERVICE_UNAVAILABLE };
+    typed("application/json", json!({"ready": ready, "checks": listed}).to_string()).with_status(status).into_response()
+}
+
+#[handler]
+pub(crate) fn version(state: Data<&GatewayState>) -> Response {
+    let mut version = json!({"name": env!("CARGO_PKG_NAME"), "version": env!("CARGO_PKG_VERSION")});
+    if let Some(commit) = state.config.commit {
+        version["commit"] = commit.into();
+    }
+    typed("application/json", version.to_string())
+}
+
+#[handler]
+pub(crate) fn prometheus(state: Data<&GatewayState>) -> Response {
+    let replica = state.backend().replica.state();
+    metrics::gauge!("ledger_height").set(replica.height().0 as f64);
+    metrics::gauge!("elections").set(replica.elections().count() as f64);
+    metrics::gauge!("elections_archived").set(replica.elections().filter(|election| election.is_archived()).count() as f64);
+    clock::measure(&state.config.name, &state.backend().network);
+    typed("text/plain; version=0.0.4; charset=utf-8", state.metrics.render())
+}

@@ -1,0 +1,14 @@
+//! The handlers outside the JSON API: the web application, the boards, the API reference, health and metrics.
+
+pub(crate) mod assets;
+pub(crate) mod board;
+pub(crate) mod docs;
+pub(crate) mod health;
+mod reference;
+
+use poem::Response;
+
+/// Returns a response that caches must revalidate.
+fn typed(content_type: &'static str, body: impl Into<poem::Body>) -> Response {
+    Response::builder().content_type(content_type).header("cache-control", "no-cache").body(body)
+}

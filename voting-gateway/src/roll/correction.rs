@@ -1,0 +1,82 @@
+//! Validates a correction and applies it to a voter's record.
+
+use voting_core::election::MAX_WEIGHT;
+use voting_core::text::check_paragraph;
+
+use super::columns::{normalized_address, one_line, parse_language};
+use super::issue::check_text;
+use super::{Entitled, MAX_POSTAL_BYTES};
+use crate::codes::Code;
+use crate::problem::Problem;
+
+/// New values for a voter's fields. `None` leaves a field unchanged, and an empty string clears it.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(crate) struct Correction {
+    pub(crate) name: Option<String>,
+    pub(crate) weight: Option<u64>,
+    pub(crate) email: Option<String>,
+    pub(crate) language: Option<String>,
+    pub(crate) postal: Option<String>,
+    /// Why mail does not arrive.
+    pub(crate) undeliverable: Option<String>,
+    /// Whether the voter gets another link.
+    pub(crate) has_new_link: bool,
+}
+
+impl Correction {
+    pub(super) fn applied(&self, there: &Entitled) -> Result<Entitled, Problem> {
+        let wrong = |what: &str, reason: String| Problem::new(Code::InvalidVoter, format!("the {what} {reason}"));
+        let mut voter = there.clone();
+        if let Some(name) = &self.name {
+            voter.name = one_line(name);
+            if !voter.name.is_empty() {
+                check_text(&voter.name).map_err(|reason| wrong("name", reason))?;
+            }
+        }
+        if let Some(weight) = self.weight {
+            if !(1..=MAX_WEIGHT).contains(&weight) {
+                let detail = format!("the weight is {weight}; it must be between 1 and {MAX_WEIGHT}");
+                return Err(Problem::new(Code::InvalidWeight, detail));
+            }
+            voter.weight = weight;
+        }
+        if let Some(undeliverable) = &self.undeliverable {
+            voter.undeliverable = kept(one_line(undeliverable).chars().take(MAX_POSTAL_BYTES / 4).collect());
+        }
+        if let Some(email) = &self.email {
+            let address = match email.trim() {
+                "" => None,
+                email => {
+                    let reason = || format!("address `{}` is not an e-mail address", email.chars().take(80).collect::<String>());
+                    Some(normalized_address(email).ok_or_else(|| wrong("mail", reason()))?)
+                }
+            };
+            if address.as_deref() != there.mail_address() {
+                voter.undeliverable = None;
+            }
+            voter.email = match address {
+                Some(address) if address == there.label => None,
+                None if !there.label.contains('@') => None,
+                address => Some(address.unwrap_or_default()),
+            };
+        }
+        if let Some(language) = &self.language {
+            let reason = || format!("`{}` is not a code such as `en` or `de`", language.chars().take(40).collect::<String>());
+            voter.language = match language.trim() {
+                "" => None,
+                language => Some(parse_language(language).ok_or_else(|| wrong("language", reason()))?),
+            };
+        }
+        if let Some(postal) = &self.postal {
+            let lines: Vec<String> = postal.lines().map(one_line).filter(|line| !line.is_empty()).collect();
+            voter.postal = kept(lines.join("\n"));
+            check_paragraph(&lines.join("\n"), MAX_POSTAL_BYTES).map_err(|error| wrong("postal address", error.to_string()))?;
+        }
+        voter.link += u32::from(self.has_new_link);
+        Ok(voter)
+    }
+}
+
+fn kept(text: String) -> Option<String> {
+    Some(text).filter(|text| !text.is_empty())
+}

@@ -1,0 +1,56 @@
+//! A voter on a roll, and their pseudonym.
+
+use serde::{Deserialize, Serialize};
+use voting_core::crypto::PublicKey;
+use voting_core::ids::{Digest, ElectionId, Pseudonym};
+
+/// A voter on the roll. The label never changes; the other fields can.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Entitled {
+    pub(crate) label: String,
+    pub(crate) name: String,
+    pub(crate) weight: u64,
+    /// The key of a pre-registered credential.
+    pub(crate) key: Option<PublicKey>,
+    /// The explicit e-mail address; see [`Self::mail_address`].
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) email: Option<String>,
+    /// A language code such as `de`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) language: Option<String>,
+    /// The postal address, with line breaks.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) postal: Option<String>,
+    /// Why mail does not arrive, if that is known.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) undeliverable: Option<String>,
+    /// How often their voting link was replaced.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub(crate) link: u32,
+    /// Decimals of the weight, the same for the whole roll: with one, a weight of 125 stands for 12.5 votes.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub(crate) decimals: u8,
+}
+
+impl Entitled {
+    /// Returns a voter with weight 1 and no further details.
+    pub(crate) fn new(label: impl Into<String>) -> Self {
+        Self { label: label.into(), weight: 1, ..Self::default() }
+    }
+
+    /// Returns the voter's e-mail address: `email` if set, otherwise the label if it is an address. An empty `email` means none.
+    pub(crate) fn mail_address(&self) -> Option<&str> {
+        let by_label = Some(self.label.as_str()).filter(|label| label.contains('@'));
+        self.email.as_deref().or(by_label).filter(|address| !address.is_empty())
+    }
+}
+
+/// Derives a voter's pseudonym in an election.
+#[must_use]
+pub(crate) fn pseudonym(secret: &[u8; 32], election: ElectionId, label: &str) -> Pseudonym {
+    Pseudonym(Digest::of_parts("voting/pseudonym/v1", &[secret, &election.0, label.as_bytes()]).0)
+}
+
+pub(crate) fn is_default<T: Default + PartialEq>(value: &T) -> bool {
+    *value == T::default()
+}
