@@ -34,7 +34,7 @@ use voting_gateway::testing::smtp::{MailServer, Treatment};
 const OFFICE: &str = "secretary@example.org";
 const MEGABYTE: f64 = 1_048_576.0;
 /// How often to poll a mailing.
-const LOOK: Duration = Duration::from_millis(50);
+const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 #[tokio::main]
 async fn main() {
@@ -81,7 +81,7 @@ async fn main() {
         let mailings = format!("/elections/{id}/mailings");
         answered(server.request(Method::POST, &mailings).json(&json!({"kind": "invitation"}))).await;
         while answered(server.request(Method::GET, &format!("{mailings}/1?limit=1"))).await["mailing"]["state"] != "done" {
-            tokio::time::sleep(LOOK).await;
+            tokio::time::sleep(POLL_INTERVAL).await;
         }
         let speed = mails as f64 / started.elapsed().as_secs_f64();
         assert_eq!(post.taken().len() - before_ours, mails);
@@ -255,7 +255,7 @@ impl Server {
     }
 
     /// Returns a memory figure of the process from `/proc`, in bytes.
-    fn told(&self, name: &str) -> f64 {
+    fn status_bytes(&self, name: &str) -> f64 {
         let status = fs::read_to_string(format!("/proc/{}/status", self.process.id())).unwrap_or_default();
         let line = status.lines().find_map(|line| line.strip_prefix(name));
         line.and_then(|line| line.split_whitespace().nth(1)?.parse::<f64>().ok()).unwrap_or(f64::NAN) * 1_024.0
@@ -264,12 +264,12 @@ impl Server {
     /// Returns the current memory use in bytes, and resets the peak.
     fn memory_from_here(&self) -> f64 {
         let _ = fs::write(format!("/proc/{}/clear_refs", self.process.id()), "5"); // only Linux has it
-        self.told("VmRSS")
+        self.status_bytes("VmRSS")
     }
 
     /// Returns the current and the peak growth in megabytes.
     fn grown_since(&self, before: f64) -> (f64, f64) {
-        ((self.told("VmRSS") - before) / MEGABYTE, (self.told("VmHWM") - before) / MEGABYTE)
+        ((self.status_bytes("VmRSS") - before) / MEGABYTE, (self.status_bytes("VmHWM") - before) / MEGABYTE)
     }
 }
 

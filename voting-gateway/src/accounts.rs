@@ -23,15 +23,15 @@ use voting_core::ids::{ElectionId, Pseudonym};
 use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
 use voting_core::text::{TextError, check_line};
 
-use self::setup::Setup;
+use self::setup::SetupToken;
 use crate::codes::Code;
 use crate::problem::Problem;
-use crate::roll::{Entitled, pseudonym};
-use crate::secrets::{RandomnessError, constant_time_eq, hashed, random_bytes};
+use crate::roll::{Voter, pseudonym};
+use crate::secrets::{RandomnessError, constant_time_eq, random_bytes, sha256_hex};
 use crate::store::{from_json, to_json};
 
 pub use self::address::{MAX_EMAIL_BYTES, normalize_email};
-pub(crate) use self::dismissal::Dismissal;
+pub(crate) use self::dismissal::UpdateOutcome;
 
 /// Minimum length of a password in characters. There is no second factor.
 pub const MIN_PASSWORD_CHARS: usize = 15;
@@ -44,7 +44,7 @@ const PASSES: u32 = 2;
 const CONCURRENT_HASHES: usize = 2;
 
 /// The account id of the office. All other ids are hashes.
-const OFFICE: &str = "office";
+const OFFICE_ID: &str = "office";
 
 /// A set of permissions that an account can have.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, Enum)]
@@ -96,15 +96,15 @@ pub struct Account {
     hash: String,
     /// The current link for setting a password.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    setup: Option<Setup>,
+    setup: Option<SetupToken>,
     /// Set if this is no stored account, but represents a voter who signed in with a link or a key.
     #[serde(skip)]
-    linked: Option<(ElectionId, Linked)>,
+    linked: Option<(ElectionId, VoterIdentity)>,
 }
 
 /// The identity of a voter who has no account.
 #[derive(Debug, Clone, PartialEq, Eq)]
-enum Linked {
+enum VoterIdentity {
     /// The label on the roll.
     Label(String),
     /// The pseudonym under which the ledger holds the voter's key.
@@ -118,7 +118,7 @@ impl Account {
     }
 
     /// Identifies the current password. A session ends when this value changes.
-    pub(crate) fn password_mark(&self) -> &str {
+    pub(crate) fn password_id(&self) -> &str {
         &self.salt
     }
 
@@ -126,15 +126,15 @@ impl Account {
     pub(crate) fn label_in(&self, election: ElectionId) -> Option<&str> {
         match &self.linked {
             None => Some(&self.email),
-            Some((only, Linked::Label(label))) => (*only == election).then_some(label),
-            Some((_, Linked::Pseudonym(_))) => None,
+            Some((only, VoterIdentity::Label(label))) => (*only == election).then_some(label),
+            Some((_, VoterIdentity::Pseudonym(_))) => None,
         }
     }
 
     /// Returns this person's pseudonym in an election.
     pub(crate) fn pseudonym_in(&self, secret: &[u8; 32], election: ElectionId) -> Option<Pseudonym> {
         match &self.linked {
-            Some((only, Linked::Pseudonym(pseudonym))) => (*only == election).then_some(*pseudonym),
+            Some((only, VoterIdentity::Pseudonym(pseudonym))) => (*only == election).then_some(*pseudonym),
             _ => self.label_in(election).map(|label| pseudonym(secret, election, label)),
         }
     }
@@ -145,24 +145,24 @@ impl Account {
     }
 
     /// Represents a voter who signed in with a voting link.
-    pub(crate) fn of_link(election: ElectionId, voter: &Entitled) -> Self {
-        let id = hashed(&format!("link:{election}:{}", voter.label))[..16].to_owned();
+    pub(crate) fn of_link(election: ElectionId, voter: &Voter) -> Self {
+        let id = sha256_hex(&format!("link:{election}:{}", voter.label))[..16].to_owned();
         let email = voter.mail_address().unwrap_or_default().to_owned();
-        let linked = Some((election, Linked::Label(voter.label.clone())));
-        Self { id, email, name: voter.name.clone(), roles: BTreeSet::from([Role::Voter]), linked, ..Self::nobody() }
+        let linked = Some((election, VoterIdentity::Label(voter.label.clone())));
+        Self { id, email, name: voter.name.clone(), roles: BTreeSet::from([Role::Voter]), linked, ..Self::empty() }
     }
 
     /// Represents a voter who proved ownership of a certified key.
     pub(crate) fn of_key(election: ElectionId, key: &PublicKey, pseudonym: Pseudonym) -> Self {
-        let id = hashed(&format!("key:{election}:{key}"))[..16].to_owned();
-        let linked = Some((election, Linked::Pseudonym(pseudonym)));
-        Self { id, roles: BTreeSet::from([Role::Voter]), linked, ..Self::nobody() }
+        let id = sha256_hex(&format!("key:{election}:{key}"))[..16].to_owned();
+        let linked = Some((election, VoterIdentity::Pseudonym(pseudonym)));
+        Self { id, roles: BTreeSet::from([Role::Voter]), linked, ..Self::empty() }
     }
 
     /// Represents a caller with an [office token](crate::office).
     pub(crate) fn of_office() -> Self {
-        let id = OFFICE.to_owned();
-        Self { name: id.clone(), id, roles: BTreeSet::from([Role::Admin]), ..Self::nobody() }
+        let id = OFFICE_ID.to_owned();
+        Self { name: id.clone(), id, roles: BTreeSet::from([Role::Admin]), ..Self::empty() }
     }
 
     /// Returns the id under which this account's requests are logged. Voters and observers have none.
@@ -173,11 +173,11 @@ impl Account {
 
     /// Whether this is the office itself.
     pub(crate) fn is_office(&self) -> bool {
-        self.id == OFFICE
+        self.id == OFFICE_ID
     }
 
     /// Returns an empty account that no password matches.
-    fn nobody() -> Self {
+    fn empty() -> Self {
         let [id, email, name, salt, hash] = [const { String::new() }; 5];
         Self { id, email, name, roles: BTreeSet::new(), salt, hash, setup: None, linked: None }
     }
@@ -249,11 +249,11 @@ impl std::fmt::Debug for Accounts {
 
 /// Returns the account id for an address, whether or not the account exists.
 pub(crate) fn account_id(email: &str) -> String {
-    hashed(email)[..16].to_owned()
+    sha256_hex(email)[..16].to_owned()
 }
 
 /// The prefix of an account's path in the store.
-pub(crate) const PATHS: &str = "user:";
+pub(crate) const PATH_PREFIX: &str = "user:";
 
 /// Returns the store tag of the accounts whose hash begins with `digit`.
 pub(crate) fn tag(digit: char) -> String {
@@ -261,8 +261,8 @@ pub(crate) fn tag(digit: char) -> String {
 }
 
 fn key_of(email: &str) -> Result<StoreKey, StoreError> {
-    let hash = hashed(email);
-    StoreKey::new(tag(hash.chars().next().unwrap_or('0')), KeyClass::Account, format!("{PATHS}{hash}"))
+    let hash = sha256_hex(email);
+    StoreKey::new(tag(hash.chars().next().unwrap_or('0')), KeyClass::Account, format!("{PATH_PREFIX}{hash}"))
 }
 
 impl Accounts {
@@ -287,7 +287,7 @@ impl Accounts {
             return Ok(false);
         }
         let salt = random_bytes::<16>()?;
-        let hash = self.turn().await.hash(password.to_owned(), salt).await;
+        let hash = self.hash_permit().await.hash(password.to_owned(), salt).await;
         let account = Account {
             id: account_id(&email),
             email,
@@ -318,19 +318,19 @@ impl Accounts {
     /// # Errors
     /// [`StoreError`].
     pub async fn authenticate(&self, store: &dyn Store, email: &str, password: &str) -> Result<Option<Account>, StoreError> {
-        self.authenticate_in(self.turn().await, store, email, password).await
+        self.authenticate_in(self.hash_permit().await, store, email, password).await
     }
 
     /// Waits until a password can be hashed.
-    pub(crate) async fn turn(&self) -> Turn<'_> {
+    pub(crate) async fn hash_permit(&self) -> HashPermit<'_> {
         // The semaphore is never closed; if it were, hashing without it would still be right.
-        Turn { _permit: self.hashing.acquire().await.ok() }
+        HashPermit { _permit: self.hashing.acquire().await.ok() }
     }
 
     /// Like [`Self::authenticate`], for a caller that already holds a permit.
     pub(crate) async fn authenticate_in(
         &self,
-        turn: Turn<'_>,
+        hash_permit: HashPermit<'_>,
         store: &dyn Store,
         email: &str,
         password: &str,
@@ -341,17 +341,17 @@ impl Accounts {
         };
         let salt = account.as_ref().and_then(|account| HEXLOWER.decode(account.salt.as_bytes()).ok()?.try_into().ok());
         let password: String = password.chars().take(MAX_PASSWORD_BYTES).collect();
-        let hash = turn.hash(password, salt.unwrap_or([0; 16])).await;
+        let hash = hash_permit.hash(password, salt.unwrap_or([0; 16])).await;
         Ok(account.filter(|account| constant_time_eq(account.hash.as_bytes(), HEXLOWER.encode(&hash).as_bytes())))
     }
 }
 
 /// A permit to hash one password.
-pub(crate) struct Turn<'a> {
+pub(crate) struct HashPermit<'a> {
     _permit: Option<SemaphorePermit<'a>>,
 }
 
-impl Turn<'_> {
+impl HashPermit<'_> {
     async fn hash(self, password: String, salt: [u8; 16]) -> [u8; 32] {
         let hashing = tokio::task::spawn_blocking(move || {
             let params = Params::new(MEMORY_KIB, PASSES, 1, Some(32)).expect("constant parameters within Argon2's bounds");

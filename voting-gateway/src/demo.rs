@@ -21,7 +21,7 @@ use voting_core::sealed::ceremony::{CeremonyPhase, Dealer};
 use crate::accounts::{PasswordRule, Role};
 use crate::ledger::submit::undecided;
 use crate::problem::Problem;
-use crate::roll::{self, Entitled};
+use crate::roll::{self, Voter};
 use crate::secrets::random_bytes;
 use crate::state::GatewayState;
 
@@ -34,7 +34,7 @@ pub const ACCOUNTS: [(&str, &str, &str, Role); 4] = [
 ];
 
 /// How long the demonstration's elections stay open.
-const OPEN_FOR: Duration = Duration::from_secs(30 * 86_400);
+const VOTING_PERIOD: Duration = Duration::from_secs(30 * 86_400);
 
 /// Creates the accounts and elections that do not exist yet.
 ///
@@ -56,7 +56,7 @@ const ELECTIONS: u8 = 3;
 const TRUSTEES: u16 = 5;
 const THRESHOLD: u16 = 3;
 /// How often the simulated trustees check for work.
-const TRUSTEES_LOOK: Duration = Duration::from_millis(500);
+const POLL_INTERVAL: Duration = Duration::from_millis(500);
 
 /// The key of a simulated trustee, numbered from 1.
 fn trustee_key(secret: &[u8; 32], number: u16) -> SigningKey {
@@ -80,7 +80,7 @@ pub async fn run_trustees(state: GatewayState, mut stop: watch::Receiver<bool>) 
             }
         }
         tokio::select! {
-            () = tokio::time::sleep(TRUSTEES_LOOK) => {}
+            () = tokio::time::sleep(POLL_INTERVAL) => {}
             () = shutdown::requested(&mut stop) => return,
         }
     }
@@ -107,8 +107,8 @@ async fn trustees_act(state: &GatewayState, id: ElectionId) -> Result<(), Proble
         let given = sealed.parts().len() + steps.len();
         let step = match (election.phase(), sealed.sums()) {
             (Phase::Ready, _) if ceremony.missing().contains(&number) => {
-                let said = dealer.next_step(ceremony).map_err(Problem::internal)?;
-                said.map(|message| TrusteeStep::Ceremony(Box::new(message)))
+                let next = dealer.next_step(ceremony).map_err(Problem::internal)?;
+                next.map(|message| TrusteeStep::Ceremony(Box::new(message)))
             }
             (Phase::Closed, Some(sums))
                 if given < usize::from(trustees.threshold)
@@ -141,10 +141,10 @@ async fn seed_election(state: &GatewayState, number: u8) -> Result<(), Problem> 
     let mut id = ElectionId([0; 16]);
     id.0.copy_from_slice(&digest.0[..16]);
 
-    let voters: Vec<Entitled> = ACCOUNTS
+    let voters: Vec<Voter> = ACCOUNTS
         .iter()
         .filter(|(.., role)| *role == Role::Voter)
-        .map(|(email, name, ..)| Entitled { name: (*name).to_owned(), ..Entitled::new(*email) })
+        .map(|(email, name, ..)| Voter { name: (*name).to_owned(), ..Voter::new(*email) })
         .collect();
     let total = roll::add(state.backend().store.as_ref(), id, &voters).await?.total;
     loop {
@@ -196,7 +196,7 @@ fn definition(state: &GatewayState, id: ElectionId, number: u8) -> ElectionDefin
         description: description.to_owned(),
         contests: vec![contest],
         opens_at: now,
-        closes_at: now.saturating_add(OPEN_FOR),
+        closes_at: now.saturating_add(VOTING_PERIOD),
         timing: Timing::Officer,
         revote: RevoteRule::FirstCounts,
         secrecy: if number == 2 { Secrecy::Sealed(trustees(&state.backend().pseudonym_secret)) } else { Secrecy::Open },

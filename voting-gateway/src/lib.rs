@@ -60,7 +60,15 @@ pub use limits::Limits;
 pub use problem::{LineError, Problem, ProblemBody};
 pub use router::build;
 pub use server::listener::serve;
-pub use server::proxies::{NoNetwork, Proxies};
+pub use server::proxies::{ParseProxyError, Proxies};
 pub use state::{Backend, Check, GatewayState};
 
 pub use voting_cluster::Replica;
+
+/// The former name of [`ParseProxyError`].
+#[deprecated(note = "renamed to `ParseProxyError`")]
+pub use ParseProxyError as NoNetwork;
+
+#[cfg(doctest)]
+#[doc = include_str!("../README.md")]
+struct Readme;

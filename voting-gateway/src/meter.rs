@@ -11,7 +11,7 @@ use metrics_exporter_prometheus::{PrometheusBuilder, PrometheusHandle};
 use poem::http::{Method, StatusCode};
 
 /// Requests between two upkeeps: few enough that an upkeep causes no noticeable delay.
-const UPKEEP_EVERY: usize = 256;
+const UPKEEP_INTERVAL: usize = 256;
 
 /// The metrics of one service's requests.
 pub(crate) struct Meter {
@@ -25,11 +25,11 @@ impl Meter {
     }
 
     /// Records a finished request.
-    pub(crate) fn note(&self, method: &Method, status: StatusCode, took: Duration) {
-        let method = known_method(method);
+    pub(crate) fn record(&self, method: &Method, status: StatusCode, took: Duration) {
+        let method = method_label(method);
         metrics::counter!("http_requests_total", "method" => method, "status" => status.as_str().to_owned()).increment(1);
         metrics::histogram!("http_request_seconds", "method" => method).record(took.as_secs_f64());
-        if self.requests.fetch_add(1, Ordering::Relaxed).is_multiple_of(UPKEEP_EVERY) {
+        if self.requests.fetch_add(1, Ordering::Relaxed).is_multiple_of(UPKEEP_INTERVAL) {
             self.recorder.run_upkeep();
         }
     }
@@ -50,7 +50,7 @@ pub(crate) fn metrics_handle() -> PrometheusHandle {
 }
 
 /// Returns the metrics label of a method. Unknown methods share one, because callers can invent any number.
-fn known_method(method: &Method) -> &'static str {
+fn method_label(method: &Method) -> &'static str {
     match method.as_str() {
         "GET" => "GET",
         "HEAD" => "HEAD",
@@ -72,10 +72,10 @@ mod tests {
     fn times_are_added_up_while_nobody_asks() {
         let recorder = PrometheusBuilder::new().build_recorder();
         let meter = Meter::new(recorder.handle());
-        for request in 1..=UPKEEP_EVERY {
-            metrics::with_local_recorder(&recorder, || meter.note(&Method::GET, StatusCode::OK, Duration::from_secs(1)));
+        for request in 1..=UPKEEP_INTERVAL {
+            metrics::with_local_recorder(&recorder, || meter.record(&Method::GET, StatusCode::OK, Duration::from_secs(1)));
             // Inspect the debug output, because rendering would run the upkeep itself.
-            assert_eq!(format!("{:?}", meter.recorder).contains("RollingSummary"), request == UPKEEP_EVERY);
+            assert_eq!(format!("{:?}", meter.recorder).contains("RollingSummary"), request == UPKEEP_INTERVAL);
         }
     }
 }

@@ -302,12 +302,12 @@ impl From<StoreError> for Problem {
 }
 
 /// Whether a request body did not match its operation's schema.
-pub(crate) fn is_misread(error: &poem::Error) -> bool {
+pub(crate) fn is_schema_mismatch(error: &poem::Error) -> bool {
     error.is::<ParseRequestPayloadError>() && !error.to_string().contains("unknown field `")
 }
 
 /// Converts any error of a router, extractor or handler into a response.
-pub(crate) async fn answer(error: poem::Error) -> Response {
+pub(crate) async fn error_response(error: poem::Error) -> Response {
     if error.is_from_response() {
         return error.into_response();
     }

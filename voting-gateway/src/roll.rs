@@ -33,22 +33,22 @@ use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey, Versi
 
 use crate::codes::Code;
 use crate::problem::Problem;
-use crate::secrets::hashed;
-use crate::store::{BUCKETS, Walk, from_json, to_json};
+use crate::secrets::sha256_hex;
+use crate::store::{BUCKETS, Pager, from_json, to_json};
 use columns::Weight;
 use voter::is_default;
 
 pub(crate) use change::check_changeable;
 pub(crate) use compare::{Difference, compare};
-pub(crate) use correct::note_reach;
+pub(crate) use correct::set_undeliverable;
 pub(crate) use correction::Correction;
 pub(crate) use directory::Directories;
 pub(crate) use issue::{Issue, refused_list};
-pub(crate) use late::Forgotten;
-pub(crate) use letters::{LETTERS, Reach};
-pub(crate) use list::{Wanted, check_name, check_rows, parse};
+pub(crate) use late::LateVoters;
+pub(crate) use letters::{LETTERS_PATH, Reach};
+pub(crate) use list::{ParseOptions, check_name, check_rows, parse};
 pub(crate) use progress::{Imports, Progress};
-pub(crate) use voter::{Entitled, pseudonym};
+pub(crate) use voter::{Voter, pseudonym};
 pub(crate) use write::add;
 
 /// Longest label or name, in bytes.
@@ -56,11 +56,11 @@ const MAX_LABEL_BYTES: usize = 254;
 /// Longest postal address, in bytes.
 const MAX_POSTAL_BYTES: usize = 500;
 /// Voters looked up at a time.
-const READ_AT_ONCE: usize = 1_000;
+const READ_BATCH_LEN: usize = 1_000;
 
 /// A voter in an imported list. Fields that are `None` leave the roll unchanged.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(crate) struct Listed {
+pub(crate) struct ListedVoter {
     /// The line number in the list.
     pub(crate) line: u64,
     pub(crate) label: String,
@@ -77,14 +77,14 @@ pub(crate) struct Listed {
 /// Voters to be put on a roll.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct List {
-    pub(crate) voters: Vec<Listed>,
+    pub(crate) voters: Vec<ListedVoter>,
     /// The largest number of decimals in any weight.
     pub(crate) decimals: u8,
 }
 
 /// The result of an import.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub(crate) struct Added {
+pub(crate) struct ImportSummary {
     /// Voters who are new on the roll.
     pub(crate) added: u64,
     /// Voters whose details were updated.
@@ -97,7 +97,7 @@ pub(crate) struct Added {
 /// An idempotent write or removal of one voter.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Change {
-    voter: Entitled,
+    voter: Voter,
     /// The version of the record to replace, or `None` for a new voter.
     replaces: Option<u64>,
     /// The previous weight, or 0 for a new voter.
@@ -140,20 +140,20 @@ pub(crate) struct Size {
 }
 
 /// The prefix of a voter's path in the store.
-pub(crate) const PATHS: &str = "voter:";
+pub(crate) const PATH_PREFIX: &str = "voter:";
 /// The tag of the index of all rolls. It exists because a store cannot list its tags.
-const ROLLS: &str = "rolls";
+const INDEX_TAG: &str = "rolls";
 /// The prefix of a path in that index.
-const LISTED: &str = "election:";
+const INDEX_PREFIX: &str = "election:";
 
 pub(crate) fn tag(election: ElectionId, bucket: char) -> String {
     format!("roll:{election}:{bucket}")
 }
 
 fn voter_key(election: ElectionId, label: &str) -> Result<StoreKey, StoreError> {
-    let hash = hashed(label);
+    let hash = sha256_hex(label);
     let bucket = hash.chars().next().unwrap_or('0');
-    StoreKey::new(tag(election, bucket), KeyClass::Account, format!("{PATHS}{hash}"))
+    StoreKey::new(tag(election, bucket), KeyClass::Account, format!("{PATH_PREFIX}{hash}"))
 }
 
 fn count_key(election: ElectionId, bucket: char) -> Result<StoreKey, StoreError> {
@@ -162,7 +162,7 @@ fn count_key(election: ElectionId, bucket: char) -> Result<StoreKey, StoreError>
 
 /// Adds an election to the index of rolls. Call it before writing the first voter, so that backups miss none. Idempotent.
 pub(crate) async fn register(store: &dyn Store, election: ElectionId) -> Result<(), StoreError> {
-    let key = StoreKey::new(ROLLS, KeyClass::Account, format!("{LISTED}{election}"))?;
+    let key = StoreKey::new(INDEX_TAG, KeyClass::Account, format!("{INDEX_PREFIX}{election}"))?;
     if store.get(&key).await?.is_some() {
         return Ok(());
     }
@@ -174,10 +174,10 @@ pub(crate) async fn register(store: &dyn Store, election: ElectionId) -> Result<
 
 /// Returns the elections that have a roll.
 pub(crate) async fn registered(store: &dyn Store) -> Result<BTreeSet<ElectionId>, StoreError> {
-    let (mut elections, mut listed) = (BTreeSet::new(), Walk::new(store, ROLLS, LISTED));
+    let (mut elections, mut listed) = (BTreeSet::new(), Pager::new(store, INDEX_TAG, INDEX_PREFIX));
     while let Some(page) = listed.page().await? {
         for (key, _) in page {
-            let id = key.path().strip_prefix(LISTED).and_then(|id| id.parse().ok());
+            let id = key.path().strip_prefix(INDEX_PREFIX).and_then(|id| id.parse().ok());
             elections.insert(id.ok_or_else(|| StoreError::Damaged(format!("{key} names no election")))?);
         }
     }
@@ -189,8 +189,8 @@ pub(crate) async fn recount(store: &dyn Store, election: ElectionId, bucket: cha
     loop {
         // Read the total before the voters: a concurrent write changes its version.
         let known = store.get(&count_key(election, bucket)?).await?;
-        let voters = listed(store, election, bucket).await?;
-        if stated(known.as_ref()) == Some(voters) {
+        let voters = actual_total(store, election, bucket).await?;
+        if stored_total(known.as_ref()) == Some(voters) {
             return Ok(false);
         }
         let condition = known.map_or(Condition::Absent, |found| Condition::Version(found.version));
@@ -204,17 +204,17 @@ pub(crate) async fn recount(store: &dyn Store, election: ElectionId, bucket: cha
 /// Whether a bucket's stored total would be wrong after restoring `more` voters.
 pub(crate) async fn miscounted(store: &dyn Store, election: ElectionId, bucket: char, more: u64) -> Result<bool, StoreError> {
     let known = store.get(&count_key(election, bucket)?).await?;
-    Ok(stated(known.as_ref()) != Some(listed(store, election, bucket).await? + more))
+    Ok(stored_total(known.as_ref()) != Some(actual_total(store, election, bucket).await? + more))
 }
 
 /// Parses a bucket's stored total. A missing record means 0, an unreadable one `None`.
-fn stated(known: Option<&Versioned>) -> Option<u64> {
+fn stored_total(known: Option<&Versioned>) -> Option<u64> {
     known.map_or(Some(0), |found| from_json(&found.value).ok())
 }
 
 /// Returns the actual number of voters in a bucket, by reading them all.
-async fn listed(store: &dyn Store, election: ElectionId, bucket: char) -> Result<u64, StoreError> {
-    let (mut voters, mut all) = (0, Walk::new(store, tag(election, bucket), PATHS));
+async fn actual_total(store: &dyn Store, election: ElectionId, bucket: char) -> Result<u64, StoreError> {
+    let (mut voters, mut all) = (0, Pager::new(store, tag(election, bucket), PATH_PREFIX));
     while let Some(page) = all.page().await? {
         voters += page.len() as u64;
     }
@@ -222,12 +222,12 @@ async fn listed(store: &dyn Store, election: ElectionId, bucket: char) -> Result
 }
 
 /// Returns the voter with this label.
-pub(crate) async fn find(store: &dyn Store, election: ElectionId, label: &str) -> Result<Option<Entitled>, StoreError> {
+pub(crate) async fn find(store: &dyn Store, election: ElectionId, label: &str) -> Result<Option<Voter>, StoreError> {
     store.get(&voter_key(election, label)?).await?.map(|found| from_json(&found.value)).transpose()
 }
 
 /// Returns the number of voters on the roll.
-pub(crate) async fn count(store: &dyn Store, election: ElectionId) -> Result<u64, StoreError> {
+pub(crate) async fn len(store: &dyn Store, election: ElectionId) -> Result<u64, StoreError> {
     let counts = BUCKETS.chars().map(|bucket| async move {
         match store.get(&count_key(election, bucket)?).await? {
             Some(found) => from_json::<u64>(&found.value),
@@ -248,15 +248,15 @@ pub(crate) async fn page(
     election: ElectionId,
     after: Option<&str>,
     limit: usize,
-) -> Result<Vec<(String, Entitled)>, StoreError> {
+) -> Result<Vec<(String, Voter)>, StoreError> {
     // Keys begin with the bucket's digit, so reading the buckets in turn gives all keys in order.
-    let first = after.and_then(|after| after.strip_prefix(PATHS)).and_then(|hash| hash.chars().next());
+    let first = after.and_then(|after| after.strip_prefix(PATH_PREFIX)).and_then(|hash| hash.chars().next());
     let mut voters = Vec::new();
     for bucket in BUCKETS.chars().filter(|bucket| first.is_none_or(|first| *bucket >= first)) {
         if voters.len() >= limit {
             break;
         }
-        let found = store.list(&tag(election, bucket), KeyClass::Account, PATHS, after, limit - voters.len()).await?;
+        let found = store.list(&tag(election, bucket), KeyClass::Account, PATH_PREFIX, after, limit - voters.len()).await?;
         for (key, found) in found {
             voters.push((key.path().to_owned(), from_json(&found.value)?));
         }
@@ -265,9 +265,9 @@ pub(crate) async fn page(
 }
 
 /// Returns the voters whose label's hash begins with `hash`.
-pub(crate) async fn beginning_with(store: &dyn Store, election: ElectionId, hash: &str) -> Result<Vec<Entitled>, StoreError> {
+pub(crate) async fn find_by_hash_prefix(store: &dyn Store, election: ElectionId, hash: &str) -> Result<Vec<Voter>, StoreError> {
     let Some(bucket) = hash.chars().next() else { return Ok(Vec::new()) };
-    let (mut voters, mut alike) = (Vec::new(), Walk::new(store, tag(election, bucket), format!("{PATHS}{hash}")));
+    let (mut voters, mut alike) = (Vec::new(), Pager::new(store, tag(election, bucket), format!("{PATH_PREFIX}{hash}")));
     while let Some(page) = alike.page().await? {
         for (_, found) in &page {
             voters.push(from_json(&found.value)?);
@@ -279,10 +279,10 @@ pub(crate) async fn beginning_with(store: &dyn Store, election: ElectionId, hash
 /// Computes the size of the roll by reading every voter.
 pub(crate) async fn weigh(store: &dyn Store, election: ElectionId) -> Result<Size, StoreError> {
     let buckets = try_join_all(BUCKETS.chars().map(async |bucket| {
-        let (mut size, mut all) = (Size::default(), Walk::new(store, tag(election, bucket), PATHS));
+        let (mut size, mut all) = (Size::default(), Pager::new(store, tag(election, bucket), PATH_PREFIX));
         while let Some(page) = all.page().await? {
             for (_, found) in &page {
-                let voter: Entitled = from_json(&found.value)?;
+                let voter: Voter = from_json(&found.value)?;
                 size = Size { voters: size.voters + 1, weight: size.weight.saturating_add(voter.weight) };
             }
         }
@@ -293,7 +293,7 @@ pub(crate) async fn weigh(store: &dyn Store, election: ElectionId) -> Result<Siz
 }
 
 /// Returns a voter and the version of their record.
-async fn find_version(store: &dyn Store, election: ElectionId, label: &str) -> Result<Option<(Entitled, u64)>, StoreError> {
+async fn find_version(store: &dyn Store, election: ElectionId, label: &str) -> Result<Option<(Voter, u64)>, StoreError> {
     let found = store.get(&voter_key(election, label)?).await?;
     found.map(|found| Ok((from_json(&found.value)?, found.version))).transpose()
 }

@@ -12,7 +12,7 @@ use crate::api::{self, spec};
 use crate::live;
 use crate::middleware::pipeline::Pipeline;
 use crate::middleware::prefix::Prefix;
-use crate::middleware::schemas::Shapes;
+use crate::middleware::schemas::Schemas;
 use crate::pages::{assets, board, docs, health};
 use crate::state::GatewayState;
 
@@ -20,12 +20,12 @@ use crate::state::GatewayState;
 const DESCRIPTION: &str =
     "Verifiable elections that need no trusted server. Errors are application/problem+json with a stable code.";
 
-/// The exact paths of the pages. See also [`TREES`].
-const PATHS: [&str; 12] =
+/// The exact paths of the pages. See also [`PAGE_PREFIXES`].
+const PAGE_PATHS: [&str; 12] =
     ["/", "/app", "/vote", "/count", "/ws", "/style.css", "/docs", "/openapi.json", "/healthz", "/readyz", "/metrics", "/version"];
 
 /// Every path under these prefixes is a page too.
-const TREES: [&str; 4] = ["/app/", "/vote/", "/assets/", "/board/"];
+const PAGE_PREFIXES: [&str; 4] = ["/app/", "/vote/", "/assets/", "/board/"];
 
 /// Builds the whole service as a poem endpoint, for embedding and tests.
 #[must_use]
@@ -41,8 +41,8 @@ pub fn build(state: &GatewayState) -> BoxEndpoint<'static> {
             if is_page(request.uri().path()) { pages.call(request).await } else { api.call(request).await }
         }
     });
-    let paths = PATHS.into_iter().chain(TREES).map(str::to_owned).chain(spec::paths(&spec));
-    Pipeline::new(state, Prefix::new(state.post.path(), paths), Shapes::of(&spec), page_methods).wrap(routes)
+    let paths = PAGE_PATHS.into_iter().chain(PAGE_PREFIXES).map(str::to_owned).chain(spec::paths(&spec));
+    Pipeline::new(state, Prefix::new(state.post.path(), paths), Schemas::of(&spec), page_methods).wrap(routes)
 }
 
 /// Returns the routes outside the API.
@@ -74,7 +74,7 @@ fn page_routes(state: &GatewayState, spec: &str) -> Route {
 
 /// Whether `path` belongs to a page rather than to the API.
 fn is_page(path: &str) -> bool {
-    PATHS.contains(&path) || TREES.iter().any(|tree| path.starts_with(tree))
+    PAGE_PATHS.contains(&path) || PAGE_PREFIXES.iter().any(|tree| path.starts_with(tree))
 }
 
 /// Returns the `Allow` header for the path of a page.

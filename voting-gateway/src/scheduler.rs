@@ -25,19 +25,19 @@ use crate::problem::Problem;
 use crate::state::GatewayState;
 
 /// How often to check for due steps.
-const TICK: Duration = Duration::from_millis(500);
+const POLL_INTERVAL: Duration = Duration::from_millis(500);
 
 /// Runs the scheduler and the mail sender until `stop` becomes true.
 pub async fn run(state: GatewayState, stop: watch::Receiver<bool>) {
-    tokio::join!(keep_times(state.clone(), stop.clone()), mail::run(state, stop));
+    tokio::join!(run_due_steps(state.clone(), stop.clone()), mail::run(state, stop));
 }
 
-async fn keep_times(state: GatewayState, mut stop: watch::Receiver<bool>) {
+async fn run_due_steps(state: GatewayState, mut stop: watch::Receiver<bool>) {
     loop {
         for (election, step) in due(&state) {
             let done = match step {
                 Step::Enter(to) => state.act(election, Act::Advance { to }).await,
-                Step::StateTally => state.state_tally(election).await,
+                Step::CertifyResult => state.certify_result(election).await,
             };
             match done {
                 Ok(()) => info!(%election, ?step, "carried out on time"),
@@ -45,7 +45,7 @@ async fn keep_times(state: GatewayState, mut stop: watch::Receiver<bool>) {
             }
         }
         tokio::select! {
-            () = tokio::time::sleep(TICK) => {}
+            () = tokio::time::sleep(POLL_INTERVAL) => {}
             () = shutdown::requested(&mut stop) => return,
         }
     }
@@ -55,7 +55,7 @@ async fn keep_times(state: GatewayState, mut stop: watch::Receiver<bool>) {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Step {
     Enter(Phase),
-    StateTally,
+    CertifyResult,
 }
 
 fn due(state: &GatewayState) -> Vec<(ElectionId, Step)> {
@@ -69,13 +69,13 @@ fn due_step(election: &ElectionState, now: Timestamp) -> Option<Step> {
     let definition = election.definition();
     match election.phase() {
         // A sealed election is counted as soon as it is decrypted, even without fixed times.
-        Phase::Closed if election.definition().secrecy.trustees().is_some() => election.tally().map(|_| Step::StateTally),
+        Phase::Closed if election.definition().secrecy.trustees().is_some() => election.tally().map(|_| Step::CertifyResult),
         _ if definition.timing != Timing::Fixed => None,
         Phase::Scheduled if now >= definition.opens_at && !preconditions::has_ended(election, now) => {
             Some(Step::Enter(Phase::Open))
         }
         Phase::Open if now >= election.closes_at() => Some(Step::Enter(Phase::Closed)),
-        Phase::Closed => Some(Step::StateTally),
+        Phase::Closed => Some(Step::CertifyResult),
         // A result that would reveal individual votes must be published manually.
         Phase::Tallied if Disclosure::of(election).is_some() => None,
         Phase::Tallied => Some(Step::Enter(Phase::Published)),
@@ -85,7 +85,7 @@ fn due_step(election: &ElectionState, now: Timestamp) -> Option<Step> {
 
 impl GatewayState {
     /// Counts a closed election and submits the report's digest. The authorities certify it if their own count agrees.
-    pub(crate) async fn state_tally(&self, id: ElectionId) -> Result<(), Problem> {
+    pub(crate) async fn certify_result(&self, id: ElectionId) -> Result<(), Problem> {
         let snapshot = self.backend.replica.state();
         let election = snapshot.election(id).ok_or_else(|| Problem::no_election(id))?;
         let seed = match (election.lot_seed(), election.closed_height()) {
@@ -130,7 +130,7 @@ mod tests {
         chain.advance(Phase::Closed).unwrap();
         assert_eq!(due_step(chain.election(), closes_at), None, "nobody knows the sums");
         chain.decrypt(1).unwrap();
-        assert_eq!(due_step(chain.election(), closes_at), Some(Step::StateTally));
+        assert_eq!(due_step(chain.election(), closes_at), Some(Step::CertifyResult));
         let report = chain.election().result(chain.election().lot_seed().unwrap()).unwrap().digest();
         let tally = chain.chain.act(chain.id, Act::Tally { report });
         chain.chain.append(&[tally]).unwrap();

@@ -16,7 +16,7 @@ pub(crate) fn random_bytes<const N: usize>() -> Result<[u8; N], RandomnessError>
 }
 
 /// Returns the SHA-256 of `text` in hexadecimal, for store keys that must not reveal the text.
-pub(crate) fn hashed(text: &str) -> String {
+pub(crate) fn sha256_hex(text: &str) -> String {
     HEXLOWER.encode(&Sha256::digest(text.as_bytes()))
 }
 

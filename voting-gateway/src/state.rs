@@ -15,7 +15,7 @@ use voting_core::state::ElectionState;
 
 use crate::accounts::{AccountError, Accounts, PasswordRule, Role};
 use crate::audit::{Refusals, Trail};
-use crate::auth::rate_limits::Buckets;
+use crate::auth::rate_limits::RateLimiters;
 use crate::auth::teams::Teams;
 use crate::config::Config;
 use crate::elections::visibility::{is_visible, unknown_election};
@@ -24,7 +24,7 @@ use crate::live::Live;
 use crate::mail::Post;
 use crate::meter::metrics_handle;
 use crate::network::standstill::Standstill;
-use crate::network::status::Cached;
+use crate::network::status::StatusCache;
 use crate::problem::Problem;
 use crate::roll::{Directories, Imports};
 
@@ -88,19 +88,19 @@ pub struct Inner {
     pub(crate) post: Post,
     pub(crate) accounts: Accounts,
     pub(crate) teams: Arc<Teams>,
-    pub(crate) buckets: Buckets,
+    pub(crate) rate_limiters: RateLimiters,
     /// Entries of ballots that were submitted here and may not be final yet.
-    pub(crate) ballots_under_way: SubmittedBallots,
+    pub(crate) submitted_ballots: SubmittedBallots,
     /// Receipts of the newest blocks.
     pub(crate) receipts: ReceiptCache,
     /// Serialises this gateway's acts, so that they do not compete for a sequence number.
-    pub(crate) acting: tokio::sync::Mutex<()>,
+    pub(crate) act_lock: tokio::sync::Mutex<()>,
     /// Serialises changes to rolls, for the same reason.
-    pub(crate) rolls: tokio::sync::Mutex<()>,
+    pub(crate) roll_lock: tokio::sync::Mutex<()>,
     pub(crate) directories: Directories,
     pub(crate) imports: Imports,
     pub(crate) metrics: PrometheusHandle,
-    pub(crate) network_status: Cached,
+    pub(crate) network_status: StatusCache,
     pub(crate) standstill: Mutex<Standstill>,
     pub(crate) checkpoints: Checkpoints,
     pub(crate) live: Live,
@@ -143,15 +143,15 @@ impl GatewayState {
             post,
             accounts: Accounts::default(),
             teams: Arc::default(),
-            buckets: Buckets::new(&limits),
-            ballots_under_way: SubmittedBallots::new(),
+            rate_limiters: RateLimiters::new(&limits),
+            submitted_ballots: SubmittedBallots::new(),
             receipts: ReceiptCache::new(),
-            acting: tokio::sync::Mutex::new(()),
-            rolls: tokio::sync::Mutex::new(()),
+            act_lock: tokio::sync::Mutex::new(()),
+            roll_lock: tokio::sync::Mutex::new(()),
             directories: Directories::default(),
             imports,
             metrics,
-            network_status: Cached::default(),
+            network_status: StatusCache::default(),
             standstill: Mutex::default(),
             checkpoints: Checkpoints::default(),
             live: Live::new(limits.sockets, limits.sockets_per_address),
@@ -184,7 +184,7 @@ impl GatewayState {
         self.accounts.create(self.backend.store.as_ref(), email, name, password, roles, rule).await
     }
 
-    /// Looks up an election. [`Self::manages`] and [`Self::election_for`] also decide whether the caller may see a draft.
+    /// Looks up an election. [`Self::require_manager`] and [`Self::election_for`] also decide whether the caller may see a draft.
     pub(crate) fn election(&self, id: &str, sees_drafts: bool) -> Result<Arc<ElectionState>, Problem> {
         let known: ElectionId = id.parse().map_err(|_| unknown_election(id))?;
         let state = self.backend.replica.state();

@@ -6,10 +6,10 @@ use voting_core::seams::{KeyClass, Store, StoreError, StoreKey, Versioned};
 /// The first digit of a record's hash selects its bucket, so that accounts and large rolls spread over the store's shards.
 pub(crate) const BUCKETS: &str = "0123456789abcdef";
 /// The default number of records per page.
-const PAGE: usize = 1_000;
+const PAGE_LEN: usize = 1_000;
 
 /// Pages through the records with a given tag and path prefix, in ascending order.
-pub(crate) struct Walk<'a> {
+pub(crate) struct Pager<'a> {
     store: &'a dyn Store,
     tag: String,
     prefix: String,
@@ -17,13 +17,13 @@ pub(crate) struct Walk<'a> {
     after: Option<String>,
 }
 
-impl<'a> Walk<'a> {
+impl<'a> Pager<'a> {
     pub(crate) fn new(store: &'a dyn Store, tag: impl Into<String>, prefix: impl Into<String>) -> Self {
-        Self { store, tag: tag.into(), prefix: prefix.into(), size: PAGE, after: None }
+        Self { store, tag: tag.into(), prefix: prefix.into(), size: PAGE_LEN, after: None }
     }
 
     /// Sets the page size.
-    pub(crate) fn in_pages_of(self, size: usize) -> Self {
+    pub(crate) fn with_page_len(self, size: usize) -> Self {
         Self { size, ..self }
     }
 

@@ -47,7 +47,7 @@ async fn backups_are_made_on_time_and_the_oldest_of_ours_make_room() {
     let outer = tempfile::tempdir().unwrap();
     let folder = outer.path().join("made").join("by itself");
     let mut schedule = Schedule::new(plan(&folder, 2));
-    let made = schedule.look(&gateway.state).await.expect("the first is due at once").unwrap();
+    let made = schedule.run_if_due(&gateway.state).await.expect("the first is due at once").unwrap();
     assert_eq!(made.accounts, 4);
     let genesis = gateway.network.identity().genesis.digest().to_string();
     let name = |time: &str| format!("voting-{}-20260501T{time}0000Z.backup", &genesis[..8]);
@@ -61,8 +61,8 @@ async fn backups_are_made_on_time_and_the_oldest_of_ours_make_room() {
     }
 
     clock.advance(6 * HOUR - Duration::from_secs(1));
-    assert!(schedule.look(&gateway.state).await.is_none(), "a second too early");
-    assert!(Schedule::new(plan(&folder, 2)).look(&gateway.state).await.is_none(), "nor does a restart make one");
+    assert!(schedule.run_if_due(&gateway.state).await.is_none(), "a second too early");
+    assert!(Schedule::new(plan(&folder, 2)).run_if_due(&gateway.state).await.is_none(), "nor does a restart make one");
 
     // Files that are not this network's backups are never deleted.
     let strangers = [
@@ -74,7 +74,7 @@ async fn backups_are_made_on_time_and_the_oldest_of_ours_make_room() {
     strangers.iter().for_each(|name| std::fs::write(folder.join(name), "keep me").unwrap());
     for _ in 0..3 {
         clock.advance(6 * HOUR);
-        schedule.look(&gateway.state).await.expect("it is due").unwrap();
+        schedule.run_if_due(&gateway.state).await.expect("it is due").unwrap();
     }
     let all = names(&folder);
     assert!(strangers.iter().all(|stranger| all.contains(stranger)), "{all:?}");
@@ -93,19 +93,19 @@ async fn a_failure_is_told_and_tried_again_and_the_gateway_serves_on() {
     std::fs::write(&folder, "in the way").unwrap();
     let mut schedule = Schedule::new(plan(&folder, 2));
     let failures = metric(&gateway, "backup_failures_total ").await.unwrap_or_default();
-    let failed = schedule.look(&gateway.state).await.expect("it is due");
+    let failed = schedule.run_if_due(&gateway.state).await.expect("it is due");
     assert!(matches!(&failed, Err(BackupError::File { path, .. }) if *path == folder), "{failed:?}");
     assert!(metric(&gateway, "backup_failures_total ").await.unwrap() >= failures + 1.0);
     assert_eq!(gateway.http.get(gateway.url("/readyz")).send().await.unwrap().status(), 200);
-    assert!(schedule.look(&gateway.state).await.is_none(), "not at once again");
+    assert!(schedule.run_if_due(&gateway.state).await.is_none(), "not at once again");
 
     clock.advance(Duration::from_secs(60));
-    assert!(schedule.look(&gateway.state).await.expect("after a minute").is_err());
+    assert!(schedule.run_if_due(&gateway.state).await.expect("after a minute").is_err());
     clock.advance(Duration::from_secs(119));
-    assert!(schedule.look(&gateway.state).await.is_none(), "the second wait is longer");
+    assert!(schedule.run_if_due(&gateway.state).await.is_none(), "the second wait is longer");
     std::fs::remove_file(&folder).unwrap();
     clock.advance(Duration::from_secs(1));
-    schedule.look(&gateway.state).await.expect("after two").unwrap();
+    schedule.run_if_due(&gateway.state).await.expect("after two").unwrap();
     assert_eq!(names(&folder).len(), 1);
     let last = metric(&gateway, "backup_last_success_timestamp_seconds ").await.unwrap();
     assert!(last >= 1_777_622_400.0 + 180.0, "{last}");
@@ -119,14 +119,14 @@ async fn dates_to_come_do_no_harm() {
     let (gateway, clock) = gateway().await;
     let folder = tempfile::tempdir().unwrap();
     let mut schedule = Schedule::new(plan(folder.path(), 1));
-    schedule.look(&gateway.state).await.expect("it is due").unwrap();
+    schedule.run_if_due(&gateway.state).await.expect("it is due").unwrap();
     let first = names(folder.path()).remove(0);
     let later = first.replace("20260501", "20990501");
     std::fs::rename(folder.path().join(&first), folder.path().join(&later)).unwrap();
 
     clock.advance(HOUR);
-    schedule.look(&gateway.state).await.expect("it is due, for the other one cannot be of today").unwrap();
-    assert!(schedule.look(&gateway.state).await.is_none());
+    schedule.run_if_due(&gateway.state).await.expect("it is due, for the other one cannot be of today").unwrap();
+    assert!(schedule.run_if_due(&gateway.state).await.is_none());
     let left = names(folder.path());
     assert_eq!(left.len(), 1, "{left:?}");
     assert!(left[0].contains("20260501T09"), "the one just made stays: {left:?}");

@@ -9,9 +9,9 @@ use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
 use voting_core::codec::Canonical as _;
 use voting_core::seams::{Condition, KeyClass, Op};
-use voting_gateway::backup::{self, About};
+use voting_gateway::backup::{self, Metadata};
 use voting_gateway::mail::{Letter, Post, PostError, Postman as _, Security, SmtpPostman, SmtpSettings};
-use voting_gateway::testing::smtp::{MailServer, Taken, Treatment};
+use voting_gateway::testing::smtp::{MailServer, ReceivedMail, Treatment};
 
 use crate::support::{Gateway, PATIENCE, key_of, marks, roomy};
 
@@ -76,7 +76,7 @@ async fn how_fast_mails_go_out() {
 
 #[tokio::test]
 async fn letters_beyond_ascii_reach_whom_the_server_can_reach() {
-    let (plain, wide) = (MailServer::start(), MailServer::wide());
+    let (plain, wide) = (MailServer::start(), MailServer::with_smtputf8());
     for server in [&plain, &wide] {
         let postman = SmtpPostman::new(&server.settings()).unwrap();
         postman.send(&letter("post@müller.example")).await.unwrap();
@@ -156,7 +156,7 @@ async fn done(gateway: &Gateway, admin: &str, path: &str) -> Value {
     tokio::time::timeout(PATIENCE, done).await.expect("the mailing ends")
 }
 
-fn recipients(taken: &[Taken]) -> BTreeMap<&str, usize> {
+fn recipients(taken: &[ReceivedMail]) -> BTreeMap<&str, usize> {
     taken.iter().fold(BTreeMap::new(), |mut all, mail| {
         *all.entry(mail.to.as_str()).or_default() += 1;
         all
@@ -321,7 +321,7 @@ async fn after_a_restore_it_is_known_who_had_which_mail() {
     let (store, genesis) = (&gateway.state.backend().store, &gateway.state.backend().genesis);
     let (folder, about) = (
         tempfile::tempdir().unwrap(),
-        About {
+        Metadata {
             network: genesis.network.clone(),
             genesis: genesis.digest(),
             created_at: "2026-05-01T08:00:00Z".parse().unwrap(),
@@ -352,7 +352,7 @@ async fn after_a_restore_it_is_known_who_had_which_mail() {
 }
 
 /// Returns a bounce for `mail`.
-fn bounce(mail: &Taken) -> String {
+fn bounce(mail: &ReceivedMail) -> String {
     let id = mail.data.lines().find(|line| line.starts_with("Message-ID:")).unwrap();
     format!(
         "Content-Type: multipart/report; report-type=delivery-status; boundary=\"b\"\r\n\r\n--b\r\n\

@@ -98,7 +98,7 @@ pub(crate) fn base64(ballot: &voting_core::ballot::SignedBallot) -> String {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_proxy_can_begin_connections_with_the_address_of_the_caller() {
-    let proxies = Proxies::at(["127.0.0.1"]).unwrap().beginning_with_address(true);
+    let proxies = Proxies::at(["127.0.0.1"]).unwrap().with_proxy_protocol(true);
     let limits =
         Limits { logins_per_address: 1, connections_per_address: 2, header_timeout: Duration::from_millis(300), ..roomy().limits };
     let gateway = Gateway::with(Config { limits, proxies, ..roomy() }, |_| {}).await;

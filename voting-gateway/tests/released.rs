@@ -11,18 +11,18 @@ const STILL_THERE: [&str; 1] = ["get /network 200.trustees.trustees[].\"key\" is
 
 /// The side that writes a value, which determines the changes that are compatible.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum By {
+enum Writer {
     Caller,
     Gateway,
 }
 
 /// A released description, the current one, and the incompatibilities found.
-struct Compared<'a> {
+struct Comparison<'a> {
     old: &'a Value,
     new: &'a Value,
     gone: Vec<String>,
     /// The schemas already compared, so that recursive ones terminate.
-    seen: BTreeSet<(By, &'a str)>,
+    seen: BTreeSet<(Writer, &'a str)>,
 }
 
 fn object(value: &Value) -> impl Iterator<Item = (&String, &Value)> {
@@ -41,8 +41,8 @@ fn resolved<'a>(spec: &'a Value, schema: &'a Value) -> &'a Value {
     }
 }
 
-impl<'a> Compared<'a> {
-    fn schema(&mut self, by: By, place: &str, old: &'a Value, new: &'a Value) {
+impl<'a> Comparison<'a> {
+    fn schema(&mut self, by: Writer, place: &str, old: &'a Value, new: &'a Value) {
         let name = old["$ref"].as_str().or_else(|| old["allOf"][0]["$ref"].as_str());
         if name.is_some_and(|name| !self.seen.insert((by, name))) {
             return;
@@ -57,10 +57,10 @@ impl<'a> Compared<'a> {
                 None => self.gone.push(format!("{place}.{name}")),
             }
         }
-        let (must, may) = if by == By::Caller { (new, old) } else { (old, new) };
+        let (must, may) = if by == Writer::Caller { (new, old) } else { (old, new) };
         let missing = list(&must["required"]).iter().filter(|name| !list(&may["required"]).contains(name));
         self.gone.extend(missing.map(|name| format!("{place}.{name} is required on one side alone")));
-        if by == By::Caller {
+        if by == Writer::Caller {
             let words = list(&old["enum"]).iter().filter(|word| !list(&new["enum"]).contains(word));
             self.gone.extend(words.map(|word| format!("{place} may not be {word}")));
         }
@@ -69,7 +69,7 @@ impl<'a> Compared<'a> {
         }
     }
 
-    fn content(&mut self, by: By, place: &str, old: &'a Value, new: &'a Value) {
+    fn content(&mut self, by: Writer, place: &str, old: &'a Value, new: &'a Value) {
         for (kind, old) in object(&old["content"]) {
             match new["content"].get(kind) {
                 Some(new) => self.schema(by, place, &old["schema"], &new["schema"]),
@@ -83,7 +83,7 @@ impl<'a> Compared<'a> {
         let parameters = |operation: &'a Value| list(&operation["parameters"]);
         for old in parameters(old) {
             match parameters(new).iter().find(|new| named(new) == named(old)) {
-                Some(new) => self.schema(By::Caller, &format!("{place} {}", old["name"]), &old["schema"], &new["schema"]),
+                Some(new) => self.schema(Writer::Caller, &format!("{place} {}", old["name"]), &old["schema"], &new["schema"]),
                 None => self.gone.push(format!("{place} {}", old["name"])),
             }
         }
@@ -91,16 +91,16 @@ impl<'a> Compared<'a> {
             .iter()
             .filter(|new| new["required"] == true && !parameters(old).iter().any(|old| named(old) == named(new)));
         self.gone.extend(more.map(|parameter| format!("{place} without {}", parameter["name"])));
-        self.content(By::Caller, place, &old["requestBody"], &new["requestBody"]);
+        self.content(Writer::Caller, place, &old["requestBody"], &new["requestBody"]);
         for (status, old) in object(&old["responses"]).filter(|(status, _)| status.starts_with('2')) {
-            self.content(By::Gateway, &format!("{place} {status}"), old, &new["responses"][status]);
+            self.content(Writer::Gateway, &format!("{place} {status}"), old, &new["responses"][status]);
         }
     }
 }
 
 /// Returns the changes that would break clients of `old`.
 fn gone(old: &Value, new: &Value) -> Vec<String> {
-    let mut compared = Compared { old, new, gone: Vec::new(), seen: BTreeSet::new() };
+    let mut compared = Comparison { old, new, gone: Vec::new(), seen: BTreeSet::new() };
     for (path, methods) in object(&old["paths"]) {
         for (method, operation) in object(methods) {
             let place = format!("{method} {path}");

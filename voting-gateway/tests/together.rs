@@ -15,7 +15,7 @@ use crate::support::{Another, Gateway, key_of, new_election};
 
 /// The fault injected into a gateway.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Fate {
+enum Fault {
     /// It pauses until the test resumes it.
     Sleeps,
     /// It never writes again.
@@ -25,7 +25,7 @@ enum Fate {
 /// A store that stops after a number of writes to rolls.
 struct Fragile {
     store: Arc<dyn Store>,
-    fate: Fate,
+    fault: Fault,
     writes_left: AtomicUsize,
     is_reached: AtomicBool,
     reached: Notify,
@@ -33,10 +33,10 @@ struct Fragile {
 }
 
 impl Fragile {
-    fn new(store: &Arc<dyn Store>, fate: Fate, writes: usize) -> Arc<Self> {
+    fn new(store: &Arc<dyn Store>, fault: Fault, writes: usize) -> Arc<Self> {
         let writes_left = AtomicUsize::new(writes);
         let (is_reached, reached, go_on) = (AtomicBool::new(false), Notify::new(), Notify::new());
-        Arc::new(Self { store: Arc::clone(store), fate, writes_left, is_reached, reached, go_on })
+        Arc::new(Self { store: Arc::clone(store), fault, writes_left, is_reached, reached, go_on })
     }
 
     /// Whether the fault has occurred.
@@ -57,12 +57,12 @@ impl Store for Fragile {
         if is_roll && self.writes_left.fetch_update(Ordering::SeqCst, Ordering::SeqCst, less).is_err() {
             self.is_reached.store(true, Ordering::SeqCst);
             self.reached.notify_one();
-            match self.fate {
-                Fate::Sleeps => {
+            match self.fault {
+                Fault::Sleeps => {
                     self.go_on.notified().await;
                     self.writes_left.store(usize::MAX, Ordering::SeqCst);
                 }
-                Fate::Dies => return Err(StoreError::Unavailable("the gateway is dead".to_owned())),
+                Fault::Dies => return Err(StoreError::Unavailable("the gateway is dead".to_owned())),
             }
         }
         self.store.batch(ops).await
@@ -217,13 +217,13 @@ async fn an_import_counts_or_is_refused_while_a_colleague_publishes() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_gateway_may_stop_anywhere_in_an_import() {
     let office = Office::open().await;
-    for fate in [Fate::Sleeps, Fate::Dies] {
+    for fault in [Fault::Sleeps, Fault::Dies] {
         let mut writes = 0;
         loop {
             let id = office.here.draft(&office.admin, |_| {}).await;
             let (voters, publish) = (format!("/elections/{id}/voters"), format!("/elections/{id}/publish"));
             assert_eq!(office.first(Method::POST, &voters, members(0..1)).await.0, 200);
-            let store = Fragile::new(&office.here.state.backend().store, fate, writes);
+            let store = Fragile::new(&office.here.state.backend().store, fault, writes);
             let fragile = office.here.another(|backend| backend.store = Arc::clone(&store) as Arc<dyn Store>).await;
             let import = office.here.ask_at(fragile.address, Method::POST, &voters, Some(&office.admin), Some(members(1..4)));
             tokio::pin!(import);
@@ -233,19 +233,19 @@ async fn a_gateway_may_stop_anywhere_in_an_import() {
                 done = &mut import => Some(done),
             };
             let (status, published) = office.second(Method::POST, &publish, json!({})).await;
-            assert_eq!((status, &published["phase"]), (200, &json!("scheduled")), "{fate:?} {writes}: {published}");
+            assert_eq!((status, &published["phase"]), (200, &json!("scheduled")), "{fault:?} {writes}: {published}");
             let [entitled, listed] = office.roll(&id).await;
-            assert!(entitled == listed && matches!(listed, 1 | 4), "{fate:?} {writes}: {entitled} can vote, {listed} are listed");
+            assert!(entitled == listed && matches!(listed, 1 | 4), "{fault:?} {writes}: {entitled} can vote, {listed} are listed");
             store.go_on.notify_one();
             let (status, answer) = match done {
                 Some(done) => done,
                 None => import.await,
             };
-            assert_eq!(office.roll(&id).await, [entitled, listed], "{fate:?} {writes}: nothing comes later");
+            assert_eq!(office.roll(&id).await, [entitled, listed], "{fault:?} {writes}: nothing comes later");
             match status {
-                200 => assert_eq!(listed, 4, "{fate:?} {writes}: {answer}"),
-                409 => assert_eq!(listed, 1, "{fate:?} {writes}: {answer}"),
-                status => assert_eq!((fate, status), (Fate::Dies, 503), "{writes}: {answer}"),
+                200 => assert_eq!(listed, 4, "{fault:?} {writes}: {answer}"),
+                409 => assert_eq!(listed, 1, "{fault:?} {writes}: {answer}"),
+                status => assert_eq!((fault, status), (Fault::Dies, 503), "{writes}: {answer}"),
             }
             fragile.stop().await;
             if !store.is_reached() {
@@ -253,7 +253,7 @@ async fn a_gateway_may_stop_anywhere_in_an_import() {
             }
             writes += 1;
         }
-        assert!(writes > 5, "{fate:?}: an import has more than {writes} writes");
+        assert!(writes > 5, "{fault:?}: an import has more than {writes} writes");
     }
     office.close().await;
 }

@@ -40,7 +40,7 @@ async fn a_sealed_election_has_no_more_weight_than_can_be_decrypted() {
     assert_eq!(gateway.get(&format!("{path}/voters"), Some(&admin)).await.1["total"], 0);
     let fits = voters(&[60_000_000, 40_000_000]);
     assert_eq!(gateway.post(&format!("{path}/voters"), Some(&admin), fits).await.0, 200, "the limit itself can be decrypted");
-    // Publication is refused if the election was still open-ballot during the import.
+    // If the election was not yet sealed during the import, its publication is refused.
     let id = gateway.draft(&admin, |_| {}).await;
     let path = format!("/elections/{id}");
     assert_eq!(gateway.post(&format!("{path}/voters"), Some(&admin), heavy).await.0, 200);

@@ -4,11 +4,13 @@ use std::collections::BTreeSet;
 
 use voting_core::seams::{Condition, KeyClass, Store, StoreError};
 
-use super::{Account, AccountError, Accounts, Dismissal, PATHS, Role, account_id, check_name, key_of, normalize_email, tag};
-use crate::store::{BUCKETS, Walk, from_json, to_json};
+use super::{
+    Account, AccountError, Accounts, PATH_PREFIX, Role, UpdateOutcome, account_id, check_name, key_of, normalize_email, tag,
+};
+use crate::store::{BUCKETS, Pager, from_json, to_json};
 
 /// Attempts to update an account during concurrent writes.
-const ATTEMPTS: usize = 8;
+const MAX_ATTEMPTS: usize = 8;
 /// Digits of an account's id.
 const ID_DIGITS: usize = 16;
 
@@ -17,8 +19,8 @@ impl Accounts {
     pub(crate) async fn all(&self, store: &dyn Store) -> Result<Vec<Account>, StoreError> {
         let mut accounts = Vec::new();
         for digit in BUCKETS.chars() {
-            let mut those = Walk::new(store, tag(digit), PATHS);
-            while let Some(page) = those.page().await? {
+            let mut pager = Pager::new(store, tag(digit), PATH_PREFIX);
+            while let Some(page) = pager.page().await? {
                 for (_, found) in &page {
                     accounts.push(from_json(&found.value)?);
                 }
@@ -34,7 +36,7 @@ impl Accounts {
             return Ok(None);
         };
         // An id is a prefix of the hash in the account's path.
-        let found = store.list(&tag(digit), KeyClass::Account, &format!("{PATHS}{id}"), None, 1).await?;
+        let found = store.list(&tag(digit), KeyClass::Account, &format!("{PATH_PREFIX}{id}"), None, 1).await?;
         found.first().map(|(_, found)| from_json(&found.value)).transpose()
     }
 
@@ -48,7 +50,7 @@ impl Accounts {
     ) -> Result<Option<Account>, AccountError> {
         let email = normalize_email(email)?;
         check_name(name)?;
-        let account = Account { id: account_id(&email), email, name: name.to_owned(), roles, ..Account::nobody() };
+        let account = Account { id: account_id(&email), email, name: name.to_owned(), roles, ..Account::empty() };
         match store.put(key_of(&account.email)?, to_json(&account)?, Condition::Absent, None).await {
             Ok(()) => Ok(Some(account)),
             Err(StoreError::Conflict { .. }) => Ok(None),
@@ -73,21 +75,21 @@ impl Accounts {
             }
             attempts += 1;
             match store.put(key.clone(), to_json(&account)?, Condition::Version(found.version), None).await {
-                Err(StoreError::Conflict { .. }) if attempts < ATTEMPTS => {} // others changed it at the same time
+                Err(StoreError::Conflict { .. }) if attempts < MAX_ATTEMPTS => {} // others changed it at the same time
                 written => return written.map(|()| Some(account)),
             }
         }
     }
 
     /// Sets an account's name and roles, where given. The last administrator keeps that role unless `may_be_last`.
-    pub(crate) async fn describe(
+    pub(crate) async fn set_name_and_roles(
         &self,
         store: &dyn Store,
         email: &str,
         name: Option<&str>,
         roles: Option<&BTreeSet<Role>>,
         may_be_last: bool,
-    ) -> Result<Dismissal, AccountError> {
+    ) -> Result<UpdateOutcome, AccountError> {
         name.map_or(Ok(()), check_name)?;
         let change = |account: &mut Account| {
             account.name = name.map_or_else(|| account.name.clone(), str::to_owned);
@@ -98,7 +100,7 @@ impl Accounts {
             return Ok(self
                 .change(store, email, change)
                 .await?
-                .map_or(Dismissal::Unknown, |account| Dismissal::Done(Box::new(account))));
+                .map_or(UpdateOutcome::Unknown, |account| UpdateOutcome::Applied(Box::new(account))));
         }
         let changed = |account: &Account| {
             let mut account = account.clone();

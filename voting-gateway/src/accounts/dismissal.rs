@@ -7,31 +7,31 @@
 
 use voting_core::seams::{Condition, Store, StoreError};
 
-use super::{Account, Accounts, PATHS, Role, key_of, tag};
-use crate::store::{BUCKETS, Walk, from_json, to_json};
+use super::{Account, Accounts, PATH_PREFIX, Role, key_of, tag};
+use crate::store::{BUCKETS, Pager, from_json, to_json};
 
 /// Attempts during concurrent writes.
-const ATTEMPTS: usize = 8;
+const MAX_ATTEMPTS: usize = 8;
 
 /// The outcome of updating or removing an account.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum Dismissal {
+pub(crate) enum UpdateOutcome {
     /// The account as it is now, or as it was when it was removed.
-    Done(Box<Account>),
+    Applied(Box<Account>),
     /// Nobody else can sign in as administrator.
-    Last,
+    LastAdministrator,
     Unknown,
 }
 
 impl Accounts {
     /// Removes an account. The last administrator stays, unless `may_be_last`: the office itself can always make a new one.
-    pub(crate) async fn remove(&self, store: &dyn Store, email: &str, may_be_last: bool) -> Result<Dismissal, StoreError> {
+    pub(crate) async fn remove(&self, store: &dyn Store, email: &str, may_be_last: bool) -> Result<UpdateOutcome, StoreError> {
         if !may_be_last {
             return self.dismiss(store, email, |_| None).await;
         }
-        let Some(account) = self.find(store, email).await? else { return Ok(Dismissal::Unknown) };
+        let Some(account) = self.find(store, email).await? else { return Ok(UpdateOutcome::Unknown) };
         store.delete(key_of(email)?, Condition::Any).await?;
-        Ok(Dismissal::Done(Box::new(account)))
+        Ok(UpdateOutcome::Applied(Box::new(account)))
     }
 
     /// Updates an account, or removes it if `change` returns `None`. Does nothing to the last administrator.
@@ -40,10 +40,10 @@ impl Accounts {
         store: &dyn Store,
         email: &str,
         change: impl Fn(&Account) -> Option<Account> + Send + Sync,
-    ) -> Result<Dismissal, StoreError> {
+    ) -> Result<UpdateOutcome, StoreError> {
         for attempt in 1.. {
             // Read the target first, so that any later write to it causes a conflict.
-            let Some(found) = store.get(&key_of(email)?).await? else { return Ok(Dismissal::Unknown) };
+            let Some(found) = store.get(&key_of(email)?).await? else { return Ok(UpdateOutcome::Unknown) };
             let account: Account = from_json(&found.value)?;
             let done = async {
                 if account.roles.contains(&Role::Admin) {
@@ -60,8 +60,12 @@ impl Accounts {
             };
             let done = done.await;
             match done {
-                Err(StoreError::Conflict { .. }) if attempt < ATTEMPTS => {} // others changed one of the two
-                done => return Ok(done?.map_or(Dismissal::Last, |changed| Dismissal::Done(Box::new(changed.unwrap_or(account))))),
+                Err(StoreError::Conflict { .. }) if attempt < MAX_ATTEMPTS => {} // others changed one of the two
+                done => {
+                    return Ok(done?.map_or(UpdateOutcome::LastAdministrator, |changed| {
+                        UpdateOutcome::Applied(Box::new(changed.unwrap_or(account)))
+                    }));
+                }
             }
         }
         unreachable!("the last attempt returns")
@@ -71,8 +75,8 @@ impl Accounts {
 /// Returns another administrator who can sign in, and the version of their record.
 async fn another_administrator(store: &dyn Store, account: &Account) -> Result<Option<(Account, u64)>, StoreError> {
     for digit in BUCKETS.chars() {
-        let mut those = Walk::new(store, tag(digit), PATHS);
-        while let Some(page) = those.page().await? {
+        let mut pager = Pager::new(store, tag(digit), PATH_PREFIX);
+        while let Some(page) = pager.page().await? {
             for (_, found) in &page {
                 let other: Account = from_json(&found.value)?;
                 if other.id != account.id && other.roles.contains(&Role::Admin) && other.has_password() {
@@ -156,7 +160,7 @@ mod tests {
                     writes_before: AtomicUsize::new(writes_before),
                     meanwhile: Mutex::new(meanwhile.clone()),
                 };
-                lasts += usize::from(accounts.dismiss(&slow, ben, |_| None).await.unwrap() == Dismissal::Last);
+                lasts += usize::from(accounts.dismiss(&slow, ben, |_| None).await.unwrap() == UpdateOutcome::LastAdministrator);
                 let left = accounts.all(store.as_ref()).await.unwrap();
                 let left = left.iter().filter(|account| account.roles.contains(&Role::Admin)).count();
                 assert!(left > 0, "{administrators} administrators, and {meanwhile:?} dismissed before write {writes_before}");

@@ -15,51 +15,56 @@ use voting_core::seams::{Store, StoreError};
 use voting_core::time::Timestamp;
 
 use super::{Account, AccountError, Accounts, PasswordRule, check_password};
-use crate::secrets::{constant_time_eq, hashed, random_bytes};
+use crate::secrets::{constant_time_eq, random_bytes, sha256_hex};
 
 /// Lifetime of a link.
-const GOOD_FOR: Duration = Duration::from_secs(24 * 3600);
+const LINK_TTL: Duration = Duration::from_secs(24 * 3600);
 /// Bytes of the id.
-const ID: usize = 8;
+const ID_BYTES: usize = 8;
 /// Bytes that cannot be guessed.
-const SECRET: usize = 16;
+const SECRET_BYTES: usize = 16;
 
 /// The stored part of an account's link.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Setup {
+pub(super) struct SetupToken {
     hash: String,
     ends_at: Timestamp,
 }
 
 impl Account {
     /// Whether `token` is the account's newest token and has not expired.
-    fn takes(&self, token: &str, now: Timestamp) -> bool {
-        let is_newest = |setup: &&Setup| constant_time_eq(setup.hash.as_bytes(), hashed(token).as_bytes());
+    fn accepts(&self, token: &str, now: Timestamp) -> bool {
+        let is_newest = |setup: &&SetupToken| constant_time_eq(setup.hash.as_bytes(), sha256_hex(token).as_bytes());
         self.setup.as_ref().filter(is_newest).is_some_and(|setup| now < setup.ends_at)
     }
 }
 
 impl Accounts {
     /// Issues a token and invalidates the previous one. Returns `None` if the account does not exist.
-    pub(crate) async fn draw_token(&self, store: &dyn Store, email: &str, now: Timestamp) -> Result<Option<String>, AccountError> {
-        let secret = random_bytes::<SECRET>()?;
+    pub(crate) async fn issue_setup_token(
+        &self,
+        store: &dyn Store,
+        email: &str,
+        now: Timestamp,
+    ) -> Result<Option<String>, AccountError> {
+        let secret = random_bytes::<SECRET_BYTES>()?;
         let Some(account) = self.find(store, email).await? else { return Ok(None) };
         let id = HEXLOWER.decode(account.id.as_bytes()).unwrap_or_default();
         let token = BASE64URL_NOPAD.encode(&[id.as_slice(), &secret].concat());
-        let setup = Setup { hash: hashed(&token), ends_at: now.saturating_add(GOOD_FOR) };
-        let drawn = self.change(store, email, |account| {
+        let setup = SetupToken { hash: sha256_hex(&token), ends_at: now.saturating_add(LINK_TTL) };
+        let updated = self.change(store, email, |account| {
             account.setup = Some(setup.clone());
             true
         });
-        Ok(drawn.await?.map(|_| token))
+        Ok(updated.await?.map(|_| token))
     }
 
     /// Returns the account that a valid token belongs to.
     async fn holder_of(&self, store: &dyn Store, token: &str, now: Timestamp) -> Result<Option<Account>, StoreError> {
         let Ok(bytes) = BASE64URL_NOPAD.decode(token.as_bytes()) else { return Ok(None) };
-        let Some(id) = bytes.get(..ID).filter(|_| bytes.len() == ID + SECRET) else { return Ok(None) };
+        let Some(id) = bytes.get(..ID_BYTES).filter(|_| bytes.len() == ID_BYTES + SECRET_BYTES) else { return Ok(None) };
         let account = self.with_id(store, &HEXLOWER.encode(id)).await?;
-        Ok(account.filter(|account| account.takes(token, now)))
+        Ok(account.filter(|account| account.accepts(token, now)))
     }
 
     /// Sets a password and consumes the token. Returns `None` if the token is invalid.
@@ -73,9 +78,9 @@ impl Accounts {
         check_password(password, PasswordRule::Strong)?;
         let Some(account) = self.holder_of(store, token, now).await? else { return Ok(None) };
         let salt = random_bytes::<16>()?;
-        let hash = self.turn().await.hash(password.to_owned(), salt).await;
+        let hash = self.hash_permit().await.hash(password.to_owned(), salt).await;
         let set = self.change(store, &account.email, |account| {
-            let is_good = account.takes(token, now);
+            let is_good = account.accepts(token, now);
             (account.setup, account.salt, account.hash) = (None, HEXLOWER.encode(&salt), HEXLOWER.encode(&hash));
             is_good
         });
@@ -104,12 +109,12 @@ mod tests {
     #[tokio::test]
     async fn a_link_is_good_once_for_a_day_and_until_there_is_a_newer_one() {
         let (store, accounts) = (MemoryStore::new(Arc::new(ManualClock::default())), Accounts::default());
-        assert_eq!(accounts.draw_token(&store, EMAIL, at(0)).await.unwrap(), None, "nobody has that address");
+        assert_eq!(accounts.issue_setup_token(&store, EMAIL, at(0)).await.unwrap(), None, "nobody has that address");
         accounts.invite(&store, EMAIL, "Ada", BTreeSet::new()).await.unwrap().unwrap();
         for password in ["", PASSWORD] {
             assert!(accounts.authenticate(&store, EMAIL, password).await.unwrap().is_none(), "there is no password yet");
         }
-        let draw = async |hours| accounts.draw_token(&store, EMAIL, at(hours)).await.unwrap().unwrap();
+        let draw = async |hours| accounts.issue_setup_token(&store, EMAIL, at(hours)).await.unwrap().unwrap();
         let set = async |token: &str, hours| accounts.set_password(&store, token, PASSWORD, at(hours)).await.unwrap().is_some();
         let (older, newer) = (draw(0).await, draw(1).await);
         assert_eq!(newer.len(), 32);
@@ -128,7 +133,7 @@ mod tests {
     async fn of_two_who_use_a_link_at_once_one_sets_the_password() {
         let (store, accounts) = (MemoryStore::new(Arc::new(ManualClock::default())), Accounts::default());
         accounts.invite(&store, EMAIL, "Ada", BTreeSet::new()).await.unwrap().unwrap();
-        let token = accounts.draw_token(&store, EMAIL, at(0)).await.unwrap().unwrap();
+        let token = accounts.issue_setup_token(&store, EMAIL, at(0)).await.unwrap().unwrap();
         let set = |password: &'static str| accounts.set_password(&store, &token, password, at(0));
         let (one, other) = tokio::join!(set("the password of one"), set("the password of another"));
         assert_eq!([one.unwrap(), other.unwrap()].iter().flatten().count(), 1);

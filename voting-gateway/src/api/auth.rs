@@ -19,14 +19,14 @@ use crate::codes::Code;
 use crate::limits::RESET_RETRY_AFTER;
 use crate::mail::PersonMail;
 use crate::problem::Problem;
-use crate::server::proxies::home;
+use crate::server::proxies::limit_key;
 use crate::state::GatewayState;
 
 pub(crate) struct AuthApi(pub(super) GatewayState);
 
 /// An empty response.
 #[derive(ApiResponse)]
-enum Done {
+enum EmptyResponse {
     /// Done.
     #[oai(status = 204)]
     NoContent,
@@ -56,12 +56,12 @@ impl AuthApi {
         let account_key = normalize_email(&body.email).unwrap_or_else(|_| "unusable".to_owned());
         let store = state.backend.store.as_ref();
         // Check the limits after waiting for the permit: other attempts may have failed in the meantime.
-        let turn = state.accounts.turn().await;
+        let hash_permit = state.accounts.hash_permit().await;
         self.check_failures(&address, Some(&account_key))?;
-        let found = state.accounts.authenticate_in(turn, store, &body.email, &body.password).await?;
+        let found = state.accounts.authenticate_in(hash_permit, store, &body.email, &body.password).await?;
         let account = found.ok_or_else(|| {
-            state.buckets.login_address.note(&address);
-            state.buckets.login_account.note(&account_key);
+            state.rate_limiters.login_address.record(&address);
+            state.rate_limiters.login_account.record(&account_key);
             audit::note_about(&account_id(&account_key));
             Problem::from(Code::InvalidCredentials)
         })?;
@@ -79,7 +79,7 @@ impl AuthApi {
         let address = address_of(remote);
         self.check_failures(&address, None)?;
         if let Some(proof) = KeyProof::parse(&body.code) {
-            let Caller { account, expires_at, .. } = self.0.enter_by_key(&proof)?;
+            let Caller { account, expires_at, .. } = self.0.authenticate_key(&proof)?;
             let access_token = body.0.code;
             return Ok(Json(Session {
                 access_token,
@@ -90,9 +90,9 @@ impl AuthApi {
         }
         let code = body.code.parse::<AccessCode>().map_err(|error| Problem::new(Code::InvalidAccessCode, error.to_string()))?;
         let election = body.election_id.as_deref().map(|id| self.0.election(id, false)).transpose()?;
-        let entered = self.0.enter(election.map(|election| election.id()), code).await;
+        let entered = self.0.authenticate_code(election.map(|election| election.id()), code).await;
         if let Err(Problem::Unauthorized(_)) = &entered {
-            self.0.buckets.login_address.note(&address);
+            self.0.rate_limiters.login_address.record(&address);
         }
         let Caller { account, expires_at, .. } = entered?;
         let access_token = account.only_election().map(|election| links::token(election, code)).unwrap_or_default();
@@ -113,7 +113,7 @@ impl AuthApi {
                 error => error.into_problem(),
             })?;
         let account = set.ok_or_else(|| {
-            state.buckets.login_address.note(&address);
+            state.rate_limiters.login_address.record(&address);
             Problem::from(Code::InvalidSetupLink)
         })?;
         audit::note_caller(account.audit_id());
@@ -126,13 +126,13 @@ impl AuthApi {
     ///
     /// Mails a link to the address if it has an account. The response is the same if it has none.
     #[oai(path = "/auth/forgotten", method = "post", operation_id = "forgotPassword")]
-    async fn forgotten(&self, remote: &RemoteAddr, body: Json<Forgotten>) -> Result<Done, Problem> {
+    async fn forgotten(&self, remote: &RemoteAddr, body: Json<Forgotten>) -> Result<EmptyResponse, Problem> {
         let state = self.0.clone();
         if !state.post.can_send() {
             return Err(Code::NoMail.into());
         }
         let email = normalize_email(&body.email).map_err(AccountError::into_problem)?;
-        if !state.buckets.allows_reset(&address_of(remote), &email) {
+        if !state.rate_limiters.allows_reset(&address_of(remote), &email) {
             let detail =
                 "this was asked for several times: look into the mailbox, also where unwanted mail goes, or wait some minutes";
             return Err(Problem::too_many(detail, RESET_RETRY_AFTER));
@@ -143,7 +143,7 @@ impl AuthApi {
                 tracing::warn!(code = problem.code(), "a mail for a forgotten password was not sent");
             }
         });
-        Ok(Done::NoContent)
+        Ok(EmptyResponse::NoContent)
     }
 
     /// Refresh a session
@@ -167,24 +167,24 @@ impl AuthApi {
 
     /// Sign out of this session
     #[oai(path = "/auth/logout", method = "post", operation_id = "logout")]
-    async fn logout(&self, headers: &HeaderMap, cookies: &CookieJar) -> Result<Done, Problem> {
+    async fn logout(&self, headers: &HeaderMap, cookies: &CookieJar) -> Result<EmptyResponse, Problem> {
         let caller = self.0.signed_in(headers).await?;
         if let Some(session) = &caller.session {
             sessions::end(self.0.backend.store.as_ref(), session).await?;
         }
         cookies.add(self.cookie(String::new(), Duration::ZERO));
-        Ok(Done::NoContent)
+        Ok(EmptyResponse::NoContent)
     }
 
     /// Sign out everywhere
     #[oai(path = "/auth/logout-everywhere", method = "post", operation_id = "logoutEverywhere")]
-    async fn logout_everywhere(&self, headers: &HeaderMap, cookies: &CookieJar) -> Result<Done, Problem> {
+    async fn logout_everywhere(&self, headers: &HeaderMap, cookies: &CookieJar) -> Result<EmptyResponse, Problem> {
         let caller = self.0.signed_in(headers).await?;
         if let Some(session) = &caller.session {
             sessions::end_all(self.0.backend.store.as_ref(), &session.holder.email).await?;
         }
         cookies.add(self.cookie(String::new(), Duration::ZERO));
-        Ok(Done::NoContent)
+        Ok(EmptyResponse::NoContent)
     }
 
     /// Get the signed-in user
@@ -197,7 +197,7 @@ impl AuthApi {
 
 /// Returns the client address that rate limits apply to.
 fn address_of(remote: &RemoteAddr) -> String {
-    remote.0.as_socket_addr().map_or_else(String::new, |address| home(address.ip()).to_string())
+    remote.0.as_socket_addr().map_or_else(String::new, |address| limit_key(address.ip()).to_string())
 }
 
 impl AuthApi {
@@ -206,8 +206,8 @@ impl AuthApi {
         let busy = |what: &str, wait| {
             Problem::too_many(format!("too many failed attempts to sign in from this {what}; wait a minute"), wait)
         };
-        self.0.buckets.login_address.check(address).map_err(|wait| busy("address", wait))?;
-        account.map_or(Ok(()), |account| self.0.buckets.login_account.check(account).map_err(|wait| busy("account", wait)))
+        self.0.rate_limiters.login_address.check(address).map_err(|wait| busy("address", wait))?;
+        account.map_or(Ok(()), |account| self.0.rate_limiters.login_account.check(account).map_err(|wait| busy("account", wait)))
     }
 
     /// Returns the cookie's name, which includes the path prefix so that gateways on one host do not share a cookie.

@@ -21,39 +21,39 @@ use super::models::{
     Cancel, Candidate, Close, ContestModel, DisclosureModel, Election, ElectionListItem, ElectionProofModel, NewContest,
     NewElection, OptionModel, Prolong, RollExtensionModel, ThresholdsModel, TimingRule, WithdrawalModel, word,
 };
-use super::sealing::{Keys, said_secrecy, sealing_model, secrecy_word, usual_secrecy};
+use super::sealing::{Keys, default_secrecy, requested_secrecy, sealing_model, secrecy_word};
 use crate::accounts::Role;
 use crate::auth::caller::Caller;
 use crate::codes::Code;
 use crate::elections::disclosure::Disclosure;
 use crate::elections::preconditions;
-use crate::elections::visibility::{DELETED, Turnout, is_visible};
+use crate::elections::visibility::{DELETED_REASON, Turnout, is_visible};
 use crate::problem::Problem;
 use crate::roll;
 use crate::secrets::random_bytes;
 use crate::state::GatewayState;
 
 /// Addresses listed with an election; more are paged through `/elections/{id}/voters`.
-const LISTED_VOTERS: usize = 1_000;
+const MAX_LISTED_VOTERS: usize = 1_000;
 
 pub(crate) struct ElectionsApi(pub(super) GatewayState);
 
 /// An election was set up.
 #[derive(ApiResponse)]
-enum Created {
+enum CreateResponse {
     /// Set up, as a draft.
     #[oai(status = 201)]
     Created(Json<Election>),
 }
 
 /// A caller's status in one election, from the roll and the ledger.
-struct Standing {
+struct VoterStatus {
     /// Their weight, if they are on the roll.
     weight: Option<u64>,
     record: Option<VoterRecord>,
 }
 
-impl Standing {
+impl VoterStatus {
     const fn is_eligible(&self) -> bool {
         self.weight.is_some()
     }
@@ -78,20 +78,20 @@ impl ElectionsApi {
     #[oai(path = "/user/voted-elections", method = "get", operation_id = "listVotedElections")]
     async fn voted(&self, headers: &HeaderMap) -> Result<Json<Vec<ElectionListItem>>, Problem> {
         let caller = self.0.signed_in(headers).await?;
-        self.items(Some(&caller), Standing::has_voted).await
+        self.items(Some(&caller), VoterStatus::has_voted).await
     }
 
     /// Create an election
     ///
     /// For organisers and administrators. It starts as a draft, visible only to those who run it.
     #[oai(path = "/elections", method = "post", operation_id = "createElection")]
-    async fn create(&self, headers: &HeaderMap, body: Json<NewElection>) -> Result<Created, Problem> {
+    async fn create(&self, headers: &HeaderMap, body: Json<NewElection>) -> Result<CreateResponse, Problem> {
         let caller = self.0.require_any(headers, &[Role::Admin, Role::Organiser]).await?;
         let id = ElectionId(random_bytes().map_err(Problem::internal)?);
         let definition = self.definition(id, body.0, None)?;
-        self.0.entrust(id, &caller).await?;
+        self.0.set_organiser(id, &caller).await?;
         self.0.act(id, Act::Define(definition)).await?;
-        Ok(Created::Created(self.show(id, Some(&caller)).await?))
+        Ok(CreateResponse::Created(self.show(id, Some(&caller)).await?))
     }
 
     /// Get an election
@@ -126,11 +126,11 @@ impl ElectionsApi {
         #[oai(name = "If-Match")] if_match: Header<Option<String>>,
         body: Json<NewElection>,
     ) -> Result<Json<Election>, Problem> {
-        let (caller, election) = self.0.manages(headers, &id).await?;
+        let (caller, election) = self.0.require_manager(headers, &id).await?;
         let id = election.id();
         let expected = expected_context(if_match.0.as_deref())?;
         let definition = self.definition(id, body.0, Some(&election))?;
-        self.0.act_if(id, Act::Define(definition), |draft| is_expected(expected, draft)).await?;
+        self.0.act_if(id, Act::Define(definition), |draft| check_context(expected, draft)).await?;
         self.show(id, Some(&caller)).await
     }
 
@@ -164,7 +164,7 @@ impl ElectionsApi {
         id: Path<String>,
         #[oai(name = "If-Match")] if_match: Header<Option<String>>,
     ) -> Result<Json<Election>, Problem> {
-        let (caller, election) = self.0.manages(headers, &id).await?;
+        let (caller, election) = self.0.require_manager(headers, &id).await?;
         let id = election.id();
         let expected = expected_context(if_match.0.as_deref())?;
         let changed = |now: &ElectionState| match expected {
@@ -178,7 +178,7 @@ impl ElectionsApi {
             self.0.check_trustees(election)?;
             preconditions::check(election, roll, self.0.backend.clock.now())
         };
-        self.0.announce(id, expected.unwrap_or_else(|| election.context()), changed, can_be_held).await?;
+        self.0.publish_election(id, expected.unwrap_or_else(|| election.context()), changed, can_be_held).await?;
         self.show(id, Some(&caller)).await
     }
 
@@ -188,7 +188,7 @@ impl ElectionsApi {
     /// cancelled.
     #[oai(path = "/elections/:id", method = "delete", operation_id = "deleteDraft")]
     async fn delete(&self, headers: &HeaderMap, id: Path<String>) -> Result<DraftDeleted, Problem> {
-        let (_, election) = self.0.manages(headers, &id).await?;
+        let (_, election) = self.0.require_manager(headers, &id).await?;
         let is_draft = |now: Option<&ElectionState>| match now {
             Some(now) if now.was_announced() => {
                 Err(Problem::new(Code::WrongPhase, "the election was published, for everybody to see: cancel it, and say why"))
@@ -197,7 +197,7 @@ impl ElectionsApi {
         };
         is_draft(Some(&election))?;
         if election.phase() != Phase::Cancelled {
-            self.0.act_if(election.id(), Act::Cancel { reason: DELETED.to_owned() }, is_draft).await?;
+            self.0.act_if(election.id(), Act::Cancel { reason: DELETED_REASON.to_owned() }, is_draft).await?;
         }
         Ok(DraftDeleted::NoContent)
     }
@@ -208,7 +208,7 @@ impl ElectionsApi {
     /// one.
     #[oai(path = "/elections/:id/prolong", method = "post", operation_id = "prolongElection")]
     async fn prolong(&self, headers: &HeaderMap, id: Path<String>, body: Json<Prolong>) -> Result<Json<Election>, Problem> {
-        let (caller, election) = self.0.manages(headers, &id).await?;
+        let (caller, election) = self.0.require_manager(headers, &id).await?;
         let id = election.id();
         let until = body.end_date.parse::<Timestamp>();
         let until = until.map_err(|error| Problem::new(Code::CloseNotLater, format!("end_date: {error}")))?;
@@ -223,7 +223,7 @@ impl ElectionsApi {
     /// For those who run the election. An election with fixed times opens automatically, and cannot be opened early.
     #[oai(path = "/elections/:id/open", method = "post", operation_id = "openElection")]
     async fn open(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<Election>, Problem> {
-        let (_, election) = self.0.manages(headers, &id).await?;
+        let (_, election) = self.0.require_manager(headers, &id).await?;
         if election.phase() == Phase::Scheduled {
             preconditions::check_end(&election, self.0.backend.clock.now())?;
         }
@@ -236,7 +236,7 @@ impl ElectionsApi {
     /// to resume after an interruption. A sealed election is counted later, once its trustees have decrypted the tally.
     #[oai(path = "/elections/:id/close", method = "post", operation_id = "closeElection")]
     async fn close(&self, headers: &HeaderMap, id: Path<String>, body: Json<Close>) -> Result<Json<Election>, Problem> {
-        let (caller, election) = self.0.manages(headers, &id).await?;
+        let (caller, election) = self.0.require_manager(headers, &id).await?;
         let id = election.id();
         let publishes = body.publish.unwrap_or(true);
         let phase = || self.0.backend.replica.state().election(id).map(|election| election.phase());
@@ -245,7 +245,7 @@ impl ElectionsApi {
         }
         let is_countable = || self.0.backend.replica.state().election(id).is_some_and(|election| election.tally().is_some());
         if phase() == Some(Phase::Closed) && is_countable() {
-            self.0.step_to(id, Phase::Tallied, self.0.state_tally(id)).await?;
+            self.0.step_to(id, Phase::Tallied, self.0.certify_result(id)).await?;
         }
         if publishes && phase() == Some(Phase::Tallied) {
             self.0.advance(id, Phase::Published).await?;
@@ -269,7 +269,7 @@ impl ElectionsApi {
     /// For those who run the election. The reason is public.
     #[oai(path = "/elections/:id/cancel", method = "post", operation_id = "cancelElection")]
     async fn cancel(&self, headers: &HeaderMap, id: Path<String>, body: Json<Cancel>) -> Result<Json<Election>, Problem> {
-        let (caller, election) = self.0.manages(headers, &id).await?;
+        let (caller, election) = self.0.require_manager(headers, &id).await?;
         let id = election.id();
         self.0.act(id, Act::Cancel { reason: body.0.reason }).await?;
         self.show(id, Some(&caller)).await
@@ -285,7 +285,7 @@ enum DraftDeleted {
 }
 
 /// Returns the time when an election entered `phase`.
-fn entered(election: &ElectionState, phase: Phase) -> Option<String> {
+fn entered_at(election: &ElectionState, phase: Phase) -> Option<String> {
     election.acts().iter().find(|act| act.phase == phase).map(|act| act.timestamp.to_string())
 }
 
@@ -301,7 +301,7 @@ fn expected_context(if_match: Option<&str>) -> Result<Option<Digest>, Problem> {
 }
 
 /// Checks that a draft still has the expected context.
-fn is_expected(expected: Option<Digest>, draft: Option<&ElectionState>) -> Result<(), Problem> {
+fn check_context(expected: Option<Digest>, draft: Option<&ElectionState>) -> Result<(), Problem> {
     match (expected, draft) {
         (Some(expected), Some(draft)) if draft.context() != expected => Err(Problem::draft_changed(draft.context())),
         _ => Ok(()),
@@ -310,35 +310,35 @@ fn is_expected(expected: Option<Digest>, draft: Option<&ElectionState>) -> Resul
 
 impl ElectionsApi {
     async fn advance(&self, headers: &HeaderMap, id: &str, to: Phase) -> Result<Json<Election>, Problem> {
-        let (caller, election) = self.0.manages(headers, id).await?;
+        let (caller, election) = self.0.require_manager(headers, id).await?;
         let id = election.id();
         self.0.advance(id, to).await?;
         self.show(id, Some(&caller)).await
     }
 
-    async fn standing(&self, caller: Option<&Caller>, election: &ElectionState) -> Result<Standing, Problem> {
+    async fn status(&self, caller: Option<&Caller>, election: &ElectionState) -> Result<VoterStatus, Problem> {
         let account = caller.map(|caller| &caller.account);
         let pseudonym = account.and_then(|account| account.pseudonym_in(&self.0.backend.pseudonym_secret, election.id()));
         let record = pseudonym.and_then(|pseudonym| election.voter(&pseudonym));
         let weighs = record.as_ref().map(|record| record.weight);
         let Some(label) = account.and_then(|account| account.label_in(election.id())) else {
-            return Ok(Standing { weight: weighs, record }); // signed in by key proof, or not a voter here
+            return Ok(VoterStatus { weight: weighs, record }); // signed in by key proof, or not a voter here
         };
         let entitled = roll::find(self.0.backend.store.as_ref(), election.id(), label).await?;
-        Ok(Standing { weight: entitled.map(|entitled| weighs.unwrap_or(entitled.weight)), record })
+        Ok(VoterStatus { weight: entitled.map(|entitled| weighs.unwrap_or(entitled.weight)), record })
     }
 
     async fn items(
         &self,
         caller: Option<&Caller>,
-        wanted: impl Fn(&Standing) -> bool,
+        wanted: impl Fn(&VoterStatus) -> bool,
     ) -> Result<Json<Vec<ElectionListItem>>, Problem> {
         let state = self.0.backend.replica.state();
         let run = self.0.run_by(caller).await?;
         let mut items = Vec::new();
         for election in state.elections().filter(|election| is_visible(election, run.has(election.id()))) {
-            let standing = self.standing(caller, election).await?;
-            if wanted(&standing) {
+            let status = self.status(caller, election).await?;
+            if wanted(&status) {
                 let definition = election.definition();
                 items.push(ElectionListItem {
                     id: election.id().to_string(),
@@ -346,9 +346,9 @@ impl ElectionsApi {
                     description: definition.description.clone(),
                     start_date: definition.opens_at.to_string(),
                     end_date: election.closes_at().to_string(),
-                    has_voted: standing.has_voted(),
+                    has_voted: status.has_voted(),
                     phase: election.phase().to_string(),
-                    eligible: standing.is_eligible(),
+                    eligible: status.is_eligible(),
                     managed: run.has(election.id()),
                     roll_size: election.roll_size(),
                     voted: Turnout::of(election).voted,
@@ -363,19 +363,19 @@ impl ElectionsApi {
     async fn show(&self, id: ElectionId, caller: Option<&Caller>) -> Result<Json<Election>, Problem> {
         let state = self.0.backend.replica.state();
         let election = state.election(id).ok_or_else(|| Problem::no_election(id))?;
-        let standing = self.standing(caller, election).await?;
+        let status = self.status(caller, election).await?;
         let definition = election.definition();
         let managed = match caller {
             Some(caller) => self.0.runs(caller, id).await?,
             None => false,
         };
         let eligible_voters = if managed {
-            let page = roll::page(self.0.backend.store.as_ref(), id, None, LISTED_VOTERS).await?;
+            let page = roll::page(self.0.backend.store.as_ref(), id, None, MAX_LISTED_VOTERS).await?;
             page.into_iter().map(|(_, voter)| voter.label).collect()
         } else {
             Vec::new()
         };
-        let counted = standing.record.as_ref().and_then(|record| record.counted.as_ref());
+        let counted = status.record.as_ref().and_then(|record| record.counted.as_ref());
         let turnout = Turnout::of(election);
         let hands_out_links = managed && election.phase() == Phase::Draft;
         let link = |name: &str| hands_out_links.then(|| self.0.trustee_link(id, name));
@@ -386,8 +386,8 @@ impl ElectionsApi {
             start_date: definition.opens_at.to_string(),
             end_date: definition.closes_at.to_string(),
             closes_at: election.closes_at().to_string(),
-            opened_at: entered(election, Phase::Open),
-            closed_at: entered(election, Phase::Closed),
+            opened_at: entered_at(election, Phase::Open),
+            closed_at: entered_at(election, Phase::Closed),
             created_by: definition.created_by.clone(),
             eligible_voters,
             contests: definition.contests.iter().map(contest_model).collect(),
@@ -412,12 +412,12 @@ impl ElectionsApi {
             ballot_context: election.ballot_context().to_string(),
             chain: state.chain().to_string(),
             has_voted: counted.is_some(),
-            eligible: standing.is_eligible(),
+            eligible: status.is_eligible(),
             managed,
-            my_weight: standing.weight,
-            my_key: standing.record.as_ref().map(|record| record.key.to_string()),
+            my_weight: status.weight,
+            my_key: status.record.as_ref().map(|record| record.key.to_string()),
             my_sequence: counted.map(|ballot| ballot.sequence),
-            reason: reason(caller, &standing, election).map(str::to_owned),
+            reason: reason(caller, &status, election).map(str::to_owned),
         }))
     }
 
@@ -428,13 +428,13 @@ impl ElectionsApi {
         let contests = match (new.contests, new.candidates) {
             (Some(contests), None) => contests.into_iter().enumerate().map(contest).collect::<Result<_, _>>()?,
             (None, Some(candidates)) => {
-                vec![question(new.title.clone(), CountMethodId::Plurality, candidates)]
+                vec![default_contest(new.title.clone(), CountMethodId::Plurality, candidates)]
             }
             _ => return Err(Problem::new(Code::InvalidDefinition, "give either contests or candidates")),
         };
         let office = self.0.config.trustees.as_ref();
         let keys = Keys::new(self.0.invitations(id), before);
-        let secrecy = said_secrecy(new.secrecy, new.sealing, office, &keys)?;
+        let secrecy = requested_secrecy(new.secrecy, new.sealing, office, &keys)?;
         let mut definition = ElectionDefinition {
             id,
             title: new.title,
@@ -454,7 +454,7 @@ impl ElectionsApi {
         };
         check(&definition)?;
         if secrecy.is_none() {
-            definition.secrecy = usual_secrecy(&definition, office)?;
+            definition.secrecy = default_secrecy(&definition, office)?;
             check(&definition)?;
         }
         if definition.timing == Timing::Fixed && definition.closes_at <= self.0.backend.clock.now() {
@@ -465,13 +465,13 @@ impl ElectionsApi {
 }
 
 /// Returns the code of the reason why the caller cannot vote now.
-fn reason(caller: Option<&Caller>, standing: &Standing, election: &ElectionState) -> Option<&'static str> {
-    let voted = standing.has_voted() && election.definition().revote == RevoteRule::FirstCounts;
+fn reason(caller: Option<&Caller>, status: &VoterStatus, election: &ElectionState) -> Option<&'static str> {
+    let voted = status.has_voted() && election.definition().revote == RevoteRule::FirstCounts;
     match election.phase() {
         Phase::Cancelled => Some("cancelled"),
         Phase::Closed | Phase::Tallied | Phase::Published => Some("closed"),
         _ if caller.is_none() => Some("not_signed_in"),
-        _ if !standing.is_eligible() => Some("not_on_roll"),
+        _ if !status.is_eligible() => Some("not_on_roll"),
         Phase::Draft | Phase::Ready | Phase::Scheduled => Some("not_open_yet"),
         Phase::Open if voted => Some("already_voted"),
         Phase::Open => None,
@@ -479,7 +479,7 @@ fn reason(caller: Option<&Caller>, standing: &Standing, election: &ElectionState
 }
 
 /// Returns a contest with the default rules: a tied motion fails, and a lot decides between candidates or lists.
-fn question(title: String, method: CountMethodId, names: Vec<String>) -> Contest {
+fn default_contest(title: String, method: CountMethodId, names: Vec<String>) -> Contest {
     let ties = method.usual_ties(&names);
     let usual = Contest::new(title, method, names);
     Contest { thresholds: usual.thresholds.with_ties(ties), ..usual }
@@ -488,8 +488,8 @@ fn question(title: String, method: CountMethodId, names: Vec<String>) -> Contest
 fn contest((index, new): (usize, NewContest)) -> Result<Contest, Problem> {
     let wrong = |what: String| Problem::new(Code::InvalidDefinition, format!("contests[{index}]{what}"));
     let names = new.options.iter().map(|option| option.name.clone()).collect();
-    let usual = question(new.title, new.method.into(), names);
-    let tie_order = new.tie_order.map_or(Ok(Vec::new()), |names| places(&names, &usual.options));
+    let usual = default_contest(new.title, new.method.into(), names);
+    let tie_order = new.tie_order.map_or(Ok(Vec::new()), |names| option_indices(&names, &usual.options));
     let tie_order = tie_order.map_err(|what| wrong(format!(".tie_order {what}")))?;
     let usual_ties = if tie_order.is_empty() { usual.thresholds.ties() } else { Ties::Lot };
     let thresholds = Thresholds {
@@ -522,15 +522,15 @@ fn contest((index, new): (usize, NewContest)) -> Result<Contest, Problem> {
 }
 
 /// Converts option names to indices. A non-empty list must name each option once.
-fn places(names: &[String], options: &[ContestOption]) -> Result<Vec<u16>, String> {
+fn option_indices(names: &[String], options: &[ContestOption]) -> Result<Vec<u16>, String> {
     let place = |name: &String| {
         let found = (0..).zip(options).find(|(_, option)| option.name == *name).map(|(place, _)| place);
         found.ok_or_else(|| format!("has `{name}`, who is no option"))
     };
-    let places = names.iter().map(place).collect::<Result<Vec<u16>, _>>()?;
-    match (0..).zip(options).find(|(place, _)| places.iter().filter(|other| *other == place).count() != 1) {
+    let option_indices = names.iter().map(place).collect::<Result<Vec<u16>, _>>()?;
+    match (0..).zip(options).find(|(place, _)| option_indices.iter().filter(|other| *other == place).count() != 1) {
         Some((_, option)) if !names.is_empty() => Err(format!("must name everybody once, `{}` too", option.name)),
-        _ => Ok(places),
+        _ => Ok(option_indices),
     }
 }
 

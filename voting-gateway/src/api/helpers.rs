@@ -27,7 +27,7 @@ impl HelpersApi {
     /// For those who run the election. Administrators run every election and are not listed.
     #[oai(path = "/elections/:id/helpers", method = "get", operation_id = "getHelpers")]
     async fn get(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<Team>, Problem> {
-        let (_, election) = self.0.manages(headers, &id).await?;
+        let (_, election) = self.0.require_manager(headers, &id).await?;
         self.show(self.0.team(election.id()).await?).await
     }
 
@@ -43,7 +43,7 @@ impl HelpersApi {
         #[oai(name = "If-Match")] if_match: Header<Option<String>>,
         body: Json<Helpers>,
     ) -> Result<Json<Team>, Problem> {
-        let (_, election) = self.0.manages(headers, &id).await?;
+        let (_, election) = self.0.require_manager(headers, &id).await?;
         if body.helpers.len() > MAX_HELPERS {
             let detail = format!("at most {MAX_HELPERS} people help with an election, not {}", body.helpers.len());
             return Err(Problem::new(Code::TooManyHelpers, detail));

@@ -7,11 +7,11 @@ use poem_openapi::payload::Json;
 use voting_core::state::ElectionState;
 
 use super::models::{LateRequest, LateRequests};
-use super::voters::{VoterList, item, read_list};
+use super::voters::{VoterList, read_list, voter_model};
 use crate::accounts::Account;
 use crate::elections::approval::{Request, requests};
 use crate::problem::Problem;
-use crate::roll::{Forgotten, refused_list};
+use crate::roll::{LateVoters, refused_list};
 use crate::state::GatewayState;
 
 pub(crate) struct LateApi(pub(super) GatewayState);
@@ -33,12 +33,13 @@ impl LateApi {
         columns: Query<Option<String>>,
         body: VoterList,
     ) -> Result<Json<LateRequest>, Problem> {
-        let (caller, election) = self.0.manages(headers, &id).await?;
+        let (caller, election) = self.0.require_manager(headers, &id).await?;
         let (_, reading) = read_list(body, headers, columns.0.as_deref()).await?;
         if !reading.issues.is_empty() {
             return Err(refused_list(&reading.issues));
         }
-        let request = self.0.ask_to_add(&election, &caller.account, &reading.list, reason.0.as_deref().unwrap_or_default()).await?;
+        let request =
+            self.0.request_late_voters(&election, &caller.account, &reading.list, reason.0.as_deref().unwrap_or_default()).await?;
         Ok(Json(self.show(&election, &caller.account, request)))
     }
 
@@ -47,7 +48,7 @@ impl LateApi {
     /// For those who run the election. Includes answered requests.
     #[oai(path = "/elections/:id/late-voters", method = "get", operation_id = "listLateRequests")]
     async fn list(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<LateRequests>, Problem> {
-        let (caller, election) = self.0.manages(headers, &id).await?;
+        let (caller, election) = self.0.require_manager(headers, &id).await?;
         let requests = requests(self.0.backend.store.as_ref(), election.id()).await?;
         let shown = requests.into_iter().map(|request| self.show(&election, &caller.account, request));
         Ok(Json(LateRequests { requests: shown.collect() }))
@@ -72,19 +73,19 @@ impl LateApi {
 
 impl LateApi {
     async fn answer(&self, headers: &HeaderMap, id: &str, number: u32, agrees: bool) -> Result<Json<LateRequest>, Problem> {
-        let (caller, election) = self.0.manages(headers, id).await?;
-        let request = self.0.answer_request(election.id(), &caller.account, number, agrees).await?;
+        let (caller, election) = self.0.require_manager(headers, id).await?;
+        let request = self.0.answer_late_voters(election.id(), &caller.account, number, agrees).await?;
         Ok(Json(self.show(&election, &caller.account, request)))
     }
 
-    fn show(&self, election: &ElectionState, account: &Account, request: Request<Forgotten>) -> LateRequest {
+    fn show(&self, election: &ElectionState, account: &Account, request: Request<LateVoters>) -> LateRequest {
         let (is_awaited, state) = (request.awaits(account), request.state("added"));
-        let Request { number, matter: Forgotten { voters, reason }, asked, answer } = request;
+        let Request { number, proposal: LateVoters { voters, reason }, asked, answer } = request;
         LateRequest {
             number,
             state: state.to_owned(),
             reason,
-            voters: voters.into_iter().map(|voter| item(&self.0, election, voter)).collect(),
+            voters: voters.into_iter().map(|voter| voter_model(&self.0, election, voter)).collect(),
             asked_by: asked.name,
             asked_at: asked.at.to_string(),
             answered_at: answer.as_ref().map(|answer| answer.said.at.to_string()),

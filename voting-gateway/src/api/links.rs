@@ -10,7 +10,7 @@ use super::models::{LettersOut, VoterReach, VotingLink, VotingLinkPage};
 use crate::auth::links::AccessCode;
 use crate::limits::page_len;
 use crate::problem::Problem;
-use crate::roll::{self, Entitled, Reach};
+use crate::roll::{self, Reach, Voter};
 use crate::state::GatewayState;
 
 pub(crate) struct LinksApi(pub(super) GatewayState);
@@ -29,7 +29,7 @@ impl LinksApi {
         after: Query<Option<String>>,
         limit: Query<Option<usize>>,
     ) -> Result<Json<VotingLinkPage>, Problem> {
-        let (_, election) = self.0.manages(headers, &id).await?;
+        let (_, election) = self.0.require_manager(headers, &id).await?;
         let election = election.id();
         let limit = page_len(limit.0);
         let page = roll::page(self.0.backend.store.as_ref(), election, after.as_deref(), limit).await?;
@@ -38,7 +38,7 @@ impl LinksApi {
             .into_iter()
             .map(|(_, voter)| voter)
             .filter(|voter| voter.key.is_none())
-            .map(|voter| shown(&self.0, election, voter));
+            .map(|voter| link_model(&self.0, election, voter));
         Ok(Json(VotingLinkPage { links: links.collect(), next }))
     }
 
@@ -47,7 +47,7 @@ impl LinksApi {
     /// For those who run the election. Reports how many voters get their link by mail, and how many need a letter.
     #[oai(path = "/elections/:id/reach", method = "get", operation_id = "getReach")]
     async fn reach(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<VoterReach>, Problem> {
-        let (_, election) = self.0.manages(headers, &id).await?;
+        let (_, election) = self.0.require_manager(headers, &id).await?;
         Ok(Json(reach_model(self.0.reach(election.id()).await?)))
     }
 
@@ -57,8 +57,8 @@ impl LinksApi {
     /// bounces or whose link is replaced afterwards needs a new letter.
     #[oai(path = "/elections/:id/letters", method = "put", operation_id = "noteLetters")]
     async fn letters(&self, headers: &HeaderMap, id: Path<String>, body: Json<LettersOut>) -> Result<Json<VoterReach>, Problem> {
-        let (_, election) = self.0.manages(headers, &id).await?;
-        Ok(Json(reach_model(self.0.note_letters(election.id(), body.out).await?)))
+        let (_, election) = self.0.require_manager(headers, &id).await?;
+        Ok(Json(reach_model(self.0.mark_letters(election.id(), body.out).await?)))
     }
 }
 
@@ -68,7 +68,7 @@ const fn reach_model(reach: Reach) -> VoterReach {
 }
 
 /// Describes a voter's link for distribution.
-pub(super) fn shown(state: &GatewayState, election: ElectionId, voter: Entitled) -> VotingLink {
+pub(super) fn link_model(state: &GatewayState, election: ElectionId, voter: Voter) -> VotingLink {
     VotingLink {
         code: AccessCode::of(&state.backend.pseudonym_secret, election, &voter).to_string(),
         url: state.link_of(election, &voter),

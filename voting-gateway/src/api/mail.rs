@@ -20,24 +20,24 @@ use crate::accounts::{Role, normalize_email};
 use crate::auth::caller::Caller;
 use crate::codes::Code;
 use crate::limits::{MAX_PAGE_LEN, page_len};
-use crate::mail::queue::{self, Became, Counts, Fate, Mailing, MailingState, Reason};
-use crate::mail::words::{Kind, Language, Words};
-use crate::mail::{Letter, MailSettings, Outbox, PostError, WordsByLanguage, sample};
+use crate::mail::queue::{self, Delivery, DeliveryStatus, Mailing, MailingState, SkipReason, Totals};
+use crate::mail::template::{Kind, Language, Template};
+use crate::mail::{Letter, MailSettings, Outbox, PostError, Templates, sample};
 use crate::problem::Problem;
-use crate::roll::{self, Entitled};
-use crate::secrets::hashed;
+use crate::roll::{self, Voter};
+use crate::secrets::sha256_hex;
 use crate::state::GatewayState;
 
 /// Maximum number of unreachable voters in a response.
-const UNREACHED_MAX: usize = 100;
+const MAX_UNREACHED: usize = 100;
 /// Maximum number of outbox mails in a response.
-const OUTBOX_MAX: usize = 200;
+const MAX_OUTBOX_ITEMS: usize = 200;
 
 pub(crate) struct MailApi(pub(super) GatewayState);
 
 /// A mailing is on the queue.
 #[derive(ApiResponse)]
-enum Queued {
+enum MailingResponse {
     /// It is on the queue.
     #[oai(status = 201)]
     Queued(Json<MailingModel>),
@@ -50,12 +50,12 @@ impl MailApi {
     /// For those who run the election. Also returns the mail settings and the voters whom mail does not reach.
     #[oai(path = "/elections/:id/mailings", method = "get", operation_id = "listMailings")]
     async fn list(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<Mailings>, Problem> {
-        let (_, election) = self.0.manages(headers, &id).await?;
+        let (_, election) = self.0.require_manager(headers, &id).await?;
         let (id, store) = (election.id(), self.0.backend.store.as_ref());
-        let voters = roll::count(store, id).await?;
+        let voters = roll::len(store, id).await?;
         // Use the cached directory: clients poll this route during a mailing.
         let directory = self.0.directories.get(store, id).await?;
-        let first = directory.unreached().take(UNREACHED_MAX).map(|label| roll::find(store, id, label));
+        let first = directory.unreached().take(MAX_UNREACHED).map(|label| roll::find(store, id, label));
         let first = try_join_all(first).await?.into_iter().flatten().map(|voter| {
             let email = voter.mail_address().map(str::to_owned);
             Unreached { label: voter.label, name: voter.name, email, reason: voter.undeliverable }
@@ -76,8 +76,8 @@ impl MailApi {
     /// For those who run the election. Mails are sent one at a time. A reminder skips voters who have voted by then. Nobody gets
     /// a mail twice, unless a server fails while sending it.
     #[oai(path = "/elections/:id/mailings", method = "post", operation_id = "sendMailing")]
-    async fn send(&self, headers: &HeaderMap, id: Path<String>, body: Json<NewMailing>) -> Result<Queued, Problem> {
-        let (caller, election) = self.0.manages(headers, &id).await?;
+    async fn send(&self, headers: &HeaderMap, id: Path<String>, body: Json<NewMailing>) -> Result<MailingResponse, Problem> {
+        let (caller, election) = self.0.require_manager(headers, &id).await?;
         self.0.post.check_can_send()?;
         let NewMailing { kind, language, words, hours_before_end } = body.0;
         let kind = Kind::from(kind);
@@ -87,7 +87,7 @@ impl MailApi {
             number: 0,
             kind,
             language: language.map_or(settings.language, Language::from),
-            words: checked(words, kind)?,
+            words: check_templates(words, kind)?,
             by: caller.account.name.clone(),
             reply_to: address_of(&caller),
             created_at: self.0.backend.clock.now(),
@@ -97,12 +97,12 @@ impl MailApi {
             retries_refused: false,
             cursor: None,
             turn: None,
-            counts: Counts::default(),
+            counts: Totals::default(),
             trouble: None,
         };
         let created = queue::create(self.0.backend.store.as_ref(), election.id(), mailing).await?;
-        let voters = roll::count(self.0.backend.store.as_ref(), election.id()).await?;
-        Ok(Queued::Queued(Json(self.show(created.ok_or(Code::TooManyMailings)?, voters))))
+        let voters = roll::len(self.0.backend.store.as_ref(), election.id()).await?;
+        Ok(MailingResponse::Queued(Json(self.show(created.ok_or(Code::TooManyMailings)?, voters))))
     }
 
     /// Configure an election's automatic mails
@@ -115,7 +115,7 @@ impl MailApi {
         id: Path<String>,
         body: Json<MailSettingsModel>,
     ) -> Result<Json<MailSettingsModel>, Problem> {
-        let (_, election) = self.0.manages(headers, &id).await?;
+        let (_, election) = self.0.require_manager(headers, &id).await?;
         let settings = MailSettings { recorded: body.recorded, language: body.language.into() };
         if settings.recorded {
             self.0.post.check_can_send()?;
@@ -133,7 +133,7 @@ impl MailApi {
         let kinds = [MailKind::Invitation, MailKind::Reminder, MailKind::Correction, MailKind::Result];
         let usual = |kind: MailKind| {
             let words = |language: Language| {
-                let Words { subject, text } = Kind::from(kind).words(language);
+                let Template { subject, text } = Kind::from(kind).default_template(language);
                 MailWords { language: language.into(), subject, text }
             };
             let placeholders = Kind::from(kind).placeholders().iter().map(|&name| name.to_owned()).collect();
@@ -147,7 +147,7 @@ impl MailApi {
     /// For those who run the election. Renders the mail for one voter, with a dummy link.
     #[oai(path = "/elections/:id/mailings/preview", method = "post", operation_id = "previewMail")]
     async fn preview(&self, headers: &HeaderMap, id: Path<String>, body: Json<MailDraft>) -> Result<Json<MailPreview>, Problem> {
-        let (caller, election) = self.0.manages(headers, &id).await?;
+        let (caller, election) = self.0.require_manager(headers, &id).await?;
         let Letter { address: to, subject, text, html, .. } = self.draft(&caller, &election, body.0).await?;
         Ok(Json(MailPreview { to, subject, text, html }))
     }
@@ -157,11 +157,11 @@ impl MailApi {
     /// For those who run the election. The mail is sent at once, with a dummy link.
     #[oai(path = "/elections/:id/mailings/test", method = "post", operation_id = "testMail")]
     async fn test(&self, headers: &HeaderMap, id: Path<String>, body: Json<MailDraft>) -> Result<Json<MailTested>, Problem> {
-        let (caller, election) = self.0.manages(headers, &id).await?;
+        let (caller, election) = self.0.require_manager(headers, &id).await?;
         self.0.post.check_can_send()?;
         let to = address_of(&caller).ok_or(Code::NoAddress)?;
         let letter = self.draft(&caller, &election, body.0).await?;
-        let id = hashed(&format!("{}{to}{}", letter.text, self.0.backend.clock.now()));
+        let id = sha256_hex(&format!("{}{to}{}", letter.text, self.0.backend.clock.now()));
         let id = format!("t.{}", id.get(..24).unwrap_or_default());
         let letter = Letter { address: to.clone(), name: caller.account.name.clone(), reply_to: Some(to.clone()), id, ..letter };
         let Some(postman) = &self.0.post.postman else { return Err(Problem::internal("the postman has gone")) };
@@ -190,7 +190,7 @@ impl MailApi {
         limit: Query<Option<usize>>,
         unsent: Query<Option<bool>>,
     ) -> Result<Json<MailingPage>, Problem> {
-        let (_, election) = self.0.manages(headers, &id).await?;
+        let (_, election) = self.0.require_manager(headers, &id).await?;
         let (id, store) = (election.id(), self.0.backend.store.as_ref());
         let (mailing, _) = queue::find(store, id, *number).await?.ok_or(Code::UnknownMailing)?;
         let limit = page_len(limit.0);
@@ -198,12 +198,12 @@ impl MailApi {
         loop {
             let page = queue::page(store, id, *number, next.as_deref(), MAX_PAGE_LEN).await?;
             let is_last = page.len() < MAX_PAGE_LEN;
-            for (cursor, fate) in page {
+            for (cursor, delivery) in page {
                 if voters.len() == limit {
                     break;
                 }
-                if !unsent.unwrap_or(false) || fate.became != Became::Sent {
-                    voters.push(mailed(fate));
+                if !unsent.unwrap_or(false) || delivery.became != DeliveryStatus::Sent {
+                    voters.push(mailed_voter(delivery));
                 }
                 next = Some(cursor);
             }
@@ -212,7 +212,7 @@ impl MailApi {
                 break;
             }
         }
-        let mailing = self.show(mailing, roll::count(store, id).await?);
+        let mailing = self.show(mailing, roll::len(store, id).await?);
         Ok(Json(MailingPage { mailing, voters, next }))
     }
 
@@ -221,7 +221,7 @@ impl MailApi {
     /// For those who run the election. The remaining mails are not sent.
     #[oai(path = "/elections/:id/mailings/:number/stop", method = "post", operation_id = "stopMailing")]
     async fn stop(&self, headers: &HeaderMap, id: Path<String>, number: Path<u32>) -> Result<Json<MailingModel>, Problem> {
-        let (_, election) = self.0.manages(headers, &id).await?;
+        let (_, election) = self.0.require_manager(headers, &id).await?;
         self.change(election.id(), *number, |mailing| {
             if mailing.state == MailingState::Going {
                 mailing.state = MailingState::Stopped;
@@ -242,7 +242,7 @@ impl MailApi {
         number: Path<u32>,
         body: Json<SendAgain>,
     ) -> Result<Json<MailingModel>, Problem> {
-        let (_, election) = self.0.manages(headers, &id).await?;
+        let (_, election) = self.0.require_manager(headers, &id).await?;
         self.0.post.check_can_send()?;
         let known = queue::find(self.0.backend.store.as_ref(), election.id(), *number).await?;
         check_phase(known.ok_or(Code::UnknownMailing)?.0.kind, &election)?;
@@ -262,7 +262,7 @@ impl MailApi {
         self.0.require(headers, Role::Admin).await?;
         let message = STANDARD.decode(&body.message);
         let message = message.map_err(|_| Problem::with_second_status(Code::InvalidRequest, "`message` is not base64"))?;
-        Ok(Json(BounceNoted { voters: self.0.note_bounce(&message).await? }))
+        Ok(Json(BounceNoted { voters: self.0.process_bounce(&message).await? }))
     }
 
     /// List a demonstration's outbox
@@ -270,16 +270,16 @@ impl MailApi {
     /// For administrators: mails that would have been sent, the newest first.
     #[oai(path = "/outbox", method = "get", operation_id = "listOutbox")]
     async fn outbox(&self, headers: &HeaderMap) -> Result<Json<OutboxList>, Problem> {
-        let kept = self.kept(headers).await?.list().await?;
-        let total = kept.len() as u64;
-        let item = |(id, mail): (String, crate::mail::KeptMail)| OutboxItem {
+        let stored = self.require_outbox(headers).await?.list().await?;
+        let total = stored.len() as u64;
+        let item = |(id, mail): (String, crate::mail::StoredMail)| OutboxItem {
             id,
             at: mail.at.to_string(),
             name: mail.letter.name,
             to: mail.letter.address,
             subject: mail.letter.subject,
         };
-        Ok(Json(OutboxList { total, mails: kept.into_iter().take(OUTBOX_MAX).map(item).collect() }))
+        Ok(Json(OutboxList { total, mails: stored.into_iter().take(MAX_OUTBOX_ITEMS).map(item).collect() }))
     }
 
     /// Read a mail in the outbox
@@ -287,15 +287,15 @@ impl MailApi {
     /// For administrators of a demonstration.
     #[oai(path = "/outbox/:mail", method = "get", operation_id = "readOutbox")]
     async fn read(&self, headers: &HeaderMap, mail: Path<String>) -> Result<Json<OutboxMail>, Problem> {
-        let found = self.kept(headers).await?.find(&mail).await?;
-        let kept = found.ok_or(Code::UnknownMail)?;
-        let Letter { name, address: to, reply_to, subject, text, html, .. } = kept.letter;
-        Ok(Json(OutboxMail { at: kept.at.to_string(), name, to, reply_to, subject, text, html }))
+        let found = self.require_outbox(headers).await?.find(&mail).await?;
+        let stored = found.ok_or(Code::UnknownMail)?;
+        let Letter { name, address: to, reply_to, subject, text, html, .. } = stored.letter;
+        Ok(Json(OutboxMail { at: stored.at.to_string(), name, to, reply_to, subject, text, html }))
     }
 }
 
 impl MailApi {
-    async fn kept(&self, headers: &HeaderMap) -> Result<&Outbox, Problem> {
+    async fn require_outbox(&self, headers: &HeaderMap) -> Result<&Outbox, Problem> {
         self.0.require(headers, Role::Admin).await?;
         self.0.post.outbox().ok_or_else(|| Code::NoOutbox.into())
     }
@@ -308,13 +308,13 @@ impl MailApi {
     ) -> Result<Json<MailingModel>, Problem> {
         let store = self.0.backend.store.as_ref();
         let changed = queue::change(store, id, number, change).await?.ok_or(Code::UnknownMailing)?;
-        Ok(Json(self.show(changed, roll::count(store, id).await?)))
+        Ok(Json(self.show(changed, roll::len(store, id).await?)))
     }
 
     /// Renders a mail for a preview or a test.
     async fn draft(&self, caller: &Caller, election: &ElectionState, draft: MailDraft) -> Result<Letter, Problem> {
         let kind = Kind::from(draft.kind);
-        let words = checked(draft.words, kind)?;
+        let words = check_templates(draft.words, kind)?;
         let language = match draft.language {
             Some(language) => language.into(),
             None => self.0.mail_settings(election.id()).await?.language,
@@ -324,14 +324,14 @@ impl MailApi {
                 let found = roll::find(self.0.backend.store.as_ref(), election.id(), &label).await?;
                 found.ok_or_else(|| Problem::new(Code::UnknownVoter, "nobody on the roll is known by that"))?
             }
-            None => Entitled { name: caller.account.name.clone(), ..Entitled::new(address_of(caller).unwrap_or_default()) },
+            None => Voter { name: caller.account.name.clone(), ..Voter::new(address_of(caller).unwrap_or_default()) },
         };
         let letter = sample(&self.0, election, &voter, kind, &words, language);
         Ok(Letter { reply_to: address_of(caller), ..letter })
     }
 
     fn show(&self, mailing: Mailing, voters: u64) -> MailingModel {
-        let Counts { sent, refused, later, left_out } = &mailing.counts;
+        let Totals { sent, refused, later, left_out } = &mailing.counts;
         let left_out = |reason| left_out.get(&reason).copied().unwrap_or_default();
         let is_going = mailing.state == MailingState::Going;
         let counts = MailCounts {
@@ -339,10 +339,10 @@ impl MailApi {
             sent: *sent,
             refused: *refused,
             waiting: if is_going { voters.saturating_sub(mailing.counts.all()) + later } else { *later },
-            no_address: left_out(Reason::NoAddress),
-            undeliverable: left_out(Reason::Undeliverable),
-            voted: left_out(Reason::Voted),
-            others: left_out(Reason::OwnKey) + left_out(Reason::StruckOut),
+            no_address: left_out(SkipReason::NoAddress),
+            undeliverable: left_out(SkipReason::Undeliverable),
+            voted: left_out(SkipReason::Voted),
+            others: left_out(SkipReason::OwnKey) + left_out(SkipReason::StruckOut),
         };
         let state = match mailing.state {
             MailingState::Going if mailing.hours_before_end.is_some() && mailing.turn.is_none() => "planned",
@@ -377,10 +377,10 @@ fn check_phase(kind: Kind, election: &ElectionState) -> Result<(), Problem> {
     if fits { Ok(()) } else { Err(Problem::new(Code::WrongPhase, format!("the election is {phase}; this is sent {when}"))) }
 }
 
-fn checked(words: Vec<MailWords>, kind: Kind) -> Result<WordsByLanguage, Problem> {
+fn check_templates(words: Vec<MailWords>, kind: Kind) -> Result<Templates, Problem> {
     let checked = words.into_iter().map(|MailWords { language, subject, text }| {
         let language = Language::from(language);
-        let words = Words { subject, text }.checked(kind);
+        let words = Template { subject, text }.checked(kind);
         let words = words.map_err(|error| Problem::new(Code::InvalidWords, format!("{} ({})", error, language.as_str())))?;
         Ok((language, words))
     });
@@ -391,15 +391,15 @@ fn settings_model(settings: MailSettings) -> MailSettingsModel {
     MailSettingsModel { recorded: settings.recorded, language: settings.language.into() }
 }
 
-fn mailed(fate: Fate) -> MailedVoter {
-    let (state, reason, next_try) = match fate.became {
-        Became::Sent => ("sent", None, None),
-        Became::Refused(reason) => ("refused", Some(reason), None),
-        Became::Later(next, reason) => ("waiting", Some(reason), Some(next.to_string())),
-        Became::LeftOut(reason) => (reason.as_str(), None, None),
+fn mailed_voter(delivery: Delivery) -> MailedVoter {
+    let (state, reason, next_try) = match delivery.became {
+        DeliveryStatus::Sent => ("sent", None, None),
+        DeliveryStatus::Refused(reason) => ("refused", Some(reason), None),
+        DeliveryStatus::Later(next, reason) => ("waiting", Some(reason), Some(next.to_string())),
+        DeliveryStatus::LeftOut(reason) => (reason.as_str(), None, None),
     };
-    let (state, at) = (state.to_owned(), fate.at.to_string());
-    MailedVoter { label: fate.label, name: fate.name, email: fate.address, state, reason, at, next_try }
+    let (state, at) = (state.to_owned(), delivery.at.to_string());
+    MailedVoter { label: delivery.label, name: delivery.name, email: delivery.address, state, reason, at, next_try }
 }
 
 impl From<MailKind> for Kind {

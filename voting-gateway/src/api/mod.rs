@@ -23,8 +23,8 @@ mod withdrawals;
 
 pub(crate) use auth::user;
 pub use models::*;
-pub(crate) use results::show as show_result;
-pub(crate) use votes::named;
+pub(crate) use results::result_model;
+pub(crate) use votes::resolve_ballot;
 
 use crate::state::GatewayState;
 

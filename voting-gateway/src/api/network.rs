@@ -20,7 +20,7 @@ pub(crate) struct NetworkApi(pub(super) GatewayState);
 
 /// The authorities have changed.
 #[derive(ApiResponse)]
-enum Changed {
+enum ChangeResponse {
     /// The new authorities have taken over.
     #[oai(status = 201)]
     Changed(Json<Epochs>),
@@ -86,10 +86,10 @@ impl NetworkApi {
     /// For administrators. The change needs the signatures of a quorum of the current authorities. Responds once the new
     /// authorities have taken over.
     #[oai(path = "/network/epochs", method = "post", operation_id = "changeAuthorities")]
-    async fn change(&self, headers: &HeaderMap, body: Json<Change>) -> Result<Changed, Problem> {
+    async fn change(&self, headers: &HeaderMap, body: Json<Change>) -> Result<ChangeResponse, Problem> {
         self.0.require(headers, Role::Admin).await?;
         self.0.change_authorities(&body.change).await?;
-        Ok(Changed::Changed(self.epochs().await?))
+        Ok(ChangeResponse::Changed(self.epochs().await?))
     }
 
     /// Get the genesis

@@ -9,7 +9,7 @@ use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
 
 use super::models::{NewPerson, Person, PersonChange, PersonPage, SetupLink};
-use crate::accounts::{Account, AccountError, Dismissal, Role};
+use crate::accounts::{Account, AccountError, Role, UpdateOutcome};
 use crate::audit;
 use crate::auth::caller::Caller;
 use crate::auth::sessions;
@@ -24,7 +24,7 @@ pub(crate) struct PeopleApi(pub(super) GatewayState);
 
 /// The response to an invitation.
 #[derive(ApiResponse)]
-enum Invited {
+enum InviteResponse {
     /// The account was created. It has no password yet.
     #[oai(status = 201)]
     Created(Json<SetupLink>),
@@ -32,7 +32,7 @@ enum Invited {
 
 /// An empty response.
 #[derive(ApiResponse)]
-enum Removed {
+enum RemoveResponse {
     /// Removed.
     #[oai(status = 204)]
     NoContent,
@@ -44,7 +44,7 @@ fn person(account: Account) -> Person {
 }
 
 /// Returns the sort key of an account. The address makes it unique.
-fn order(account: &Account) -> String {
+fn sort_key(account: &Account) -> String {
     format!("{}\n{}", folded(&account.name), account.email)
 }
 
@@ -66,13 +66,13 @@ impl PeopleApi {
         let after = after.as_deref().map(cursor).transpose()?;
         let mut found = self.0.accounts.all(self.0.backend.store.as_ref()).await?;
         found.retain(|account| folded(&account.name).contains(&wanted) || account.email.contains(&wanted));
-        found.sort_by_cached_key(order);
+        found.sort_by_cached_key(sort_key);
         let total = found.len() as u64;
-        let first = after.map_or(0, |after| found.partition_point(|account| order(account) <= after));
+        let first = after.map_or(0, |after| found.partition_point(|account| sort_key(account) <= after));
         let limit = page_len(limit.0);
         let has_more = found.len() > first + limit;
         let people: Vec<_> = found.into_iter().skip(first).take(limit).collect();
-        let next = people.last().filter(|_| has_more).map(|last| BASE64URL_NOPAD.encode(order(last).as_bytes()));
+        let next = people.last().filter(|_| has_more).map(|last| BASE64URL_NOPAD.encode(sort_key(last).as_bytes()));
         Ok(Json(PersonPage { total, people: people.into_iter().map(person).collect(), next }))
     }
 
@@ -80,10 +80,10 @@ impl PeopleApi {
     ///
     /// For administrators. Creates an account and a link for setting its password. The link is mailed if this service sends mail.
     #[oai(path = "/people", method = "post", operation_id = "addPerson")]
-    async fn add(&self, headers: &HeaderMap, body: Json<NewPerson>) -> Result<Invited, Problem> {
+    async fn add(&self, headers: &HeaderMap, body: Json<NewPerson>) -> Result<InviteResponse, Problem> {
         let caller = self.0.require(headers, Role::Admin).await?;
         let name = body.name.as_deref().map_or_else(|| body.email.trim().split('@').next().unwrap_or_default(), str::trim);
-        let roles = checked(&body.roles)?;
+        let roles = role_set(&body.roles)?;
         let invited = self
             .0
             .accounts
@@ -92,7 +92,7 @@ impl PeopleApi {
             .map_err(AccountError::into_problem)?;
         let account = invited.ok_or(Code::AccountExists)?;
         audit::note_about(&account.id);
-        Ok(Invited::Created(self.let_in(&caller, account, PersonMail::Invitation).await?))
+        Ok(InviteResponse::Created(self.issue_link(&caller, account, PersonMail::Invitation).await?))
     }
 
     /// Change an account's name and roles
@@ -102,10 +102,10 @@ impl PeopleApi {
     async fn change(&self, headers: &HeaderMap, id: Path<String>, body: Json<PersonChange>) -> Result<Json<Person>, Problem> {
         let caller = self.0.require(headers, Role::Admin).await?;
         let account = self.find(&id).await?;
-        let roles = body.roles.as_deref().map(checked).transpose()?;
+        let roles = body.roles.as_deref().map(role_set).transpose()?;
         let (store, name) = (self.0.backend.store.as_ref(), body.name.as_deref().map(str::trim));
-        let described = self.0.accounts.describe(store, &account.email, name, roles.as_ref(), caller.account.is_office());
-        Ok(Json(person(settled(described.await.map_err(AccountError::into_problem)?)?)))
+        let updated = self.0.accounts.set_name_and_roles(store, &account.email, name, roles.as_ref(), caller.account.is_office());
+        Ok(Json(person(updated_account(updated.await.map_err(AccountError::into_problem)?)?)))
     }
 
     /// Issue a new password link
@@ -116,20 +116,20 @@ impl PeopleApi {
         let caller = self.0.require(headers, Role::Admin).await?;
         let account = self.find(&id).await?;
         let mail = if account.has_password() { PersonMail::Reset } else { PersonMail::Invitation };
-        self.let_in(&caller, account, mail).await
+        self.issue_link(&caller, account, mail).await
     }
 
     /// Remove an account
     ///
     /// For administrators. Its sessions end at once. Its elections and its records in the audit log remain.
     #[oai(path = "/people/:id/remove", method = "post", operation_id = "removePerson")]
-    async fn remove(&self, headers: &HeaderMap, id: Path<String>) -> Result<Removed, Problem> {
+    async fn remove(&self, headers: &HeaderMap, id: Path<String>) -> Result<RemoveResponse, Problem> {
         let caller = self.0.require(headers, Role::Admin).await?;
         let account = self.find(&id).await?;
         let store = self.0.backend.store.as_ref();
-        let account = settled(self.0.accounts.remove(store, &account.email, caller.account.is_office()).await?)?;
+        let account = updated_account(self.0.accounts.remove(store, &account.email, caller.account.is_office()).await?)?;
         sessions::end_all(store, &account.email).await?;
-        Ok(Removed::NoContent)
+        Ok(RemoveResponse::NoContent)
     }
 }
 
@@ -142,7 +142,7 @@ impl PeopleApi {
     ///
     /// The office always gets the link. Administrators get it only if there is no mail, so that they cannot secretly take over an
     /// account.
-    async fn let_in(&self, caller: &Caller, account: Account, mail: PersonMail) -> Result<Json<SetupLink>, Problem> {
+    async fn issue_link(&self, caller: &Caller, account: Account, mail: PersonMail) -> Result<Json<SetupLink>, Problem> {
         let mailed = self.0.post.can_send() && !caller.account.is_office();
         let link = if mailed {
             self.0.send_to_person(&account.email, mail).await?;
@@ -155,15 +155,15 @@ impl PeopleApi {
 }
 
 /// Converts the outcome of an account change into the account or a problem.
-fn settled(dismissal: Dismissal) -> Result<Account, Problem> {
-    match dismissal {
-        Dismissal::Done(account) => Ok(*account),
-        Dismissal::Unknown => Err(Code::UnknownPerson.into()),
-        Dismissal::Last => Err(Code::LastAdministrator.into()),
+fn updated_account(outcome: UpdateOutcome) -> Result<Account, Problem> {
+    match outcome {
+        UpdateOutcome::Applied(account) => Ok(*account),
+        UpdateOutcome::Unknown => Err(Code::UnknownPerson.into()),
+        UpdateOutcome::LastAdministrator => Err(Code::LastAdministrator.into()),
     }
 }
 
-fn checked(roles: &[Role]) -> Result<BTreeSet<Role>, Problem> {
+fn role_set(roles: &[Role]) -> Result<BTreeSet<Role>, Problem> {
     let roles: BTreeSet<_> = roles.iter().copied().collect();
     if roles.is_empty() { Err(Problem::new(Code::InvalidPerson, "an account has at least one role")) } else { Ok(roles) }
 }

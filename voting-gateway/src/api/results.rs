@@ -50,12 +50,13 @@ impl ResultsApi {
     ) -> Result<Json<ElectionResult>, Problem> {
         let election = self.visible(headers, &id, Viewer::sees_results).await?;
         let after = votes_after.as_deref().map(cursor::parse).transpose()?;
-        let mut result = show(&election);
+        let mut result = result_model(&election);
         let limit = votes.unwrap_or(0).min(MAX_PAGE_LEN);
         if limit > 0 {
-            let walked = self.0.walk(&election, after, limit, |position, at, entry| single(&election, position, at, entry)).await?;
-            result.votes = walked.found.into_iter().flatten().collect();
-            result.votes_next = Some(cursor::format(walked.until));
+            let scan =
+                self.0.scan(&election, after, limit, |position, at, entry| vote_records(&election, position, at, entry)).await?;
+            result.votes = scan.found.into_iter().flatten().collect();
+            result.votes_next = Some(cursor::format(scan.until));
         }
         Ok(Json(result))
     }
@@ -134,7 +135,7 @@ impl ResultsApi {
 }
 
 /// Returns one vote per mark of a ballot, or `None` if the entry is not a voter's current ballot.
-fn single(election: &ElectionState, position: Position, at: Timestamp, entry: &Entry) -> Option<Vec<VoteRecord>> {
+fn vote_records(election: &ElectionState, position: Position, at: Timestamp, entry: &Entry) -> Option<Vec<VoteRecord>> {
     let Entry::Cast(signed) = entry else { return None };
     let (pseudonym, record) = election.voter_of_key(&signed.ballot.voter)?;
     record.counted.filter(|counted| counted.position == position)?;
@@ -163,7 +164,7 @@ fn single(election: &ElectionState, position: Position, at: Timestamp, entry: &E
 }
 
 /// Describes an election's certified result, or else its running tally.
-pub(crate) fn show(election: &ElectionState) -> ElectionResult {
+pub(crate) fn result_model(election: &ElectionState) -> ElectionResult {
     let certified = election.report().filter(|_| is_counted(election.phase()));
     let contests: Vec<ContestResult> = match certified {
         Some(report) => {

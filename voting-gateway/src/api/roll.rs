@@ -6,21 +6,21 @@ use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::Json;
 use voting_core::formats::table::Table;
 
-use super::links::shown;
+use super::links::link_model;
 use super::models::{
     FactCorrection, ImportProgress, ListColumn, ListNote, ListPreview, ListProblem, VoterCorrection, VoterFacts, VoterItem,
     VoterStruckOut, VotingLink,
 };
-use super::voters::{VoterList, item, read_list};
+use super::voters::{VoterList, read_list, voter_model};
 use crate::accounts::account_id;
 use crate::audit::note_about;
 use crate::problem::Problem;
-use crate::roll::columns::Reading;
+use crate::roll::columns::ParsedList;
 use crate::roll::{Correction, Difference, Progress};
 use crate::state::GatewayState;
 
 /// Maximum number of line errors in a preview.
-const TOLD: usize = 1_000;
+const MAX_REPORTED_ISSUES: usize = 1_000;
 
 pub(crate) struct RollApi(pub(super) GatewayState);
 
@@ -39,9 +39,9 @@ impl RollApi {
         columns: Query<Option<String>>,
         body: VoterList,
     ) -> Result<Json<ListPreview>, Problem> {
-        let election = self.0.manages(headers, &id).await?.1.id();
+        let election = self.0.require_manager(headers, &id).await?.1.id();
         let (table, mut reading) = read_list(body, headers, columns.0.as_deref()).await?;
-        let difference = self.0.compared(election, &reading.list, &Progress::default()).await?;
+        let difference = self.0.preview_import(election, &reading.list, &Progress::default()).await?;
         reading.issues.extend(difference.issues.iter().cloned());
         reading.issues.sort_by_key(|issue| issue.line);
         Ok(Json(preview(&table, &reading, difference)))
@@ -52,7 +52,7 @@ impl RollApi {
     /// For those who run the election. Works on any gateway.
     #[oai(path = "/elections/:id/voters/progress", method = "get", operation_id = "getImportProgress")]
     async fn progress(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<ImportProgress>, Problem> {
-        let (_, election) = self.0.manages(headers, &id).await?;
+        let (_, election) = self.0.require_manager(headers, &id).await?;
         let (done, of) = self.0.imports.of(election.id()).await?.unwrap_or_default();
         Ok(Json(ImportProgress { done, of }))
     }
@@ -68,12 +68,12 @@ impl RollApi {
         label: Path<String>,
         body: Json<VoterFacts>,
     ) -> Result<Json<VoterItem>, Problem> {
-        let (_, election) = self.0.manages(headers, &id).await?;
+        let (_, election) = self.0.require_manager(headers, &id).await?;
         note_about(&account_id(&label));
         let VoterFacts { name, weight, email, language, postal, undeliverable } = body.0;
         let correction = Correction { name, weight, email, language, postal, undeliverable, has_new_link: false };
         let voter = self.0.correct_voter(election.id(), &label, &correction).await?;
-        Ok(Json(item(&self.0, &election, voter)))
+        Ok(Json(voter_model(&self.0, &election, voter)))
     }
 
     /// Remove a voter from the roll
@@ -86,7 +86,7 @@ impl RollApi {
         id: Path<String>,
         label: Path<String>,
     ) -> Result<Json<VoterStruckOut>, Problem> {
-        let (_, election) = self.0.manages(headers, &id).await?;
+        let (_, election) = self.0.require_manager(headers, &id).await?;
         note_about(&account_id(&label));
         let total = self.0.strike_out(election.id(), &label).await?;
         Ok(Json(VoterStruckOut { total }))
@@ -97,15 +97,15 @@ impl RollApi {
     /// For those who run the election. The voter's earlier links stop working.
     #[oai(path = "/elections/:id/voters/:label/link", method = "post", operation_id = "replaceLink")]
     async fn link(&self, headers: &HeaderMap, id: Path<String>, label: Path<String>) -> Result<Json<VotingLink>, Problem> {
-        let election = self.0.manages(headers, &id).await?.1.id();
+        let election = self.0.require_manager(headers, &id).await?.1.id();
         note_about(&account_id(&label));
         let correction = Correction { has_new_link: true, ..Correction::default() };
         let voter = self.0.correct_voter(election, &label, &correction).await?;
-        Ok(Json(shown(&self.0, election, voter)))
+        Ok(Json(link_model(&self.0, election, voter)))
     }
 }
 
-fn preview(table: &Table, reading: &Reading, difference: Difference) -> ListPreview {
+fn preview(table: &Table, reading: &ParsedList, difference: Difference) -> ListPreview {
     let fact = |(fact, old, new): (&str, String, String)| FactCorrection { fact: fact.to_owned(), old, new };
     let columns = reading.columns.iter().map(|column| ListColumn {
         heading: column.heading.clone(),
@@ -129,12 +129,12 @@ fn preview(table: &Table, reading: &Reading, difference: Difference) -> ListPrev
         already: taken.saturating_sub(difference.added + difference.corrected),
         corrections: corrections.collect(),
         problems: reading.issues.len() as u64,
-        errors: reading.issues.iter().take(TOLD).map(ListProblem::from).collect(),
+        errors: reading.issues.iter().take(MAX_REPORTED_ISSUES).map(ListProblem::from).collect(),
         notes,
     }
 }
 
-fn notes(table: &Table, reading: &Reading, difference: &Difference) -> Vec<ListNote> {
+fn notes(table: &Table, reading: &ParsedList, difference: &Difference) -> Vec<ListNote> {
     let mut notes = Vec::new();
     let mut note = |code: &str, value: String, message: String| notes.push(ListNote { code: code.to_owned(), value, message });
     if difference.decimals > 0 && reading.list.voters.iter().any(|voter| voter.weight.is_some()) {

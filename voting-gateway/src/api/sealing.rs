@@ -13,23 +13,23 @@ use crate::problem::Problem;
 pub(super) struct Keys<'a> {
     invitations: Invitations<'a>,
     /// The placeholders in the previous draft. A client may send one back, possibly under another name.
-    stand_ins: Vec<PublicKey>,
+    placeholders: Vec<PublicKey>,
 }
 
 impl<'a> Keys<'a> {
     pub(super) fn new(invitations: Invitations<'a>, before: Option<&ElectionState>) -> Self {
         let trustees = before.and_then(|election| election.definition().secrecy.trustees());
         let awaited = trustees.iter().flat_map(|trustees| &trustees.trustees).filter(|trustee| invitations.is_awaited(trustee));
-        Self { invitations, stand_ins: awaited.map(|trustee| trustee.key).collect() }
+        Self { invitations, placeholders: awaited.map(|trustee| trustee.key).collect() }
     }
 
     fn of(&self, name: &str, key: Option<PublicKey>) -> PublicKey {
-        key.filter(|key| !self.stand_ins.contains(key)).unwrap_or_else(|| self.invitations.stand_in(name))
+        key.filter(|key| !self.placeholders.contains(key)).unwrap_or_else(|| self.invitations.placeholder(name))
     }
 }
 
 /// Returns the secrecy that a request specifies, or `None` if it leaves it to the default.
-pub(super) fn said_secrecy(
+pub(super) fn requested_secrecy(
     rule: Option<SecrecyRule>,
     sealing: Option<NewSealing>,
     office: Option<&Trustees>,
@@ -57,7 +57,7 @@ pub(super) fn said_secrecy(
 }
 
 /// Returns the default secrecy, which is sealed: ballot secrecy must not depend on someone remembering to ask for it.
-pub(super) fn usual_secrecy(definition: &ElectionDefinition, office: Option<&Trustees>) -> Result<Secrecy, Problem> {
+pub(super) fn default_secrecy(definition: &ElectionDefinition, office: Option<&Trustees>) -> Result<Secrecy, Problem> {
     let unsaid = |reason: String| Problem::new(Code::SecrecyUnsaid, format!("secrecy: {reason}"));
     if let Err(error) = definition.sealed_contests() {
         return Err(unsaid(format!("ballots are sealed unless an election says `open`. {error}")));

@@ -17,7 +17,7 @@ use voting_core::state::{ElectionState, SealedState};
 
 use super::models::{CeremonyModel, EntryPlace, SignedEntry, TrusteeAnswer, TrusteeInvitation, TrusteeLink};
 use crate::codes::Code;
-use crate::elections::trustees::Asked;
+use crate::elections::trustees::Invitee;
 use crate::ledger::submit::undecided;
 use crate::problem::Problem;
 use crate::state::GatewayState;
@@ -26,7 +26,7 @@ pub(crate) struct TrusteesApi(pub(super) GatewayState);
 
 /// An entry is recorded.
 #[derive(ApiResponse)]
-enum Recorded {
+enum EntryResponse {
     /// It is recorded.
     #[oai(status = 201)]
     Recorded(Json<EntryPlace>),
@@ -56,7 +56,7 @@ impl TrusteesApi {
     /// For those who run the election. Excludes the trustees who have not done their part.
     #[oai(path = "/elections/:id/ceremony/close", method = "post", operation_id = "closeCeremonyPhase")]
     async fn close(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<CeremonyModel>, Problem> {
-        let (_, election) = self.0.manages(headers, &id).await?;
+        let (_, election) = self.0.require_manager(headers, &id).await?;
         // End only the phase that the caller saw. The next one may wait for other trustees.
         let seen = sealed(&election)?.ceremony_phase();
         let is_there = |now: Option<&ElectionState>| match now.and_then(ElectionState::sealed).map(SealedState::ceremony_phase) {
@@ -75,7 +75,7 @@ impl TrusteesApi {
     /// For invited trustees. The code is the part of the link after the `#`.
     #[oai(path = "/elections/:id/trustees/invitation", method = "post", operation_id = "getTrusteeInvitation")]
     async fn invitation(&self, id: Path<String>, body: Json<TrusteeLink>) -> Result<Json<TrusteeInvitation>, Problem> {
-        self.asked(&id, &body.code)
+        self.invitee(&id, &body.code)
     }
 
     /// Submit a trustee's key
@@ -87,15 +87,15 @@ impl TrusteesApi {
             .key
             .parse::<PublicKey>()
             .map_err(|error| Problem::with_second_status(Code::InvalidRequest, format!("key: {error}")))?;
-        self.0.take_trustee_key(&id, &body.code, key).await?;
-        self.asked(&id, &body.code)
+        self.0.set_trustee_key(&id, &body.code, key).await?;
+        self.invitee(&id, &body.code)
     }
 
     /// Submit a trustee's step
     ///
     /// A step of the ceremony, or a part of the decryption, signed with the key that the election names.
     #[oai(path = "/elections/:id/trustees", method = "post", operation_id = "postTrusteeStep")]
-    async fn step(&self, id: Path<String>, body: Json<SignedEntry>) -> Result<Recorded, Problem> {
+    async fn step(&self, id: Path<String>, body: Json<SignedEntry>) -> Result<EntryResponse, Problem> {
         self.record(&id, &body.entry, "trustee's act", |entry| matches!(entry, Entry::Trustee(_))).await
     }
 
@@ -103,15 +103,15 @@ impl TrusteesApi {
     ///
     /// Opens the ballot instead of casting it, so that anyone can check its encryption. The ballot becomes void.
     #[oai(path = "/elections/:id/challenges", method = "post", operation_id = "postChallenge")]
-    async fn challenge(&self, id: Path<String>, body: Json<SignedEntry>) -> Result<Recorded, Problem> {
+    async fn challenge(&self, id: Path<String>, body: Json<SignedEntry>) -> Result<EntryResponse, Problem> {
         self.record(&id, &body.entry, "challenge", |entry| matches!(entry, Entry::Challenge(_))).await
     }
 }
 
 impl TrusteesApi {
-    fn asked(&self, id: &str, code: &str) -> Result<Json<TrusteeInvitation>, Problem> {
+    fn invitee(&self, id: &str, code: &str) -> Result<Json<TrusteeInvitation>, Problem> {
         let election = self.0.election(id, true)?;
-        let Asked { definition, trustees, trustee, is_awaited } = self.0.asked(&election, code)?;
+        let Invitee { definition, trustees, trustee, is_awaited } = self.0.invitee(&election, code)?;
         Ok(Json(TrusteeInvitation {
             name: trustee.name.clone(),
             title: definition.title.clone(),
@@ -123,7 +123,7 @@ impl TrusteesApi {
     }
 
     /// Verifies a signed entry of the expected kind, submits it, and waits until it is final.
-    async fn record(&self, id: &str, entry: &str, what: &str, is_kind: fn(&Entry) -> bool) -> Result<Recorded, Problem> {
+    async fn record(&self, id: &str, entry: &str, what: &str, is_kind: fn(&Entry) -> bool) -> Result<EntryResponse, Problem> {
         let malformed = |reason: String| Problem::new(Code::MalformedEntry, format!("entry: {reason}"));
         let bytes = STANDARD.decode(entry).map_err(|error| malformed(format!("not base64: {error}")))?;
         let chain = self.0.backend.replica.state().chain();
@@ -140,12 +140,12 @@ impl TrusteesApi {
             return Err(Problem::new(Code::WrongElection, format!("the {what} is for another election")));
         }
         if let Entry::Challenge(signed) = entry {
-            self.0.buckets.check_ballot(&signed.content.ballot.voter)?;
+            self.0.rate_limiters.check_ballot(&signed.content.ballot.voter)?;
         }
-        self.0.judge(&verified)?;
+        self.0.check_entry(&verified)?;
         match self.0.submit(entry, self.0.config.act_wait).await? {
             EntryStatus::Final(position) => {
-                Ok(Recorded::Recorded(Json(EntryPlace { height: position.height.0, index: position.index })))
+                Ok(EntryResponse::Recorded(Json(EntryPlace { height: position.height.0, index: position.index })))
             }
             status => Err(undecided(status)),
         }

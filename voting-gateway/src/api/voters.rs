@@ -17,10 +17,10 @@ use super::models::{
 };
 use crate::codes::Code;
 use crate::limits::page_len;
-use crate::middleware::body::SAID_TYPE;
+use crate::middleware::body::ORIGINAL_CONTENT_TYPE;
 use crate::problem::{LineError, Problem};
-use crate::roll::columns::{Reading, Weight, shown_address};
-use crate::roll::{self, Added, Entitled, List, Listed, Wanted, check_changeable, refused_list};
+use crate::roll::columns::{ParsedList, Weight, display_address};
+use crate::roll::{self, ImportSummary, List, ListedVoter, ParseOptions, Voter, check_changeable, refused_list};
 use crate::state::GatewayState;
 
 pub(crate) struct VotersApi(pub(super) GatewayState);
@@ -55,13 +55,13 @@ pub(super) enum VoterList {
 
 /// A key was certified.
 #[derive(ApiResponse)]
-enum Certified {
+enum KeyResponse {
     /// The key was already certified.
     #[oai(status = 200)]
-    Known(Json<CertifiedKey>),
+    Existing(Json<CertifiedKey>),
     /// The key is now certified.
     #[oai(status = 201)]
-    Now(Json<CertifiedKey>),
+    Created(Json<CertifiedKey>),
 }
 
 #[OpenApi]
@@ -79,13 +79,13 @@ impl VotersApi {
         columns: Query<Option<String>>,
         body: VoterList,
     ) -> Result<Json<VotersAdded>, Problem> {
-        let (_, election) = self.0.manages(headers, &id).await?;
+        let (_, election) = self.0.require_manager(headers, &id).await?;
         check_changeable(&election)?;
         let (_, reading) = read_list(body, headers, columns.0.as_deref()).await?;
         if !reading.issues.is_empty() {
             return Err(refused_list(&reading.issues));
         }
-        let Added { added, corrected, already, total } = self.0.enrol(election.id(), &reading.list).await?;
+        let ImportSummary { added, corrected, already, total } = self.0.enrol(election.id(), &reading.list).await?;
         Ok(Json(VotersAdded { added, corrected: Some(corrected).filter(|corrected| *corrected > 0), already, total }))
     }
 
@@ -102,14 +102,14 @@ impl VotersApi {
         /// Words that must all occur in the label, the name or the e-mail address.
         search: Query<Option<String>>,
     ) -> Result<Json<VoterPage>, Problem> {
-        let (_, election) = self.0.manages(headers, &id).await?;
+        let (_, election) = self.0.require_manager(headers, &id).await?;
         let limit = page_len(limit.0);
         let store = self.0.backend.store.as_ref();
         let page = self.0.directories.page(store, election.id(), search.0.as_deref(), after.0.as_deref(), limit).await?;
         Ok(Json(VoterPage {
             total: page.total,
             found: search.0.map(|_| page.found),
-            voters: page.voters.into_iter().map(|voter| item(&self.0, &election, voter)).collect(),
+            voters: page.voters.into_iter().map(|voter| voter_model(&self.0, &election, voter)).collect(),
             next: page.next,
         }))
     }
@@ -125,7 +125,7 @@ impl VotersApi {
         id: Path<String>,
         body: Json<NewCredentials>,
     ) -> Result<Json<CredentialsAdded>, Problem> {
-        let (_, election) = self.0.manages(headers, &id).await?;
+        let (_, election) = self.0.require_manager(headers, &id).await?;
         let voters = check_credentials(body.0)?;
         for voter in &voters {
             let pseudonym = roll::pseudonym(&self.0.backend.pseudonym_secret, election.id(), &voter.label);
@@ -134,7 +134,7 @@ impl VotersApi {
             }
         }
         let list = List { voters, decimals: 0 };
-        let Added { added, already, total, .. } = self.0.enrol(election.id(), &list).await?;
+        let ImportSummary { added, already, total, .. } = self.0.enrol(election.id(), &list).await?;
         self.certify_missing(election.id(), &list.voters).await?;
         Ok(Json(CredentialsAdded { added, already, roll_size: total }))
     }
@@ -145,7 +145,7 @@ impl VotersApi {
     /// can certify a key in the name of an absent voter.
     #[oai(path = "/elections/:id/roll/freeze", method = "post", operation_id = "freezeRoll")]
     async fn freeze(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<FrozenRoll>, Problem> {
-        let (_, before) = self.0.manages(headers, &id).await?;
+        let (_, before) = self.0.require_manager(headers, &id).await?;
         let id = before.id();
         match self.0.act(id, Act::FreezeRoll).await {
             // A concurrent request froze it.
@@ -162,33 +162,33 @@ impl VotersApi {
     /// For voters on the roll. The key then signs the ballot, which needs no session. A voter who moves to another device sends a
     /// new key. It replaces the old one if no ballot is recorded yet, or if the election lets voters vote again.
     #[oai(path = "/elections/:id/key", method = "post", operation_id = "certifyKey")]
-    async fn key(&self, headers: &HeaderMap, id: Path<String>, body: Json<NewKey>) -> Result<Certified, Problem> {
+    async fn key(&self, headers: &HeaderMap, id: Path<String>, body: Json<NewKey>) -> Result<KeyResponse, Problem> {
         let caller = self.0.signed_in(headers).await?;
         let election = self.0.election(&id, false)?;
         let key = parse_key(&body.key)?;
         let label = caller.account.label_in(election.id()).ok_or(Code::NotOnRoll)?;
         let entitled = roll::find(self.0.backend.store.as_ref(), election.id(), label).await?.ok_or(Code::NotOnRoll)?;
         let pseudonym = roll::pseudonym(&self.0.backend.pseudonym_secret, election.id(), label);
-        let certified = self.0.certify_own(election.id(), pseudonym, key, entitled.weight).await?;
+        let certified = self.0.certify_voter_key(election.id(), pseudonym, key, entitled.weight).await?;
         let answer = Json(CertifiedKey { pseudonym: pseudonym.to_string(), key: key.to_string(), weight: certified.weight });
         if !certified.is_new {
-            return Ok(Certified::Known(answer));
+            return Ok(KeyResponse::Existing(answer));
         }
         self.0.note_certified(election.id(), label, pseudonym).await?;
-        Ok(Certified::Now(answer))
+        Ok(KeyResponse::Created(answer))
     }
 }
 
 impl VotersApi {
     /// Certifies the keys of credentials that are on the roll.
-    async fn certify_missing(&self, id: ElectionId, listed: &[Listed]) -> Result<(), Problem> {
+    async fn certify_missing(&self, id: ElectionId, listed: &[ListedVoter]) -> Result<(), Problem> {
         let state = self.0.backend.replica.state();
         let Some(election) = state.election(id) else { return Ok(()) };
         let mut missing = Vec::new();
         for listed in listed {
             let pseudonym = roll::pseudonym(&self.0.backend.pseudonym_secret, id, &listed.label);
             if election.voter(&pseudonym).is_none()
-                && let Some(Entitled { key: Some(key), weight, .. }) =
+                && let Some(Voter { key: Some(key), weight, .. }) =
                     roll::find(self.0.backend.store.as_ref(), id, &listed.label).await?
             {
                 missing.push(CertifiedVoter { pseudonym, key, weight });
@@ -205,13 +205,13 @@ impl VotersApi {
 }
 
 /// Parses an uploaded voter list. Errors in individual lines are returned as the list's issues.
-pub(super) async fn read_list(body: VoterList, headers: &HeaderMap, columns: Option<&str>) -> Result<(Table, Reading), Problem> {
+pub(super) async fn read_list(body: VoterList, headers: &HeaderMap, columns: Option<&str>) -> Result<(Table, ParsedList), Problem> {
     let bytes = match body {
         VoterList::Json(Json(list)) => {
             let rows = list.voters.into_iter().enumerate();
             let rows = rows.map(|(at, voter)| (at as u64 + 1, voter.email, voter.name, voter.weight));
             let (list, issues) = roll::check_rows(rows);
-            return Ok((Table::default(), Reading { list, issues, ..Reading::default() }));
+            return Ok((Table::default(), ParsedList { list, issues, ..ParsedList::default() }));
         }
         VoterList::Csv(Binary(bytes))
         | VoterList::Tabs(Binary(bytes))
@@ -221,12 +221,12 @@ pub(super) async fn read_list(body: VoterList, headers: &HeaderMap, columns: Opt
         | VoterList::OldExcel(Binary(bytes))
         | VoterList::LibreOffice(Binary(bytes)) => bytes,
     };
-    let kind = headers.get(SAID_TYPE).and_then(|value| value.to_str().ok()).unwrap_or_default();
+    let kind = headers.get(ORIGINAL_CONTENT_TYPE).and_then(|value| value.to_str().ok()).unwrap_or_default();
     let parameters = kind.split(';').skip(1).filter_map(|parameter| parameter.split_once('='));
     let charset = parameters.filter(|(name, _)| name.trim().eq_ignore_ascii_case("charset")).map(|(_, value)| value.trim()).next();
-    let wanted = Wanted::new(columns, charset.map(|charset| charset.trim_matches('"').to_owned()))?;
+    let options = ParseOptions::new(columns, charset.map(|charset| charset.trim_matches('"').to_owned()))?;
     // A large workbook is slow to parse, and must not block other requests.
-    let read = tokio::task::spawn_blocking(move || roll::parse(&bytes, &wanted)).await;
+    let read = tokio::task::spawn_blocking(move || roll::parse(&bytes, &options)).await;
     read.map_err(Problem::internal)?.map_err(|error| match error {
         TableError::NotText | TableError::Encoding { .. } | TableError::UnknownEncoding(_) => {
             Problem::new(Code::InvalidText, error.to_string())
@@ -240,7 +240,7 @@ pub(super) async fn read_list(body: VoterList, headers: &HeaderMap, columns: Opt
 }
 
 /// Describes a voter to those who run the election.
-pub(super) fn item(state: &GatewayState, election: &ElectionState, voter: Entitled) -> VoterItem {
+pub(super) fn voter_model(state: &GatewayState, election: &ElectionState, voter: Voter) -> VoterItem {
     let pseudonym = roll::pseudonym(&state.backend.pseudonym_secret, election.id(), &voter.label);
     let record = election.voter(&pseudonym);
     VoterItem {
@@ -250,7 +250,7 @@ pub(super) fn item(state: &GatewayState, election: &ElectionState, voter: Entitl
         name: voter.name,
         weight: voter.weight,
         decimals: Some(voter.decimals).filter(|decimals| *decimals > 0),
-        email: voter.email.map(|email| shown_address(&email)),
+        email: voter.email.map(|email| display_address(&email)),
         language: voter.language,
         postal: voter.postal,
         undeliverable: voter.undeliverable,
@@ -269,7 +269,7 @@ fn parse_key(text: &str) -> Result<PublicKey, Problem> {
     Ok(key)
 }
 
-fn check_credentials(list: NewCredentials) -> Result<Vec<Listed>, Problem> {
+fn check_credentials(list: NewCredentials) -> Result<Vec<ListedVoter>, Problem> {
     let given = list.credentials.len();
     if given == 0 || given > MAX_CERTIFIED_PER_ENTRY {
         return Err(Problem::new(
@@ -299,7 +299,13 @@ fn check_credentials(list: NewCredentials) -> Result<Vec<Listed>, Problem> {
         };
         match (problem, key) {
             (None, Ok(key)) => {
-                voters.push(Listed { line, label, weight: Some(Weight::whole(weight)), key: Some(key), ..Listed::default() });
+                voters.push(ListedVoter {
+                    line,
+                    label,
+                    weight: Some(Weight::whole(weight)),
+                    key: Some(key),
+                    ..ListedVoter::default()
+                });
             }
             (problem, _) => errors.push(LineError { line, message: problem.unwrap_or_default() }),
         }

@@ -24,10 +24,10 @@ pub(crate) struct VotesApi(pub(super) GatewayState);
 
 /// The response to a cast ballot.
 #[derive(ApiResponse)]
-enum Cast {
+enum CastResponse {
     /// The same ballot was recorded before.
     #[oai(status = 200)]
-    Before(Json<ReceiptModel>),
+    AlreadyRecorded(Json<ReceiptModel>),
     /// The ballot is recorded.
     #[oai(status = 201)]
     Recorded(Json<ReceiptModel>),
@@ -43,7 +43,7 @@ impl VotesApi {
     /// Answers 201 with a receipt once a quorum of authorities has the ballot on disk, or 202 if that
     /// takes longer. Sending the same bytes again is harmless.
     #[oai(path = "/votes/:election_id", method = "put", operation_id = "castBallot")]
-    async fn cast(&self, election_id: Path<String>, body: Json<CastBallot>) -> Result<Cast, Problem> {
+    async fn cast(&self, election_id: Path<String>, body: Json<CastBallot>) -> Result<CastResponse, Problem> {
         let bytes = STANDARD
             .decode(&body.ballot)
             .map_err(|error| Problem::new(Code::MalformedBallot, format!("ballot: not base64: {error}")))?;
@@ -58,10 +58,10 @@ impl VotesApi {
         }
         let hash = signed.hash();
         if let Some(position) = election.ballot_position(hash) {
-            return Ok(Cast::Before(self.receipt_of(hash, position).await?));
+            return Ok(CastResponse::AlreadyRecorded(self.receipt_of(hash, position).await?));
         }
         let election = self.0.check_ballot(&signed.ballot).await?;
-        self.0.buckets.check_ballot(&signed.ballot.voter)?;
+        self.0.rate_limiters.check_ballot(&signed.ballot.voter)?;
         // Verify inline: it takes about 40 µs, and a thread handoff would add half of that.
         if !signed.verify() {
             let reason = "the signature is not the one of the key that the ballot names";
@@ -70,15 +70,15 @@ impl VotesApi {
         // The proofs take milliseconds to verify. Check them after the signature, so that only the voter can cause that work.
         let signed = if election.sealed().is_some() { check_seal(election, signed).await? } else { signed };
         let entry = Entry::Cast(signed);
-        self.0.ballots_under_way.insert(hash, entry.to_bytes().hash());
+        self.0.submitted_ballots.insert(hash, entry.to_bytes().hash());
         match self.0.submit(&entry, self.0.config.ballot_wait).await? {
-            EntryStatus::Final(position) => Ok(Cast::Recorded(self.receipt_of(hash, position).await?)),
+            EntryStatus::Final(position) => Ok(CastResponse::Recorded(self.receipt_of(hash, position).await?)),
             EntryStatus::Refused { code, reason } => Err(self.refusal(&entry, &code, reason)),
             EntryStatus::Pending | EntryStatus::Unknown => {
                 let status_url = format!("{}/ballots/{hash}", self.0.post.path());
                 let pending =
                     PendingBallot { ballot_hash: hash.to_string(), status: "pending".to_owned(), status_url: status_url.clone() };
-                Ok(Cast::Pending(Json(pending), status_url))
+                Ok(CastResponse::Pending(Json(pending), status_url))
             }
         }
     }
@@ -88,7 +88,7 @@ impl VotesApi {
     /// Works on any gateway. Identify the ballot by its hash or, once it is recorded, by its code.
     #[oai(path = "/ballots/:hash", method = "get", operation_id = "getBallot")]
     async fn status(&self, hash: Path<String>) -> Result<Json<BallotStatus>, Problem> {
-        let hash = named(&self.0, &hash)?;
+        let hash = resolve_ballot(&self.0, &hash)?;
         let unknown = BallotStatus {
             ballot_hash: hash.to_string(),
             code: hash.code(),
@@ -120,7 +120,7 @@ impl VotesApi {
     /// Identify the ballot by its hash or its code.
     #[oai(path = "/ballots/:hash/receipt", method = "get", operation_id = "getReceipt")]
     async fn receipt(&self, hash: Path<String>) -> Result<Json<ReceiptModel>, Problem> {
-        let hash = named(&self.0, &hash)?;
+        let hash = resolve_ballot(&self.0, &hash)?;
         let found = self.0.backend.replica.find_ballot(hash);
         let (_, position) = found.ok_or_else(|| Problem::new(Code::UnknownBallot, format!("no ballot {hash} is recorded")))?;
         self.receipt_of(hash, position).await
@@ -160,7 +160,7 @@ async fn check_seal(election: Arc<ElectionState>, signed: SignedBallot) -> Resul
 }
 
 /// Resolves a ballot hash or code. A code resolves only once its ballot is recorded.
-pub(crate) fn named(state: &GatewayState, text: &str) -> Result<BallotHash, Problem> {
+pub(crate) fn resolve_ballot(state: &GatewayState, text: &str) -> Result<BallotHash, Problem> {
     if text.len() == 2 * BallotHash::LEN {
         let parsed = text.parse();
         return parsed.map_err(|error: voting_core::ids::ParseIdError| Problem::new(Code::InvalidBallotHash, error.to_string()));
@@ -175,9 +175,9 @@ pub(crate) fn named(state: &GatewayState, text: &str) -> Result<BallotHash, Prob
 
 /// Checks that the readable selections match the signed ones, so that nobody sees one choice and signs another.
 fn check_readable(readable: &[Value], signed: &[Selection]) -> Result<(), Problem> {
-    let said: Result<Vec<Selection>, _> = readable.iter().map(|value| serde_json::from_value(value.clone())).collect();
-    let said = said.map_err(|_| Problem::from(Code::InvalidSelections))?;
-    if said == signed {
+    let parsed: Result<Vec<Selection>, _> = readable.iter().map(|value| serde_json::from_value(value.clone())).collect();
+    let parsed = parsed.map_err(|_| Problem::from(Code::InvalidSelections))?;
+    if parsed == signed {
         return Ok(());
     }
     Err(Code::SelectionsDiffer.into())

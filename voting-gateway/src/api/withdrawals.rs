@@ -9,7 +9,7 @@ use voting_core::state::ElectionState;
 use super::models::{NewWithdrawal, WithdrawalRequest, WithdrawalRequests};
 use crate::accounts::Account;
 use crate::elections::approval::{Request, requests};
-use crate::elections::withdrawals::Gone;
+use crate::elections::withdrawals::Withdrawal;
 use crate::problem::Problem;
 use crate::state::GatewayState;
 
@@ -28,9 +28,9 @@ impl WithdrawalsApi {
         id: Path<String>,
         body: Json<NewWithdrawal>,
     ) -> Result<Json<WithdrawalRequest>, Problem> {
-        let (caller, election) = self.0.manages(headers, &id).await?;
+        let (caller, election) = self.0.require_manager(headers, &id).await?;
         let NewWithdrawal { contest, option, reason } = body.0;
-        let request = self.0.ask_to_leave_out(&election, &caller.account, Gone { contest, option, reason }).await?;
+        let request = self.0.request_withdrawal(&election, &caller.account, Withdrawal { contest, option, reason }).await?;
         Ok(Json(show(&election, &caller.account, request)))
     }
 
@@ -39,7 +39,7 @@ impl WithdrawalsApi {
     /// For those who run the election. Includes answered requests.
     #[oai(path = "/elections/:id/withdrawals", method = "get", operation_id = "listWithdrawalRequests")]
     async fn list(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<WithdrawalRequests>, Problem> {
-        let (caller, election) = self.0.manages(headers, &id).await?;
+        let (caller, election) = self.0.require_manager(headers, &id).await?;
         let requests = requests(self.0.backend.store.as_ref(), election.id()).await?;
         let shown = requests.into_iter().map(|request| show(&election, &caller.account, request));
         Ok(Json(WithdrawalRequests { requests: shown.collect() }))
@@ -64,15 +64,15 @@ impl WithdrawalsApi {
 
 impl WithdrawalsApi {
     async fn answer(&self, headers: &HeaderMap, id: &str, number: u32, agrees: bool) -> Result<Json<WithdrawalRequest>, Problem> {
-        let (caller, election) = self.0.manages(headers, id).await?;
+        let (caller, election) = self.0.require_manager(headers, id).await?;
         let request = self.0.answer_withdrawal(election.id(), &caller.account, number, agrees).await?;
         Ok(Json(show(&election, &caller.account, request)))
     }
 }
 
-fn show(election: &ElectionState, account: &Account, request: Request<Gone>) -> WithdrawalRequest {
+fn show(election: &ElectionState, account: &Account, request: Request<Withdrawal>) -> WithdrawalRequest {
     let (may_agree, state) = (request.awaits(account), request.state("left-out").to_owned());
-    let Request { number, matter: Gone { contest, option, reason }, asked, answer } = request;
+    let Request { number, proposal: Withdrawal { contest, option, reason }, asked, answer } = request;
     WithdrawalRequest {
         number,
         state,

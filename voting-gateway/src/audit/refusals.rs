@@ -15,14 +15,14 @@ const MAX_KINDS: usize = 200;
 pub(crate) struct Refusals(Mutex<BTreeMap<Refusal, u64>>);
 
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Refusal {
+pub(super) struct Refusal {
     pub(super) what: String,
     pub(super) about: Option<String>,
     pub(super) code: String,
 }
 
 impl Refusals {
-    pub(crate) fn count(&self, refusal: Refusal) {
+    pub(super) fn add(&self, refusal: Refusal) {
         let mut counts = self.0.lock();
         let is_new = !counts.contains_key(&refusal);
         let refusal = if is_new && counts.len() >= MAX_KINDS {
@@ -49,7 +49,7 @@ mod tests {
     fn an_attack_makes_no_more_than_so_many_lines_a_minute() {
         let refusals = Refusals::default();
         for n in 0..10_000 {
-            refusals.count(Refusal { what: format!("POST /{n}"), about: None, code: "no_such_route".to_owned() });
+            refusals.add(Refusal { what: format!("POST /{n}"), about: None, code: "no_such_route".to_owned() });
         }
         let lines = refusals.take(Timestamp::default());
         assert_eq!(lines.len(), MAX_KINDS + 1);

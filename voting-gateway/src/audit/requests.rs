@@ -9,40 +9,47 @@ use super::refusals::Refusal;
 use crate::state::GatewayState;
 
 /// Maximum number of path segments in a record.
-const MAX_PARTS: usize = 5;
+const MAX_SEGMENTS: usize = 5;
 /// Maximum length of a logged path segment: that of the longest id.
-const MAX_PART: usize = 64;
+const MAX_SEGMENT_BYTES: usize = 64;
 
 /// Runs a request, and logs it before the response is sent.
-pub(crate) async fn audited(state: &GatewayState, method: &Method, path: &str, answer: impl Future<Output = Response>) -> Response {
+pub(crate) async fn audited(
+    state: &GatewayState,
+    method: &Method,
+    path: &str,
+    request: impl Future<Output = Response>,
+) -> Response {
     if !matches!(*method, Method::POST | Method::PUT | Method::DELETE) {
-        return answer.await; // other methods are read-only
+        return request.await; // other methods are read-only
     }
-    let what = named(method, path);
-    let (response, Notes { officer, about, refused }) = notes::collect(answer).await;
+    let what = request_line(method, path);
+    let (response, Notes { officer, about, refused }) = notes::collect(request).await;
     let refused = refused.filter(|_| response.status().is_client_error() || response.status().is_server_error());
-    match (officer.filter(|_| !is_of_a_voter(path)), refused) {
+    match (officer.filter(|_| !is_voter_action(path)), refused) {
         // Skip noise: browsers refresh every few minutes, and a preview changes nothing.
         (Some(_), None) if path == "/auth/refresh" || path.ends_with("/voters/preview") => {}
         (officer @ Some(_), refused) => {
             let outcome = refused.unwrap_or_else(|| "done".to_owned());
             state.record(vec![Record { who: officer, about, ..Record::new(state.backend.clock.now(), what, outcome) }]).await;
         }
-        (None, Some(code)) => state.refusals.count(Refusal { what, about, code }),
+        (None, Some(code)) => state.refusals.add(Refusal { what, about, code }),
         (None, None) => {}
     }
     response
 }
 
 /// Whether the path is a voter's action. These are never logged with an account, whatever its roles.
-fn is_of_a_voter(path: &str) -> bool {
+fn is_voter_action(path: &str) -> bool {
     path.starts_with("/votes/") || path.ends_with("/key") || path.ends_with("/challenges")
 }
 
 /// Returns the method and the path, with unusual or overlong segments masked.
-fn named(method: &Method, path: &str) -> String {
-    let is_plain = |part: &&str| part.len() <= MAX_PART && part.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
-    let parts: Vec<&str> = path.split('/').skip(1).map(|part| Some(part).filter(is_plain).unwrap_or("…")).take(MAX_PARTS).collect();
+fn request_line(method: &Method, path: &str) -> String {
+    let is_plain =
+        |part: &&str| part.len() <= MAX_SEGMENT_BYTES && part.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
+    let parts: Vec<&str> =
+        path.split('/').skip(1).map(|part| Some(part).filter(is_plain).unwrap_or("…")).take(MAX_SEGMENTS).collect();
     format!("{method} /{}", parts.join("/"))
 }
 
@@ -67,9 +74,9 @@ mod tests {
 
     #[test]
     fn addresses_are_recorded_without_what_callers_make_up() {
-        let named = |path: &str| named(&Method::POST, path);
-        assert_eq!(named("/elections/0a1b/publish-result"), "POST /elections/0a1b/publish-result");
-        assert_eq!(named("/votes/<script>\n/x"), "POST /votes/…/x");
-        assert_eq!(named(&format!("/{}/a/b/c/d/e/f", "x".repeat(65))), "POST /…/a/b/c/d");
+        let request_line = |path: &str| request_line(&Method::POST, path);
+        assert_eq!(request_line("/elections/0a1b/publish-result"), "POST /elections/0a1b/publish-result");
+        assert_eq!(request_line("/votes/<script>\n/x"), "POST /votes/…/x");
+        assert_eq!(request_line(&format!("/{}/a/b/c/d/e/f", "x".repeat(65))), "POST /…/a/b/c/d");
     }
 }

@@ -15,7 +15,7 @@ use voting_core::ids::Digest;
 use super::{Chain, ChainError, Record};
 
 /// Lines between two indexed offsets, so that reading a page does not scan the whole file.
-const MARK_EVERY: u64 = 256;
+const INDEX_STRIDE: u64 = 256;
 /// The number of newest lines that a log in memory retains.
 const LINES_IN_MEMORY: usize = 10_000;
 
@@ -63,29 +63,29 @@ pub struct Trail(Arc<Mutex<Inner>>);
 struct Inner {
     key: SigningKey,
     chain: Chain,
-    kept: Kept,
+    storage: Storage,
 }
 
-enum Kept {
+enum Storage {
     Memory(std::collections::VecDeque<String>),
-    File { file: File, path: PathBuf, places: Places },
+    File { file: File, path: PathBuf, index: LineIndex },
 }
 
 /// A sparse index of the line offsets in a file.
 #[derive(Default)]
-struct Places {
+struct LineIndex {
     lines: u64,
     /// The length of all complete lines in bytes. Anything after it is a partial write.
     length: u64,
-    /// Where every [`MARK_EVERY`]th line begins.
-    marks: Vec<u64>,
+    /// Where every [`INDEX_STRIDE`]th line begins.
+    offsets: Vec<u64>,
 }
 
-impl Places {
+impl LineIndex {
     /// Adds the next line, given without its line break.
     fn add(&mut self, line: &str) {
-        if self.lines.is_multiple_of(MARK_EVERY) {
-            self.marks.push(self.length);
+        if self.lines.is_multiple_of(INDEX_STRIDE) {
+            self.offsets.push(self.length);
         }
         self.lines += 1;
         self.length += line.len() as u64 + 1;
@@ -102,7 +102,7 @@ impl Trail {
     /// Creates a log in memory. It is lost when the gateway stops.
     #[must_use]
     pub fn in_memory(genesis: Digest, gateway: &str, key: SigningKey) -> Self {
-        Self::of(key, Chain::new(genesis, gateway), Kept::Memory(Default::default()))
+        Self::of(key, Chain::new(genesis, gateway), Storage::Memory(Default::default()))
     }
 
     /// Opens or creates a log file, and verifies it against the signed head in `PATH.head`. Removes a partial last line, such as
@@ -128,7 +128,7 @@ impl Trail {
         let damaged = |source| TrailError::Damaged { path: path.to_owned(), source };
         let head = head.map(|text| text.parse::<SignedCheckpoint>().map_err(|error| damaged(error.into()))).transpose()?;
         let mut file = OpenOptions::new().read(true).append(true).create(true).open(path).map_err(failed(path))?;
-        let length = whole_lines(&mut file).map_err(failed(path))?;
+        let length = complete_lines_len(&mut file).map_err(failed(path))?;
         file.set_len(length).map_err(failed(path))?;
         file.seek(SeekFrom::Start(0)).map_err(failed(path))?;
 
@@ -146,14 +146,14 @@ impl Trail {
                 head
             }
         };
-        let mut places = Places::default();
+        let mut index = LineIndex::default();
         let (chain, _) =
-            Chain::verify(BufReader::new(&file), &[head], &[key.public()], |line, _| places.add(line)).map_err(damaged)?;
-        Ok(Self::of(key, chain, Kept::File { file, path: path.to_owned(), places }))
+            Chain::verify(BufReader::new(&file), &[head], &[key.public()], |line, _| index.add(line)).map_err(damaged)?;
+        Ok(Self::of(key, chain, Storage::File { file, path: path.to_owned(), index }))
     }
 
-    fn of(key: SigningKey, chain: Chain, kept: Kept) -> Self {
-        Self(Arc::new(Mutex::new(Inner { key, chain, kept })))
+    fn of(key: SigningKey, chain: Chain, storage: Storage) -> Self {
+        Self(Arc::new(Mutex::new(Inner { key, chain, storage })))
     }
 
     /// Appends records durably and signs the new head. Blocks on disk I/O.
@@ -162,15 +162,15 @@ impl Trail {
     /// [`TrailError`]. Either no record was written, or all were and only the head is out of date.
     pub fn write(&self, records: Vec<Record>) -> Result<(), TrailError> {
         let mut inner = self.0.lock();
-        let Inner { key, chain, kept } = &mut *inner;
+        let Inner { key, chain, storage } = &mut *inner;
         let mut next = chain.clone();
-        let damaged = |kept: &Kept, source| TrailError::Damaged { path: kept.path(), source };
+        let damaged = |storage: &Storage, source| TrailError::Damaged { path: storage.path(), source };
         let lines = records.into_iter().map(|record| next.append(record)).collect::<Result<Vec<_>, _>>();
-        let lines = lines.map_err(|source| damaged(kept, source))?;
-        kept.add(&lines)?;
-        let head = next.head(key).map_err(|source| damaged(kept, source))?;
+        let lines = lines.map_err(|source| damaged(storage, source))?;
+        storage.add(&lines)?;
+        let head = next.head(key).map_err(|source| damaged(storage, source))?;
         *chain = next;
-        kept.sign(&head.to_string())
+        storage.sign(&head.to_string())
     }
 
     /// Returns at most `limit` lines, skipping the first `after`. Blocks on disk I/O.
@@ -179,13 +179,13 @@ impl Trail {
     /// [`TrailError`].
     pub(crate) fn page(&self, after: u64, limit: usize) -> Result<Page, TrailError> {
         let inner = self.0.lock();
-        let (size, kept) = (inner.chain.lines(), &inner.kept);
-        let head = inner.chain.head(&inner.key).map_err(|source| TrailError::Damaged { path: kept.path(), source })?;
-        Ok(Page { lines: kept.read(after, limit, size)?, size, head: head.to_string() })
+        let (size, storage) = (inner.chain.lines(), &inner.storage);
+        let head = inner.chain.head(&inner.key).map_err(|source| TrailError::Damaged { path: storage.path(), source })?;
+        Ok(Page { lines: storage.read(after, limit, size)?, size, head: head.to_string() })
     }
 }
 
-impl Kept {
+impl Storage {
     fn path(&self) -> PathBuf {
         match self {
             Self::Memory(_) => PathBuf::from("the audit log in memory"),
@@ -195,21 +195,21 @@ impl Kept {
 
     fn add(&mut self, lines: &[String]) -> Result<(), TrailError> {
         match self {
-            Self::Memory(kept) => {
-                kept.extend(lines.iter().cloned());
-                let surplus = kept.len().saturating_sub(LINES_IN_MEMORY);
-                kept.drain(..surplus);
+            Self::Memory(storage) => {
+                storage.extend(lines.iter().cloned());
+                let surplus = storage.len().saturating_sub(LINES_IN_MEMORY);
+                storage.drain(..surplus);
                 Ok(())
             }
-            Self::File { file, path, places } => {
+            Self::File { file, path, index } => {
                 let text: String = lines.iter().map(|line| format!("{line}\n")).collect();
                 let written = file.write_all(text.as_bytes()).and_then(|()| file.sync_data());
                 if let Err(source) = written {
                     // Remove the partial write. If that fails too, the next `open` removes it.
-                    let _ = file.set_len(places.length);
+                    let _ = file.set_len(index.length);
                     return Err(TrailError::File { path: path.clone(), source });
                 }
-                lines.iter().for_each(|line| places.add(line));
+                lines.iter().for_each(|line| index.add(line));
                 Ok(())
             }
         }
@@ -224,19 +224,19 @@ impl Kept {
 
     fn read(&self, after: u64, limit: usize, size: u64) -> Result<Vec<String>, TrailError> {
         match self {
-            Self::Memory(kept) => {
-                let gone = size - kept.len() as u64;
+            Self::Memory(storage) => {
+                let gone = size - storage.len() as u64;
                 let skipped = after.checked_sub(gone).ok_or(TrailError::Gone { gone })?;
                 let skipped = usize::try_from(skipped).unwrap_or(usize::MAX);
-                Ok(kept.iter().skip(skipped).take(limit).cloned().collect())
+                Ok(storage.iter().skip(skipped).take(limit).cloned().collect())
             }
-            Self::File { path, places, .. } => {
+            Self::File { path, index, .. } => {
                 let failed = |source| TrailError::File { path: path.clone(), source };
-                let mark = usize::try_from(after / MARK_EVERY).unwrap_or(usize::MAX);
-                let Some(start) = places.marks.get(mark) else { return Ok(Vec::new()) };
+                let mark = usize::try_from(after / INDEX_STRIDE).unwrap_or(usize::MAX);
+                let Some(start) = index.offsets.get(mark) else { return Ok(Vec::new()) };
                 let mut file = File::open(path).map_err(failed)?; // a separate handle has its own offset
                 file.seek(SeekFrom::Start(*start)).map_err(failed)?;
-                let skipped = (after % MARK_EVERY) as usize;
+                let skipped = (after % INDEX_STRIDE) as usize;
                 BufReader::new(file).lines().skip(skipped).take(limit).collect::<io::Result<_>>().map_err(failed)
             }
         }
@@ -261,7 +261,7 @@ fn replace(path: &Path, text: &str) -> io::Result<()> {
 }
 
 /// The length of a file up to the end of its last whole line.
-fn whole_lines(file: &mut File) -> io::Result<u64> {
+fn complete_lines_len(file: &mut File) -> io::Result<u64> {
     let length = file.seek(SeekFrom::End(0))?;
     let tail = length.min(super::chain::MAX_LINE_BYTES as u64 + 1);
     file.seek(SeekFrom::Start(length - tail))?;
@@ -351,9 +351,9 @@ mod tests {
         let path = folder.path().join("log.jsonl");
         let trail = open(&path).unwrap();
         trail.write(vec![record(0)]).unwrap();
-        let with_file = |other: File| match &mut trail.0.lock().kept {
-            Kept::File { file, .. } => std::mem::replace(file, other),
-            Kept::Memory(_) => unreachable!("it is in a file"),
+        let with_file = |other: File| match &mut trail.0.lock().storage {
+            Storage::File { file, .. } => std::mem::replace(file, other),
+            Storage::Memory(_) => unreachable!("it is in a file"),
         };
         let real = with_file(OpenOptions::new().write(true).open("/dev/full").unwrap());
         let told = trail.write(vec![record(1)]).unwrap_err();

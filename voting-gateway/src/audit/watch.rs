@@ -12,30 +12,30 @@ use super::Record;
 use crate::state::GatewayState;
 
 /// How often to check the network.
-const TICK: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// The period over which refusals are added up.
-const MINUTE: Duration = Duration::from_secs(60);
+const REFUSAL_WINDOW: Duration = Duration::from_secs(60);
 
 /// Runs until `stop` becomes true.
 pub(crate) async fn run(state: GatewayState, mut stop: watch::Receiver<bool>) {
     let version = format!("version {}", env!("CARGO_PKG_VERSION"));
     state.record(vec![Record::new(state.backend.clock.now(), "started", version)]).await;
-    let (mut ticks, mut minute) = (tokio::time::interval(TICK), Instant::now());
+    let (mut ticks, mut minute) = (tokio::time::interval(POLL_INTERVAL), Instant::now());
     ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
-    let mut seen = Seen::default();
-    let mut goes_on = true;
-    while goes_on {
-        goes_on = tokio::select! {
+    let mut snapshot = NetworkSnapshot::default();
+    let mut is_running = true;
+    while is_running {
+        is_running = tokio::select! {
             _ = ticks.tick() => true,
             () = shutdown::requested(&mut stop) => false,
         };
-        state.look_for_standstill().await;
-        let mut records = seen.changes(&state);
-        if !goes_on || minute.elapsed() >= MINUTE {
+        state.check_standstill().await;
+        let mut records = snapshot.changes(&state);
+        if !is_running || minute.elapsed() >= REFUSAL_WINDOW {
             minute = Instant::now();
             records.extend(state.refusals.take(state.backend.clock.now()));
         }
-        if !goes_on {
+        if !is_running {
             records.push(Record::new(state.backend.clock.now(), "stopped", "done"));
         }
         if !records.is_empty() {
@@ -46,13 +46,13 @@ pub(crate) async fn run(state: GatewayState, mut stop: watch::Receiver<bool>) {
 
 /// The network's state at the previous check.
 #[derive(Default)]
-struct Seen {
+struct NetworkSnapshot {
     authorities: BTreeMap<String, Health>,
     epoch: Option<u32>,
     stands_still: bool,
 }
 
-impl Seen {
+impl NetworkSnapshot {
     fn changes(&mut self, state: &GatewayState) -> Vec<Record> {
         let (now, epoch) = (state.backend.clock.now(), state.backend.replica.state().epoch().number);
         // Several epochs may have begun since the previous check.

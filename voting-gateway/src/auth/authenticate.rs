@@ -18,26 +18,26 @@ impl GatewayState {
         let Some(value) = headers.get(AUTHORIZATION) else { return Ok(None) };
         let token = value.to_str().ok().and_then(|text| text.split_once(' '));
         let token = token.filter(|(scheme, _)| scheme.eq_ignore_ascii_case("bearer")).map(|(_, token)| token);
-        let caller = self.holder(token.ok_or(Code::SessionEnded)?).await?.ok_or(Code::SessionEnded)?;
+        let caller = self.authenticate_token(token.ok_or(Code::SessionEnded)?).await?.ok_or(Code::SessionEnded)?;
         audit::note_caller(caller.account.audit_id());
         Ok(Some(caller))
     }
 
     /// Authenticates a bearer token of any kind: office token, voting link, key proof or session.
-    pub(crate) async fn holder(&self, token: &str) -> Result<Option<Caller>, Problem> {
+    pub(crate) async fn authenticate_token(&self, token: &str) -> Result<Option<Caller>, Problem> {
         let now = self.backend.clock.now();
-        if office::is_of(token, &self.backend.genesis, &self.backend.officer.public(), now) {
+        if office::is_valid(token, &self.backend.genesis, &self.backend.officer.public(), now) {
             let expires_at = now.saturating_add(sessions::ACCESS_TTL);
             return Ok(Some(Caller { account: Account::of_office(), session: None, expires_at }));
         }
         if let Some((election, code)) = links::parse_token(token) {
-            return match self.enter(Some(election), code).await {
+            return match self.authenticate_code(Some(election), code).await {
                 Err(Problem::Unauthorized(_)) => Ok(None),
                 entered => entered.map(Some),
             };
         }
         if let Some(proof) = KeyProof::parse(token) {
-            return Ok(self.enter_by_key(&proof).ok());
+            return Ok(self.authenticate_key(&proof).ok());
         }
         let store = self.backend.store.as_ref();
         let Some(session) = sessions::signed_in(store, token).await? else { return Ok(None) };

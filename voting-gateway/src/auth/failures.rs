@@ -13,14 +13,14 @@ use crate::limits::MAX_RATE_LIMIT_KEYS;
 const WINDOW: Duration = Duration::from_secs(60);
 
 /// Allows each name a fixed number of failures per minute.
-pub(crate) struct Failures<K> {
+pub(crate) struct FailureLimiter<K> {
     /// When the last failure of each name expires.
     forgiven_at: Mutex<HashMap<K, Instant>>,
     /// The time that one failure takes to expire.
     each: Duration,
 }
 
-impl<K: Clone + Eq + Hash> Failures<K> {
+impl<K: Clone + Eq + Hash> FailureLimiter<K> {
     pub(crate) fn new(per_minute: u32) -> Self {
         Self { forgiven_at: Mutex::default(), each: WINDOW / per_minute.max(1) }
     }
@@ -36,7 +36,7 @@ impl<K: Clone + Eq + Hash> Failures<K> {
     }
 
     /// Records a failed attempt.
-    pub(crate) fn note(&self, name: &K) {
+    pub(crate) fn record(&self, name: &K) {
         let now = Instant::now();
         let mut known = self.forgiven_at.lock();
         if known.len() >= MAX_RATE_LIMIT_KEYS {
@@ -53,16 +53,16 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn failures_are_bounded_by_name_and_forgiven_with_time() {
-        let failures = Failures::new(3);
+        let failures = FailureLimiter::new(3);
         for _ in 0..3 {
             failures.check(&"hall").unwrap();
-            failures.note(&"hall");
+            failures.record(&"hall");
         }
         assert_eq!(failures.check(&"hall").unwrap_err(), Duration::from_secs(20));
         assert_eq!(failures.check(&"home"), Ok(()));
         tokio::time::advance(Duration::from_secs(20)).await;
         failures.check(&"hall").unwrap();
-        failures.note(&"hall");
+        failures.record(&"hall");
         assert!(failures.check(&"hall").is_err(), "one is forgiven, not all");
     }
 }

@@ -25,16 +25,16 @@ use crate::accounts::Account;
 use crate::codes::Code;
 use crate::elections::visibility::is_visible;
 use crate::problem::Problem;
-use crate::roll::{self, Entitled};
-use crate::secrets::hashed;
+use crate::roll::{self, Voter};
+use crate::secrets::sha256_hex;
 use crate::state::GatewayState;
 
 /// Digits that locate the voter on the roll.
-const PLACE: usize = 3;
+const LOCATOR_DIGITS: usize = 3;
 /// Digits that cannot be guessed.
-const SECRET: usize = 16;
+const SECRET_DIGITS: usize = 16;
 /// Total length, including the check digit.
-const DIGITS: usize = PLACE + SECRET + 1;
+const DIGITS: usize = LOCATOR_DIGITS + SECRET_DIGITS + 1;
 
 /// Maximum number of elections to search for a typed code, starting with those that end last.
 const MAX_SEARCHED: usize = 500;
@@ -56,8 +56,8 @@ pub(crate) enum ParseAccessCodeError {
 
 /// The result of looking up an access code.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum Holder {
-    Voter(Box<Entitled>),
+pub(crate) enum CodeOwner {
+    Voter(Box<Voter>),
     /// A newer code has replaced this one.
     Replaced,
     Nobody,
@@ -65,83 +65,83 @@ pub(crate) enum Holder {
 
 impl AccessCode {
     /// Derives a voter's current code.
-    pub(crate) fn of(secret: &[u8; 32], election: ElectionId, voter: &Entitled) -> Self {
+    pub(crate) fn of(secret: &[u8; 32], election: ElectionId, voter: &Voter) -> Self {
         Self::numbered(secret, election, &voter.label, voter.link)
     }
 
     /// Derives a voter's code after `number` replacements.
     fn numbered(secret: &[u8; 32], election: ElectionId, label: &str, number: u32) -> Self {
         let parts: [&[u8]; 4] = [secret, &election.0, label.as_bytes(), &number.to_le_bytes()];
-        let drawn = Digest::of_parts("voting/access-code/v1", &parts).0;
-        let bits = drawn.iter().take(SECRET * 5 / 8).fold(0u128, |bits, byte| (bits << 8) | u128::from(*byte));
+        let digest = Digest::of_parts("voting/access-code/v1", &parts).0;
+        let bits = digest.iter().take(SECRET_DIGITS * 5 / 8).fold(0u128, |bits, byte| (bits << 8) | u128::from(*byte));
         let mut digits = [0; DIGITS];
-        let place = place_of(&hashed(label));
-        for (at, digit) in digits.iter_mut().take(PLACE).enumerate() {
-            *digit = (place >> (5 * (PLACE - 1 - at))) as u8 & 31;
+        let locator = locator_of(&sha256_hex(label));
+        for (at, digit) in digits.iter_mut().take(LOCATOR_DIGITS).enumerate() {
+            *digit = (locator >> (5 * (LOCATOR_DIGITS - 1 - at))) as u8 & 31;
         }
-        for (at, digit) in digits.iter_mut().skip(PLACE).take(SECRET).enumerate() {
-            *digit = (bits >> (5 * (SECRET - 1 - at))) as u8 & 31;
+        for (at, digit) in digits.iter_mut().skip(LOCATOR_DIGITS).take(SECRET_DIGITS).enumerate() {
+            *digit = (bits >> (5 * (SECRET_DIGITS - 1 - at))) as u8 & 31;
         }
-        digits[DIGITS - 1] = sum_of(&digits);
+        digits[DIGITS - 1] = check_digit(&digits);
         Self(digits)
     }
 
     /// Finds the voter whose code it is.
-    pub(crate) async fn holder(self, store: &dyn Store, secret: &[u8; 32], election: ElectionId) -> Result<Holder, StoreError> {
-        let place = self.0.iter().take(PLACE).fold(0, |place, digit| (place << 5) | u32::from(*digit));
+    pub(crate) async fn owner(self, store: &dyn Store, secret: &[u8; 32], election: ElectionId) -> Result<CodeOwner, StoreError> {
+        let locator = self.0.iter().take(LOCATOR_DIGITS).fold(0, |locator, digit| (locator << 5) | u32::from(*digit));
         // Twelve bits are three hexadecimal digits of the hash that the store sorts voters by.
-        let beginning = format!("{:03x}", place >> 3);
-        for voter in roll::beginning_with(store, election, &beginning).await? {
-            if place_of(&hashed(&voter.label)) != place {
+        let beginning = format!("{:03x}", locator >> 3);
+        for voter in roll::find_by_hash_prefix(store, election, &beginning).await? {
+            if locator_of(&sha256_hex(&voter.label)) != locator {
                 continue;
             }
             if self == Self::of(secret, election, &voter) {
-                return Ok(Holder::Voter(Box::new(voter)));
+                return Ok(CodeOwner::Voter(Box::new(voter)));
             }
             if (0..voter.link).any(|number| self == Self::numbered(secret, election, &voter.label, number)) {
-                return Ok(Holder::Replaced);
+                return Ok(CodeOwner::Replaced);
             }
         }
-        Ok(Holder::Nobody)
+        Ok(CodeOwner::Nobody)
     }
 }
 
 /// The first 15 bits of a hash in hexadecimal.
-fn place_of(hash: &str) -> u32 {
+fn locator_of(hash: &str) -> u32 {
     hash.get(..4).and_then(|digits| u32::from_str_radix(digits, 16).ok()).unwrap_or_default() >> 1
 }
 
 /// Returns the digit that makes the weighted sum of all digits zero in GF(32).
 ///
 /// The weights are distinct powers of one element, so any single error and any swap changes the sum.
-fn sum_of(digits: &[u8; DIGITS]) -> u8 {
+fn check_digit(digits: &[u8; DIGITS]) -> u8 {
     let double = |digit: u8| if digit & 16 == 0 { digit << 1 } else { (digit << 1 & 31) ^ 0b0_0101 };
     digits.iter().take(DIGITS - 1).fold(0, |sum, digit| double(sum ^ digit))
 }
 
 /// The prefix of a bearer token that holds an election and a code.
-const TOKEN: &str = "link.";
+const TOKEN_PREFIX: &str = "link.";
 
 /// Returns the bearer token for a voter who signed in with a link.
 pub(crate) fn token(election: ElectionId, code: AccessCode) -> String {
-    format!("{TOKEN}{election}.{code}")
+    format!("{TOKEN_PREFIX}{election}.{code}")
 }
 
 /// Parses such a token.
 pub(crate) fn parse_token(token: &str) -> Option<(ElectionId, AccessCode)> {
-    let (election, code) = token.strip_prefix(TOKEN)?.split_once('.')?;
+    let (election, code) = token.strip_prefix(TOKEN_PREFIX)?.split_once('.')?;
     Some((election.parse().ok()?, code.parse().ok()?))
 }
 
 impl GatewayState {
     /// Returns a voter's link, or `None` if no public URL is configured.
-    pub(crate) fn link_of(&self, election: ElectionId, voter: &Entitled) -> Option<String> {
+    pub(crate) fn link_of(&self, election: ElectionId, voter: &Voter) -> Option<String> {
         let code = AccessCode::of(&self.backend.pseudonym_secret, election, voter);
         self.post.public_url.as_ref().map(|url| format!("{url}/vote/{election}#{code}"))
     }
 
     /// Authenticates a voter by access code. Without `election`, it searches for the election that the code belongs to.
-    pub(crate) async fn enter(&self, election: Option<ElectionId>, code: AccessCode) -> Result<Caller, Problem> {
+    pub(crate) async fn authenticate_code(&self, election: Option<ElectionId>, code: AccessCode) -> Result<Caller, Problem> {
         let state = self.backend.replica.state();
         let mut elections: Vec<_> = state
             .elections()
@@ -151,13 +151,13 @@ impl GatewayState {
         elections.sort_unstable_by(|one, other| other.cmp(one));
         let mut is_replaced = false;
         for (_, election) in elections.into_iter().take(MAX_SEARCHED) {
-            match code.holder(self.backend.store.as_ref(), &self.backend.pseudonym_secret, election).await? {
-                Holder::Voter(voter) => {
+            match code.owner(self.backend.store.as_ref(), &self.backend.pseudonym_secret, election).await? {
+                CodeOwner::Voter(voter) => {
                     let expires_at = self.backend.clock.now().saturating_add(REFRESH_TTL);
                     return Ok(Caller { account: Account::of_link(election, &voter), session: None, expires_at });
                 }
-                Holder::Replaced => is_replaced = true,
-                Holder::Nobody => {}
+                CodeOwner::Replaced => is_replaced = true,
+                CodeOwner::Nobody => {}
             }
         }
         Err(if is_replaced { Code::AccessCodeReplaced.into() } else { Code::UnknownAccessCode.into() })
@@ -188,7 +188,7 @@ impl FromStr for AccessCode {
             digits.push(crockford_value(typed).ok_or(ParseAccessCodeError::Character(typed))?);
         }
         let digits: [u8; DIGITS] = digits.try_into().map_err(|_| ParseAccessCodeError::Length(typed.count()))?;
-        if sum_of(&digits) != digits[DIGITS - 1] {
+        if check_digit(&digits) != digits[DIGITS - 1] {
             return Err(ParseAccessCodeError::Mistyped);
         }
         Ok(Self(digits))
@@ -208,14 +208,14 @@ mod tests {
     const SECRET_OF_GATEWAYS: [u8; 32] = [7; 32];
     const ELECTION: ElectionId = ElectionId([3; 16]);
 
-    fn voter(label: &str) -> Entitled {
-        Entitled::new(label)
+    fn voter(label: &str) -> Voter {
+        Voter::new(label)
     }
 
     proptest! {
         #[test]
         fn a_code_is_read_as_people_type_it(label in "[a-z0-9]{1,12}", link in 0u32..3) {
-            let code = AccessCode::of(&SECRET_OF_GATEWAYS, ELECTION, &Entitled { link, ..voter(&label) });
+            let code = AccessCode::of(&SECRET_OF_GATEWAYS, ELECTION, &Voter { link, ..voter(&label) });
             let written = code.to_string();
             prop_assert_eq!(written.len(), 23);
             for typed in [written.to_lowercase(), written.replace('-', " "), written.replace('0', "o").replace('1', "l")] {
@@ -249,20 +249,20 @@ mod tests {
         let store = MemoryStore::new(Arc::new(ManualClock::default()));
         let voters: Vec<_> = (0..500).map(|number| voter(&number.to_string())).collect();
         roll::add(&store, ELECTION, &voters).await.unwrap();
-        let sent_anew = Entitled { link: 2, ..voter("anew") };
+        let sent_anew = Voter { link: 2, ..voter("anew") };
         roll::add(&store, ELECTION, std::slice::from_ref(&sent_anew)).await.unwrap();
 
-        let holder = async |code: AccessCode, election| code.holder(&store, &SECRET_OF_GATEWAYS, election).await.unwrap();
+        let owner = async |code: AccessCode, election| code.owner(&store, &SECRET_OF_GATEWAYS, election).await.unwrap();
         for voter in voters.iter().chain([&sent_anew]) {
             let code = AccessCode::of(&SECRET_OF_GATEWAYS, ELECTION, voter);
-            assert_eq!(holder(code, ELECTION).await, Holder::Voter(Box::new(voter.clone())));
-            assert_eq!(holder(code, ElectionId([4; 16])).await, Holder::Nobody, "another election");
+            assert_eq!(owner(code, ELECTION).await, CodeOwner::Voter(Box::new(voter.clone())));
+            assert_eq!(owner(code, ElectionId([4; 16])).await, CodeOwner::Nobody, "another election");
         }
         for link in 0..2 {
-            let old = AccessCode::of(&SECRET_OF_GATEWAYS, ELECTION, &Entitled { link, ..sent_anew.clone() });
-            assert_eq!(holder(old, ELECTION).await, Holder::Replaced);
+            let old = AccessCode::of(&SECRET_OF_GATEWAYS, ELECTION, &Voter { link, ..sent_anew.clone() });
+            assert_eq!(owner(old, ELECTION).await, CodeOwner::Replaced);
         }
         let foreign = AccessCode::of(&[8; 32], ELECTION, &voters[0]);
-        assert_eq!(holder(foreign, ELECTION).await, Holder::Nobody, "of another secret");
+        assert_eq!(owner(foreign, ELECTION).await, CodeOwner::Nobody, "of another secret");
     }
 }

@@ -15,7 +15,7 @@ use voting_core::time::Timestamp;
 /// The prefix of an office token.
 const PREFIX: &str = "office.";
 /// Maximum difference between the token's time and the gateway's clock.
-const GOOD_FOR: Duration = Duration::from_secs(60);
+const TOKEN_TTL: Duration = Duration::from_secs(60);
 
 fn content(genesis: Digest, time: &str) -> Vec<u8> {
     Digest::of_parts("voting/office/v1", &[&genesis.0, time.as_bytes()]).0.to_vec()
@@ -30,11 +30,11 @@ pub fn token(genesis: &Genesis, officer: &SigningKey, now: Timestamp) -> String 
 }
 
 /// Whether `token` is an office token that is valid at `now`.
-pub(crate) fn is_of(token: &str, genesis: &Genesis, officer: &PublicKey, now: Timestamp) -> bool {
+pub(crate) fn is_valid(token: &str, genesis: &Genesis, officer: &PublicKey, now: Timestamp) -> bool {
     let Some((time, signature)) = token.strip_prefix(PREFIX).and_then(|rest| rest.split_once('.')) else { return false };
     let Some(at) = time.parse().ok().and_then(Timestamp::from_millis) else { return false };
     let signature = HEXLOWER.decode(signature.as_bytes()).ok().and_then(|bytes| bytes.try_into().ok()).map(Signature);
-    let is_now = at.as_millis().abs_diff(now.as_millis()) <= GOOD_FOR.as_millis() as u64;
+    let is_now = at.as_millis().abs_diff(now.as_millis()) <= TOKEN_TTL.as_millis() as u64;
     is_now && signature.is_some_and(|signature| officer.verify(&content(genesis.digest(), time), &signature))
 }
 
@@ -50,13 +50,13 @@ mod tests {
         let (genesis, key) = (&chain.genesis, SigningKey::from_seed([5; 32]));
         let now = Timestamp::from_millis(1_700_000_000_000).unwrap();
         let token = token(genesis, &key, now);
-        assert!(is_of(&token, genesis, &key.public(), now.saturating_add(Duration::from_secs(60))));
-        assert!(!is_of(&token, genesis, &key.public(), now.saturating_add(Duration::from_secs(61))));
-        assert!(!is_of(&token, genesis, &SigningKey::from_seed([6; 32]).public(), now));
+        assert!(is_valid(&token, genesis, &key.public(), now.saturating_add(Duration::from_secs(60))));
+        assert!(!is_valid(&token, genesis, &key.public(), now.saturating_add(Duration::from_secs(61))));
+        assert!(!is_valid(&token, genesis, &SigningKey::from_seed([6; 32]).public(), now));
         let other = Genesis { network: "another".to_owned(), ..genesis.clone() };
-        assert!(!is_of(&token, &other, &key.public(), now));
+        assert!(!is_valid(&token, &other, &key.public(), now));
         for wrong in ["", "office.", "office.1.2", &token.replace("office.1", "office.2"), &token[..token.len() - 2]] {
-            assert!(!is_of(wrong, genesis, &key.public(), now), "{wrong}");
+            assert!(!is_valid(wrong, genesis, &key.public(), now), "{wrong}");
         }
     }
 }

@@ -22,7 +22,7 @@ impl GatewayState {
     }
 
     /// Stores the caller as the organiser of an election that is about to be created.
-    pub(crate) async fn entrust(&self, election: ElectionId, caller: &Caller) -> Result<(), Problem> {
+    pub(crate) async fn set_organiser(&self, election: ElectionId, caller: &Caller) -> Result<(), Problem> {
         let organiser = Some(caller.account.email.clone()).filter(|email| !email.is_empty());
         let change = |team: &mut Team| {
             team.organiser.clone_from(&organiser);
@@ -58,20 +58,20 @@ impl GatewayState {
     }
 
     /// Returns the elections that the caller runs.
-    pub(crate) async fn run_by(&self, caller: Option<&Caller>) -> Result<Run, Problem> {
+    pub(crate) async fn run_by(&self, caller: Option<&Caller>) -> Result<ManagedElections, Problem> {
         match caller {
-            Some(caller) if caller.is(Role::Admin) => Ok(Run::All),
+            Some(caller) if caller.is(Role::Admin) => Ok(ManagedElections::All),
             Some(caller) if caller.is(Role::Organiser) => {
                 let teams = teams::all(self.backend.store.as_ref()).await?;
                 let own = teams.into_iter().filter(|(_, team)| team.has(&caller.account.email));
-                Ok(Run::Some(own.map(|(election, _)| election).collect()))
+                Ok(ManagedElections::Some(own.map(|(election, _)| election).collect()))
             }
-            _ => Ok(Run::Some(BTreeSet::new())),
+            _ => Ok(ManagedElections::Some(BTreeSet::new())),
         }
     }
 
     /// Requires that the caller runs the election, and returns both. Other organisers get 404.
-    pub(crate) async fn manages(&self, headers: &HeaderMap, id: &str) -> Result<(Caller, Arc<ElectionState>), Problem> {
+    pub(crate) async fn require_manager(&self, headers: &HeaderMap, id: &str) -> Result<(Caller, Arc<ElectionState>), Problem> {
         let caller = self.require_any(headers, &[Role::Admin, Role::Organiser]).await?;
         let election = self.election(id, true)?;
         if self.runs(&caller, election.id()).await? { Ok((caller, election)) } else { Err(unknown_election(id)) }
@@ -90,12 +90,12 @@ impl GatewayState {
 }
 
 /// The elections that somebody runs.
-pub(crate) enum Run {
+pub(crate) enum ManagedElections {
     All,
     Some(BTreeSet<ElectionId>),
 }
 
-impl Run {
+impl ManagedElections {
     pub(crate) fn has(&self, election: ElectionId) -> bool {
         match self {
             Self::All => true,

@@ -42,7 +42,7 @@ pub fn proof(election: ElectionId, key: &SigningKey) -> String {
 }
 
 impl KeyProof {
-    /// Parses a proof. [`GatewayState::enter_by_key`] verifies it.
+    /// Parses a proof. [`GatewayState::authenticate_key`] verifies it.
     pub(crate) fn parse(text: &str) -> Option<Self> {
         let mut parts = text.strip_prefix(PREFIX)?.split('.');
         let (election, key) = (parts.next()?.parse().ok()?, parts.next()?.parse().ok()?);
@@ -53,7 +53,7 @@ impl KeyProof {
 
 impl GatewayState {
     /// Authenticates a voter by key proof.
-    pub(crate) fn enter_by_key(&self, proof: &KeyProof) -> Result<Caller, Problem> {
+    pub(crate) fn authenticate_key(&self, proof: &KeyProof) -> Result<Caller, Problem> {
         let KeyProof { election, key, signature } = proof;
         let known = self.election(&election.to_string(), false)?;
         // Look up the key first, so that unknown keys cost no signature verification.

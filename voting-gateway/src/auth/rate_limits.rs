@@ -6,16 +6,16 @@ use std::time::Duration;
 use governor::{DefaultKeyedRateLimiter, Quota, RateLimiter};
 use voting_core::crypto::PublicKey;
 
-use super::failures::Failures;
+use super::failures::FailureLimiter;
 use crate::limits::{Limits, MAX_RATE_LIMIT_KEYS, RESETS_PER_ACCOUNT, RESETS_PER_ADDRESS};
 use crate::problem::Problem;
 
 /// The rate limiters of one gateway.
-pub(crate) struct Buckets {
+pub(crate) struct RateLimiters {
     /// Failed attempts to sign in, by account.
-    pub(crate) login_account: Failures<String>,
+    pub(crate) login_account: FailureLimiter<String>,
     /// Failed attempts to sign in, by address.
-    pub(crate) login_address: Failures<String>,
+    pub(crate) login_address: FailureLimiter<String>,
     ballots: DefaultKeyedRateLimiter<PublicKey>,
     /// Password reset mails, by account.
     resets: DefaultKeyedRateLimiter<String>,
@@ -23,14 +23,14 @@ pub(crate) struct Buckets {
     resets_address: DefaultKeyedRateLimiter<String>,
 }
 
-impl Buckets {
+impl RateLimiters {
     pub(crate) fn new(limits: &Limits) -> Self {
         Self {
-            login_account: Failures::new(limits.logins_per_account),
-            login_address: Failures::new(limits.logins_per_address),
+            login_account: FailureLimiter::new(limits.logins_per_account),
+            login_address: FailureLimiter::new(limits.logins_per_address),
             ballots: RateLimiter::keyed(per_minute(limits.ballots_per_voter)),
-            resets: RateLimiter::keyed(now_and_then(RESETS_PER_ACCOUNT)),
-            resets_address: RateLimiter::keyed(now_and_then(RESETS_PER_ADDRESS)),
+            resets: RateLimiter::keyed(burst_quota(RESETS_PER_ACCOUNT)),
+            resets_address: RateLimiter::keyed(burst_quota(RESETS_PER_ADDRESS)),
         }
     }
 
@@ -61,6 +61,6 @@ fn per_minute(times: u32) -> Quota {
 }
 
 /// Returns a quota that allows a burst, and then one request per period.
-fn now_and_then((burst, period): (NonZeroU32, Duration)) -> Quota {
+fn burst_quota((burst, period): (NonZeroU32, Duration)) -> Quota {
     Quota::with_period(period).unwrap_or(Quota::per_hour(burst)).allow_burst(burst)
 }

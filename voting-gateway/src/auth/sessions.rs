@@ -18,7 +18,7 @@ use voting_core::time::Timestamp;
 use crate::accounts::Account;
 use crate::codes::Code;
 use crate::problem::Problem;
-use crate::secrets::{hashed, random_bytes};
+use crate::secrets::{random_bytes, sha256_hex};
 use crate::store::{from_json, to_json};
 
 /// Lifetime of an access token.
@@ -30,7 +30,7 @@ pub(crate) const BROWSER_GRACE: Duration = Duration::from_secs(10);
 /// Spent tokens that a family remembers; a browser that reloads more often than this signs in again.
 const MAX_SPENT: usize = 16;
 /// Attempts to rotate a token during concurrent refreshes.
-const ATTEMPTS: usize = 8;
+const MAX_ATTEMPTS: usize = 8;
 /// Maximum number of sessions that "sign out everywhere" ends: more than anyone has.
 const MAX_FAMILIES: usize = 1_000;
 
@@ -45,12 +45,12 @@ pub(crate) struct Holder {
 
 impl Holder {
     fn new(account: &Account) -> Self {
-        Self { email: account.email.clone(), password: Some(account.password_mark().to_owned()) }
+        Self { email: account.email.clone(), password: Some(account.password_id().to_owned()) }
     }
 
     /// Whether `account` is still the same account, with the same password.
     pub(crate) fn is(&self, account: &Account) -> bool {
-        self.email == account.email && self.password.as_deref().is_none_or(|password| password == account.password_mark())
+        self.email == account.email && self.password.as_deref().is_none_or(|password| password == account.password_id())
     }
 }
 
@@ -62,21 +62,21 @@ struct Family {
     refresh_hash: String,
     /// Recently spent tokens, oldest first.
     #[serde(default)]
-    spent: Vec<Spent>,
+    spent: Vec<SpentToken>,
 }
 
 impl Family {
     /// Whether a token may be rotated.
-    fn takes(&self, hash: &str, grace: Duration, now: Timestamp) -> bool {
-        let is_graced = |spent: &Spent| spent.hash == hash && now < spent.at.saturating_add(grace);
+    fn accepts(&self, hash: &str, grace: Duration, now: Timestamp) -> bool {
+        let is_graced = |spent: &SpentToken| spent.hash == hash && now < spent.at.saturating_add(grace);
         self.refresh_hash == hash || self.spent.iter().any(is_graced)
     }
 
     /// The tokens to remember once the current one is spent.
-    fn spend(self, now: Timestamp) -> Vec<Spent> {
+    fn spend(self, now: Timestamp) -> Vec<SpentToken> {
         let mut spent = self.spent;
         spent.retain(|spent| now < spent.at.saturating_add(BROWSER_GRACE));
-        spent.push(Spent { hash: self.refresh_hash, at: now });
+        spent.push(SpentToken { hash: self.refresh_hash, at: now });
         spent.drain(..spent.len().saturating_sub(MAX_SPENT));
         spent
     }
@@ -84,7 +84,7 @@ impl Family {
 
 /// A refresh token that was rotated.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-struct Spent {
+struct SpentToken {
     hash: String,
     at: Timestamp,
 }
@@ -106,14 +106,14 @@ pub(crate) struct Tokens {
 }
 
 /// The session that a valid access token belongs to.
-pub(crate) struct SignedIn {
+pub(crate) struct ActiveSession {
     pub(crate) holder: Holder,
     pub(crate) family: String,
     pub(crate) expires_at: Timestamp,
 }
 
 fn tag(email: &str) -> String {
-    format!("session:{}", &hashed(email)[..32])
+    format!("session:{}", &sha256_hex(email)[..32])
 }
 
 fn family_key(email: &str, family: &str) -> Result<StoreKey, StoreError> {
@@ -121,7 +121,7 @@ fn family_key(email: &str, family: &str) -> Result<StoreKey, StoreError> {
 }
 
 fn access_key(token: &str) -> Result<StoreKey, StoreError> {
-    let hash = hashed(token);
+    let hash = sha256_hex(token);
     StoreKey::new(format!("access:{}", &hash[..1]), KeyClass::Account, hash)
 }
 
@@ -150,13 +150,13 @@ async fn issue(
     store: &dyn Store,
     holder: &Holder,
     family: &str,
-    spent: Vec<Spent>,
+    spent: Vec<SpentToken>,
     condition: Condition,
     now: Timestamp,
 ) -> Result<Tokens, Problem> {
     let (access, secret) = (token()?, token()?);
     let email = &holder.email;
-    let record = Family { holder: holder.clone(), refresh_hash: hashed(&secret), spent };
+    let record = Family { holder: holder.clone(), refresh_hash: sha256_hex(&secret), spent };
     store.put(family_key(email, family)?, to_json(&record)?, condition, Some(REFRESH_TTL)).await?;
     let expires_at = now.saturating_add(ACCESS_TTL);
     let entry = Access { holder: holder.clone(), family: family.to_owned(), expires_at };
@@ -173,11 +173,11 @@ pub(crate) async fn refresh(
     now: Timestamp,
 ) -> Result<(Holder, Tokens), Problem> {
     let (email, family, secret) = split_refresh(refresh).ok_or(Code::InvalidRefreshToken)?;
-    let (key, hash) = (family_key(&email, &family).map_err(|_| Code::InvalidRefreshToken)?, hashed(&secret));
-    for _ in 0..ATTEMPTS {
+    let (key, hash) = (family_key(&email, &family).map_err(|_| Code::InvalidRefreshToken)?, sha256_hex(&secret));
+    for _ in 0..MAX_ATTEMPTS {
         let found = store.get(&key).await?.ok_or(Code::InvalidRefreshToken)?;
         let record: Family = from_json(&found.value)?;
-        if !record.takes(&hash, grace, now) {
+        if !record.accepts(&hash, grace, now) {
             break;
         }
         let holder = record.holder.clone();
@@ -193,16 +193,16 @@ pub(crate) async fn refresh(
 }
 
 /// Returns the session of an access token, unless it has ended.
-pub(crate) async fn signed_in(store: &dyn Store, access: &str) -> Result<Option<SignedIn>, Problem> {
+pub(crate) async fn signed_in(store: &dyn Store, access: &str) -> Result<Option<ActiveSession>, Problem> {
     let Ok(key) = access_key(access) else { return Ok(None) };
     let Some(found) = store.get(&key).await? else { return Ok(None) };
     let Access { holder, family, expires_at } = from_json(&found.value)?;
     let lives = store.get(&family_key(&holder.email, &family)?).await?.is_some();
-    Ok(lives.then_some(SignedIn { holder, family, expires_at }))
+    Ok(lives.then_some(ActiveSession { holder, family, expires_at }))
 }
 
 /// Ends one session.
-pub(crate) async fn end(store: &dyn Store, signed_in: &SignedIn) -> Result<(), Problem> {
+pub(crate) async fn end(store: &dyn Store, signed_in: &ActiveSession) -> Result<(), Problem> {
     Ok(store.delete(family_key(&signed_in.holder.email, &signed_in.family)?, Condition::Any).await?)
 }
 

@@ -15,17 +15,17 @@ use voting_core::ids::ElectionId;
 use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
 
 use crate::accounts::{Account, Role};
-use crate::secrets::hashed;
-use crate::store::{Walk, from_json, to_json};
+use crate::secrets::sha256_hex;
+use crate::store::{Pager, from_json, to_json};
 
 /// The store tag of all teams. They are few, and are listed together.
 pub(crate) const TAG: &str = "teams";
 /// The prefix of a team's path in the store.
-pub(crate) const PATHS: &str = "election:";
+pub(crate) const PATH_PREFIX: &str = "election:";
 /// Maximum age of the cache before a refresh reloads it.
-const FRESH: Duration = Duration::from_secs(1);
+const CACHE_TTL: Duration = Duration::from_secs(1);
 /// Attempts to update a team during concurrent writes.
-const ATTEMPTS: usize = 8;
+const MAX_ATTEMPTS: usize = 8;
 
 /// The people of one election, by the addresses of their accounts.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -41,7 +41,7 @@ impl Team {
     /// Returns a hash of the members, for `If-Match`.
     pub(crate) fn version(&self) -> String {
         let content = [self.organiser.as_slice(), &self.helpers.iter().cloned().collect::<Vec<_>>()].concat();
-        hashed(&content.join("\n"))[..16].to_owned()
+        sha256_hex(&content.join("\n"))[..16].to_owned()
     }
 
     pub(crate) fn has(&self, email: &str) -> bool {
@@ -50,12 +50,12 @@ impl Team {
 }
 
 fn key_of(election: ElectionId) -> Result<StoreKey, StoreError> {
-    StoreKey::new(TAG, KeyClass::Account, format!("{PATHS}{election}"))
+    StoreKey::new(TAG, KeyClass::Account, format!("{PATH_PREFIX}{election}"))
 }
 
 /// Parses the election id in a team's path.
 pub(crate) fn parse_path(path: &str) -> Option<ElectionId> {
-    path.strip_prefix(PATHS)?.parse().ok()
+    path.strip_prefix(PATH_PREFIX)?.parse().ok()
 }
 
 pub(crate) async fn find(store: &dyn Store, election: ElectionId) -> Result<Team, StoreError> {
@@ -64,7 +64,7 @@ pub(crate) async fn find(store: &dyn Store, election: ElectionId) -> Result<Team
 }
 
 pub(crate) async fn all(store: &dyn Store) -> Result<BTreeMap<ElectionId, Team>, StoreError> {
-    let (mut teams, mut records) = (BTreeMap::new(), Walk::new(store, TAG, PATHS));
+    let (mut teams, mut records) = (BTreeMap::new(), Pager::new(store, TAG, PATH_PREFIX));
     while let Some(page) = records.page().await? {
         for (key, found) in &page {
             let election = parse_path(key.path()).ok_or_else(|| StoreError::Damaged(format!("{key} names no election")))?;
@@ -77,7 +77,7 @@ pub(crate) async fn all(store: &dyn Store) -> Result<BTreeMap<ElectionId, Team>,
 /// A cache of all teams.
 #[derive(Debug, Default)]
 pub(crate) struct Teams {
-    known: RwLock<Arc<BTreeMap<ElectionId, Team>>>,
+    cached: RwLock<Arc<BTreeMap<ElectionId, Team>>>,
     /// The time of the last reload. Writers hold this lock too, so that a reload cannot undo a write.
     read_at: Mutex<Option<Instant>>,
 }
@@ -85,27 +85,27 @@ pub(crate) struct Teams {
 impl Teams {
     /// Whether the cached team of an election includes `account`.
     pub(crate) fn has(&self, election: ElectionId, account: &Account) -> bool {
-        account.roles.contains(&Role::Organiser) && self.known().get(&election).is_some_and(|team| team.has(&account.email))
+        account.roles.contains(&Role::Organiser) && self.cached().get(&election).is_some_and(|team| team.has(&account.email))
     }
 
     /// Returns the elections whose cached team includes `account`.
     pub(crate) fn of(&self, account: &Account) -> BTreeSet<ElectionId> {
-        let known = self.known();
-        known.keys().copied().filter(|election| self.has(*election, account)).collect()
+        let cached = self.cached();
+        cached.keys().copied().filter(|election| self.has(*election, account)).collect()
     }
 
-    fn known(&self) -> Arc<BTreeMap<ElectionId, Team>> {
-        Arc::clone(&self.known.read())
+    fn cached(&self) -> Arc<BTreeMap<ElectionId, Team>> {
+        Arc::clone(&self.cached.read())
     }
 
     fn replace(&self, teams: BTreeMap<ElectionId, Team>) {
-        *self.known.write() = Arc::new(teams);
+        *self.cached.write() = Arc::new(teams);
     }
 
     /// Reloads the cache if it is stale.
-    pub(crate) async fn look(&self, store: &dyn Store) -> Result<(), StoreError> {
+    pub(crate) async fn refresh(&self, store: &dyn Store) -> Result<(), StoreError> {
         let mut read_at = self.read_at.lock().await;
-        if read_at.is_none_or(|at| at.elapsed() >= FRESH) {
+        if read_at.is_none_or(|at| at.elapsed() >= CACHE_TTL) {
             self.replace(all(store).await?);
             *read_at = Some(Instant::now());
         }
@@ -119,7 +119,7 @@ impl Teams {
         election: ElectionId,
         change: impl Fn(&mut Team) -> bool + Send + Sync,
     ) -> Result<Option<Team>, StoreError> {
-        let _alone = self.read_at.lock().await;
+        let _guard = self.read_at.lock().await;
         let key = key_of(election)?;
         for attempt in 1.. {
             let found = store.get(&key).await?;
@@ -131,12 +131,12 @@ impl Teams {
                 return Ok(None);
             }
             match store.put(key.clone(), to_json(&team)?, condition, None).await {
-                Err(StoreError::Conflict { .. }) if attempt < ATTEMPTS => {} // another gateway changed it at the same time
+                Err(StoreError::Conflict { .. }) if attempt < MAX_ATTEMPTS => {} // another gateway changed it at the same time
                 Err(error) => return Err(error),
                 Ok(()) => {
-                    let mut known = BTreeMap::clone(&self.known());
-                    known.insert(election, team.clone());
-                    self.replace(known);
+                    let mut cached = BTreeMap::clone(&self.cached());
+                    cached.insert(election, team.clone());
+                    self.replace(cached);
                     return Ok(Some(team));
                 }
             }

@@ -6,14 +6,14 @@ use voting_core::ids::ElectionId;
 use voting_core::seams::Store;
 
 use super::file::Writer;
-use super::{About, BackupError, Summary, blocking};
+use super::{BackupError, Metadata, Summary, blocking};
 use crate::auth::teams;
-use crate::mail::restored as mail;
-use crate::store::{BUCKETS, Walk};
+use crate::mail::backup as mail;
+use crate::store::{BUCKETS, Pager};
 use crate::{accounts, roll};
 
 /// Values in memory at a time.
-const PAGE: usize = 500;
+const PAGE_LEN: usize = 500;
 
 /// Writes all accounts, teams, rolls and mailings to a file.
 ///
@@ -24,7 +24,7 @@ const PAGE: usize = 500;
 /// [`BackupError::Exists`], [`BackupError::File`], [`BackupError::Store`].
 pub async fn create(
     store: &dyn Store,
-    about: &About,
+    metadata: &Metadata,
     elections: impl IntoIterator<Item = ElectionId> + Send,
     to: &Path,
     replace: bool,
@@ -36,38 +36,44 @@ pub async fn create(
     let mut all = listed.clone();
     all.extend(elections);
     let mut writer = {
-        let (to, about) = (to.to_owned(), about.clone());
-        blocking(&to.clone(), move || Writer::begin(&to, &about)).await?
+        let (to, metadata) = (to.to_owned(), metadata.clone());
+        blocking(&to.clone(), move || Writer::begin(&to, &metadata)).await?
     };
     for digit in BUCKETS.chars() {
-        writer = walk(store, writer, to, &accounts::tag(digit), accounts::PATHS).await?.0;
+        writer = write_records(store, writer, to, &accounts::tag(digit), accounts::PATH_PREFIX).await?.0;
     }
-    let (tag, prefix) = mail::OF_ALL;
-    writer = walk(store, writer, to, tag, prefix).await?.0;
+    let (tag, prefix) = mail::GLOBAL_RECORDS;
+    writer = write_records(store, writer, to, tag, prefix).await?.0;
     for election in &all {
-        for prefix in mail::OF_EACH {
-            writer = walk(store, writer, to, &mail::tag_of(*election), prefix).await?.0;
+        for prefix in mail::ELECTION_PREFIXES {
+            writer = write_records(store, writer, to, &mail::tag_of(*election), prefix).await?.0;
         }
     }
     for election in all {
         let mut voters = 0;
         for bucket in BUCKETS.chars() {
             let tag = roll::tag(election, bucket);
-            writer = walk(store, writer, to, &tag, roll::LETTERS).await?.0;
-            let walked = walk(store, writer, to, &tag, roll::PATHS).await?;
-            (writer, voters) = (walked.0, voters + walked.1);
+            writer = write_records(store, writer, to, &tag, roll::LETTERS_PATH).await?.0;
+            let written = write_records(store, writer, to, &tag, roll::PATH_PREFIX).await?;
+            (writer, voters) = (written.0, voters + written.1);
         }
         if voters > 0 && !listed.contains(&election) {
             roll::register(store, election).await?;
         }
     }
-    writer = walk(store, writer, to, teams::TAG, teams::PATHS).await?.0;
+    writer = write_records(store, writer, to, teams::TAG, teams::PATH_PREFIX).await?.0;
     blocking(to, move || writer.finish(replace)).await
 }
 
 /// Writes all values with a tag and path prefix, and returns their number.
-async fn walk(store: &dyn Store, mut writer: Writer, to: &Path, tag: &str, prefix: &str) -> Result<(Writer, usize), BackupError> {
-    let (mut values, mut all) = (0, Walk::new(store, tag, prefix).in_pages_of(PAGE));
+async fn write_records(
+    store: &dyn Store,
+    mut writer: Writer,
+    to: &Path,
+    tag: &str,
+    prefix: &str,
+) -> Result<(Writer, usize), BackupError> {
+    let (mut values, mut all) = (0, Pager::new(store, tag, prefix).with_page_len(PAGE_LEN));
     while let Some(page) = all.page().await? {
         values += page.len();
         writer = blocking(to, move || {

@@ -6,8 +6,8 @@
 //! {"records":1,"sha256":"…of every byte before this line…"}
 //! ```
 //!
-//! Records stand in strictly ascending order, so that a key that comes twice is found without remembering them all. The
-//! last line is compared byte for byte with the one that the lines before it call for: nothing follows it.
+//! Records are in strictly ascending order, so a reader detects a duplicate key without remembering all keys. The
+//! last line must match the recomputed one byte for byte, and nothing may follow it.
 
 use std::fs::File;
 use std::io::{self, BufRead, BufReader, BufWriter, ErrorKind, Read as _, Write as _};
@@ -24,7 +24,7 @@ use voting_core::seams::store::{MAX_KEY_BYTES, MAX_VALUE_BYTES};
 use voting_core::seams::{KeyClass, StoreKey, Versioned};
 use voting_core::time::Timestamp;
 
-use super::{About, BackupError, Kept, Summary, kept};
+use super::{BackupError, Metadata, RecordKind, Summary, classify};
 
 /// The format name in the first line of every backup.
 pub const FORMAT: &str = "voting-backup";
@@ -33,7 +33,7 @@ pub const VERSION: u64 = 2;
 /// Maximum length of a line: the largest value in base64, its key, and the JSON around them.
 const MAX_LINE_BYTES: usize = MAX_VALUE_BYTES.div_ceil(3) * 4 + MAX_KEY_BYTES + 256;
 /// The name prefix of incomplete files.
-pub(super) const UNFINISHED: &str = ".voting-backup-";
+pub(super) const TEMPORARY_PREFIX: &str = ".voting-backup-";
 /// Begins the last line and no other.
 const LAST_LINE: &[u8] = b"{\"records\":";
 
@@ -50,7 +50,7 @@ struct Header {
 
 /// The header fields that all versions share. They are parsed first.
 #[derive(Deserialize)]
-struct Opening {
+struct FormatHeader {
     format: String,
     version: u64,
 }
@@ -66,14 +66,14 @@ struct Record {
 
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Last {
+struct Trailer {
     records: u64,
     sha256: String,
 }
 
 /// The running checksum and totals of a reader or writer.
 #[derive(Default)]
-struct Account {
+struct Totals {
     hasher: Sha256,
     bytes: u64,
     accounts: u64,
@@ -87,7 +87,7 @@ struct Account {
     last: Option<(String, String)>,
 }
 
-impl Account {
+impl Totals {
     fn line(&mut self, line: &[u8]) {
         self.hasher.update(line);
         self.bytes += line.len() as u64;
@@ -95,13 +95,13 @@ impl Account {
 
     /// Validates the next key and adds it to the totals.
     fn key(&mut self, tag: &str, path: &str) -> Result<(), String> {
-        match kept(tag, path) {
+        match classify(tag, path) {
             None => return Err(format!("`{{{tag}}}{path}` is not a key that a backup holds")),
-            Some(Kept::Account) => self.accounts += 1,
-            Some(Kept::Team) => self.teams += 1,
-            Some(Kept::Mailing) => self.mailings += 1,
-            Some(Kept::Mail | Kept::Letters(_)) => self.mails += 1,
-            Some(Kept::Voter(election)) => {
+            Some(RecordKind::Account) => self.accounts += 1,
+            Some(RecordKind::Team) => self.teams += 1,
+            Some(RecordKind::Mailing) => self.mailings += 1,
+            Some(RecordKind::Mail | RecordKind::Letters(_)) => self.mails += 1,
+            Some(RecordKind::Voter(election)) => {
                 self.voters += 1;
                 self.rolls += u64::from(self.election != Some(election));
                 self.election = Some(election);
@@ -122,17 +122,17 @@ impl Account {
         HEXLOWER.encode(&self.hasher.clone().finalize())
     }
 
-    fn last_line(&self) -> Last {
+    fn last_line(&self) -> Trailer {
         let records = self.accounts + self.voters + self.teams + self.mailings + self.mails;
-        Last { records, sha256: self.checksum() }
+        Trailer { records, sha256: self.checksum() }
     }
 
-    fn summary(&self, about: &About) -> Summary {
+    fn summary(&self, metadata: &Metadata) -> Summary {
         Summary {
-            network: about.network.clone(),
-            genesis: about.genesis,
-            created_at: about.created_at,
-            height: about.height,
+            network: metadata.network.clone(),
+            genesis: metadata.genesis,
+            created_at: metadata.created_at,
+            height: metadata.height,
             accounts: self.accounts,
             rolls: self.rolls,
             voters: self.voters,
@@ -153,8 +153,8 @@ fn to_line(value: &impl Serialize) -> io::Result<Vec<u8>> {
 pub(super) struct Writer {
     file: BufWriter<NamedTempFile>,
     to: PathBuf,
-    about: About,
-    account: Account,
+    metadata: Metadata,
+    totals: Totals,
 }
 
 fn folder_of(path: &Path) -> &Path {
@@ -162,11 +162,12 @@ fn folder_of(path: &Path) -> &Path {
 }
 
 impl Writer {
-    pub(super) fn begin(to: &Path, about: &About) -> Result<Self, BackupError> {
-        let file = tempfile::Builder::new().prefix(UNFINISHED).tempfile_in(folder_of(to)).map_err(BackupError::file(to))?;
+    pub(super) fn begin(to: &Path, metadata: &Metadata) -> Result<Self, BackupError> {
+        let file = tempfile::Builder::new().prefix(TEMPORARY_PREFIX).tempfile_in(folder_of(to)).map_err(BackupError::file(to))?;
         private(&file).map_err(BackupError::file(to))?;
-        let mut writer = Self { file: BufWriter::new(file), to: to.to_owned(), about: about.clone(), account: Account::default() };
-        let About { network, genesis, created_at, height } = about.clone();
+        let mut writer =
+            Self { file: BufWriter::new(file), to: to.to_owned(), metadata: metadata.clone(), totals: Totals::default() };
+        let Metadata { network, genesis, created_at, height } = metadata.clone();
         writer.line(&Header { format: FORMAT.to_owned(), version: VERSION, network, genesis, created_at, height })?;
         Ok(writer)
     }
@@ -174,7 +175,7 @@ impl Writer {
     fn line(&mut self, value: &impl Serialize) -> Result<(), BackupError> {
         let written = to_line(value).and_then(|line| {
             self.file.write_all(&line)?;
-            self.account.line(&line);
+            self.totals.line(&line);
             Ok(())
         });
         written.map_err(BackupError::file(&self.to))
@@ -183,16 +184,16 @@ impl Writer {
     /// Writes a record. Keys must come in ascending order.
     pub(super) fn record(&mut self, key: &StoreKey, found: &Versioned) -> Result<(), BackupError> {
         let wrong = |reason: String| BackupError::file(&self.to)(io::Error::new(ErrorKind::InvalidData, reason));
-        self.account.key(key.tag(), key.path()).map_err(wrong)?;
+        self.totals.key(key.tag(), key.path()).map_err(wrong)?;
         let (tag, path) = (key.tag().to_owned(), key.path().to_owned());
         self.line(&Record { tag, path, version: found.version, value: BASE64.encode(&found.value) })
     }
 
     /// Writes the last line, syncs the file and renames it. Replaces an existing file only if `replace` is set.
     pub(super) fn finish(mut self, replace: bool) -> Result<Summary, BackupError> {
-        let (last, sha256) = (self.account.last_line(), self.account.checksum());
+        let (last, sha256) = (self.totals.last_line(), self.totals.checksum());
         self.line(&last)?;
-        let summary = Summary { sha256, ..self.account.summary(&self.about) };
+        let summary = Summary { sha256, ..self.totals.summary(&self.metadata) };
         let cannot = BackupError::file(&self.to);
         let file = match self.file.into_inner() {
             Ok(file) => file,
@@ -240,8 +241,8 @@ pub(super) struct Reader<R> {
     input: R,
     path: PathBuf,
     line: u64,
-    about: About,
-    account: Account,
+    metadata: Metadata,
+    totals: Totals,
     summary: Option<Summary>,
 }
 
@@ -255,15 +256,16 @@ impl Reader<BufReader<File>> {
 
 impl<R: BufRead> Reader<R> {
     pub(super) fn new(path: &Path, input: R) -> Result<Self, BackupError> {
-        let about = About { network: String::new(), genesis: Digest([0; 32]), created_at: Timestamp::default(), height: None };
-        let mut reader = Self { input, path: path.to_owned(), line: 0, about, account: Account::default(), summary: None };
+        let metadata =
+            Metadata { network: String::new(), genesis: Digest([0; 32]), created_at: Timestamp::default(), height: None };
+        let mut reader = Self { input, path: path.to_owned(), line: 0, metadata, totals: Totals::default(), summary: None };
         let not_a_backup = || BackupError::NotABackup { path: path.to_owned() };
         let first = match reader.next_line() {
             Ok(first) => first,
             Err(BackupError::Line { .. }) => return Err(not_a_backup()), // an overlong first line means another format
             Err(error) => return Err(error),
         };
-        let opening: Opening = serde_json::from_slice(&first).map_err(|_| not_a_backup())?;
+        let opening: FormatHeader = serde_json::from_slice(&first).map_err(|_| not_a_backup())?;
         if opening.format != FORMAT {
             return Err(not_a_backup());
         }
@@ -272,14 +274,14 @@ impl<R: BufRead> Reader<R> {
         }
         let header: Header = serde_json::from_slice(&first).map_err(|error| reader.wrong(error))?;
         let Header { network, genesis, created_at, height, .. } = header;
-        reader.about = About { network, genesis, created_at, height };
-        reader.account.line(&first);
+        reader.metadata = Metadata { network, genesis, created_at, height };
+        reader.totals.line(&first);
         Ok(reader)
     }
 
     /// Returns the metadata from the first line.
-    pub(super) const fn about(&self) -> &About {
-        &self.about
+    pub(super) const fn metadata(&self) -> &Metadata {
+        &self.metadata
     }
 
     /// Returns the summary, once the whole file has been read.
@@ -302,15 +304,15 @@ impl<R: BufRead> Reader<R> {
         if value.len() > MAX_VALUE_BYTES {
             return Err(self.wrong(format!("the value has {} bytes, the most is {MAX_VALUE_BYTES}", value.len())));
         }
-        self.account.key(&record.tag, &record.path).map_err(|reason| self.wrong(reason))?;
+        self.totals.key(&record.tag, &record.path).map_err(|reason| self.wrong(reason))?;
         let key = StoreKey::new(record.tag, KeyClass::Account, record.path).map_err(|error| self.wrong(error))?;
-        self.account.line(&line);
+        self.totals.line(&line);
         Ok(Some((key, Versioned { value, version: record.version })))
     }
 
     fn end(&mut self, line: &[u8]) -> Result<(), BackupError> {
-        let stated: Last = serde_json::from_slice(line).map_err(|error| self.wrong(error))?;
-        let actual = self.account.last_line();
+        let stated: Trailer = serde_json::from_slice(line).map_err(|error| self.wrong(error))?;
+        let actual = self.totals.last_line();
         if stated.sha256 != actual.sha256 {
             let (path, line) = (self.path.clone(), self.line);
             return Err(BackupError::Checksum { path, line, stated: stated.sha256, actual: actual.sha256 });
@@ -325,7 +327,7 @@ impl<R: BufRead> Reader<R> {
             self.line += 1;
             return Err(self.wrong("the backup ended with the line before this one"));
         }
-        let mut summary = self.account.summary(&self.about);
+        let mut summary = self.totals.summary(&self.metadata);
         summary.bytes += line.len() as u64;
         self.summary = Some(summary);
         Ok(())

@@ -3,11 +3,11 @@ use std::collections::BTreeMap;
 use proptest::prelude::*;
 
 use super::*;
-use crate::secrets::hashed;
+use crate::secrets::sha256_hex;
 use crate::{accounts, roll};
 
-fn about() -> About {
-    About {
+fn metadata() -> Metadata {
+    Metadata {
         network: "City of Example".to_owned(),
         genesis: Digest([7; 32]),
         created_at: Timestamp::from_millis(1_777_622_400_250).unwrap(),
@@ -16,13 +16,13 @@ fn about() -> About {
 }
 
 fn account(label: &str) -> StoreKey {
-    let hash = hashed(label);
+    let hash = sha256_hex(label);
     let tag = accounts::tag(hash.chars().next().unwrap());
     StoreKey::new(tag, KeyClass::Account, format!("user:{hash}")).unwrap()
 }
 
 fn voter(election: u8, label: &str) -> StoreKey {
-    let hash = hashed(label);
+    let hash = sha256_hex(label);
     let tag = roll::tag(ElectionId([election; 16]), hash.chars().next().unwrap());
     StoreKey::new(tag, KeyClass::Account, format!("voter:{hash}")).unwrap()
 }
@@ -39,7 +39,7 @@ fn values(keys: impl IntoIterator<Item = (StoreKey, Vec<u8>, u64)>) -> Values {
 
 fn written(folder: &Path, values: &Values) -> (PathBuf, Summary) {
     let path = folder.join("a.backup");
-    let mut writer = Writer::begin(&path, &about()).unwrap();
+    let mut writer = Writer::begin(&path, &metadata()).unwrap();
     values.values().for_each(|(key, value)| writer.record(key, value).unwrap());
     let summary = writer.finish(true).unwrap();
     (path, summary)
@@ -78,7 +78,7 @@ fn sealed(records: &[Record]) -> Vec<u8> {
     let mut bytes = text.split_inclusive(|byte| *byte == b'\n').next().unwrap().to_vec();
     records.iter().for_each(|record| bytes.extend(to_line(record).unwrap()));
     let sha256 = HEXLOWER.encode(&Sha256::digest(&bytes));
-    bytes.extend(to_line(&Last { records: records.len() as u64, sha256 }).unwrap());
+    bytes.extend(to_line(&Trailer { records: records.len() as u64, sha256 }).unwrap());
     bytes
 }
 
@@ -102,7 +102,7 @@ proptest! {
         while let Some(record) = reader.next().unwrap() {
             found.push(record);
         }
-        prop_assert_eq!(reader.about(), &about());
+        prop_assert_eq!(reader.metadata(), &metadata());
         prop_assert_eq!(found, values.into_values().collect::<Vec<_>>());
         prop_assert_eq!(reader.summary(), Some(&summary));
         prop_assert_eq!(summary.bytes, std::fs::metadata(&path).unwrap().len());
@@ -154,7 +154,7 @@ fn a_right_checksum_does_not_excuse_what_does_not_belong_there() {
     assert!(refused(&sealed(&[record(&first), record(&first)])).contains("comes twice"));
     assert!(refused(&sealed(&[record(&second), record(&first)])).contains("comes later"));
     let foreign = |tag: &str, path: &str| Record { tag: tag.to_owned(), path: path.to_owned(), ..record(&first) };
-    let hash = hashed("ada");
+    let hash = sha256_hex("ada");
     let digit = &hash[..1];
     let roll = "roll:00000000000000000000000000000001";
     for (tag, path) in [
@@ -219,7 +219,7 @@ fn other_files_and_other_versions_are_told_apart() {
 fn backups_without_mails_are_read_as_before() {
     let older = String::from_utf8(bytes_of_few()).unwrap().replace("\"version\":2,\"network\"", "\"version\":1,\"network\"");
     let (lines, _) = older.split_at(older.rfind("{\"records\"").unwrap());
-    let last = Last { records: 5, sha256: HEXLOWER.encode(&Sha256::digest(lines)) };
+    let last = Trailer { records: 5, sha256: HEXLOWER.encode(&Sha256::digest(lines)) };
     let older = [lines.as_bytes(), &to_line(&last).unwrap()].concat();
     assert_eq!(read(&older).unwrap().voters, 3);
 }
@@ -234,9 +234,9 @@ fn a_backup_is_its_owners_only_and_takes_no_other_files_place() {
         assert_eq!(std::fs::metadata(&path).unwrap().permissions().mode() & 0o777, 0o600);
     }
     let before = std::fs::read(&path).unwrap();
-    let again = Writer::begin(&path, &about()).unwrap().finish(false);
+    let again = Writer::begin(&path, &metadata()).unwrap().finish(false);
     assert!(matches!(again, Err(BackupError::Exists { .. })), "{again:?}");
-    drop(Writer::begin(&path, &about()).unwrap()); // one that is given up
+    drop(Writer::begin(&path, &metadata()).unwrap()); // one that is given up
     assert_eq!(std::fs::read(&path).unwrap(), before);
     assert_eq!(std::fs::read_dir(folder.path()).unwrap().count(), 1, "nothing unfinished is left behind");
 }

@@ -38,7 +38,7 @@ use voting_core::seams::{StoreError, StoreKey};
 use voting_core::time::Timestamp;
 
 use crate::auth::teams;
-use crate::mail::restored as mail;
+use crate::mail::backup as mail;
 use crate::store::BUCKETS;
 use crate::{accounts, roll};
 
@@ -46,11 +46,11 @@ pub use create::create;
 #[cfg(feature = "testing")]
 pub(crate) use file::verify_bytes;
 pub use file::{FORMAT, VERSION, verify};
-pub use restore::{Options, Restored, restore};
+pub use restore::{Options, RestoreSummary, restore};
 
 /// The network and the time that a backup belongs to.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct About {
+pub struct Metadata {
     /// Name of the network.
     pub network: String,
     /// Digest of its genesis: a backup is restored into this network only.
@@ -60,6 +60,14 @@ pub struct About {
     /// The ledger's height at that time, if known. For information only.
     pub height: Option<Height>,
 }
+
+/// The former name of [`Metadata`].
+#[deprecated(note = "renamed to `Metadata`")]
+pub type About = Metadata;
+
+/// The former name of [`RestoreSummary`].
+#[deprecated(note = "renamed to `RestoreSummary`")]
+pub type Restored = RestoreSummary;
 
 /// A summary of a backup's contents.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -188,7 +196,7 @@ impl BackupError {
 
 /// The kinds of record in a backup.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Kept {
+enum RecordKind {
     Account,
     Voter(ElectionId),
     /// Letters to voters of a roll.
@@ -200,25 +208,25 @@ enum Kept {
 }
 
 /// Classifies a key. Returns `None` if it does not belong in a backup.
-fn kept(tag: &str, path: &str) -> Option<Kept> {
+fn classify(tag: &str, path: &str) -> Option<RecordKind> {
     if tag == teams::TAG {
-        return teams::parse_path(path).map(|_| Kept::Team);
+        return teams::parse_path(path).map(|_| RecordKind::Team);
     }
     if mail::is_mail(tag) {
-        return mail::kept(tag, path).map(|is_mailing| if is_mailing { Kept::Mailing } else { Kept::Mail });
+        return mail::classify(tag, path).map(|is_mailing| if is_mailing { RecordKind::Mailing } else { RecordKind::Mail });
     }
     let hash = |prefix: &str| {
         let hash = path.strip_prefix(prefix).filter(|hash| hash.len() == 64 && hash.bytes().all(is_digit))?;
         hash.chars().next()
     };
-    if let Some(digit) = hash(accounts::PATHS) {
-        return (tag == accounts::tag(digit)).then_some(Kept::Account);
+    if let Some(digit) = hash(accounts::PATH_PREFIX) {
+        return (tag == accounts::tag(digit)).then_some(RecordKind::Account);
     }
     let election: ElectionId = tag.split(':').nth(1)?.parse().ok()?;
-    if path == roll::LETTERS {
-        return BUCKETS.chars().any(|digit| tag == roll::tag(election, digit)).then_some(Kept::Letters(election));
+    if path == roll::LETTERS_PATH {
+        return BUCKETS.chars().any(|digit| tag == roll::tag(election, digit)).then_some(RecordKind::Letters(election));
     }
-    (tag == roll::tag(election, hash(roll::PATHS)?)).then_some(Kept::Voter(election))
+    (tag == roll::tag(election, hash(roll::PATH_PREFIX)?)).then_some(RecordKind::Voter(election))
 }
 
 fn is_digit(byte: u8) -> bool {

@@ -12,8 +12,8 @@ use voting_core::seams::{Condition, Op, Store, StoreError, StoreKey, Versioned};
 use voting_core::time::Timestamp;
 
 use super::file::Reader;
-use super::{BackupError, Kept, blocking, kept, verify};
-use crate::mail::restored as mail;
+use super::{BackupError, RecordKind, blocking, classify, verify};
+use crate::mail::backup as mail;
 use crate::roll;
 use crate::store::BUCKETS;
 
@@ -22,7 +22,7 @@ const VALUES_PER_WRITE: usize = 200;
 /// Bytes in one write, the last value excepted.
 const BYTES_PER_WRITE: usize = 1024 * 1024;
 /// Attempts to write a batch that conflicts with other writers.
-const ATTEMPTS: u32 = 20;
+const MAX_ATTEMPTS: u32 = 20;
 
 /// The options of a restore.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -35,7 +35,7 @@ pub struct Options {
 
 /// The changes that a restore made, or that a dry run would make.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize)]
-pub struct Restored {
+pub struct RestoreSummary {
     /// Values that were absent and were written.
     pub restored: u64,
     /// Values that were there already, the same.
@@ -53,7 +53,7 @@ pub struct Restored {
 /// # Errors
 /// Before any write: the errors of [`verify`], or [`BackupError::OtherNetwork`]. Later: [`BackupError::Store`], after which
 /// calling again resumes.
-pub async fn restore(store: &dyn Store, path: &Path, genesis: Digest, options: Options) -> Result<Restored, BackupError> {
+pub async fn restore(store: &dyn Store, path: &Path, genesis: Digest, options: Options) -> Result<RestoreSummary, BackupError> {
     let file = path.to_owned();
     let checked = blocking(path, move || verify(&file)).await?;
     if checked.genesis != genesis {
@@ -63,16 +63,16 @@ pub async fn restore(store: &dyn Store, path: &Path, genesis: Digest, options: O
     // Verification left the file in the page cache, so this needs no blocking thread.
     let mut reader = Reader::open(path)?;
     let made = checked.created_at;
-    let mut restoring = Restoring { store, options, made, done: Restored::default(), group: Vec::new(), roll: None };
+    let mut restorer = Restorer { store, options, made, done: RestoreSummary::default(), group: Vec::new(), roll: None };
     while let Some((key, value)) = reader.next()? {
-        restoring.take(key, value).await?;
+        restorer.take(key, value).await?;
     }
-    restoring.write().await?;
-    restoring.enter(None).await?;
+    restorer.write().await?;
+    restorer.enter(None).await?;
     if reader.summary() != Some(&checked) {
         return Err(BackupError::Changed { path: path.to_owned() });
     }
-    Ok(restoring.done)
+    Ok(restorer.done)
 }
 
 /// The roll that is being restored.
@@ -82,32 +82,32 @@ struct Roll {
     missing: [u64; 16],
 }
 
-struct Restoring<'a> {
+struct Restorer<'a> {
     store: &'a dyn Store,
     options: Options,
     /// When the backup was made.
     made: Timestamp,
-    done: Restored,
+    done: RestoreSummary,
     /// Values of one tag that are written together.
     group: Vec<(StoreKey, Versioned)>,
     roll: Option<Roll>,
 }
 
-impl Restoring<'_> {
+impl Restorer<'_> {
     async fn take(&mut self, key: StoreKey, mut value: Versioned) -> Result<(), BackupError> {
         let bytes: usize = self.group.iter().map(|(_, value)| value.value.len()).sum();
         let is_full = self.group.len() >= VALUES_PER_WRITE || bytes >= BYTES_PER_WRITE;
         if is_full || self.group.first().is_some_and(|(first, _)| first.tag() != key.tag()) {
             self.write().await?;
         }
-        let kept = kept(key.tag(), key.path());
-        let roll = match kept {
-            Some(Kept::Voter(election) | Kept::Letters(election)) => Some(election),
-            Some(Kept::Mailing) => {
+        let kind = classify(key.tag(), key.path());
+        let roll = match kind {
+            Some(RecordKind::Voter(election) | RecordKind::Letters(election)) => Some(election),
+            Some(RecordKind::Mailing) => {
                 value.value = mail::mailing(&value.value, self.made)?;
                 None
             }
-            Some(Kept::Account | Kept::Team | Kept::Mail) | None => None,
+            Some(RecordKind::Account | RecordKind::Team | RecordKind::Mail) | None => None,
         };
         if self.roll.as_ref().map(|roll| roll.election) != roll {
             self.write().await?;
@@ -115,7 +115,7 @@ impl Restoring<'_> {
         }
         self.group.push((key, value));
         // Letter marks get their own batch, so that they do not add to the number of voters.
-        if matches!(kept, Some(Kept::Letters(_))) { self.write().await } else { Ok(()) }
+        if matches!(kind, Some(RecordKind::Letters(_))) { self.write().await } else { Ok(()) }
     }
 
     /// Finishes the current roll and starts the next one.
@@ -149,7 +149,7 @@ impl Restoring<'_> {
     async fn write(&mut self) -> Result<(), BackupError> {
         let group = std::mem::take(&mut self.group);
         let Some((first, _)) = group.first() else { return Ok(()) };
-        for _ in 0..ATTEMPTS {
+        for _ in 0..MAX_ATTEMPTS {
             let present = try_join_all(group.iter().map(|(key, _)| self.store.get(key))).await?;
             let (ops, done) = decide(&group, &present, self.options.overwrite);
             let written = if ops.is_empty() || self.options.dry_run { Ok(()) } else { self.store.batch(ops).await };
@@ -162,15 +162,15 @@ impl Restoring<'_> {
                 }
             }
         }
-        Err(BackupError::Busy { key: first.clone(), attempts: ATTEMPTS })
+        Err(BackupError::Busy { key: first.clone(), attempts: MAX_ATTEMPTS })
     }
 
-    fn note(&mut self, first: &StoreKey, done: Restored) {
+    fn note(&mut self, first: &StoreKey, done: RestoreSummary) {
         self.done.restored += done.restored;
         self.done.present_same += done.present_same;
         self.done.present_other += done.present_other;
         self.done.overwritten += done.overwritten;
-        if first.path() == roll::LETTERS {
+        if first.path() == roll::LETTERS_PATH {
             return;
         }
         let bucket = first.tag().chars().last().and_then(|digit| BUCKETS.find(digit));
@@ -182,8 +182,8 @@ impl Restoring<'_> {
 }
 
 /// Returns the writes that a group needs, given the store's current values.
-fn decide(group: &[(StoreKey, Versioned)], present: &[Option<Versioned>], overwrite: bool) -> (Vec<Op>, Restored) {
-    let (mut ops, mut done) = (Vec::new(), Restored::default());
+fn decide(group: &[(StoreKey, Versioned)], present: &[Option<Versioned>], overwrite: bool) -> (Vec<Op>, RestoreSummary) {
+    let (mut ops, mut done) = (Vec::new(), RestoreSummary::default());
     for ((key, wanted), present) in group.iter().zip(present) {
         let condition = match present {
             None => {

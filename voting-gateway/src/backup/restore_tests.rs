@@ -11,8 +11,8 @@ use voting_core::time::Timestamp;
 
 use super::*;
 use crate::accounts::{Accounts, PasswordRule, Role};
-use crate::backup::{About, create};
-use crate::roll::Entitled;
+use crate::backup::{Metadata, create};
+use crate::roll::Voter;
 
 const GENESIS: Digest = Digest([7; 32]);
 const FIRST: ElectionId = ElectionId([1; 16]);
@@ -67,8 +67,8 @@ fn empty() -> MemoryStore {
     MemoryStore::new(Arc::new(ManualClock::default()))
 }
 
-fn voters(numbers: std::ops::Range<u64>) -> Vec<Entitled> {
-    let voter = |n| Entitled { name: format!("Voter {n}"), ..Entitled::new(format!("voter-{n}@example.com")) };
+fn voters(numbers: std::ops::Range<u64>) -> Vec<Voter> {
+    let voter = |n| Voter { name: format!("Voter {n}"), ..Voter::new(format!("voter-{n}@example.com")) };
     numbers.map(voter).collect()
 }
 
@@ -94,9 +94,9 @@ async fn original() -> MemoryStore {
     store
 }
 
-fn about() -> About {
+fn metadata() -> Metadata {
     let created_at = Timestamp::from_millis(1_777_622_400_000).unwrap();
-    About { network: "test".to_owned(), genesis: GENESIS, created_at, height: Some(Height(3)) }
+    Metadata { network: "test".to_owned(), genesis: GENESIS, created_at, height: Some(Height(3)) }
 }
 
 struct File {
@@ -107,7 +107,7 @@ struct File {
 async fn backup_of(store: &dyn Store) -> File {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("a.backup");
-    let made = create(store, &about(), [], &path, false).await.unwrap();
+    let made = create(store, &metadata(), [], &path, false).await.unwrap();
     assert_eq!(made, verify(&path).unwrap());
     File { _folder: folder, path }
 }
@@ -144,10 +144,10 @@ async fn what_was_lost_comes_back_whole_and_a_second_time_changes_nothing() {
     assert_eq!(dry, restored, "a dry run tells what will be done");
     assert_eq!(all(&store).await, all(&original).await);
     assert!(can_sign_in(&store, "ada", "pass").await);
-    assert_eq!(roll::count(&store, SECOND).await.unwrap(), VOTERS);
+    assert_eq!(roll::len(&store, SECOND).await.unwrap(), VOTERS);
 
     let again = restore(&store, &file.path, GENESIS, KEEP).await.unwrap();
-    assert_eq!(again, Restored { present_same: 3 + 2 * VOTERS, ..Restored::default() });
+    assert_eq!(again, RestoreSummary { present_same: 3 + 2 * VOTERS, ..RestoreSummary::default() });
     assert_eq!(all(&store).await, all(&original).await);
 }
 
@@ -155,7 +155,7 @@ async fn what_was_lost_comes_back_whole_and_a_second_time_changes_nothing() {
 async fn letters_that_are_out_are_no_voters() {
     let original = original().await;
     for bucket in ['0', 'f'] {
-        let key = StoreKey::new(roll::tag(FIRST, bucket), KeyClass::Account, roll::LETTERS).unwrap();
+        let key = StoreKey::new(roll::tag(FIRST, bucket), KeyClass::Account, roll::LETTERS_PATH).unwrap();
         original.put(key, vec![7; 16], Condition::Absent, None).await.unwrap();
     }
     let file = backup_of(&original).await;
@@ -203,7 +203,7 @@ async fn a_roll_that_is_there_in_part_is_completed_and_counted() {
     assert_eq!(restored.present_same, 10);
     for (election, expected) in [(FIRST, 50), (SECOND, VOTERS)] {
         let there = roll::page(&store, election, None, 1_000).await.unwrap().len() as u64;
-        assert_eq!((there, roll::count(&store, election).await.unwrap()), (expected, expected));
+        assert_eq!((there, roll::len(&store, election).await.unwrap()), (expected, expected));
     }
     let added = roll::add(&store, FIRST, &voters(0..60)).await.unwrap();
     assert_eq!((added.added, added.already, added.total), (10, 50, 60), "the roll goes on");
@@ -257,14 +257,14 @@ async fn sessions_are_left_out_and_rolls_that_no_list_names_are_found_through_th
     }
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("a.backup");
-    let made = create(&original, &about(), [FIRST, ElectionId([9; 16])], &path, false).await.unwrap();
+    let made = create(&original, &metadata(), [FIRST, ElectionId([9; 16])], &path, false).await.unwrap();
     assert_eq!((made.accounts, made.rolls, made.voters), (3, 1, VOTERS));
     let text = std::fs::read_to_string(&path).unwrap();
     assert!(!text.contains("session:") && !text.contains("access:") && !text.contains("\"count\""), "{text}");
     let listed = roll::registered(&original).await.unwrap();
     assert_eq!(listed.into_iter().collect::<Vec<_>>(), [FIRST], "listed from now on; an election without voters is not");
-    assert!(matches!(create(&original, &about(), [], &path, false).await, Err(BackupError::Exists { .. })));
-    create(&original, &about(), [], &path, true).await.unwrap();
+    assert!(matches!(create(&original, &metadata(), [], &path, false).await, Err(BackupError::Exists { .. })));
+    create(&original, &metadata(), [], &path, true).await.unwrap();
 }
 
 /// More voters than fit into one write, in one bucket of the store.
@@ -277,13 +277,14 @@ async fn large_rolls_go_through_in_several_writes() {
     let restored = restore(&store, &file.path, GENESIS, KEEP).await.unwrap();
     assert_eq!(restored.restored, 16 * 300);
     assert!(store.writes.load(Ordering::SeqCst) > 32, "two writes a bucket at least");
-    assert_eq!(roll::count(&store, FIRST).await.unwrap(), 16 * 300);
+    assert_eq!(roll::len(&store, FIRST).await.unwrap(), 16 * 300);
 }
 
 #[tokio::test]
 async fn who_runs_an_election_comes_back_with_it() {
     let (store, lost) = (original().await, empty());
-    let key = StoreKey::new(crate::auth::teams::TAG, KeyClass::Account, format!("{}{FIRST}", crate::auth::teams::PATHS)).unwrap();
+    let key =
+        StoreKey::new(crate::auth::teams::TAG, KeyClass::Account, format!("{}{FIRST}", crate::auth::teams::PATH_PREFIX)).unwrap();
     let team = br#"{"organiser":"ada@example.com","helpers":[]}"#.to_vec();
     store.put(key.clone(), team.clone(), Condition::Any, None).await.unwrap();
     let file = backup_of(&store).await;

@@ -15,18 +15,18 @@ use voting_core::ids::Digest;
 use voting_core::time::Timestamp;
 
 use super::file::Reader;
-use super::{About, BackupError, Summary, blocking, create};
+use super::{BackupError, Metadata, Summary, blocking, create};
 use crate::state::GatewayState;
 
 /// How often to check whether a backup is due.
-const TICK: Duration = Duration::from_secs(30);
+const POLL_INTERVAL: Duration = Duration::from_secs(30);
 /// Time from a first failure to the next attempt; it doubles with each further failure.
 const RETRY_FIRST: Duration = Duration::from_secs(60);
 /// Longest time to the next attempt: a disk that has room again is noticed within the hour.
 const RETRY_MAX: Duration = Duration::from_secs(3_600);
 /// Digits of the genesis in a file's name: networks may share a folder.
 const GENESIS_DIGITS: usize = 8;
-const ENDING: &str = ".backup";
+const EXTENSION: &str = ".backup";
 
 /// The folder, interval and retention of periodic backups.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -53,8 +53,8 @@ pub async fn run(state: GatewayState, plan: Plan, mut stop: watch::Receiver<bool
     let mut schedule = Schedule::new(plan);
     loop {
         let step = async {
-            schedule.look(&state).await;
-            tokio::time::sleep(TICK).await;
+            schedule.run_if_due(&state).await;
+            tokio::time::sleep(POLL_INTERVAL).await;
         };
         tokio::select! {
             () = step => {} // a cancelled backup leaves no file behind
@@ -71,7 +71,7 @@ impl Schedule {
     }
 
     /// Makes a backup if one is due, then deletes the oldest surplus ones. Returns `None` if none was due.
-    pub async fn look(&mut self, state: &GatewayState) -> Option<Result<Summary, BackupError>> {
+    pub async fn run_if_due(&mut self, state: &GatewayState) -> Option<Result<Summary, BackupError>> {
         let clock = &state.backend().clock;
         if clock.monotonic() < self.not_before {
             return None;
@@ -93,6 +93,12 @@ impl Schedule {
         done.transpose()
     }
 
+    /// The former name of [`Self::run_if_due`].
+    #[deprecated(note = "renamed to `run_if_due`")]
+    pub async fn look(&mut self, state: &GatewayState) -> Option<Result<Summary, BackupError>> {
+        self.run_if_due(state).await
+    }
+
     async fn make_if_due(&self, state: &GatewayState, now: Timestamp) -> Result<Option<Summary>, BackupError> {
         let backend = state.backend();
         let (genesis, folder) = (backend.genesis.digest(), self.plan.folder.clone());
@@ -103,17 +109,18 @@ impl Schedule {
         // Ignore future dates, which come from a wrong clock.
         let newest = present.iter().map(|(at, _)| *at).rfind(|at| *at <= now);
         if let Some(newest) = newest {
-            shown_as_last(newest);
+            report_last_success(newest);
         }
         if newest.is_some_and(|newest| now.since(newest) < self.plan.every) {
             return Ok(None);
         }
         let snapshot = backend.replica.state();
-        let about = About { network: backend.genesis.network.clone(), genesis, created_at: now, height: Some(snapshot.height()) };
+        let metadata =
+            Metadata { network: backend.genesis.network.clone(), genesis, created_at: now, height: Some(snapshot.height()) };
         let elections: Vec<_> = snapshot.elections().map(|election| election.id()).collect();
         let path = self.plan.folder.join(name_of(genesis, now));
-        let made = create(backend.store.as_ref(), &about, elections, &path, false).await?;
-        shown_as_last(now);
+        let made = create(backend.store.as_ref(), &metadata, elections, &path, false).await?;
+        report_last_success(now);
         let (folder, keep) = (self.plan.folder.clone(), self.plan.keep);
         let pruned = blocking(&self.plan.folder, move || prune(&folder, genesis, keep, &path).map_err(BackupError::file(&folder)));
         if let Err(error) = pruned.await {
@@ -125,7 +132,7 @@ impl Schedule {
 
 /// Sets the gauge for alerts: `time() - max(backup_last_success_timestamp_seconds)` over all gateways.
 #[allow(clippy::cast_precision_loss, reason = "milliseconds of this age fit")]
-fn shown_as_last(at: Timestamp) {
+fn report_last_success(at: Timestamp) {
     metrics::gauge!("backup_last_success_timestamp_seconds").set(at.as_millis() as f64 / 1_000.0);
 }
 
@@ -141,12 +148,12 @@ fn prefix_of(genesis: Digest) -> String {
 /// `voting-1a2b3c4d-20260501T080000Z.backup`: names sort by time.
 fn name_of(genesis: Digest, at: Timestamp) -> String {
     let seconds = Timestamp::from_millis(at.as_millis() / 1_000 * 1_000).unwrap_or(at);
-    format!("{}{}{ENDING}", prefix_of(genesis), seconds.to_string().replace(['-', ':'], ""))
+    format!("{}{}{EXTENSION}", prefix_of(genesis), seconds.to_string().replace(['-', ':'], ""))
 }
 
 /// Parses the time in the file name of one of this network's backups.
 fn time_of(genesis: Digest, name: &str) -> Option<Timestamp> {
-    let text = name.strip_prefix(&prefix_of(genesis))?.strip_suffix(ENDING)?;
+    let text = name.strip_prefix(&prefix_of(genesis))?.strip_suffix(EXTENSION)?;
     let (date, time) = text.split_once('T')?;
     let (year, month, day) = (date.get(..4)?, date.get(4..6)?, date.get(6..)?);
     let (hour, minute, second) = (time.get(..2)?, time.get(2..4)?, time.get(4..)?);
@@ -168,7 +175,7 @@ fn backups_in(folder: &Path, genesis: Digest) -> io::Result<Vec<(Timestamp, Path
     for entry in fs::read_dir(folder)? {
         let entry = entry?;
         let Some(at) = entry.file_name().to_str().and_then(|name| time_of(genesis, name)) else { continue };
-        let is_ours = || Reader::open(&entry.path()).is_ok_and(|reader| reader.about().genesis == genesis);
+        let is_ours = || Reader::open(&entry.path()).is_ok_and(|reader| reader.metadata().genesis == genesis);
         if entry.file_type()?.is_file() && is_ours() {
             found.push((at, entry.path()));
         }

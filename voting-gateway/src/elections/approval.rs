@@ -18,9 +18,9 @@ use crate::store::{from_json, to_json};
 const MAX_REQUESTS: usize = 1_000;
 
 /// A kind of change that needs approval.
-pub(crate) trait Matter: Clone + Serialize + DeserializeOwned {
+pub(crate) trait Proposal: Clone + Serialize + DeserializeOwned {
     /// The prefix of these requests' paths in the store.
-    const PATHS: &'static str;
+    const PATH_PREFIX: &'static str;
 }
 
 /// A stored proposal and its answer.
@@ -28,14 +28,14 @@ pub(crate) trait Matter: Clone + Serialize + DeserializeOwned {
 pub(crate) struct Request<M> {
     pub(crate) number: u32,
     #[serde(flatten)]
-    pub(crate) matter: M,
-    pub(crate) asked: Said,
+    pub(crate) proposal: M,
+    pub(crate) asked: Attribution,
     pub(crate) answer: Option<Answer>,
 }
 
 /// The author and the time of a request or an answer.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Said {
+pub(crate) struct Attribution {
     /// Id of the account.
     pub(crate) account: String,
     /// The account's e-mail address, for display.
@@ -46,14 +46,14 @@ pub(crate) struct Said {
 /// The approval or rejection of a request.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Answer {
-    pub(crate) said: Said,
+    pub(crate) said: Attribution,
     pub(crate) agrees: bool,
     /// Whether the change has been carried out.
     pub(crate) is_done: bool,
 }
 
 /// The state of a request after an answer.
-pub(crate) enum Answered<M> {
+pub(crate) enum Resolution<M> {
     /// Nothing is left to do.
     Settled(Request<M>),
     /// The change must now be carried out. The number is the record's version in the store.
@@ -84,31 +84,31 @@ fn tag(election: ElectionId) -> String {
     format!("roll:{election}")
 }
 
-fn key<M: Matter>(election: ElectionId, number: u32) -> Result<StoreKey, StoreError> {
-    StoreKey::new(tag(election), KeyClass::Account, format!("{}{number:06}", M::PATHS))
+fn key<M: Proposal>(election: ElectionId, number: u32) -> Result<StoreKey, StoreError> {
+    StoreKey::new(tag(election), KeyClass::Account, format!("{}{number:06}", M::PATH_PREFIX))
 }
 
 /// Returns an election's requests of one kind, oldest first.
-pub(crate) async fn requests<M: Matter>(store: &dyn Store, election: ElectionId) -> Result<Vec<Request<M>>, StoreError> {
-    let found = store.list(&tag(election), KeyClass::Account, M::PATHS, None, MAX_REQUESTS).await?;
+pub(crate) async fn requests<M: Proposal>(store: &dyn Store, election: ElectionId) -> Result<Vec<Request<M>>, StoreError> {
+    let found = store.list(&tag(election), KeyClass::Account, M::PATH_PREFIX, None, MAX_REQUESTS).await?;
     found.iter().map(|(_, found)| from_json(&found.value)).collect()
 }
 
 impl GatewayState {
-    fn said(&self, account: &Account) -> Said {
-        Said { account: account.id.clone(), name: account.email.clone(), at: self.backend.clock.now() }
+    fn attribution(&self, account: &Account) -> Attribution {
+        Attribution { account: account.id.clone(), name: account.email.clone(), at: self.backend.clock.now() }
     }
 
     /// Stores a new request under the next free number.
-    pub(crate) async fn ask<M: Matter>(&self, id: ElectionId, account: &Account, matter: M) -> Result<Request<M>, Problem> {
+    pub(crate) async fn propose<M: Proposal>(&self, id: ElectionId, account: &Account, proposal: M) -> Result<Request<M>, Problem> {
         let store = self.backend.store.as_ref();
-        let asked = self.said(account);
+        let asked = self.attribution(account);
         loop {
             let number = requests::<M>(store, id).await?.last().map_or(0, |last| last.number) + 1;
             if number as usize > MAX_REQUESTS {
                 return Err(Code::TooManyLateRequests.into());
             }
-            let request = Request { number, matter: matter.clone(), asked: asked.clone(), answer: None };
+            let request = Request { number, proposal: proposal.clone(), asked: asked.clone(), answer: None };
             match store.put(key::<M>(id, number)?, to_json(&request)?, Condition::Absent, None).await {
                 Err(StoreError::Conflict { .. }) => {} // a concurrent request took this number
                 written => return Ok(written.map(|()| request)?),
@@ -116,26 +116,26 @@ impl GatewayState {
         }
     }
 
-    /// Stores the answer to a request. `may` checks that the change is still possible.
+    /// Stores the answer to a request. `check` checks that the change is still possible.
     ///
     /// After an approval, the caller carries out the change and calls [`GatewayState::settle`]. If that fails, approving again
     /// resumes it.
-    pub(crate) async fn answer<M: Matter>(
+    pub(crate) async fn answer<M: Proposal>(
         &self,
         id: ElectionId,
         account: &Account,
         number: u32,
         agrees: bool,
-        may: impl Fn(&M) -> Result<(), Problem>,
-    ) -> Result<Answered<M>, Problem> {
+        check: impl Fn(&M) -> Result<(), Problem>,
+    ) -> Result<Resolution<M>, Problem> {
         let store = self.backend.store.as_ref();
         let key = key::<M>(id, number)?;
         let unknown = || Problem::new(Code::UnknownRequest, format!("there is no request {number} about this election"));
         let found = store.get(&key).await?.ok_or_else(unknown)?;
         let mut request: Request<M> = from_json(&found.value)?;
         match &request.answer {
-            Some(answer) if answer.agrees == agrees && (answer.is_done || !agrees) => Ok(Answered::Settled(request)),
-            Some(answer) if answer.agrees && agrees => Ok(Answered::Agreed(request, found.version)),
+            Some(answer) if answer.agrees == agrees && (answer.is_done || !agrees) => Ok(Resolution::Settled(request)),
+            Some(answer) if answer.agrees && agrees => Ok(Resolution::Agreed(request, found.version)),
             Some(answer) => {
                 let detail = format!("{} has answered this request already", answer.said.name);
                 Err(Problem::new(Code::AlreadyAnswered, detail))
@@ -143,23 +143,23 @@ impl GatewayState {
             None if agrees && request.asked.account == account.id => Err(Code::SecondPersonNeeded.into()),
             None => {
                 if agrees {
-                    may(&request.matter)?;
+                    check(&request.proposal)?;
                 }
-                request.answer = Some(Answer { said: self.said(account), agrees, is_done: false });
+                request.answer = Some(Answer { said: self.attribution(account), agrees, is_done: false });
                 match store.put(key, to_json(&request)?, Condition::Version(found.version), None).await {
                     Err(StoreError::Conflict { .. }) => {
                         Err(Problem::new(Code::AlreadyAnswered, "somebody else has answered at the same moment; look again"))
                     }
                     Err(error) => Err(error.into()),
-                    Ok(()) if agrees => Ok(Answered::Agreed(request, found.version + 1)),
-                    Ok(()) => Ok(Answered::Settled(request)),
+                    Ok(()) if agrees => Ok(Resolution::Agreed(request, found.version + 1)),
+                    Ok(()) => Ok(Resolution::Settled(request)),
                 }
             }
         }
     }
 
     /// Marks a request as carried out.
-    pub(crate) async fn settle<M: Matter>(
+    pub(crate) async fn settle<M: Proposal>(
         &self,
         id: ElectionId,
         mut request: Request<M>,

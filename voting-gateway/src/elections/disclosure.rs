@@ -8,7 +8,7 @@ use voting_core::state::ElectionState;
 use voting_core::tally::ContestTally;
 
 /// A result with fewer ballots than this reveals too much.
-const MANY: u64 = 10;
+const MIN_ANONYMOUS_BALLOTS: u64 = 10;
 
 /// The ways in which a result would reveal individual votes.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -27,7 +27,8 @@ impl Disclosure {
             return None;
         }
         let contests = &election.tally()?.0;
-        let few = contests.iter().map(|contest| contest.ballots).max().filter(|ballots| (1..MANY).contains(ballots));
+        let few =
+            contests.iter().map(|contest| contest.ballots).max().filter(|ballots| (1..MIN_ANONYMOUS_BALLOTS).contains(ballots));
         let answered = (0..).zip(definition.contests.iter().zip(contests));
         let alike = answered.filter(|(_, (rules, tally))| are_alike(rules, tally)).map(|(number, _)| number).collect();
         Some(Self { few, alike }).filter(|found| *found != Self::default())

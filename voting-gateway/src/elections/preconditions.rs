@@ -33,7 +33,7 @@ pub(crate) fn check(election: &ElectionState, roll: Size, now: Timestamp) -> Res
 
 /// Checks that the sealed tally can still be decrypted if everyone on the roll votes.
 pub(crate) fn check_weight(definition: &ElectionDefinition, roll: Size) -> Result<(), Problem> {
-    let (weight, most) = (roll.weight, most_weight(definition));
+    let (weight, most) = (roll.weight, max_weight(definition));
     if definition.secrecy.trustees().is_none() || weight <= most {
         return Ok(());
     }
@@ -63,7 +63,7 @@ pub(crate) fn has_ended(election: &ElectionState, now: Timestamp) -> bool {
 }
 
 /// The largest sum of weights whose sealed ballots can be decrypted.
-fn most_weight(definition: &ElectionDefinition) -> u64 {
+fn max_weight(definition: &ElectionDefinition) -> u64 {
     let highest = definition.contests.iter().map(|contest| u64::from(contest.max_score.max(1))).max();
     MAX_TOTAL / highest.unwrap_or(1)
 }

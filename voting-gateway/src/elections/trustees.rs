@@ -17,9 +17,9 @@ use crate::secrets::constant_time_eq;
 use crate::state::GatewayState;
 
 /// Length of the secret code in a link.
-const CODE: usize = 16;
+const CODE_BYTES: usize = 16;
 /// Attempts to store a key while others change the draft.
-const TRIES: usize = 8;
+const MAX_ATTEMPTS: usize = 8;
 
 /// Derives the link codes and placeholder keys of one election from the trustees' names.
 #[derive(Clone, Copy)]
@@ -35,27 +35,27 @@ impl Invitations<'_> {
 
     /// Returns the code that follows the `#` in a trustee's link.
     pub(crate) fn code(self, name: &str) -> String {
-        BASE64URL_NOPAD.encode(&self.derived("voting/trustee-link/v1", name).0[..CODE])
+        BASE64URL_NOPAD.encode(&self.derived("voting/trustee-link/v1", name).0[..CODE_BYTES])
     }
 
     /// Returns the placeholder for a trustee's key.
-    pub(crate) fn stand_in(self, name: &str) -> PublicKey {
+    pub(crate) fn placeholder(self, name: &str) -> PublicKey {
         SigningKey::from_seed(self.derived("voting/trustee-awaited/v1", name).0).public()
     }
 
     /// Whether a trustee has sent no key yet.
     pub(crate) fn is_awaited(self, trustee: &Trustee) -> bool {
-        trustee.key == self.stand_in(&trustee.name)
+        trustee.key == self.placeholder(&trustee.name)
     }
 
     /// Returns the index of the trustee whose link has this code.
-    fn place_of(self, trustees: &Trustees, code: &str) -> Option<usize> {
+    fn index_of(self, trustees: &Trustees, code: &str) -> Option<usize> {
         trustees.trustees.iter().position(|trustee| constant_time_eq(self.code(&trustee.name).as_bytes(), code.as_bytes()))
     }
 }
 
 /// An invited trustee and their election.
-pub(crate) struct Asked<'a> {
+pub(crate) struct Invitee<'a> {
     pub(crate) definition: &'a ElectionDefinition,
     pub(crate) trustees: &'a Trustees,
     pub(crate) trustee: &'a Trustee,
@@ -93,22 +93,22 @@ impl GatewayState {
     }
 
     /// Returns the trustee whose link has this code.
-    pub(crate) fn asked<'a>(&self, election: &'a ElectionState, code: &str) -> Result<Asked<'a>, Problem> {
+    pub(crate) fn invitee<'a>(&self, election: &'a ElectionState, code: &str) -> Result<Invitee<'a>, Problem> {
         let definition = election.definition();
         let invitations = self.invitations(election.id());
         let trustees = definition.secrecy.trustees().filter(|_| election.phase() != Phase::Cancelled);
         let found = trustees.and_then(|trustees| {
-            let trustee = trustees.trustees.get(invitations.place_of(trustees, code)?)?;
-            Some(Asked { definition, trustees, trustee, is_awaited: invitations.is_awaited(trustee) })
+            let trustee = trustees.trustees.get(invitations.index_of(trustees, code)?)?;
+            Some(Invitee { definition, trustees, trustee, is_awaited: invitations.is_awaited(trustee) })
         });
         found.ok_or_else(|| Code::UnknownTrusteeLink.into())
     }
 
     /// Replaces a trustee's placeholder with their key. Submitting the same key again succeeds.
-    pub(crate) async fn take_trustee_key(&self, id: &str, code: &str, key: PublicKey) -> Result<(), Problem> {
+    pub(crate) async fn set_trustee_key(&self, id: &str, code: &str, key: PublicKey) -> Result<(), Problem> {
         for attempt in 1.. {
             let election = self.election(id, true)?;
-            let Asked { definition, trustees, trustee, is_awaited } = self.asked(&election, code)?;
+            let Invitee { definition, trustees, trustee, is_awaited } = self.invitee(&election, code)?;
             if trustee.key == key {
                 return Ok(());
             }
@@ -127,7 +127,7 @@ impl GatewayState {
                 _ => Err(Problem::draft_changed(election.context())),
             };
             match self.act_if(election.id(), Act::Define(complete), is_same).await {
-                Err(problem) if problem.is(Code::ChangedMeanwhile) && attempt < TRIES => {}
+                Err(problem) if problem.is(Code::ChangedMeanwhile) && attempt < MAX_ATTEMPTS => {}
                 done => return done,
             }
         }

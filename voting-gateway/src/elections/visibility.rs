@@ -7,11 +7,11 @@ use crate::codes::Code;
 use crate::problem::Problem;
 
 /// The cancellation reason that marks a draft as deleted on the ledger.
-pub(crate) const DELETED: &str = "This draft was deleted.";
+pub(crate) const DELETED_REASON: &str = "This draft was deleted.";
 
 /// Whether an election is visible. A draft, even a cancelled one, needs `sees_drafts`. A deleted draft is never visible.
 pub(crate) fn is_visible(election: &ElectionState, sees_drafts: bool) -> bool {
-    election.was_announced() || (sees_drafts && election.cancel_reason() != Some(DELETED))
+    election.was_announced() || (sees_drafts && election.cancel_reason() != Some(DELETED_REASON))
 }
 
 /// Returns the problem for an election that does not exist, or that the caller may not see.

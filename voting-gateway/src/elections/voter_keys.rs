@@ -6,15 +6,15 @@ use voting_core::entry::CertifiedVoter;
 use voting_core::ids::{ElectionId, Pseudonym};
 
 use crate::codes::Code;
-use crate::ledger::submit::AHEAD;
+use crate::ledger::submit::REPLICA_LAG;
 use crate::problem::Problem;
 use crate::state::GatewayState;
 
 /// Attempts when another request certifies a key for the same voter at the same time.
-const ATTEMPTS: usize = 3;
+const MAX_ATTEMPTS: usize = 3;
 
 /// The result of certifying a voter's key.
-pub(crate) struct OwnKey {
+pub(crate) struct VoterKey {
     /// The voter's weight.
     pub(crate) weight: u64,
     /// Whether it was not certified before.
@@ -23,31 +23,31 @@ pub(crate) struct OwnKey {
 
 impl GatewayState {
     /// Certifies a voter's key, replacing their previous key if they have one.
-    pub(crate) async fn certify_own(
+    pub(crate) async fn certify_voter_key(
         &self,
         election: ElectionId,
         voter: Pseudonym,
         key: PublicKey,
         weight: u64,
-    ) -> Result<OwnKey, Problem> {
+    ) -> Result<VoterKey, Problem> {
         let mut heights = self.backend.replica.heights();
         for attempt in 1.. {
             heights.mark_unchanged();
             let now = self.election(&election.to_string(), false)?;
             let record = now.voter(&voter);
             let asked = match &record {
-                Some(record) if record.key == key => return Ok(OwnKey { weight: record.weight, is_new: attempt > 1 }),
-                _ if let Some((holder, _)) = now.voter_of_key(&key) => return Err(taken(&voter, &holder)),
+                Some(record) if record.key == key => return Ok(VoterKey { weight: record.weight, is_new: attempt > 1 }),
+                _ if let Some((holder, _)) = now.voter_of_key(&key) => return Err(key_conflict(&voter, &holder)),
                 Some(record) => self.replace_key(election, record.key, key).await,
                 None => self.certify(election, &[CertifiedVoter { pseudonym: voter, key, weight }]).await,
             };
             let Err(problem) = asked else {
-                return Ok(OwnKey { weight: record.map_or(weight, |record| record.weight), is_new: true });
+                return Ok(VoterKey { weight: record.map_or(weight, |record| record.weight), is_new: true });
             };
             match Code::parse(problem.code()) {
                 // A concurrent request came first. Wait for its block, then check again.
-                Some(Code::AlreadyCertified | Code::KeyReplaced | Code::KeyInUse) if attempt < ATTEMPTS => {
-                    let _ = timeout(AHEAD, heights.changed()).await;
+                Some(Code::AlreadyCertified | Code::KeyReplaced | Code::KeyInUse) if attempt < MAX_ATTEMPTS => {
+                    let _ = timeout(REPLICA_LAG, heights.changed()).await;
                 }
                 Some(Code::KeyStays) => {
                     return Err(Code::KeyAlreadyCertified.into());
@@ -60,7 +60,7 @@ impl GatewayState {
 }
 
 /// Returns the problem for a key that is, or was, certified for `holder`.
-fn taken(voter: &Pseudonym, holder: &Pseudonym) -> Problem {
+fn key_conflict(voter: &Pseudonym, holder: &Pseudonym) -> Problem {
     if voter == holder {
         Problem::new(Code::KeyReplaced, "you went on on another device; to go on here, make another key")
     } else {

@@ -10,7 +10,7 @@ use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
 use voting_core::text::check_line;
 
-use super::approval::{Answered, Matter, Request};
+use super::approval::{Proposal, Request, Resolution};
 use crate::accounts::Account;
 use crate::codes::Code;
 use crate::problem::Problem;
@@ -18,7 +18,7 @@ use crate::state::GatewayState;
 
 /// A proposal to remove an option from the count.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Gone {
+pub(crate) struct Withdrawal {
     /// Index of the contest.
     pub(crate) contest: u16,
     /// Index of the option.
@@ -27,12 +27,12 @@ pub(crate) struct Gone {
     pub(crate) reason: String,
 }
 
-impl Matter for Gone {
-    const PATHS: &'static str = "withdrawal:";
+impl Proposal for Withdrawal {
+    const PATH_PREFIX: &'static str = "withdrawal:";
 }
 
-impl Gone {
-    fn is_out(&self, election: &ElectionState) -> bool {
+impl Withdrawal {
+    fn is_applied(&self, election: &ElectionState) -> bool {
         let rules = election.rules().contests.get(usize::from(self.contest));
         rules.is_some_and(|rules| rules.withdrawn.contains(&self.option))
     }
@@ -58,15 +58,15 @@ impl Gone {
 
 impl GatewayState {
     /// Requests approval for a withdrawal.
-    pub(crate) async fn ask_to_leave_out(
+    pub(crate) async fn request_withdrawal(
         &self,
         election: &ElectionState,
         account: &Account,
-        gone: Gone,
-    ) -> Result<Request<Gone>, Problem> {
-        let gone = Gone { reason: gone.reason.trim().to_owned(), ..gone };
-        gone.check(election)?;
-        self.ask(election.id(), account, gone).await
+        withdrawal: Withdrawal,
+    ) -> Result<Request<Withdrawal>, Problem> {
+        let withdrawal = Withdrawal { reason: withdrawal.reason.trim().to_owned(), ..withdrawal };
+        withdrawal.check(election)?;
+        self.propose(election.id(), account, withdrawal).await
     }
 
     /// Answers a request. An approval withdraws the option; if that fails, approving again resumes it.
@@ -76,26 +76,26 @@ impl GatewayState {
         account: &Account,
         number: u32,
         agrees: bool,
-    ) -> Result<Request<Gone>, Problem> {
-        let may = |gone: &Gone| gone.check(self.election(&id.to_string(), true)?.as_ref());
-        match self.answer(id, account, number, agrees, may).await? {
-            Answered::Settled(request) => Ok(request),
-            Answered::Agreed(request, version) => {
-                self.leave_out(id, &request.matter).await?;
+    ) -> Result<Request<Withdrawal>, Problem> {
+        let check = |withdrawal: &Withdrawal| withdrawal.check(self.election(&id.to_string(), true)?.as_ref());
+        match self.answer(id, account, number, agrees, check).await? {
+            Resolution::Settled(request) => Ok(request),
+            Resolution::Agreed(request, version) => {
+                self.withdraw(id, &request.proposal).await?;
                 self.settle(id, request, version).await
             }
         }
     }
 
     /// Withdraws an option, unless that has already happened.
-    async fn leave_out(&self, id: ElectionId, gone: &Gone) -> Result<(), Problem> {
-        let is_out = || self.backend.replica.state().election(id).is_some_and(|election| gone.is_out(election));
-        if is_out() {
+    async fn withdraw(&self, id: ElectionId, withdrawal: &Withdrawal) -> Result<(), Problem> {
+        let is_applied = || self.backend.replica.state().election(id).is_some_and(|election| withdrawal.is_applied(election));
+        if is_applied() {
             return Ok(());
         }
-        let Gone { contest, option, reason } = gone.clone();
+        let Withdrawal { contest, option, reason } = withdrawal.clone();
         match self.act(id, Act::Withdraw { contest, option, reason }).await {
-            Err(_) if is_out() => Ok(()),
+            Err(_) if is_applied() => Ok(()),
             done => done,
         }
     }

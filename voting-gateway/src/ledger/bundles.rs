@@ -12,10 +12,10 @@ use crate::problem::Problem;
 use crate::state::GatewayState;
 
 /// Blocks read at a time.
-const PAGE: usize = 64;
+const PAGE_LEN: usize = 64;
 /// Attempts to end a bundle at a block that has its own certificate.
-const TRIES: usize = 20;
-const NEXT_BLOCK: Duration = Duration::from_millis(500);
+const MAX_ATTEMPTS: usize = 20;
+const NEXT_BLOCK_TIMEOUT: Duration = Duration::from_millis(500);
 
 impl GatewayState {
     /// Returns a bundle that ends at the newest block. The short bundle of an archived election ends at its anchor instead.
@@ -24,7 +24,7 @@ impl GatewayState {
     pub(crate) async fn bundle(&self, id: ElectionId, is_short: bool) -> Result<Vec<u8>, Problem> {
         let replica = &self.backend.replica;
         let archive = replica.archive(id).filter(|_| is_short);
-        for _ in 0..TRIES {
+        for _ in 0..MAX_ATTEMPTS {
             let state = replica.state();
             let anchor = archive.as_ref().map(|archive| archive.anchor().clone()).or_else(|| Anchor::at(&state, id));
             let (election, anchor) = state.election(id).zip(anchor).ok_or(Refusal::UnknownElection { election: id })?;
@@ -33,7 +33,7 @@ impl GatewayState {
                 Err(WriteBundleError::NotCertified) => {}
                 written => return written.map_err(Problem::internal),
             }
-            if tokio::time::timeout(NEXT_BLOCK, replica.reached(state.height().next())).await.is_err() {
+            if tokio::time::timeout(NEXT_BLOCK_TIMEOUT, replica.reached(state.height().next())).await.is_err() {
                 break;
             }
         }
@@ -54,7 +54,7 @@ impl GatewayState {
             BundleWriter::begin(Vec::new(), &backend.genesis, backend.partition, &handovers, id).map_err(Problem::internal)?;
         let mut next = first;
         while next <= last {
-            let limit = PAGE.min((last.0 - next.0 + 1) as usize);
+            let limit = PAGE_LEN.min((last.0 - next.0 + 1) as usize);
             let blocks = backend.ledger.blocks(next, limit).await.map_err(Problem::internal)?;
             if blocks.is_empty() {
                 return Err(Problem::internal("the ledger ends before the state"));

@@ -14,7 +14,7 @@ use crate::state::GatewayState;
 
 /// Maximum number of blocks per scan, so that no request reads the whole ledger.
 pub(crate) const MAX_BLOCKS: u64 = 2_000;
-const PAGE: usize = 64;
+const PAGE_LEN: usize = 64;
 
 /// The election entered a phase.
 #[derive(Debug, Clone, PartialEq, Eq, Object)]
@@ -82,7 +82,7 @@ pub(crate) struct Events {
 }
 
 /// The result of a ledger scan.
-pub(crate) struct Walked<T> {
+pub(crate) struct Scan<T> {
     pub(crate) found: Vec<T>,
     /// The last position scanned.
     pub(crate) until: Position,
@@ -92,20 +92,20 @@ impl GatewayState {
     /// Maps an election's entries after a position through `pick`, and returns at most `limit` items.
     ///
     /// One scan reads a bounded number of blocks, so a short result does not mean that there are no more.
-    pub(crate) async fn walk<T>(
+    pub(crate) async fn scan<T>(
         &self,
         election: &ElectionState,
         after: Option<Position>,
         limit: usize,
         pick: impl Fn(Position, Timestamp, &Entry) -> Option<T>,
-    ) -> Result<Walked<T>, Problem> {
+    ) -> Result<Scan<T>, Problem> {
         let head = self.backend.replica.state().height();
         let first = election.acts().first().map_or(Height(1), |act| act.position.height);
         let mut height = after.map_or(first, |after| after.height.max(first));
-        let mut walked = Walked { found: Vec::new(), until: after.unwrap_or(Position { height: Height(0), index: 0 }) };
+        let mut scan = Scan { found: Vec::new(), until: after.unwrap_or(Position { height: Height(0), index: 0 }) };
         let last = Height(height.0.saturating_add(MAX_BLOCKS)).min(head);
         while height <= last {
-            let blocks = self.backend.ledger.blocks(height, PAGE).await.map_err(Problem::internal)?;
+            let blocks = self.backend.ledger.blocks(height, PAGE_LEN).await.map_err(Problem::internal)?;
             if blocks.is_empty() {
                 break;
             }
@@ -120,20 +120,20 @@ impl GatewayState {
                     let entry = Entry::from_canonical(bytes.as_slice()).map_err(Problem::internal)?;
                     let picked =
                         if entry.election() == Some(election.id()) { pick(position, header.timestamp, &entry) } else { None };
-                    if picked.is_some() && walked.found.len() >= limit {
-                        return Ok(walked);
+                    if picked.is_some() && scan.found.len() >= limit {
+                        return Ok(scan);
                     }
-                    walked.found.extend(picked);
-                    walked.until = position;
+                    scan.found.extend(picked);
+                    scan.until = position;
                 }
             }
         }
-        Ok(walked)
+        Ok(scan)
     }
 
     /// Returns at most `limit` events of an election after a position.
     pub(crate) async fn events(&self, election: &ElectionState, after: Option<Position>, limit: usize) -> Result<Events, Problem> {
-        let Walked { found, until } = self.walk(election, after, limit, event).await?;
+        let Scan { found, until } = self.scan(election, after, limit, event).await?;
         Ok(Events { events: found, next: cursor::format(until) })
     }
 }

@@ -15,7 +15,7 @@ use crate::problem::Problem;
 use crate::state::GatewayState;
 
 /// Blocks read at a time in search of the next certificate. Usually the first block has one.
-const PAGE: usize = 8;
+const PAGE_LEN: usize = 8;
 /// Maximum number of blocks between a ballot and a certificate. Pipelining is far shallower.
 const MAX_BLOCKS: usize = 256;
 /// How long to wait for a block that has its own certificate.
@@ -66,7 +66,7 @@ impl GatewayState {
                 Err(error) => return Err(Problem::internal(error)),
             }
             let from = Height(height.0 + blocks.len() as u64);
-            let page = self.backend.ledger.blocks(from, PAGE).await.map_err(Problem::internal)?;
+            let page = self.backend.ledger.blocks(from, PAGE_LEN).await.map_err(Problem::internal)?;
             if page.is_empty() {
                 return Err(Problem::internal(format!("the ledger ends before a certificate for block {height}")));
             }

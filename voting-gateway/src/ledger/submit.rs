@@ -21,10 +21,10 @@ use crate::problem::Problem;
 use crate::state::GatewayState;
 
 /// Attempts to submit an act when other acts take its sequence number.
-const ACT_TRIES: usize = 5;
+const MAX_ACT_ATTEMPTS: usize = 5;
 
 /// How far this replica may lag behind another gateway's: a few blocks on a busy machine.
-pub(crate) const AHEAD: Duration = Duration::from_millis(500);
+pub(crate) const REPLICA_LAG: Duration = Duration::from_millis(500);
 
 impl GatewayState {
     /// Checks that a ballot may be submitted, and returns the election state that accepted it.
@@ -33,7 +33,7 @@ impl GatewayState {
     /// this briefly waits for new blocks before it refuses.
     pub(crate) async fn check_ballot(&self, ballot: &Ballot) -> Result<Arc<ElectionState>, Refusal> {
         let replica = &self.backend.replica;
-        let (mut heights, until) = (replica.heights(), Instant::now() + AHEAD);
+        let (mut heights, until) = (replica.heights(), Instant::now() + REPLICA_LAG);
         loop {
             let state = replica.state();
             let election = state.election(ballot.election).ok_or(Refusal::UnknownElection { election: ballot.election })?;
@@ -51,7 +51,7 @@ impl GatewayState {
     /// Checks that the next block could contain `entry`, so that strangers cannot fill the queue.
     ///
     /// A ceremony step in the wrong phase passes, because this replica may not have the previous step yet.
-    pub(crate) fn judge(&self, entry: &VerifiedEntry) -> Result<(), Problem> {
+    pub(crate) fn check_entry(&self, entry: &VerifiedEntry) -> Result<(), Problem> {
         // The parent's hash only seeds lots, which these entries do not use.
         match self.backend.replica.state().could_follow(BlockHash::GENESIS, entry) {
             Err(Refusal::Ceremony(CeremonyRefusal::Phase { .. })) => Ok(()),
@@ -65,7 +65,7 @@ impl GatewayState {
         if let Some((_, position)) = replica.find_ballot(ballot) {
             return EntryStatus::Final(position);
         }
-        match self.ballots_under_way.get(&ballot).map(|entry| replica.status(&entry)) {
+        match self.submitted_ballots.get(&ballot).map(|entry| replica.status(&entry)) {
             Some(EntryStatus::Final(_)) => EntryStatus::Pending, // the state is about to show it
             Some(status) => status,
             None => EntryStatus::Unknown,
@@ -100,28 +100,28 @@ impl GatewayState {
         self.act_if(election, act, |_| Ok(())).await
     }
 
-    /// Carries out an officer's act if `may` accepts the election's state. No other act can come between the check and this act.
+    /// Carries out an officer's act if `check` accepts the election's state. No other act can come between the check and this act.
     pub(crate) async fn act_if(
         &self,
         election: ElectionId,
         act: Act,
-        may: impl Fn(Option<&ElectionState>) -> Result<(), Problem>,
+        check: impl Fn(Option<&ElectionState>) -> Result<(), Problem>,
     ) -> Result<(), Problem> {
-        let _one_at_a_time = self.acting.lock().await;
+        let _one_at_a_time = self.act_lock.lock().await;
         let officer = &self.backend.officer;
         let mut heights = self.backend.replica.heights();
-        for _ in 0..ACT_TRIES {
+        for _ in 0..MAX_ACT_ATTEMPTS {
             heights.mark_unchanged();
             let state = self.backend.replica.state();
             let before = state.election(election);
-            may(before.map(AsRef::as_ref))?;
+            check(before.map(AsRef::as_ref))?;
             let sequence = before.map_or(0, |election| election.acts().len()) as u32 + 1;
             let signed = OfficerAct { chain: state.chain(), election, sequence, act: act.clone(), officer: officer.public() };
             match self.submit(&Entry::act(signed, officer), self.config.act_wait).await? {
                 EntryStatus::Final(_) => return Ok(()),
                 // Another gateway's act came first, and its block may still be on its way to this one.
                 EntryStatus::Refused { code, .. } if code == Code::ActSequence.as_str() => {
-                    drop(timeout(AHEAD, heights.changed()).await)
+                    drop(timeout(REPLICA_LAG, heights.changed()).await)
                 }
                 status => return Err(undecided(status)),
             }
@@ -148,19 +148,19 @@ impl GatewayState {
         }
         let arrived = async { while now().is_some_and(|now| now < phase) && heights.changed().await.is_ok() {} };
         tokio::pin!(arrived);
-        let came = tokio::select! {
+        let result = tokio::select! {
             biased;
             () = &mut arrived => Ok(()),
-            came = step => came,
+            result = step => result,
         };
-        if came.as_ref().is_err_and(|problem| problem.is(Code::WrongPhase)) {
+        if result.as_ref().is_err_and(|problem| problem.is(Code::WrongPhase)) {
             // The refusal can arrive before the block that caused it.
             let _ = timeout(self.config.act_wait, arrived).await;
         }
-        match (now(), came) {
+        match (now(), result) {
             (Some(Phase::Cancelled), Ok(())) => Err(Problem::new(Code::WrongPhase, "the election was cancelled meanwhile")),
             (Some(now), Err(_)) if now >= phase && now != Phase::Cancelled => Ok(()),
-            (_, came) => came,
+            (_, result) => result,
         }
     }
 

@@ -25,8 +25,8 @@ pub(super) enum Command {
         client: ClientId,
         channel: Channel,
         /// The snapshot, for a channel that does not derive from the ledger.
-        looked_up: Option<Value>,
-        reply: oneshot::Sender<Result<Beginning, LiveError>>,
+        polled: Option<Value>,
+        reply: oneshot::Sender<Result<Subscription, LiveError>>,
     },
     Unsubscribe {
         client: ClientId,
@@ -47,7 +47,7 @@ pub(super) enum Command {
 
 /// The start of a subscription. The hub sends all frames after `position`.
 #[derive(Debug)]
-pub(super) struct Beginning {
+pub(super) struct Subscription {
     pub(super) position: Position,
     pub(super) snapshot: Value,
 }
@@ -56,12 +56,12 @@ pub(super) struct Beginning {
 #[derive(Debug)]
 pub(super) struct Outbox {
     pub(super) frames: mpsc::Sender<Arc<str>>,
-    pub(super) farewell: Arc<OnceLock<Farewell>>,
+    pub(super) disconnect_reason: Arc<OnceLock<DisconnectReason>>,
 }
 
 /// The reason why the hub disconnects a client.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Farewell {
+pub(super) enum DisconnectReason {
     /// The client's queue is full.
     Slow,
     /// The gateway stops.

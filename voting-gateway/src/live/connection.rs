@@ -15,9 +15,9 @@ use voting_core::state::Position;
 use voting_core::time::Timestamp;
 
 use super::channel::{Aspect, Channel, ChannelError};
-use super::command::{Beginning, ClientId, Command, Farewell, Outbox};
-use super::frame::{self, FromClient, LiveError};
-use super::{news, progress};
+use super::command::{ClientId, Command, DisconnectReason, Outbox, Subscription};
+use super::frame::{self, ClientFrame, LiveError};
+use super::{payload, progress};
 use crate::accounts::{Account, Role};
 use crate::api::user;
 use crate::auth::caller::Caller;
@@ -29,17 +29,17 @@ use crate::limits::{
     SOCKET_IDLE_TIMEOUT,
 };
 use crate::problem::Problem;
-use crate::server::slots::Place;
+use crate::server::slots::Slot;
 use crate::state::GatewayState;
 
 /// Time between two pings.
-const PING_EVERY: Duration = Duration::from_secs(15);
+const PING_INTERVAL: Duration = Duration::from_secs(15);
 /// How often to revalidate the session, so that signing out takes effect within five seconds.
-const SESSION_EVERY: Duration = Duration::from_secs(4);
+const SESSION_CHECK_INTERVAL: Duration = Duration::from_secs(4);
 /// How early to warn a client that its token expires.
-const EXPIRES_SOON: Duration = Duration::from_secs(60);
+const EXPIRY_WARNING: Duration = Duration::from_secs(60);
 /// Ballots per replayed frame.
-const REPLAY_FRAME: usize = 250;
+const BALLOTS_PER_FRAME: usize = 250;
 
 /// Close codes of docs/websocket.md.
 mod code {
@@ -84,7 +84,7 @@ struct Session {
     /// Id of the account.
     account: String,
     expires_at: Timestamp,
-    is_told: bool,
+    is_warned: bool,
 }
 
 struct Connection {
@@ -96,17 +96,17 @@ struct Connection {
     /// The elections that the viewer runs as an organiser.
     own: BTreeSet<ElectionId>,
     session: Option<Session>,
-    heard: Instant,
+    last_received: Instant,
     /// The start of the current one-second window, and the frames received in it.
     frames: (Instant, u32),
 }
 
 /// Serves a socket until it ends.
-pub(super) async fn serve(state: GatewayState, hub: mpsc::Sender<Command>, socket: WebSocketStream, place: Place) {
+pub(super) async fn serve(state: GatewayState, hub: mpsc::Sender<Command>, socket: WebSocketStream, slot: Slot) {
     let now = Instant::now();
     let viewer = Viewer::default();
     let (own, session) = (BTreeSet::new(), None);
-    let mut connection = Connection { state, hub, socket, client: 0, viewer, own, session, heard: now, frames: (now, 0) };
+    let mut connection = Connection { state, hub, socket, client: 0, viewer, own, session, last_received: now, frames: (now, 0) };
     let end = match connection.run().await {
         Ok(never) => match never {},
         Err(end) => end,
@@ -115,7 +115,7 @@ pub(super) async fn serve(state: GatewayState, hub: mpsc::Sender<Command>, socke
         let _ = connection.hub.send(Command::Leave { client: connection.client }).await; // the hub may have ended
     }
     let _ = timeout(SOCKET_CLOSE_TIMEOUT, close(&mut connection.socket, end)).await;
-    drop(place);
+    drop(slot);
 }
 
 /// Performs the closing handshake (RFC 6455, section 5.5.1).
@@ -145,10 +145,13 @@ impl Connection {
             self.sign_in(token).await?;
         }
         let (frames, mut outbox) = mpsc::channel(MAX_QUEUED_FRAMES);
-        let farewell = Arc::new(OnceLock::new());
+        let disconnect_reason = Arc::new(OnceLock::new());
         let (reply, entered) = oneshot::channel();
-        let enter =
-            Command::Enter { viewer: self.viewer.clone(), outbox: Outbox { frames, farewell: Arc::clone(&farewell) }, reply };
+        let enter = Command::Enter {
+            viewer: self.viewer.clone(),
+            outbox: Outbox { frames, disconnect_reason: Arc::clone(&disconnect_reason) },
+            reply,
+        };
         self.ask_hub(enter).await?;
         self.client = entered.await.map_err(|_| End::stopping())?;
         self.welcome().await?;
@@ -157,30 +160,30 @@ impl Connection {
         }
         let mut second = interval(Duration::from_secs(1));
         second.set_missed_tick_behavior(MissedTickBehavior::Delay);
-        let (mut pinged, mut looked) = (Instant::now(), Instant::now());
+        let (mut pinged, mut validated) = (Instant::now(), Instant::now());
         loop {
             tokio::select! {
                 biased;
                 frame = outbox.recv() => match frame {
                     Some(frame) => self.send(frame.as_ref()).await?,
-                    None => return Err(match farewell.get() {
-                        Some(Farewell::Slow) => End::Close(code::TOO_SLOW, format!("more than {MAX_QUEUED_FRAMES} frames waited")),
-                        Some(Farewell::Stopping) | None => End::stopping(),
+                    None => return Err(match disconnect_reason.get() {
+                        Some(DisconnectReason::Slow) => End::Close(code::TOO_SLOW, format!("more than {MAX_QUEUED_FRAMES} frames waited")),
+                        Some(DisconnectReason::Stopping) | None => End::stopping(),
                     }),
                 },
                 message = self.socket.next() => self.message(message).await?,
                 _ = second.tick() => {
-                    if self.heard.elapsed() > SOCKET_IDLE_TIMEOUT {
+                    if self.last_received.elapsed() > SOCKET_IDLE_TIMEOUT {
                         return Err(End::Gone);
                     }
-                    if pinged.elapsed() >= PING_EVERY {
+                    if pinged.elapsed() >= PING_INTERVAL {
                         pinged = Instant::now();
                         self.put(Message::ping(Vec::new())).await?;
                     }
-                    self.look_at_token().await?;
-                    if looked.elapsed() >= SESSION_EVERY {
-                        looked = Instant::now();
-                        self.look_at_session().await?;
+                    self.check_expiry().await?;
+                    if validated.elapsed() >= SESSION_CHECK_INTERVAL {
+                        validated = Instant::now();
+                        self.check_session().await?;
                     }
                 }
             }
@@ -191,8 +194,8 @@ impl Connection {
         loop {
             match self.socket.next().await {
                 Some(Ok(Message::Text(text))) => {
-                    return match FromClient::parse(&text) {
-                        Ok(FromClient::Hello { token, resume }) => Ok((token, resume)),
+                    return match ClientFrame::parse(&text) {
+                        Ok(ClientFrame::Hello { token, resume }) => Ok((token, resume)),
                         Ok(_) => Err(End::bad_frame("the first frame is hello")),
                         Err(reason) => Err(End::bad_frame(reason)),
                     };
@@ -205,12 +208,12 @@ impl Connection {
 
     async fn sign_in(&mut self, token: String) -> Result<(), End> {
         let unavailable = |_| End::Close(code::GOING_AWAY, "sessions cannot be looked up now".to_owned());
-        let found = self.state.holder(&token).await.map_err(unavailable)?;
+        let found = self.state.authenticate_token(&token).await.map_err(unavailable)?;
         let Caller { account, expires_at, .. } = found.ok_or_else(|| End::session("the token is not valid or has ended"))?;
         if self.session.as_ref().is_some_and(|session| session.account != account.id) {
             return Err(End::session("this is another account's token; connect anew"));
         }
-        self.session = Some(Session { token, account: account.id.clone(), expires_at, is_told: false });
+        self.session = Some(Session { token, account: account.id.clone(), expires_at, is_warned: false });
         self.own = run_by(&self.state, &account).await.map_err(unavailable)?;
         self.viewer = Viewer::new(Some(account), Arc::clone(&self.state.teams));
         Ok(())
@@ -225,24 +228,24 @@ impl Connection {
     }
 
     /// Warns the client before its token expires, and ends the connection when it has.
-    async fn look_at_token(&mut self) -> Result<(), End> {
+    async fn check_expiry(&mut self) -> Result<(), End> {
         let now = self.state.backend.clock.now();
         let Some(session) = &mut self.session else { return Ok(()) };
         let left = session.expires_at.as_millis().saturating_sub(now.as_millis());
         if left == 0 {
             return Err(End::session("the token has ended"));
         }
-        if session.is_told || u128::from(left) > EXPIRES_SOON.as_millis() {
+        if session.is_warned || u128::from(left) > EXPIRY_WARNING.as_millis() {
             return Ok(());
         }
-        session.is_told = true;
+        session.is_warned = true;
         self.send(&frame::token_expiring(left / 1_000)).await
     }
 
     /// Ends the connection if its session has ended. While the store is down, only the token's expiry applies.
-    async fn look_at_session(&mut self) -> Result<(), End> {
+    async fn check_session(&mut self) -> Result<(), End> {
         let Some(session) = &self.session else { return Ok(()) };
-        let account = match self.state.holder(&session.token).await {
+        let account = match self.state.authenticate_token(&session.token).await {
             Ok(None) => return Err(End::session("the session was ended")),
             Ok(Some(Caller { account, .. })) => account,
             Err(_) => return Ok(()),
@@ -262,31 +265,31 @@ impl Connection {
         let text = match message {
             Some(Ok(Message::Text(text))) => text,
             Some(Ok(Message::Ping(_) | Message::Pong(_))) => {
-                self.heard = Instant::now();
+                self.last_received = Instant::now();
                 return Ok(());
             }
             other => return Err(end_of(other)),
         };
-        self.heard = Instant::now();
+        self.last_received = Instant::now();
         if self.frames.0.elapsed() >= Duration::from_secs(1) {
-            self.frames = (self.heard, 0);
+            self.frames = (self.last_received, 0);
         }
         self.frames.1 += 1;
         if self.frames.1 > MAX_FRAMES_PER_SECOND {
             return Err(End::bad_frame(format!("more than {MAX_FRAMES_PER_SECOND} frames in a second")));
         }
-        match FromClient::parse(&text).map_err(End::bad_frame)? {
-            FromClient::Hello { .. } => Err(End::bad_frame("hello comes once")),
-            FromClient::Subscribe { id, ch, after } => self.subscribe(Some(&id), &ch, after.as_deref()).await,
-            FromClient::Unsubscribe { ch } => {
+        match ClientFrame::parse(&text).map_err(End::bad_frame)? {
+            ClientFrame::Hello { .. } => Err(End::bad_frame("hello comes once")),
+            ClientFrame::Subscribe { id, ch, after } => self.subscribe(Some(&id), &ch, after.as_deref()).await,
+            ClientFrame::Unsubscribe { ch } => {
                 if let Ok(channel) = self.channel(&ch) {
                     self.ask_hub(Command::Unsubscribe { client: self.client, channel }).await?;
                 }
                 Ok(())
             }
-            FromClient::Auth { token } if self.session.is_some() => self.sign_in(token).await,
-            FromClient::Auth { .. } => Err(End::session("this connection began without a session; connect anew")),
-            FromClient::Ping {} => self.send(&frame::pong()).await,
+            ClientFrame::Auth { token } if self.session.is_some() => self.sign_in(token).await,
+            ClientFrame::Auth { .. } => Err(End::session("this connection began without a session; connect anew")),
+            ClientFrame::Ping {} => self.send(&frame::pong()).await,
         }
     }
 
@@ -319,15 +322,15 @@ impl Connection {
             Ok(after) => after,
             Err(_) => return Ok(Err(LiveError::new("invalid_cursor", "`after` is not a position: HEIGHT.INDEX"))),
         };
-        let looked_up = match channel {
+        let polled = match channel {
             Channel::Network => self.state.network_status().await.to_json(),
-            Channel::Ballot(hash) => Some(progress::now(&self.state, hash)),
+            Channel::Ballot(hash) => Some(progress::local(&self.state, hash)),
             _ => None,
         };
         let (reply, answer) = oneshot::channel();
-        self.ask_hub(Command::Subscribe { client: self.client, channel: channel.clone(), looked_up, reply }).await?;
-        let Beginning { position, snapshot } = match answer.await.map_err(|_| End::stopping())? {
-            Ok(beginning) => beginning,
+        self.ask_hub(Command::Subscribe { client: self.client, channel: channel.clone(), polled, reply }).await?;
+        let Subscription { position, snapshot } = match answer.await.map_err(|_| End::stopping())? {
+            Ok(subscription) => subscription,
             Err(error) => return Ok(Err(error)),
         };
         if let (Channel::Election(election, Aspect::Board), Some(after)) = (&channel, after) {
@@ -354,8 +357,8 @@ impl Connection {
             Entry::Cast(signed) if position <= until => Some((position, BallotEvent::new(position, at, signed.hash()))),
             _ => None,
         };
-        let walked = self.state.walk(election, Some(after), MAX_REPLAYED_BALLOTS + 1, pick).await.ok()?;
-        (walked.found.len() <= MAX_REPLAYED_BALLOTS).then_some(walked.found)
+        let scan = self.state.scan(election, Some(after), MAX_REPLAYED_BALLOTS + 1, pick).await.ok()?;
+        (scan.found.len() <= MAX_REPLAYED_BALLOTS).then_some(scan.found)
     }
 
     async fn replay(
@@ -367,11 +370,11 @@ impl Connection {
     ) -> Result<(), End> {
         let mut rest = ballots.as_slice();
         while after < until {
-            let (chunk, later) = rest.split_at(REPLAY_FRAME.min(rest.len()));
+            let (chunk, later) = rest.split_at(BALLOTS_PER_FRAME.min(rest.len()));
             rest = later;
             // The last frame, even if empty, must end where the hub's frames begin.
             let position = chunk.last().filter(|_| !later.is_empty()).map_or(until, |(position, _)| *position);
-            let items = news::ballots(chunk.iter().map(|(_, ballot)| ballot));
+            let items = payload::ballots(chunk.iter().map(|(_, ballot)| ballot));
             let frame = frame::event(name, after, position, "ballots", &serde_json::json!({"ballots": items}));
             self.send(&frame).await?;
             after = position;
@@ -402,7 +405,7 @@ impl Connection {
 /// Returns the elections that an organiser runs.
 async fn run_by(state: &GatewayState, account: &Account) -> Result<BTreeSet<ElectionId>, Problem> {
     if account.roles.contains(&Role::Organiser) {
-        state.teams.look(state.backend.store.as_ref()).await?;
+        state.teams.refresh(state.backend.store.as_ref()).await?;
     }
     Ok(state.teams.of(account))
 }

@@ -15,7 +15,7 @@ const VERSION: u64 = 1;
 /// A frame from a client.
 #[derive(Debug, PartialEq, Eq, Deserialize)]
 #[serde(tag = "t", rename_all = "lowercase")]
-pub(super) enum FromClient {
+pub(super) enum ClientFrame {
     /// The first frame.
     Hello {
         /// An access token.
@@ -47,7 +47,7 @@ pub(super) enum FromClient {
     Ping {},
 }
 
-impl FromClient {
+impl ClientFrame {
     /// Parses a frame.
     pub(super) fn parse(text: &str) -> Result<Self, String> {
         let value: Value = serde_json::from_str(text).map_err(|error| format!("not JSON: {error}"))?;
@@ -78,7 +78,7 @@ impl LiveError {
         Self { code, detail: detail.into(), retry: false }
     }
 
-    pub(super) fn for_now(code: &'static str, detail: impl Into<String>) -> Self {
+    pub(super) fn temporary(code: &'static str, detail: impl Into<String>) -> Self {
         Self { code, detail: detail.into(), retry: true }
     }
 }
@@ -139,10 +139,10 @@ mod tests {
 
     #[test]
     fn frames_of_clients_are_read_strictly_where_it_matters() {
-        let hello = FromClient::parse(r#"{"v":1,"t":"hello","token":"x","resume":{"me":"3.1"},"later":true}"#).unwrap();
+        let hello = ClientFrame::parse(r#"{"v":1,"t":"hello","token":"x","resume":{"me":"3.1"},"later":true}"#).unwrap();
         let resume = BTreeMap::from([("me".to_owned(), "3.1".to_owned())]);
-        assert_eq!(hello, FromClient::Hello { token: Some("x".to_owned()), resume });
-        assert_eq!(FromClient::parse(r#"{"v":1,"t":"ping"}"#), Ok(FromClient::Ping {}));
+        assert_eq!(hello, ClientFrame::Hello { token: Some("x".to_owned()), resume });
+        assert_eq!(ClientFrame::parse(r#"{"v":1,"t":"ping"}"#), Ok(ClientFrame::Ping {}));
         for wrong in [
             "",
             "[]",
@@ -152,9 +152,9 @@ mod tests {
             r#"{"v":1,"t":"subscribe","ch":"me"}"#,
             r#"{"v":1,"t":"auth","token":7}"#,
         ] {
-            assert!(FromClient::parse(wrong).is_err(), "{wrong}");
+            assert!(ClientFrame::parse(wrong).is_err(), "{wrong}");
         }
         let long = format!(r#"{{"v":1,"t":"subscribe","ch":"me","id":"{}"}}"#, "x".repeat(MAX_FRAME_ID_BYTES + 1));
-        assert!(FromClient::parse(&long).is_err());
+        assert!(ClientFrame::parse(&long).is_err());
     }
 }

@@ -6,23 +6,27 @@ use parking_lot::Mutex;
 use tokio::sync::{mpsc, watch};
 
 use super::command::Command;
-use crate::server::slots::Places;
+use crate::server::slots::SlotPool;
 
 /// A gateway's live updates; the hub starts with the first socket.
 pub(crate) struct Live {
     pub(super) hub: Mutex<Option<mpsc::Sender<Command>>>,
     pub(super) stop: watch::Sender<bool>,
-    pub(super) sockets: Arc<Places>,
+    pub(super) sockets: Arc<SlotPool>,
 }
 
 impl Live {
     pub(crate) fn new(max: usize, max_per_address: usize) -> Self {
-        Self { hub: Mutex::default(), stop: watch::Sender::new(false), sockets: Places::new("live_sockets", max, max_per_address) }
+        Self {
+            hub: Mutex::default(),
+            stop: watch::Sender::new(false),
+            sockets: SlotPool::new("live_sockets", max, max_per_address),
+        }
     }
 
     /// Disconnects every client and waits until all sockets are closed.
     pub(crate) async fn stop(&self) {
         self.stop.send_replace(true);
-        let _ = self.sockets.count().wait_for(|open| *open == 0).await; // the sender is ours
+        let _ = self.sockets.in_use().wait_for(|open| *open == 0).await; // the sender is ours
     }
 }

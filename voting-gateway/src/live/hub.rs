@@ -17,9 +17,9 @@ use voting_core::state::{Applied, ElectionState, LedgerState, Position};
 use voting_core::time::Timestamp;
 
 use super::channel::{Aspect, Channel};
-use super::command::{Beginning, ClientId, Command, Farewell, Outbox};
+use super::command::{ClientId, Command, DisconnectReason, Outbox, Subscription};
 use super::frame::{self, LiveError};
-use super::news::{self, NOWHERE};
+use super::payload::{self, GENESIS_POSITION};
 use super::topic::Topic;
 use crate::accounts::Account;
 use crate::auth::viewer::{Drafts, Viewer};
@@ -30,7 +30,7 @@ use crate::limits::MAX_CHANNELS;
 use crate::network::status::block_model;
 
 /// Capacity of the hub's command queue.
-pub(super) const COMMANDS: usize = 1_024;
+pub(super) const MAX_QUEUED_COMMANDS: usize = 1_024;
 
 struct Client {
     outbox: Outbox,
@@ -40,13 +40,13 @@ struct Client {
 
 /// Tells the polling tasks which data has subscribers.
 #[derive(Debug)]
-struct Wanted {
+struct Demand {
     network: watch::Sender<bool>,
     ballots: watch::Sender<BTreeSet<BallotHash>>,
 }
 
-/// The polling tasks' end of [`Wanted`].
-pub(super) struct Questions {
+/// The polling tasks' end of [`Demand`].
+pub(super) struct DemandReceivers {
     pub(super) network: watch::Receiver<bool>,
     pub(super) ballots: watch::Receiver<BTreeSet<BallotHash>>,
 }
@@ -65,14 +65,14 @@ pub(super) struct Hub {
     head: Position,
     /// The sequence number of frames that have no ledger position.
     unplaced: u32,
-    wanted: Wanted,
+    demand: Demand,
     newest: Option<Arc<Committed>>,
 }
 
 impl Hub {
-    pub(super) fn new(secret: [u8; 32], state: LedgerState) -> (Self, Questions) {
-        let wanted = Wanted { network: watch::Sender::new(false), ballots: watch::Sender::default() };
-        let questions = Questions { network: wanted.network.subscribe(), ballots: wanted.ballots.subscribe() };
+    pub(super) fn new(secret: [u8; 32], state: LedgerState) -> (Self, DemandReceivers) {
+        let demand = Demand { network: watch::Sender::new(false), ballots: watch::Sender::default() };
+        let receivers = DemandReceivers { network: demand.network.subscribe(), ballots: demand.ballots.subscribe() };
         let hub = Self {
             secret,
             clients: HashMap::new(),
@@ -81,12 +81,12 @@ impl Hub {
             lists: HashSet::new(),
             accounts: HashMap::new(),
             state,
-            head: NOWHERE,
+            head: GENESIS_POSITION,
             unplaced: 0,
-            wanted,
+            demand,
             newest: None,
         };
-        (hub, questions)
+        (hub, receivers)
     }
 
     /// Runs until all command senders are dropped or `stop` becomes true.
@@ -109,7 +109,7 @@ impl Hub {
                     Err(broadcast::error::RecvError::Lagged(missed)) => {
                         debug!(missed, "live updates start anew");
                         self.start_from(&replica, ledger.as_ref()).await;
-                        self.start_anew();
+                        self.reset_all();
                     }
                     Err(broadcast::error::RecvError::Closed) => break,
                 },
@@ -122,7 +122,7 @@ impl Hub {
             self.flush_due(Instant::now());
         }
         for client in self.clients.into_values() {
-            let _ = client.outbox.farewell.set(Farewell::Stopping); // it may have been set already
+            let _ = client.outbox.disconnect_reason.set(DisconnectReason::Stopping); // it may have been set already
         }
     }
 
@@ -150,8 +150,8 @@ impl Hub {
                     self.leave(client); // the connection has already closed
                 }
             }
-            Command::Subscribe { client, channel, looked_up, reply } => {
-                let _ = reply.send(self.subscribe(client, channel, looked_up)); // the connection may have closed
+            Command::Subscribe { client, channel, polled, reply } => {
+                let _ = reply.send(self.subscribe(client, channel, polled)); // the connection may have closed
             }
             Command::Unsubscribe { client, channel } => self.unsubscribe(client, &channel),
             Command::Leave { client } => self.leave(client),
@@ -161,40 +161,40 @@ impl Hub {
         }
     }
 
-    fn subscribe(&mut self, id: ClientId, channel: Channel, looked_up: Option<Value>) -> Result<Beginning, LiveError> {
+    fn subscribe(&mut self, id: ClientId, channel: Channel, polled: Option<Value>) -> Result<Subscription, LiveError> {
         // The snapshot includes the pending changes, so send those to the existing subscribers first.
         self.flush(&channel, Instant::now());
-        let client = self.clients.get_mut(&id).ok_or_else(|| LiveError::for_now("unavailable", "connect again"))?;
+        let client = self.clients.get_mut(&id).ok_or_else(|| LiveError::temporary("unavailable", "connect again"))?;
         if client.channels.len() >= MAX_CHANNELS && !client.channels.contains(&channel) {
             return Err(LiveError::new("too_many_subscriptions", format!("a connection has at most {MAX_CHANNELS} channels")));
         }
         let snapshot = match &channel {
-            Channel::Elections { .. } => news::elections(&self.state, &client.viewer),
+            Channel::Elections { .. } => payload::elections(&self.state, &client.viewer),
             Channel::Election(election, aspect) => {
                 let election = self.state.election(*election).filter(|election| client.viewer.sees(election));
                 let election = election.ok_or_else(|| LiveError::new("unknown_election", "there is no such election"))?;
                 match aspect {
-                    Aspect::Status => news::status(election),
-                    Aspect::Turnout => news::turnout(election, self.state.timestamp()),
-                    Aspect::Results if client.viewer.sees_results(&self.secret, election) => news::result(election),
+                    Aspect::Status => payload::status(election),
+                    Aspect::Turnout => payload::turnout(election, self.state.timestamp()),
+                    Aspect::Results if client.viewer.sees_results(&self.secret, election) => payload::result(election),
                     Aspect::Results if election.phase() == Phase::Cancelled => {
                         return Err(LiveError::new("cancelled", "the election was cancelled; it has no result"));
                     }
                     Aspect::Results => {
-                        return Err(LiveError::for_now("results_hidden", Code::ResultsHidden.detail()));
+                        return Err(LiveError::temporary("results_hidden", Code::ResultsHidden.detail()));
                     }
                     Aspect::Board => serde_json::json!({"total": Turnout::of(election).ballots}),
                 }
             }
             Channel::Me(_) => match client.viewer.account() {
-                Some(account) => news::own_votes(&self.state, &self.secret, account),
+                Some(account) => payload::own_votes(&self.state, &self.secret, account),
                 None => return Err(LiveError::new("not_signed_in", "sign in first")),
             },
             Channel::Ballot(_) => {
-                let told = self.topics.get(&channel).and_then(|topic| topic.told.clone());
-                told.or(looked_up).unwrap_or_default()
+                let last_progress = self.topics.get(&channel).and_then(|topic| topic.last_progress.clone());
+                last_progress.or(polled).unwrap_or_default()
             }
-            Channel::Network => looked_up.unwrap_or_default(),
+            Channel::Network => polled.unwrap_or_default(),
         };
         client.channels.insert(channel.clone());
         if let (Channel::Me(id), Some(account)) = (&channel, client.viewer.account()) {
@@ -202,18 +202,18 @@ impl Hub {
             self.listen_for(&id, &account);
         }
         match &channel {
-            Channel::Network => drop(self.wanted.network.send_replace(true)),
-            Channel::Ballot(hash) => drop(self.wanted.ballots.send_if_modified(|wanted| wanted.insert(*hash))),
+            Channel::Network => drop(self.demand.network.send_replace(true)),
+            Channel::Ballot(hash) => drop(self.demand.ballots.send_if_modified(|demand| demand.insert(*hash))),
             Channel::Elections { drafts } => drop(self.lists.insert(drafts.clone())),
             Channel::Election(..) | Channel::Me(_) => {}
         }
         let position = if channel.is_ledger() { self.head } else { self.unplaced_position() };
         let topic = self.topics.entry(channel).or_insert_with_key(|channel| {
-            let told = matches!(channel, Channel::Ballot(_)).then(|| snapshot.clone());
-            Topic::new(position, told)
+            let last_progress = matches!(channel, Channel::Ballot(_)).then(|| snapshot.clone());
+            Topic::new(position, last_progress)
         });
         topic.subscribers.insert(id);
-        Ok(Beginning { position, snapshot })
+        Ok(Subscription { position, snapshot })
     }
 
     /// Notes an account's pseudonyms, one for each election.
@@ -238,8 +238,8 @@ impl Hub {
         }
         self.topics.remove(channel);
         match channel {
-            Channel::Network => drop(self.wanted.network.send_replace(false)),
-            Channel::Ballot(hash) => drop(self.wanted.ballots.send_if_modified(|wanted| wanted.remove(hash))),
+            Channel::Network => drop(self.demand.network.send_replace(false)),
+            Channel::Ballot(hash) => drop(self.demand.ballots.send_if_modified(|demand| demand.remove(hash))),
             Channel::Me(account) => self.accounts.retain(|_, id| id != account),
             Channel::Elections { drafts } => drop(self.lists.remove(drafts)),
             Channel::Election(..) => {}
@@ -271,25 +271,25 @@ impl Hub {
                 Entry::Cast(_) => self.ballot(&election, applied, position, at),
                 Entry::Certify(certification) => {
                     let voters = &certification.content.voters;
-                    let data = news::certified(&election, position, at, voters.len());
+                    let data = payload::certified(&election, position, at, voters.len());
                     self.send(&Channel::Election(election.id(), Aspect::Status), position, "certified", &data);
                     let own: HashSet<String> =
                         voters.iter().filter_map(|voter| self.accounts.get(&voter.pseudonym).cloned()).collect();
                     for account in own {
-                        let data = news::certified(&election, position, at, 1);
+                        let data = payload::certified(&election, position, at, 1);
                         self.send(&Channel::Me(account), position, "certified", &data);
                     }
                 }
                 Entry::Replace(replacement) => {
                     let voter = election.voter_of_key(&replacement.content.to);
                     if let Some(account) = voter.and_then(|(pseudonym, _)| self.accounts.get(&pseudonym).cloned()) {
-                        let data = news::certified(&election, position, at, 1);
+                        let data = payload::certified(&election, position, at, 1);
                         self.send(&Channel::Me(account), position, "certified", &data);
                     }
                 }
                 Entry::Act(act) => self.act(&election, &act.content.act, position, at),
                 Entry::Trustee(_) => {
-                    let data = news::status(&election);
+                    let data = payload::status(&election);
                     self.send(&Channel::Election(election.id(), Aspect::Status), position, "status", &data);
                 }
                 Entry::Challenge(_) | Entry::Prefer(_) | Entry::Change(_) | Entry::Accuse(_) => {}
@@ -308,7 +308,7 @@ impl Hub {
             topic.pending.ballots.push((position, BallotEvent::new(position, at, *ballot)));
         }
         if let Some(account) = self.accounts.get(voter).cloned() {
-            let data = news::own_vote(election, position, at, *ballot);
+            let data = payload::own_vote(election, position, at, *ballot);
             self.send(&Channel::Me(account), position, "voted", &data);
         }
     }
@@ -339,11 +339,11 @@ impl Hub {
         let Some(phase) = events::phase_after(act) else {
             self.touch(election, position); // the size of the roll
             if matches!(act, Act::Prolong { .. } | Act::ExtendRoll { .. } | Act::Withdraw { .. }) {
-                self.send(&Channel::Election(id, Aspect::Status), position, "status", &news::status(election));
+                self.send(&Channel::Election(id, Aspect::Status), position, "status", &payload::status(election));
             }
             return;
         };
-        let data = news::phase(election, phase, position, at);
+        let data = payload::phase(election, phase, position, at);
         if matches!(act, Act::Define(_)) {
             let own: Vec<_> = self.clients.values().filter_map(|client| client.viewer.account()).cloned().collect();
             for account in own.iter().filter(|account| self.topics.contains_key(&Channel::Me(account.id.clone()))) {
@@ -360,7 +360,7 @@ impl Hub {
             self.touch(election, position); // its figures are gone
         }
         if matches!(act, Act::Tally { .. } | Act::Advance { to: Phase::Published }) {
-            self.send(&Channel::Election(id, Aspect::Results), position, "result", &news::result(election));
+            self.send(&Channel::Election(id, Aspect::Results), position, "result", &payload::result(election));
         }
     }
 
@@ -395,7 +395,7 @@ impl Hub {
         let pending = topic.take(now);
         if let (Channel::Election(id, _), Some((last, _))) = (channel, pending.ballots.last()) {
             let total = self.state.election(*id).map_or(0, |election| Turnout::of(election).ballots);
-            let (last, items) = (*last, news::ballots(pending.ballots.iter().map(|(_, ballot)| ballot)));
+            let (last, items) = (*last, payload::ballots(pending.ballots.iter().map(|(_, ballot)| ballot)));
             self.emit(channel, last, "ballots", &serde_json::json!({"total": total, "ballots": items}));
         }
         let mut figures: Vec<_> = pending.figures.into_iter().collect();
@@ -403,9 +403,9 @@ impl Hub {
         for (id, position) in figures {
             let Some(election) = self.state.election(id).cloned() else { continue };
             if *channel == Channel::Election(id, Aspect::Results) {
-                self.emit(channel, position, "tally", &news::tally(&election, self.state.timestamp()));
+                self.emit(channel, position, "tally", &payload::tally(&election, self.state.timestamp()));
             } else {
-                self.emit(channel, position, "turnout", &news::turnout(&election, self.state.timestamp()));
+                self.emit(channel, position, "turnout", &payload::turnout(&election, self.state.timestamp()));
             }
         }
         if pending.block
@@ -423,8 +423,8 @@ impl Hub {
     fn progress(&mut self, ballot: BallotHash, progress: Value) {
         let channel = Channel::Ballot(ballot);
         let Some(topic) = self.topics.get_mut(&channel) else { return };
-        if topic.told.as_ref() != Some(&progress) {
-            topic.told = Some(progress.clone());
+        if topic.last_progress.as_ref() != Some(&progress) {
+            topic.last_progress = Some(progress.clone());
             self.emit_unplaced(&channel, "progress", &progress);
         }
     }
@@ -444,11 +444,11 @@ impl Hub {
         topic.sent = position;
         let subscribers: Vec<ClientId> = topic.subscribers.iter().copied().collect();
         for id in subscribers {
-            self.hand_over(id, channel, &text);
+            self.enqueue(id, channel, &text);
         }
     }
 
-    fn hand_over(&mut self, id: ClientId, channel: &Channel, text: &Arc<str>) {
+    fn enqueue(&mut self, id: ClientId, channel: &Channel, text: &Arc<str>) {
         let Some(client) = self.clients.get(&id) else { return };
         if !may_see(&self.state, &self.secret, &client.viewer, channel) {
             return self.unsubscribe(id, channel);
@@ -456,7 +456,7 @@ impl Hub {
         match client.outbox.frames.try_send(Arc::clone(text)) {
             Ok(()) => {}
             Err(mpsc::error::TrySendError::Full(_)) => {
-                let _ = client.outbox.farewell.set(Farewell::Slow); // the first reason wins
+                let _ = client.outbox.disconnect_reason.set(DisconnectReason::Slow); // the first reason wins
                 metrics::counter!("live_clients_too_slow_total").increment(1);
                 self.leave(id);
             }
@@ -465,12 +465,12 @@ impl Hub {
     }
 
     /// Sends every subscriber a fresh snapshot, after the hub has missed blocks.
-    fn start_anew(&mut self) {
+    fn reset_all(&mut self) {
         let channels: Vec<Channel> = self.topics.keys().filter(|channel| channel.is_ledger()).cloned().collect();
         for channel in channels {
             let Some(topic) = self.topics.remove(&channel) else { continue };
             for id in topic.subscribers {
-                self.begin_anew(id, &channel);
+                self.reset_subscription(id, &channel);
             }
         }
     }
@@ -479,15 +479,15 @@ impl Hub {
     fn relist(&mut self, id: ClientId) {
         let channels = self.clients.get(&id).map(|client| client.channels.clone()).unwrap_or_default();
         for channel in channels.iter().filter(|channel| matches!(channel, Channel::Elections { .. })) {
-            self.begin_anew(id, channel);
+            self.reset_subscription(id, channel);
         }
     }
 
-    fn begin_anew(&mut self, id: ClientId, channel: &Channel) {
-        let Ok(Beginning { position, snapshot }) = self.subscribe(id, channel.clone(), None) else { return };
+    fn reset_subscription(&mut self, id: ClientId, channel: &Channel) {
+        let Ok(Subscription { position, snapshot }) = self.subscribe(id, channel.clone(), None) else { return };
         let name = channel.to_string();
-        self.hand_over(id, channel, &frame::reset(&name).into());
-        self.hand_over(id, channel, &frame::snapshot(&name, position, snapshot).into());
+        self.enqueue(id, channel, &frame::reset(&name).into());
+        self.enqueue(id, channel, &frame::snapshot(&name, position, snapshot).into());
     }
 }
 

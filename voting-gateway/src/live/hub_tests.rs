@@ -26,7 +26,7 @@ struct World {
 struct Follower {
     id: ClientId,
     frames: mpsc::Receiver<Arc<str>>,
-    farewell: Arc<OnceLock<Farewell>>,
+    disconnect_reason: Arc<OnceLock<DisconnectReason>>,
 }
 
 impl World {
@@ -36,7 +36,7 @@ impl World {
         chain.open_election(&definition, 3).unwrap();
         let replica = Arc::new(Replica::new(chain.state.clone(), chain.head(), Boards::new(chain.chain())));
         let (hub, _) = Hub::new([7; 32], replica.state());
-        let (commands, received) = mpsc::channel(COMMANDS);
+        let (commands, received) = mpsc::channel(MAX_QUEUED_COMMANDS);
         let (stop, stopped) = watch::channel(false);
         tokio::spawn(hub.run(Arc::clone(&replica), Arc::new(MemoryLedger::new()), received, stopped));
         Self { chain, election: definition.id, replica, commands, _stop: stop }
@@ -77,16 +77,16 @@ impl World {
 
     async fn enter(&self) -> Follower {
         let (frames, received) = mpsc::channel(MAX_QUEUED_FRAMES);
-        let farewell = Arc::new(OnceLock::new());
+        let disconnect_reason = Arc::new(OnceLock::new());
         let (reply, entered) = oneshot::channel();
-        let outbox = Outbox { frames, farewell: Arc::clone(&farewell) };
+        let outbox = Outbox { frames, disconnect_reason: Arc::clone(&disconnect_reason) };
         self.commands.send(Command::Enter { viewer: Viewer::default(), outbox, reply }).await.unwrap();
-        Follower { id: entered.await.unwrap(), frames: received, farewell }
+        Follower { id: entered.await.unwrap(), frames: received, disconnect_reason }
     }
 
-    async fn subscribe(&self, follower: &Follower, channel: Channel) -> Result<Beginning, LiveError> {
+    async fn subscribe(&self, follower: &Follower, channel: Channel) -> Result<Subscription, LiveError> {
         let (reply, answer) = oneshot::channel();
-        let command = Command::Subscribe { client: follower.id, channel, looked_up: None, reply };
+        let command = Command::Subscribe { client: follower.id, channel, polled: None, reply };
         self.commands.send(command).await.unwrap();
         answer.await.unwrap()
     }
@@ -135,10 +135,10 @@ async fn who_comes_while_ballots_wait_to_be_sent_is_not_told_of_them_again() {
     let began = world.subscribe(&second, board).await.unwrap();
     assert_eq!(began.snapshot["total"], 2);
     world.cast(2);
-    let told = second.next().await;
-    assert_eq!((ballots(&told), &told["data"]["total"]), (Some(1), &json!(3)), "{told}");
+    let last_progress = second.next().await;
+    assert_eq!((ballots(&last_progress), &last_progress["data"]["total"]), (Some(1), &json!(3)), "{last_progress}");
     assert_eq!(ballots(&first.next().await), Some(1));
-    assert_eq!(first.next().await, told, "nothing is missing for who was there before");
+    assert_eq!(first.next().await, last_progress, "nothing is missing for who was there before");
 }
 
 #[tokio::test]
@@ -153,17 +153,17 @@ async fn a_client_whose_frames_pile_up_is_let_go_and_the_others_stay() {
         world.announce(n + 2);
         assert_eq!(other.next().await["data"]["phase"], "scheduled");
     }
-    assert_eq!(slow.farewell.get(), None, "just as many as may wait");
+    assert_eq!(slow.disconnect_reason.get(), None, "just as many as may wait");
     world.announce(MAX_QUEUED_FRAMES as u8 + 2);
     assert_eq!(other.next().await["type"], "phase");
-    assert_eq!(slow.farewell.get(), Some(&Farewell::Slow));
+    assert_eq!(slow.disconnect_reason.get(), Some(&DisconnectReason::Slow));
     let mut left = 0;
     while slow.frames.recv().await.is_some() {
         left += 1;
     }
     assert_eq!(left, MAX_QUEUED_FRAMES, "what waited for it, and then the end");
     assert!(world.subscribe(&slow, world.channel(Aspect::Status)).await.is_err(), "it is a client no more");
-    assert_eq!(other.farewell.get(), None);
+    assert_eq!(other.disconnect_reason.get(), None);
 }
 
 #[tokio::test]

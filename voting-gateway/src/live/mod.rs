@@ -14,7 +14,7 @@ mod connection;
 mod frame;
 mod handle;
 mod hub;
-mod news;
+mod payload;
 mod progress;
 mod sockets;
 mod topic;
@@ -25,8 +25,8 @@ pub(crate) use sockets::upgrade;
 /// Fuzzes the parsing of a client's frame. Panics if an invariant fails.
 #[cfg(feature = "testing")]
 pub(crate) fn fuzz(text: &str) {
-    use frame::FromClient::{Auth, Hello, Ping, Subscribe, Unsubscribe};
-    let named: Vec<String> = match frame::FromClient::parse(text) {
+    use frame::ClientFrame::{Auth, Hello, Ping, Subscribe, Unsubscribe};
+    let named: Vec<String> = match frame::ClientFrame::parse(text) {
         Ok(Hello { resume, .. }) => resume.into_keys().collect(),
         Ok(Subscribe { id, ch, .. }) => {
             assert!(id.len() <= crate::limits::MAX_FRAME_ID_BYTES);
@@ -35,8 +35,8 @@ pub(crate) fn fuzz(text: &str) {
         Ok(Unsubscribe { ch }) => vec![ch],
         Ok(Auth { .. } | Ping {}) => Vec::new(),
         Err(reason) => {
-            let told = frame::error(None, None, &frame::LiveError::new("invalid_frame", reason));
-            assert!(crate::middleware::strict_json::check(told.as_bytes()).is_ok(), "{told}");
+            let reply = frame::error(None, None, &frame::LiveError::new("invalid_frame", reason));
+            assert!(crate::middleware::strict_json::check(reply.as_bytes()).is_ok(), "{reply}");
             vec![text.to_owned()]
         }
     };

@@ -14,40 +14,40 @@ use super::command::Command;
 use crate::state::{GatewayState, WeakState};
 
 /// How often to poll.
-const EVERY: Duration = Duration::from_millis(150);
+const POLL_INTERVAL: Duration = Duration::from_millis(150);
 /// Timeout for the authorities' replies. A slower authority appears in a later poll.
-const PATIENCE: Duration = Duration::from_millis(300);
+const INQUIRY_TIMEOUT: Duration = Duration::from_millis(300);
 /// Maximum number of ballots per inquiry. The others report only their stage.
-const MAX_ASKED: usize = 4 * voting_cluster::MAX_INQUIRY;
+const MAX_POLLED_BALLOTS: usize = 4 * voting_cluster::MAX_INQUIRY;
 
 /// Returns a ballot's progress from local data only.
-pub(super) fn now(state: &GatewayState, ballot: BallotHash) -> Value {
+pub(super) fn local(state: &GatewayState, ballot: BallotHash) -> Value {
     show(state.backend.replica.state().epoch(), ballot, &state.ballot_status(ballot), &[])
 }
 
 /// Sends the hub the progress of the subscribed ballots.
-pub(super) async fn tell(state: WeakState, hub: mpsc::WeakSender<Command>, mut wanted: watch::Receiver<BTreeSet<BallotHash>>) {
-    let mut tick = interval(EVERY);
+pub(super) async fn poll(state: WeakState, hub: mpsc::WeakSender<Command>, mut demand: watch::Receiver<BTreeSet<BallotHash>>) {
+    let mut tick = interval(POLL_INTERVAL);
     tick.set_missed_tick_behavior(MissedTickBehavior::Delay);
     loop {
-        let ballots = match wanted.wait_for(|wanted| !wanted.is_empty()).await {
-            Ok(wanted) => wanted.clone(),
+        let ballots = match demand.wait_for(|demand| !demand.is_empty()).await {
+            Ok(demand) => demand.clone(),
             Err(_) => return, // the hub has ended
         };
         tick.tick().await;
         let (Some(state), Some(hub)) = (state.upgrade(), hub.upgrade()) else { return };
-        if hub.send(Command::Ballots(look(&state, ballots).await)).await.is_err() {
+        if hub.send(Command::Ballots(inquire(&state, ballots).await)).await.is_err() {
             return;
         }
     }
 }
 
-async fn look(state: &GatewayState, ballots: BTreeSet<BallotHash>) -> Vec<(BallotHash, Value)> {
+async fn inquire(state: &GatewayState, ballots: BTreeSet<BallotHash>) -> Vec<(BallotHash, Value)> {
     let statuses: Vec<_> = ballots.into_iter().map(|ballot| (ballot, state.ballot_status(ballot))).collect();
     let waiting = statuses.iter().filter(|(_, status)| *status == EntryStatus::Pending);
     let (asked, entries): (Vec<_>, Vec<_>) =
-        waiting.filter_map(|(ballot, _)| Some((*ballot, state.ballots_under_way.get(ballot)?))).take(MAX_ASKED).unzip();
-    let holders = state.backend.network.holders(&entries, PATIENCE).await;
+        waiting.filter_map(|(ballot, _)| Some((*ballot, state.submitted_ballots.get(ballot)?))).take(MAX_POLLED_BALLOTS).unzip();
+    let holders = state.backend.network.holders(&entries, INQUIRY_TIMEOUT).await;
     let holders: BTreeMap<_, _> = asked.into_iter().zip(holders).collect();
     let ledger = state.backend.replica.state();
     let epoch = ledger.epoch();

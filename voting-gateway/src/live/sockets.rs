@@ -13,7 +13,7 @@ use tokio::sync::{mpsc, watch};
 use tokio::time::{MissedTickBehavior, interval};
 
 use super::command::Command;
-use super::hub::{COMMANDS, Hub};
+use super::hub::{Hub, MAX_QUEUED_COMMANDS};
 use super::{connection, progress};
 use crate::codes::Code;
 use crate::config::Config;
@@ -24,7 +24,7 @@ use crate::state::{GatewayState, WeakState};
 /// The write buffer is flushed at this size. Larger frames are still written whole.
 const WRITE_BUFFER_BYTES: usize = 4 * 1024;
 /// How often subscribers get the network status.
-const NETWORK_EVERY: Duration = Duration::from_secs(1);
+const NETWORK_POLL_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Opens a socket.
 #[handler]
@@ -36,8 +36,8 @@ pub(crate) async fn upgrade(state: Data<&GatewayState>, request: &Request, remot
         return Ok(problem.with_header(SEC_WEBSOCKET_VERSION, "13").into_response());
     };
     let address = remote.0.as_socket_addr().map_or(IpAddr::from([0, 0, 0, 0]), std::net::SocketAddr::ip);
-    let place = state.live.sockets.enter(Some(address));
-    let place = place.ok_or_else(|| Problem::too_many("too many live connections; close some", Duration::from_secs(10)))?;
+    let slot = state.live.sockets.acquire(Some(address));
+    let slot = slot.ok_or_else(|| Problem::too_many("too many live connections; close some", Duration::from_secs(10)))?;
     let config = WebSocketConfig::default()
         .max_message_size(Some(MAX_FRAME_BYTES))
         .max_frame_size(Some(MAX_FRAME_BYTES))
@@ -45,7 +45,7 @@ pub(crate) async fn upgrade(state: Data<&GatewayState>, request: &Request, remot
         .write_buffer_size(WRITE_BUFFER_BYTES);
     let hub = running_hub(*state);
     let state = (*state).clone();
-    let serve = move |stream| connection::serve(state, hub, stream, place);
+    let serve = move |stream| connection::serve(state, hub, stream, slot);
     Ok(socket.config(config).on_upgrade(serve).into_response())
 }
 
@@ -67,22 +67,22 @@ fn running_hub(state: &GatewayState) -> mpsc::Sender<Command> {
     if let Some(commands) = hub.as_ref().filter(|commands| !commands.is_closed()) {
         return commands.clone();
     }
-    let (commands, received) = mpsc::channel(COMMANDS);
+    let (commands, received) = mpsc::channel(MAX_QUEUED_COMMANDS);
     let backend = &state.backend;
-    let (new, questions) = Hub::new(backend.pseudonym_secret, backend.replica.state());
+    let (new, receivers) = Hub::new(backend.pseudonym_secret, backend.replica.state());
     tokio::spawn(new.run(Arc::clone(&backend.replica), Arc::clone(&backend.ledger), received, state.live.stop.subscribe()));
-    tokio::spawn(tell_of_network(state.downgrade(), commands.downgrade(), questions.network));
-    tokio::spawn(progress::tell(state.downgrade(), commands.downgrade(), questions.ballots));
+    tokio::spawn(poll_network(state.downgrade(), commands.downgrade(), receivers.network));
+    tokio::spawn(progress::poll(state.downgrade(), commands.downgrade(), receivers.ballots));
     *hub = Some(commands.clone());
     commands
 }
 
 /// Sends the hub the network status while it has subscribers.
-async fn tell_of_network(state: WeakState, hub: mpsc::WeakSender<Command>, mut wanted: watch::Receiver<bool>) {
-    let mut tick = interval(NETWORK_EVERY);
+async fn poll_network(state: WeakState, hub: mpsc::WeakSender<Command>, mut demand: watch::Receiver<bool>) {
+    let mut tick = interval(NETWORK_POLL_INTERVAL);
     tick.set_missed_tick_behavior(MissedTickBehavior::Delay);
     loop {
-        if wanted.wait_for(|wanted| *wanted).await.is_err() {
+        if demand.wait_for(|demand| *demand).await.is_err() {
             return; // the hub has ended
         }
         tick.tick().await;

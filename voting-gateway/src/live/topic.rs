@@ -12,7 +12,7 @@ use super::command::ClientId;
 use crate::ledger::events::BallotEvent;
 
 /// Changes within this interval are sent together.
-pub(super) const COALESCE: Duration = Duration::from_millis(250);
+pub(super) const COALESCE_INTERVAL: Duration = Duration::from_millis(250);
 
 /// A channel that has subscribers.
 #[derive(Debug)]
@@ -24,7 +24,7 @@ pub(super) struct Topic {
     last: Option<Instant>,
     pub(super) pending: Pending,
     /// The last progress sent on a ballot's channel.
-    pub(super) told: Option<Value>,
+    pub(super) last_progress: Option<Value>,
 }
 
 /// Changes that wait for the next frame.
@@ -46,8 +46,8 @@ impl Pending {
 
 impl Topic {
     /// Creates a topic that is up to date at `from`.
-    pub(super) fn new(from: Position, told: Option<Value>) -> Self {
-        Self { subscribers: HashSet::new(), sent: from, last: None, pending: Pending::default(), told }
+    pub(super) fn new(from: Position, last_progress: Option<Value>) -> Self {
+        Self { subscribers: HashSet::new(), sent: from, last: None, pending: Pending::default(), last_progress }
     }
 
     /// When the next coalesced frame is due; `None` if there is nothing to send.
@@ -55,7 +55,7 @@ impl Topic {
         if self.pending.is_empty() {
             return None;
         }
-        Some(self.last.map_or(now, |last| last + COALESCE))
+        Some(self.last.map_or(now, |last| last + COALESCE_INTERVAL))
     }
 
     /// Takes the pending changes and starts a new interval.

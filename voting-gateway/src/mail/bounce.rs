@@ -9,20 +9,20 @@ use mail_parser::{Message, MessageParser, MimeHeaders as _, PartType};
 use tracing::{info, warn};
 use voting_core::ids::{Digest, ElectionId};
 
-use super::queue::{self, brief};
+use super::queue::{self, truncate_reason};
 use crate::problem::Problem;
 use crate::roll;
-use crate::secrets::hashed;
+use crate::secrets::sha256_hex;
 use crate::state::GatewayState;
 
 /// Digits of a voter's hash in an id.
-const VOTER: usize = 24;
+const VOTER_DIGITS: usize = 24;
 /// Digits of the MAC.
-const SEAL: usize = 20;
+const MAC_DIGITS: usize = 20;
 /// Largest report that is read.
 pub(crate) const MAX_BYTES: u64 = 1024 * 1024;
 /// Maximum number of reports per batch.
-const AT_ONCE: usize = 200;
+const BATCH_LEN: usize = 200;
 
 /// Identifies a mail: `ELECTION.NUMBER.VOTER.PASS.MAC`, the part of its Message-ID before the `@`.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -34,24 +34,24 @@ pub(super) struct MailId {
     voter: String,
 }
 
-fn seal(secret: &[u8; 32], content: &str) -> String {
-    let seal = Digest::of_parts("voting/mail-id/v1", &[secret, content.as_bytes()]).to_string();
-    seal.get(..SEAL).unwrap_or_default().to_owned()
+fn mac(secret: &[u8; 32], content: &str) -> String {
+    let mac = Digest::of_parts("voting/mail-id/v1", &[secret, content.as_bytes()]).to_string();
+    mac.get(..MAC_DIGITS).unwrap_or_default().to_owned()
 }
 
 impl MailId {
     /// The id of a mail to a voter.
     pub(super) fn of(secret: &[u8; 32], (election, number): (ElectionId, u32), label: &str, pass: u32) -> String {
-        let content = format!("{election}.{number}.{}.{pass}", hashed(label).get(..VOTER).unwrap_or_default());
-        format!("{content}.{}", seal(secret, &content))
+        let content = format!("{election}.{number}.{}.{pass}", sha256_hex(label).get(..VOTER_DIGITS).unwrap_or_default());
+        format!("{content}.{}", mac(secret, &content))
     }
 
     /// Parses an id and verifies its MAC.
     fn read(secret: &[u8; 32], text: &str) -> Option<Self> {
-        let (content, sealed) = text.rsplit_once('.')?;
+        let (content, claimed) = text.rsplit_once('.')?;
         let mut parts = content.split('.');
         let (election, number, voter) = (parts.next()?.parse().ok()?, parts.next()?.parse().ok()?, parts.next()?.to_owned());
-        (voter.len() == VOTER && seal(secret, content) == sealed).then_some(Self { election, number, voter })
+        (voter.len() == VOTER_DIGITS && mac(secret, content) == claimed).then_some(Self { election, number, voter })
     }
 }
 
@@ -122,27 +122,27 @@ fn failures(status: &[u8]) -> Vec<Failure> {
 
 impl GatewayState {
     /// Processes one bounce. Returns the number of voters marked as unreachable.
-    pub(crate) async fn note_bounce(&self, message: &[u8]) -> Result<u32, Problem> {
+    pub(crate) async fn process_bounce(&self, message: &[u8]) -> Result<u32, Problem> {
         let Report { failures, ids } = Report::read(message);
         let Some(failure) = failures.first() else { return Ok(0) };
         let secret = &self.backend.pseudonym_secret;
         let Some(id) = ids.iter().find_map(|id| MailId::read(secret, id)) else { return Ok(0) };
         let store = self.backend.store.as_ref();
-        let Some(voter) = roll::beginning_with(store, id.election, &id.voter).await?.pop() else { return Ok(0) };
+        let Some(voter) = roll::find_by_hash_prefix(store, id.election, &id.voter).await?.pop() else { return Ok(0) };
         // Ignore the bounce if the address has been corrected since.
         let address = voter.mail_address().unwrap_or_default().to_owned();
         if address.is_empty() || !failure.recipient.eq_ignore_ascii_case(&address) {
             info!(election = %id.election, "mail came back from an address that is not on the roll");
             return Ok(0);
         }
-        let reason = brief(if failure.reason.is_empty() { "it came back" } else { &failure.reason });
-        let is_noted = self.note_reach(id.election, &voter.label, &address, Some(&reason)).await?;
-        queue::came_back(store, (id.election, id.number), &voter.label, &address, &reason).await?;
+        let reason = truncate_reason(if failure.reason.is_empty() { "it came back" } else { &failure.reason });
+        let is_noted = self.set_undeliverable(id.election, &voter.label, &address, Some(&reason)).await?;
+        queue::mark_bounced(store, (id.election, id.number), &voter.label, &address, &reason).await?;
         Ok(u32::from(is_noted))
     }
 
     /// Sets or clears the reason why a voter's address is undeliverable. Returns whether the roll still has that address.
-    pub(super) async fn note_reach(
+    pub(super) async fn set_undeliverable(
         &self,
         election: ElectionId,
         label: &str,
@@ -150,21 +150,21 @@ impl GatewayState {
         undeliverable: Option<&str>,
     ) -> Result<bool, Problem> {
         // Finish any pending change of the roll first, or one of the two writes would be lost.
-        let _one_at_a_time = self.rolls.lock().await;
+        let _one_at_a_time = self.roll_lock.lock().await;
         self.end_pending(election).await?;
-        Ok(roll::note_reach(self.backend.store.as_ref(), election, label, address, undeliverable).await?)
+        Ok(roll::set_undeliverable(self.backend.store.as_ref(), election, label, address, undeliverable).await?)
     }
 
     /// Processes the bounces in a Maildir or a plain folder, and moves each processed file aside.
     pub(super) async fn read_bounces(&self, folder: &Path) {
         let (place, folder) = (folder.to_owned(), folder.display().to_string());
-        let found = tokio::task::spawn_blocking(move || waiting(&place)).await.unwrap_or_else(|error| Err(error.into()));
+        let found = tokio::task::spawn_blocking(move || unread_messages(&place)).await.unwrap_or_else(|error| Err(error.into()));
         let files = match found {
             Ok(files) => files,
             Err(error) => return warn!(%folder, %error, "mails that came back cannot be read"),
         };
-        for Waiting { message, from, to } in files {
-            match self.note_bounce(&message).await {
+        for UnreadMessage { message, from, to } in files {
+            match self.process_bounce(&message).await {
                 Ok(voters) => info!(file = %from.display(), voters, "a mail came back"),
                 Err(problem) => return warn!(?problem, "a mail that came back waits until the store answers"),
             }
@@ -176,13 +176,13 @@ impl GatewayState {
 }
 
 /// An unread message, with its current and its future path.
-struct Waiting {
+struct UnreadMessage {
     message: Vec<u8>,
     from: PathBuf,
     to: PathBuf,
 }
 
-fn waiting(folder: &Path) -> std::io::Result<Vec<Waiting>> {
+fn unread_messages(folder: &Path) -> std::io::Result<Vec<UnreadMessage>> {
     let new = folder.join("new");
     let is_maildir = new.is_dir();
     let (from, to) = if is_maildir { (new, folder.join("cur")) } else { (folder.to_owned(), folder.join("read")) };
@@ -190,13 +190,17 @@ fn waiting(folder: &Path) -> std::io::Result<Vec<Waiting>> {
     let mut files = Vec::new();
     for entry in std::fs::read_dir(from)? {
         let entry = entry?;
-        if files.len() == AT_ONCE || !entry.file_type()?.is_file() {
+        if files.len() == BATCH_LEN || !entry.file_type()?.is_file() {
             continue;
         }
         let name = entry.file_name().to_string_lossy().into_owned();
         let is_large = entry.metadata()?.len() > MAX_BYTES;
         let message = if is_large { Vec::new() } else { std::fs::read(entry.path())? };
-        files.push(Waiting { message, from: entry.path(), to: to.join(if is_maildir { format!("{name}:2,S") } else { name }) });
+        files.push(UnreadMessage {
+            message,
+            from: entry.path(),
+            to: to.join(if is_maildir { format!("{name}:2,S") } else { name }),
+        });
     }
     Ok(files)
 }
@@ -229,7 +233,7 @@ mod tests {
         let [failure] = report.failures.as_slice() else { panic!("{report:?}") };
         assert_eq!((failure.recipient.as_str(), failure.reason.as_str()), ("Gone@example.org", "550 5.1.1 no such mailbox"));
         let read = report.ids.iter().find_map(|id| MailId::read(&[7; 32], id)).unwrap();
-        assert_eq!((read.election, hashed("1001").starts_with(&read.voter)), (election, true));
+        assert_eq!((read.election, sha256_hex("1001").starts_with(&read.voter)), (election, true));
         assert_eq!(report.ids.iter().find_map(|id| MailId::read(&[8; 32], id)), None, "nobody else can make one");
         assert_eq!(Report::read(self::report(&id).replace("failed", "delayed").as_bytes()).failures, []);
     }

@@ -6,15 +6,15 @@ use voting_core::election::ResultVisibility;
 use voting_core::state::ElectionState;
 
 use super::Letter;
-use super::words::{Kind, Language, Values, Words, when};
-use crate::roll::{self, Entitled};
+use super::template::{Kind, Language, Template, Values, format_time};
+use crate::roll::{self, Voter};
 use crate::state::GatewayState;
 
 /// The dummy access code in previews and test mails.
-const SAMPLE: &str = "00000-00000-00000-00000";
+const SAMPLE_CODE: &str = "00000-00000-00000-00000";
 
 /// Templates by language.
-pub(crate) type WordsByLanguage = BTreeMap<Language, Words>;
+pub(crate) type Templates = BTreeMap<Language, Template>;
 
 /// Returns the code of a voter's current ballot, if they have voted.
 pub(super) fn code_of(state: &GatewayState, election: &ElectionState, label: &str) -> Option<String> {
@@ -26,9 +26,9 @@ pub(super) fn code_of(state: &GatewayState, election: &ElectionState, label: &st
 pub(super) fn letter(
     state: &GatewayState,
     election: &ElectionState,
-    voter: &Entitled,
+    voter: &Voter,
     kind: Kind,
-    words: Option<&WordsByLanguage>,
+    words: Option<&Templates>,
     language: Language,
 ) -> Letter {
     let own_link = state.link_of(election.id(), voter).unwrap_or_default();
@@ -47,12 +47,12 @@ pub(super) fn letter(
 pub(crate) fn sample(
     state: &GatewayState,
     election: &ElectionState,
-    voter: &Entitled,
+    voter: &Voter,
     kind: Kind,
-    words: &WordsByLanguage,
+    words: &Templates,
     language: Language,
 ) -> Letter {
-    let link = page(state, &format!("/vote/{}#{SAMPLE}", election.id()));
+    let link = page(state, &format!("/vote/{}#{SAMPLE_CODE}", election.id()));
     with_link(state, election, voter, kind, Some(words), language, link)
 }
 
@@ -63,9 +63,9 @@ fn page(state: &GatewayState, path: &str) -> String {
 fn with_link(
     state: &GatewayState,
     election: &ElectionState,
-    voter: &Entitled,
+    voter: &Voter,
     kind: Kind,
-    words: Option<&WordsByLanguage>,
+    words: Option<&Templates>,
     language: Language,
     link: String,
 ) -> Letter {
@@ -76,8 +76,8 @@ fn with_link(
         ("name", voter.name.clone()),
         ("title", definition.title.clone()),
         ("organiser", definition.created_by.clone()),
-        ("opens", when(definition.opens_at, zone, language)),
-        ("closes", when(election.closes_at(), zone, language)),
+        ("opens", format_time(definition.opens_at, zone, language)),
+        ("closes", format_time(election.closes_at(), zone, language)),
         ("link", link),
         ("code", code_of(state, election, &voter.label).unwrap_or_default()),
     ]);
@@ -87,12 +87,12 @@ fn with_link(
 /// Fills in the custom template for `language`, or else the default one.
 pub(super) fn write(
     kind: Kind,
-    words: Option<&WordsByLanguage>,
+    words: Option<&Templates>,
     language: Language,
     values: &Values,
     (name, address): (&str, &str),
 ) -> Letter {
-    let words = words.and_then(|words| words.get(&language)).cloned().unwrap_or_else(|| kind.words(language));
+    let words = words.and_then(|words| words.get(&language)).cloned().unwrap_or_else(|| kind.default_template(language));
     let filled = words.fill(language, values);
     Letter {
         name: name.to_owned(),

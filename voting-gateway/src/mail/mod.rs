@@ -6,17 +6,17 @@
 //!  accounts ───────────────┘
 //! ```
 
+pub(crate) mod backup;
 mod bounce;
 mod compose;
-mod elsewhere;
 mod notices;
 mod outbox;
 mod person;
 pub(crate) mod queue;
-pub(crate) mod restored;
 mod sender;
 mod smtp;
-pub(crate) mod words;
+mod standalone;
+pub(crate) mod template;
 
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -30,17 +30,19 @@ use voting_core::seams::{Clock, Store};
 
 use crate::codes::Code;
 use crate::problem::Problem;
-use words::Language;
+use template::Language;
 
-pub(crate) use compose::{WordsByLanguage, sample};
-pub use elsewhere::{Invitation, OwnWords, Recipient};
+pub(crate) use compose::{Templates, sample};
 pub(crate) use notices::MailSettings;
-pub(crate) use outbox::KeptMail;
 pub use outbox::Outbox;
+pub(crate) use outbox::StoredMail;
 pub use person::PersonMail;
 pub(crate) use person::setup_link;
 pub(crate) use sender::run;
 pub use smtp::{SmtpPostman, SmtpSettingsError};
+#[allow(deprecated)]
+pub use standalone::OwnWords;
+pub use standalone::{CustomTemplate, Invitation, Recipient};
 pub use voting_cluster::deploy::{Security, SmtpSettings};
 
 /// The default number of mails per minute, which most providers accept.

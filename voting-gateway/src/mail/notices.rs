@@ -16,26 +16,26 @@ use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
 
 use super::person::{self, PersonMail};
-use super::queue::{COMMON, brief, in_order, tag};
-use super::sender::{MAX_TRIES, SILENCE, Sender};
-use super::words::{Kind, Language};
+use super::queue::{GLOBAL_TAG, sortable_time, tag, truncate_reason};
+use super::sender::{CLAIM_TIMEOUT, MAX_ATTEMPTS, Sender};
+use super::template::{Kind, Language};
 use super::{Letter, PostError, compose};
 use crate::problem::Problem;
 use crate::roll;
-use crate::secrets::{hashed, random_bytes};
+use crate::secrets::{random_bytes, sha256_hex};
 use crate::state::GatewayState;
-use crate::store::{Walk, from_json, to_json};
+use crate::store::{Pager, from_json, to_json};
 
 /// Maximum number of notices to send before mailings continue.
-const AT_ONCE: usize = 50;
+const BATCH_LEN: usize = 50;
 /// Maximum number of elections to check per pass.
-const PAGE: usize = 1_000;
-const SINGLES: &str = "single:";
-const CERTIFIED: &str = "certified:";
+const PAGE_LEN: usize = 1_000;
+const NOTICE_PREFIX: &str = "single:";
+const CERTIFIED_PREFIX: &str = "certified:";
 /// The path prefix of the elections that send confirmations.
-pub(super) const TOLD: &str = "told:";
+pub(super) const CONFIRMING_PREFIX: &str = "told:";
 /// The path of an election's [`MailSettings`].
-pub(super) const SETTINGS: &str = "settings";
+pub(super) const SETTINGS_PATH: &str = "settings";
 
 /// An election's settings for automatic mails.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -48,7 +48,7 @@ pub(crate) struct MailSettings {
 
 /// A voter who gets confirmations.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-struct Certified {
+struct CertifiedVoter {
     label: String,
     /// The last ballot confirmed.
     told: Option<BallotHash>,
@@ -62,7 +62,7 @@ enum Notice {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-struct Single {
+struct QueuedNotice {
     notice: Notice,
     tries: u32,
     /// The sender that claimed it, and when.
@@ -70,15 +70,15 @@ struct Single {
 }
 
 fn settings_key(election: ElectionId) -> Result<StoreKey, StoreError> {
-    StoreKey::new(tag(election), KeyClass::Account, SETTINGS)
+    StoreKey::new(tag(election), KeyClass::Account, SETTINGS_PATH)
 }
 
-fn told_key(election: ElectionId) -> Result<StoreKey, StoreError> {
-    StoreKey::new(COMMON, KeyClass::Account, format!("{TOLD}{election}"))
+fn confirming_key(election: ElectionId) -> Result<StoreKey, StoreError> {
+    StoreKey::new(GLOBAL_TAG, KeyClass::Account, format!("{CONFIRMING_PREFIX}{election}"))
 }
 
-fn single(tag: &str, at: Timestamp, id: &str, single: &Single) -> Result<Op, StoreError> {
-    let key = StoreKey::new(tag, KeyClass::Account, format!("{SINGLES}{}:{id}", in_order(at)))?;
+fn single(tag: &str, at: Timestamp, id: &str, single: &QueuedNotice) -> Result<Op, StoreError> {
+    let key = StoreKey::new(tag, KeyClass::Account, format!("{NOTICE_PREFIX}{}:{id}", sortable_time(at)))?;
     Ok(Op::Put { key, value: to_json(single)?, condition: Condition::Any, expires_in: None })
 }
 
@@ -92,8 +92,8 @@ impl GatewayState {
             return Ok(());
         }
         let id = random_bytes::<12>().map_err(Problem::internal)?;
-        let waiting = Single { notice: Notice::Person { email: email.to_owned(), mail }, tries: 0, claim: None };
-        let op = single(COMMON, self.backend.clock.now(), &data_encoding::HEXLOWER.encode(&id), &waiting)?;
+        let waiting = QueuedNotice { notice: Notice::Person { email: email.to_owned(), mail }, tries: 0, claim: None };
+        let op = single(GLOBAL_TAG, self.backend.clock.now(), &data_encoding::HEXLOWER.encode(&id), &waiting)?;
         Ok(self.backend.store.batch(vec![op]).await?)
     }
 
@@ -106,7 +106,7 @@ impl GatewayState {
     pub(crate) async fn set_mail_settings(&self, election: ElectionId, settings: MailSettings) -> Result<(), StoreError> {
         let store = &self.backend.store;
         if settings.recorded {
-            store.put(told_key(election)?, Vec::new(), Condition::Any, None).await?;
+            store.put(confirming_key(election)?, Vec::new(), Condition::Any, None).await?;
         }
         store.put(settings_key(election)?, to_json(&settings)?, Condition::Any, None).await
     }
@@ -116,8 +116,8 @@ impl GatewayState {
         if self.post.postman.is_none() || !self.mail_settings(election).await?.recorded {
             return Ok(());
         }
-        let key = StoreKey::new(tag(election), KeyClass::Account, format!("{CERTIFIED}{pseudonym}"))?;
-        let value = to_json(&Certified { label: label.to_owned(), told: None })?;
+        let key = StoreKey::new(tag(election), KeyClass::Account, format!("{CERTIFIED_PREFIX}{pseudonym}"))?;
+        let value = to_json(&CertifiedVoter { label: label.to_owned(), told: None })?;
         match self.backend.store.put(key, value, Condition::Absent, None).await {
             Err(StoreError::Conflict { .. }) => Ok(()), // already stored
             noted => noted,
@@ -128,20 +128,20 @@ impl GatewayState {
 impl Sender {
     /// Sends the due notices. Returns whether there were any.
     pub(super) async fn notices(&mut self, stop: &watch::Receiver<bool>) -> Result<bool, StoreError> {
-        let mut has_sent = self.singles(COMMON, stop).await?;
+        let mut has_sent = self.send_due(GLOBAL_TAG, stop).await?;
         let state = self.state.backend.replica.state();
-        for (key, found) in self.state.backend.store.list(COMMON, KeyClass::Account, TOLD, None, PAGE).await? {
-            let election = key.path().strip_prefix(TOLD).and_then(|id| state.election(id.parse().ok()?));
+        for (key, found) in self.state.backend.store.list(GLOBAL_TAG, KeyClass::Account, CONFIRMING_PREFIX, None, PAGE_LEN).await? {
+            let election = key.path().strip_prefix(CONFIRMING_PREFIX).and_then(|id| state.election(id.parse().ok()?));
             let Some(election) = election else { continue };
             // The phase and the ballots come from one snapshot, so no ballot is missed.
             let is_over = !matches!(election.phase(), Phase::Draft | Phase::Ready | Phase::Scheduled | Phase::Open);
             if self.ballots.get(&election.id()) != Some(&election.ballots()) {
-                self.tell(election).await?;
+                self.queue_confirmations(election).await?;
                 self.ballots.insert(election.id(), election.ballots());
             }
-            let had_some = self.singles(&tag(election.id()), stop).await?;
+            let had_some = self.send_due(&tag(election.id()), stop).await?;
             has_sent |= had_some;
-            let waiting = self.state.backend.store.list(&tag(election.id()), KeyClass::Account, SINGLES, None, 1).await?;
+            let waiting = self.state.backend.store.list(&tag(election.id()), KeyClass::Account, NOTICE_PREFIX, None, 1).await?;
             if is_over && waiting.is_empty() {
                 let _ = self.state.backend.store.delete(key, Condition::Version(found.version)).await; // retried on the next pass
                 self.ballots.remove(&election.id());
@@ -151,27 +151,27 @@ impl Sender {
     }
 
     /// Queues a confirmation for every ballot that has had none.
-    async fn tell(&self, election: &ElectionState) -> Result<(), StoreError> {
+    async fn queue_confirmations(&self, election: &ElectionState) -> Result<(), StoreError> {
         let (store, tag) = (&self.state.backend.store, tag(election.id()));
         let language = self.state.mail_settings(election.id()).await?.language;
         let may_vote_again = election.definition().revote != RevoteRule::FirstCounts;
-        let mut all = Walk::new(store.as_ref(), tag.as_str(), CERTIFIED);
+        let mut all = Pager::new(store.as_ref(), tag.as_str(), CERTIFIED_PREFIX);
         while let Some(page) = all.page().await? {
             for (key, found) in page {
-                let pseudonym: Option<Pseudonym> = key.path().strip_prefix(CERTIFIED).and_then(|text| text.parse().ok());
+                let pseudonym: Option<Pseudonym> = key.path().strip_prefix(CERTIFIED_PREFIX).and_then(|text| text.parse().ok());
                 let counted = pseudonym.and_then(|pseudonym| election.voter(&pseudonym)?.counted);
-                let certified: Certified = from_json(&found.value)?;
+                let certified: CertifiedVoter = from_json(&found.value)?;
                 let Some(ballot) = counted.filter(|ballot| certified.told != Some(ballot.hash)) else { continue };
                 let notice = Notice::Recorded { election: election.id(), label: certified.label.clone(), language };
                 let mail = single(
                     &tag,
                     self.state.backend.clock.now(),
                     &ballot.hash.to_string(),
-                    &Single { notice, tries: 0, claim: None },
+                    &QueuedNotice { notice, tries: 0, claim: None },
                 )?;
                 let condition = Condition::Version(found.version);
                 let told = if may_vote_again {
-                    let value = to_json(&Certified { told: Some(ballot.hash), ..certified })?;
+                    let value = to_json(&CertifiedVoter { told: Some(ballot.hash), ..certified })?;
                     Op::Put { key, value, condition, expires_in: None }
                 } else {
                     Op::Delete { key, condition }
@@ -186,18 +186,19 @@ impl Sender {
     }
 
     /// Sends the due notices under one store tag.
-    async fn singles(&mut self, tag: &str, stop: &watch::Receiver<bool>) -> Result<bool, StoreError> {
+    async fn send_due(&mut self, tag: &str, stop: &watch::Receiver<bool>) -> Result<bool, StoreError> {
         let store = self.state.backend.store.clone();
         let mut has_sent = false;
-        for (key, found) in store.list(tag, KeyClass::Account, SINGLES, None, AT_ONCE).await? {
+        for (key, found) in store.list(tag, KeyClass::Account, NOTICE_PREFIX, None, BATCH_LEN).await? {
             let now = self.state.backend.clock.now();
             let path = key.path().to_owned();
-            let (due, id) = path.trim_start_matches(SINGLES).split_once(':').unwrap_or_default();
-            if due > in_order(now).as_str() || *stop.borrow() || self.is_closed() {
+            let (due, id) = path.trim_start_matches(NOTICE_PREFIX).split_once(':').unwrap_or_default();
+            if due > sortable_time(now).as_str() || *stop.borrow() || self.is_paused() {
                 break;
             }
-            let mut waiting: Single = from_json(&found.value)?;
-            let is_others = waiting.claim.as_ref().is_some_and(|(sender, at)| *sender != self.name && now.since(*at) < SILENCE);
+            let mut waiting: QueuedNotice = from_json(&found.value)?;
+            let is_others =
+                waiting.claim.as_ref().is_some_and(|(sender, at)| *sender != self.name && now.since(*at) < CLAIM_TIMEOUT);
             if is_others && !self.is_new {
                 continue;
             }
@@ -212,21 +213,21 @@ impl Sender {
                 continue;
             };
             let address = letter.address.clone();
-            let sent = self.deliver(&Letter { id: format!("s.{}", hashed(id).get(..24).unwrap_or_default()), ..letter }).await;
+            let sent = self.deliver(&Letter { id: format!("s.{}", sha256_hex(id).get(..24).unwrap_or_default()), ..letter }).await;
             has_sent = true;
             let tries = waiting.tries + 1;
             let mut ops = vec![Op::Delete { key, condition: Condition::Any }];
             match sent {
                 Err(PostError::Closed(_)) => break, // this sender keeps the claim
-                Err(PostError::Later(_)) if tries < MAX_TRIES => {
-                    let again = Single { tries, claim: None, ..waiting };
+                Err(PostError::Later(_)) if tries < MAX_ATTEMPTS => {
+                    let again = QueuedNotice { tries, claim: None, ..waiting };
                     ops.push(single(tag, now.saturating_add(self.delay(tries).max(Duration::from_millis(1))), id, &again)?);
                 }
                 Err(error) => {
                     warn!(%error, "a mail was refused");
                     if let (PostError::Undeliverable(reason), Notice::Recorded { election, label, .. }) = (&error, &waiting.notice)
                     {
-                        let noted = self.state.note_reach(*election, label, &address, Some(&brief(reason))).await;
+                        let noted = self.state.set_undeliverable(*election, label, &address, Some(&truncate_reason(reason))).await;
                         noted.map_err(|problem| StoreError::Unavailable(problem.code().to_owned()))?;
                     }
                 }

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use voting_core::seams::StoreError;
 
-use super::words::{Kind, Values};
+use super::template::{Kind, Values};
 use super::{Letter, compose};
 use crate::accounts::AccountError;
 use crate::problem::Problem;
@@ -39,7 +39,7 @@ pub(super) async fn compose(state: &GatewayState, email: &str, mail: PersonMail)
 /// The link works once, within 24 hours. It begins with `/` if no public URL is configured.
 pub(crate) async fn setup_link(state: &GatewayState, email: &str) -> Result<Option<String>, Problem> {
     let (store, now) = (state.backend.store.as_ref(), state.backend.clock.now());
-    let token = state.accounts.draw_token(store, email, now).await.map_err(AccountError::into_problem)?;
+    let token = state.accounts.issue_setup_token(store, email, now).await.map_err(AccountError::into_problem)?;
     let here = state.post.public_url.as_deref().unwrap_or_default();
     Ok(token.map(|token| format!("{here}/app/password#{token}")))
 }

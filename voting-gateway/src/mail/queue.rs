@@ -19,19 +19,19 @@ use voting_core::ids::ElectionId;
 use voting_core::seams::{Condition, KeyClass, Op, Store, StoreError, StoreKey};
 use voting_core::time::Timestamp;
 
-use super::words::{Kind, Language, Words};
-use crate::secrets::hashed;
+use super::template::{Kind, Language, Template};
+use crate::secrets::sha256_hex;
 use crate::store::{from_json, to_json};
 
 /// Maximum number of mailings per election.
 pub(crate) const MAX_MAILINGS: usize = 500;
 /// The tag of records that belong to no single election.
-pub(super) const COMMON: &str = "mail";
+pub(super) const GLOBAL_TAG: &str = "mail";
 /// The path prefix of the index of unfinished mailings.
-const ACTIVE: &str = "active:";
-pub(super) const MAILINGS: &str = "mailing:";
+const ACTIVE_PREFIX: &str = "active:";
+pub(super) const MAILING_PREFIX: &str = "mailing:";
 /// The path prefix of delivery records.
-pub(super) const FATES: &str = "voter:";
+pub(super) const DELIVERY_PREFIX: &str = "voter:";
 
 /// One kind of mail to the voters of an election.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -40,7 +40,7 @@ pub(crate) struct Mailing {
     pub(crate) kind: Kind,
     /// The language for voters who have none on the roll.
     pub(crate) language: Language,
-    pub(crate) words: BTreeMap<Language, Words>,
+    pub(crate) words: BTreeMap<Language, Template>,
     /// The display name of its author.
     pub(crate) by: String,
     /// The `Reply-To` address.
@@ -56,8 +56,8 @@ pub(crate) struct Mailing {
     /// The last voter processed.
     pub(crate) cursor: Option<String>,
     /// The claim of the current sender.
-    pub(crate) turn: Option<Turn>,
-    pub(crate) counts: Counts,
+    pub(crate) turn: Option<Claim>,
+    pub(crate) counts: Totals,
     /// The reason why sending is held up.
     pub(crate) trouble: Option<String>,
 }
@@ -72,14 +72,14 @@ pub(crate) enum MailingState {
 
 /// A sender's claim on a mailing, and the mail that it is sending.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Turn {
+pub(crate) struct Claim {
     pub(crate) sender: String,
-    pub(crate) under_way: Option<UnderWay>,
+    pub(crate) under_way: Option<InFlight>,
 }
 
 /// A mail whose outcome is not recorded yet.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct UnderWay {
+pub(crate) struct InFlight {
     pub(crate) label: String,
     /// The number of earlier attempts.
     pub(crate) tries: u32,
@@ -87,7 +87,7 @@ pub(crate) struct UnderWay {
 
 /// The delivery record of one voter in one mailing.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Fate {
+pub(crate) struct Delivery {
     pub(crate) label: String,
     pub(crate) name: String,
     pub(crate) address: Option<String>,
@@ -95,24 +95,24 @@ pub(crate) struct Fate {
     pub(crate) link: u32,
     pub(crate) tries: u32,
     pub(crate) at: Timestamp,
-    pub(crate) became: Became,
+    pub(crate) became: DeliveryStatus,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub(crate) enum Became {
+pub(crate) enum DeliveryStatus {
     Sent,
     /// Refused permanently, for this reason.
     Refused(String),
     /// Deferred until this time, for this reason.
     Later(Timestamp, String),
-    LeftOut(Reason),
+    LeftOut(SkipReason),
 }
 
 /// Why nothing was sent to a voter.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub(crate) enum Reason {
+pub(crate) enum SkipReason {
     /// The roll has no address for mail.
     NoAddress,
     /// Mail to the address bounced.
@@ -125,7 +125,7 @@ pub(crate) enum Reason {
     StruckOut,
 }
 
-impl Reason {
+impl SkipReason {
     pub(crate) const fn as_str(self) -> &'static str {
         match self {
             Self::NoAddress => "no-address",
@@ -139,25 +139,25 @@ impl Reason {
 
 /// The number of voters per delivery status.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Counts {
+pub(crate) struct Totals {
     pub(crate) sent: u64,
     pub(crate) refused: u64,
     pub(crate) later: u64,
-    pub(crate) left_out: BTreeMap<Reason, u64>,
+    pub(crate) left_out: BTreeMap<SkipReason, u64>,
 }
 
-impl Counts {
-    fn of(&mut self, became: &Became) -> &mut u64 {
+impl Totals {
+    fn of(&mut self, became: &DeliveryStatus) -> &mut u64 {
         match became {
-            Became::Sent => &mut self.sent,
-            Became::Refused(_) => &mut self.refused,
-            Became::Later(..) => &mut self.later,
-            Became::LeftOut(reason) => self.left_out.entry(*reason).or_default(),
+            DeliveryStatus::Sent => &mut self.sent,
+            DeliveryStatus::Refused(_) => &mut self.refused,
+            DeliveryStatus::Later(..) => &mut self.later,
+            DeliveryStatus::LeftOut(reason) => self.left_out.entry(*reason).or_default(),
         }
     }
 
     /// Moves one voter from the status `before` to the status `now`.
-    pub(super) fn note(&mut self, before: Option<&Became>, now: &Became) {
+    pub(super) fn note(&mut self, before: Option<&DeliveryStatus>, now: &DeliveryStatus) {
         if let Some(before) = before {
             let count = self.of(before);
             *count = count.saturating_sub(1);
@@ -172,38 +172,38 @@ impl Counts {
 }
 
 pub(super) fn tag(election: ElectionId) -> String {
-    format!("{COMMON}:{election}")
+    format!("{GLOBAL_TAG}:{election}")
 }
 
 pub(super) fn mailing_key(election: ElectionId, number: u32) -> Result<StoreKey, StoreError> {
-    StoreKey::new(tag(election), KeyClass::Account, format!("{MAILINGS}{number:06}"))
+    StoreKey::new(tag(election), KeyClass::Account, format!("{MAILING_PREFIX}{number:06}"))
 }
 
-fn fates(number: u32) -> String {
-    format!("{FATES}{number:06}:")
+fn delivery_prefix(number: u32) -> String {
+    format!("{DELIVERY_PREFIX}{number:06}:")
 }
 
-pub(super) fn fate_key(election: ElectionId, number: u32, label: &str) -> Result<StoreKey, StoreError> {
-    StoreKey::new(tag(election), KeyClass::Account, format!("{}{}", fates(number), hashed(label)))
+pub(super) fn delivery_key(election: ElectionId, number: u32, label: &str) -> Result<StoreKey, StoreError> {
+    StoreKey::new(tag(election), KeyClass::Account, format!("{}{}", delivery_prefix(number), sha256_hex(label)))
 }
 
-pub(super) fn laters(number: u32) -> String {
+pub(super) fn retry_prefix(number: u32) -> String {
     format!("later:{number:06}:")
 }
 
-pub(super) fn later_key(election: ElectionId, number: u32, at: Timestamp, label: &str) -> Result<StoreKey, StoreError> {
-    let hash = hashed(label);
-    StoreKey::new(tag(election), KeyClass::Account, format!("{}{}:{hash}", laters(number), in_order(at)))
+pub(super) fn retry_key(election: ElectionId, number: u32, at: Timestamp, label: &str) -> Result<StoreKey, StoreError> {
+    let hash = sha256_hex(label);
+    StoreKey::new(tag(election), KeyClass::Account, format!("{}{}:{hash}", retry_prefix(number), sortable_time(at)))
 }
 
 /// Formats a time so that text order is time order.
-pub(super) fn in_order(at: Timestamp) -> String {
+pub(super) fn sortable_time(at: Timestamp) -> String {
     format!("{:015}", at.as_millis())
 }
 
 /// Returns an election's mailings.
 pub(crate) async fn mailings(store: &dyn Store, election: ElectionId) -> Result<Vec<Mailing>, StoreError> {
-    let found = store.list(&tag(election), KeyClass::Account, MAILINGS, None, MAX_MAILINGS).await?;
+    let found = store.list(&tag(election), KeyClass::Account, MAILING_PREFIX, None, MAX_MAILINGS).await?;
     found.iter().map(|(_, found)| from_json(&found.value)).collect()
 }
 
@@ -214,8 +214,13 @@ pub(crate) async fn find(store: &dyn Store, election: ElectionId, number: u32) -
 }
 
 /// Returns one voter's delivery record.
-pub(crate) async fn fate(store: &dyn Store, election: ElectionId, number: u32, label: &str) -> Result<Option<Fate>, StoreError> {
-    store.get(&fate_key(election, number, label)?).await?.map(|found| from_json(&found.value)).transpose()
+pub(crate) async fn delivery(
+    store: &dyn Store,
+    election: ElectionId,
+    number: u32,
+    label: &str,
+) -> Result<Option<Delivery>, StoreError> {
+    store.get(&delivery_key(election, number, label)?).await?.map(|found| from_json(&found.value)).transpose()
 }
 
 /// Returns a page of delivery records, each with its cursor.
@@ -225,33 +230,33 @@ pub(crate) async fn page(
     number: u32,
     after: Option<&str>,
     limit: usize,
-) -> Result<Vec<(String, Fate)>, StoreError> {
-    let (prefix, after) = (fates(number), after.map(|after| format!("{}{after}", fates(number))));
+) -> Result<Vec<(String, Delivery)>, StoreError> {
+    let (prefix, after) = (delivery_prefix(number), after.map(|after| format!("{}{after}", delivery_prefix(number))));
     let found = store.list(&tag(election), KeyClass::Account, &prefix, after.as_deref(), limit).await?;
     let hash = |key: &StoreKey| key.path().trim_start_matches(&prefix).to_owned();
     found.iter().map(|(key, found)| Ok((hash(key), from_json(&found.value)?))).collect()
 }
 
 fn active_key(election: ElectionId, number: u32) -> Result<StoreKey, StoreError> {
-    StoreKey::new(COMMON, KeyClass::Account, format!("{ACTIVE}{election}:{number:06}"))
+    StoreKey::new(GLOBAL_TAG, KeyClass::Account, format!("{ACTIVE_PREFIX}{election}:{number:06}"))
 }
 
 /// Adds a mailing to the index of unfinished mailings.
 ///
 /// Call it before writing the mailing, in case of a crash, and again afterwards, in case a sender removed the entry in between.
-pub(crate) async fn announce(store: &dyn Store, election: ElectionId, number: u32) -> Result<(), StoreError> {
+pub(crate) async fn mark_active(store: &dyn Store, election: ElectionId, number: u32) -> Result<(), StoreError> {
     store.put(active_key(election, number)?, Vec::new(), Condition::Any, None).await
 }
 
 /// An entry in the index of unfinished mailings.
-pub(super) struct Active {
+pub(super) struct ActiveMailing {
     pub(super) election: ElectionId,
     pub(super) number: u32,
     key: StoreKey,
     version: u64,
 }
 
-impl Active {
+impl ActiveMailing {
     /// Removes the entry, unless it was rewritten since it was read.
     pub(super) async fn forget(&self, store: &dyn Store) -> Result<(), StoreError> {
         match store.delete(self.key.clone(), Condition::Version(self.version)).await {
@@ -262,11 +267,11 @@ impl Active {
 }
 
 /// Returns the unfinished mailings.
-pub(super) async fn active(store: &dyn Store) -> Result<Vec<Active>, StoreError> {
-    let found = store.list(COMMON, KeyClass::Account, ACTIVE, None, voting_core::seams::store::MAX_LIST).await?;
+pub(super) async fn active(store: &dyn Store) -> Result<Vec<ActiveMailing>, StoreError> {
+    let found = store.list(GLOBAL_TAG, KeyClass::Account, ACTIVE_PREFIX, None, voting_core::seams::store::MAX_LIST).await?;
     let read = |(key, version): (StoreKey, u64)| {
-        let (election, number) = key.path().strip_prefix(ACTIVE)?.split_once(':')?;
-        Some(Active { election: election.parse().ok()?, number: number.parse().ok()?, key, version })
+        let (election, number) = key.path().strip_prefix(ACTIVE_PREFIX)?.split_once(':')?;
+        Some(ActiveMailing { election: election.parse().ok()?, number: number.parse().ok()?, key, version })
     };
     Ok(found.into_iter().filter_map(|(key, found)| read((key, found.version))).collect())
 }
@@ -279,12 +284,12 @@ pub(crate) async fn create(store: &dyn Store, election: ElectionId, mut mailing:
             return Ok(None);
         }
         mailing.number = last + 1;
-        announce(store, election, mailing.number).await?;
+        mark_active(store, election, mailing.number).await?;
         match store.put(mailing_key(election, mailing.number)?, to_json(&mailing)?, Condition::Absent, None).await {
             Err(StoreError::Conflict { .. }) => {} // a concurrent request took this number
             created => {
                 created?;
-                announce(store, election, mailing.number).await?;
+                mark_active(store, election, mailing.number).await?;
                 return Ok(Some(mailing));
             }
         }
@@ -301,13 +306,13 @@ pub(crate) async fn change(
     loop {
         let Some((mut mailing, version)) = find(store, election, number).await? else { return Ok(None) };
         change(&mut mailing);
-        announce(store, election, number).await?;
+        mark_active(store, election, number).await?;
         let key = mailing_key(election, number)?;
         match store.put(key, to_json(&mailing)?, Condition::Version(version), None).await {
             Err(StoreError::Conflict { .. }) => {} // a mail has gone out meanwhile
             changed => {
                 changed?;
-                announce(store, election, number).await?;
+                mark_active(store, election, number).await?;
                 return Ok(Some(mailing));
             }
         }
@@ -315,29 +320,29 @@ pub(crate) async fn change(
 }
 
 /// Adds the writes for a delivery record and its retry entry to a batch.
-pub(super) fn write_fate(
+pub(super) fn write_delivery(
     ops: &mut Vec<Op>,
     (election, number): (ElectionId, u32),
-    before: Option<&Fate>,
-    fate: &Fate,
+    before: Option<&Delivery>,
+    delivery: &Delivery,
 ) -> Result<(), StoreError> {
-    let is_again = |at: &Timestamp| matches!(&fate.became, Became::Later(then, _) if then == at);
-    if let Some(Became::Later(at, _)) = before.map(|before| &before.became)
+    let is_again = |at: &Timestamp| matches!(&delivery.became, DeliveryStatus::Later(then, _) if then == at);
+    if let Some(DeliveryStatus::Later(at, _)) = before.map(|before| &before.became)
         && !is_again(at)
     {
-        ops.push(Op::Delete { key: later_key(election, number, *at, &fate.label)?, condition: Condition::Any });
+        ops.push(Op::Delete { key: retry_key(election, number, *at, &delivery.label)?, condition: Condition::Any });
     }
-    if let Became::Later(at, _) = &fate.became {
-        let key = later_key(election, number, *at, &fate.label)?;
-        ops.push(Op::Put { key, value: to_json(&fate.label)?, condition: Condition::Any, expires_in: None });
+    if let DeliveryStatus::Later(at, _) = &delivery.became {
+        let key = retry_key(election, number, *at, &delivery.label)?;
+        ops.push(Op::Put { key, value: to_json(&delivery.label)?, condition: Condition::Any, expires_in: None });
     }
-    let key = fate_key(election, number, &fate.label)?;
-    ops.push(Op::Put { key, value: to_json(fate)?, condition: Condition::Any, expires_in: None });
+    let key = delivery_key(election, number, &delivery.label)?;
+    ops.push(Op::Put { key, value: to_json(delivery)?, condition: Condition::Any, expires_in: None });
     Ok(())
 }
 
 /// Changes the status of a bounced mail from sent to refused.
-pub(super) async fn came_back(
+pub(super) async fn mark_bounced(
     store: &dyn Store,
     (election, number): (ElectionId, u32),
     label: &str,
@@ -346,14 +351,14 @@ pub(super) async fn came_back(
 ) -> Result<(), StoreError> {
     loop {
         let Some((mut mailing, version)) = find(store, election, number).await? else { return Ok(()) };
-        let Some(before) = fate(store, election, number, label).await? else { return Ok(()) };
-        if before.became != Became::Sent || before.address.as_deref() != Some(address) {
+        let Some(before) = delivery(store, election, number, label).await? else { return Ok(()) };
+        if before.became != DeliveryStatus::Sent || before.address.as_deref() != Some(address) {
             return Ok(());
         }
-        let now = Fate { became: Became::Refused(reason.to_owned()), ..before.clone() };
+        let now = Delivery { became: DeliveryStatus::Refused(reason.to_owned()), ..before.clone() };
         mailing.counts.note(Some(&before.became), &now.became);
         let mut ops = Vec::new();
-        write_fate(&mut ops, (election, number), Some(&before), &now)?;
+        write_delivery(&mut ops, (election, number), Some(&before), &now)?;
         let (key, condition) = (mailing_key(election, number)?, Condition::Version(version));
         ops.push(Op::Put { key, value: to_json(&mailing)?, condition, expires_in: None });
         match store.batch(ops).await {
@@ -364,8 +369,8 @@ pub(super) async fn came_back(
 }
 
 /// Maximum length of a stored reason, in characters.
-const MAX_REASON: usize = 300;
+const MAX_REASON_CHARS: usize = 300;
 
-pub(super) fn brief(reason: &str) -> String {
-    reason.chars().take(MAX_REASON).collect()
+pub(super) fn truncate_reason(reason: &str) -> String {
+    reason.chars().take(MAX_REASON_CHARS).collect()
 }

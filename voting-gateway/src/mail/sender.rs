@@ -9,7 +9,7 @@
 //!
 //! The write is conditional on the mailing's version. If another sender has taken over, the write fails and this sender backs
 //! off. A new sender takes over at once, because it was started when another one ended. Later, it takes over only after
-//! [`SILENCE`] without progress, which is longer than one mail can take.
+//! [`CLAIM_TIMEOUT`] without progress, which is longer than one mail can take.
 
 use std::collections::{HashMap, VecDeque};
 use std::time::Duration;
@@ -25,34 +25,36 @@ use voting_core::seams::{Condition, KeyClass, Op, StoreError};
 use voting_core::state::ElectionState;
 
 use super::bounce::MailId;
-use super::queue::{self, Active, Became, Fate, Mailing, MailingState, Reason, Turn, UnderWay, brief};
-use super::words::Kind;
+use super::queue::{
+    self, ActiveMailing, Claim, Delivery, DeliveryStatus, InFlight, Mailing, MailingState, SkipReason, truncate_reason,
+};
+use super::template::Kind;
 use super::{Letter, PostError, compose};
-use crate::roll::{self, Entitled};
+use crate::roll::{self, Voter};
 use crate::secrets::random_bytes;
 use crate::state::GatewayState;
 use crate::store::{from_json, to_json};
 
 /// How often to poll an empty queue.
-const TICK: Duration = Duration::from_millis(500);
+const POLL_INTERVAL: Duration = Duration::from_millis(500);
 /// How long to work on one mailing before moving to the next.
-const SLICE: Duration = Duration::from_secs(2);
+const TIME_SLICE: Duration = Duration::from_secs(2);
 /// Another sender's claim expires after this long without progress.
-pub(super) const SILENCE: Duration = Duration::from_secs(15 * 60);
+pub(super) const CLAIM_TIMEOUT: Duration = Duration::from_secs(15 * 60);
 /// Maximum number of attempts per mail.
-pub(super) const MAX_TRIES: u32 = 8;
+pub(super) const MAX_ATTEMPTS: u32 = 8;
 /// Longest time between two tries.
 const MAX_DELAY: Duration = Duration::from_secs(12 * 3_600);
 /// The first and the longest pause while the mail server is unavailable.
-const CLOSED: (Duration, Duration) = (Duration::from_secs(2), Duration::from_secs(5 * 60));
+const PAUSE_RANGE: (Duration, Duration) = (Duration::from_secs(2), Duration::from_secs(5 * 60));
 /// Attempts of a new sender to take a mailing over from an active one.
-const TAKEOVERS: usize = 10;
+const MAX_TAKEOVER_ATTEMPTS: usize = 10;
 /// How often to check for bounces.
-const BOUNCES: Duration = Duration::from_secs(10);
+const BOUNCE_INTERVAL: Duration = Duration::from_secs(10);
 /// Voters read from the roll at a time.
-const PAGE: usize = 500;
+const PAGE_LEN: usize = 500;
 /// Maximum number of skipped voters per write.
-const LEFT_AT_ONCE: usize = 200;
+const MAX_SKIPPED_PER_WRITE: usize = 200;
 
 /// Sends until `stop` becomes true.
 pub(crate) async fn run(state: GatewayState, mut stop: watch::Receiver<bool>) {
@@ -62,12 +64,12 @@ pub(crate) async fn run(state: GatewayState, mut stop: watch::Receiver<bool>) {
     }
     let mut sender = Sender::new(state);
     while !*stop.borrow() {
-        let wait = match sender.look(&stop).await {
+        let wait = match sender.run_pass(&stop).await {
             Ok(true) => continue,
-            Ok(false) => TICK,
+            Ok(false) => POLL_INTERVAL,
             Err(error) => {
                 warn!(%error, "mails wait until the store answers");
-                TICK * 4
+                POLL_INTERVAL * 4
             }
         };
         tokio::select! {
@@ -113,7 +115,7 @@ pub(super) struct Sender {
     bounces_at: Instant,
     pace: Pace,
     /// The end of the current pause, and the length of the next one.
-    closed: (Instant, Duration),
+    pause: (Instant, Duration),
 }
 
 /// This sender's working copy of a mailing.
@@ -122,34 +124,34 @@ struct Round {
     mailing: Mailing,
     version: u64,
     /// The outcome of the last mail, until it is stored.
-    outcome: Option<Fate>,
+    outcome: Option<Delivery>,
     /// Prefetched voters.
-    roll: VecDeque<(String, Entitled)>,
+    roll: VecDeque<(String, Voter)>,
 }
 
 /// The outcome of one time slice on a mailing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Worked {
+enum SliceOutcome {
     Sent,
     /// Nothing was due.
-    Not,
-    /// Somebody else sends this mailing, or has changed it.
+    Idle,
+    /// Another sender has claimed the mailing, or it was stopped or restarted.
     Lost,
 }
 
 /// The next mail of a mailing.
-enum Next {
-    Mail(Box<Letter>, Box<Fate>),
+enum NextMail {
+    Mail(Box<Letter>, Box<Delivery>),
     /// No mail is due.
     Nobody,
-    /// Somebody else sends this mailing.
+    /// This sender has lost its claim.
     Lost,
 }
 
 /// The action to take for one voter.
 enum Plan {
     Write(Box<Letter>),
-    LeaveOut(Reason),
+    LeaveOut(SkipReason),
     /// Leave the existing delivery record unchanged.
     Keep,
 }
@@ -166,13 +168,13 @@ impl Sender {
             ballots: HashMap::new(),
             bounces_at: Instant::now(),
             pace,
-            closed: (Instant::now(), CLOSED.0),
+            pause: (Instant::now(), PAUSE_RANGE.0),
         }
     }
 
     /// Makes one pass over the queue. Returns whether it sent anything.
-    async fn look(&mut self, stop: &watch::Receiver<bool>) -> Result<bool, StoreError> {
-        if self.is_closed() {
+    async fn run_pass(&mut self, stop: &watch::Receiver<bool>) -> Result<bool, StoreError> {
+        if self.is_paused() {
             return Ok(false);
         }
         let mut has_sent = self.notices(stop).await?;
@@ -180,18 +182,18 @@ impl Sender {
             && self.bounces_at <= Instant::now()
         {
             self.state.read_bounces(&folder).await;
-            self.bounces_at = Instant::now() + BOUNCES;
+            self.bounces_at = Instant::now() + BOUNCE_INTERVAL;
         }
         for active in queue::active(self.state.backend.store.as_ref()).await? {
-            if *stop.borrow() || self.is_closed() {
+            if *stop.borrow() || self.is_paused() {
                 return Ok(has_sent);
             }
             // A new sender retries, because the previous one may still be recording its last mail.
-            for _ in 0..if self.is_new { TAKEOVERS } else { 1 } {
+            for _ in 0..if self.is_new { MAX_TAKEOVER_ATTEMPTS } else { 1 } {
                 match self.work_on(&active, stop).await? {
-                    Worked::Lost => {}
-                    worked => {
-                        has_sent |= worked == Worked::Sent;
+                    SliceOutcome::Lost => {}
+                    outcome => {
+                        has_sent |= outcome == SliceOutcome::Sent;
                         break;
                     }
                 }
@@ -202,8 +204,8 @@ impl Sender {
     }
 
     /// Whether sending is paused because the mail server is unavailable.
-    pub(super) fn is_closed(&self) -> bool {
-        self.closed.0 > Instant::now()
+    pub(super) fn is_paused(&self) -> bool {
+        self.pause.0 > Instant::now()
     }
 
     /// How long until the next mail may go out.
@@ -212,43 +214,43 @@ impl Sender {
     }
 
     /// Sends mails of one mailing for a while.
-    async fn work_on(&mut self, active: &Active, stop: &watch::Receiver<bool>) -> Result<Worked, StoreError> {
+    async fn work_on(&mut self, active: &ActiveMailing, stop: &watch::Receiver<bool>) -> Result<SliceOutcome, StoreError> {
         let store = self.state.backend.store.clone();
         let id = (active.election, active.number);
         let Some((mailing, version)) = queue::find(store.as_ref(), id.0, id.1).await? else {
-            return Ok(Worked::Not); // the index entry is written before the mailing
+            return Ok(SliceOutcome::Idle); // the index entry is written before the mailing
         };
         if mailing.state != MailingState::Going {
-            return active.forget(store.as_ref()).await.map(|()| Worked::Not);
+            return active.forget(store.as_ref()).await.map(|()| SliceOutcome::Idle);
         }
         if !self.may_take(id, &mailing, version) || !self.is_due(id.0, &mailing) {
-            return Ok(Worked::Not);
+            return Ok(SliceOutcome::Idle);
         }
         let mut round = Round { id, mailing, version, outcome: None, roll: VecDeque::new() };
-        let (end, mut worked) = (Instant::now() + SLICE, Worked::Not);
-        while !*stop.borrow() && Instant::now() < end && !self.is_closed() {
+        let (end, mut outcome) = (Instant::now() + TIME_SLICE, SliceOutcome::Idle);
+        while !*stop.borrow() && Instant::now() < end && !self.is_paused() {
             let wait = self.pace.wait();
             if !wait.is_zero() {
                 // Store the outcome before sleeping, or a crash would resend the mail.
                 if round.outcome.is_some() && !self.settle(&mut round).await? {
-                    return Ok(Worked::Lost);
+                    return Ok(SliceOutcome::Lost);
                 }
-                sleep(wait.min(SLICE)).await;
+                sleep(wait.min(TIME_SLICE)).await;
                 continue;
             }
             match self.next(&mut round).await? {
-                Next::Mail(letter, fate) => {
-                    round.outcome = self.send(&letter, *fate, id.0, &mut round.mailing).await;
-                    worked = Worked::Sent;
+                NextMail::Mail(letter, delivery) => {
+                    round.outcome = self.send(&letter, *delivery, id.0, &mut round.mailing).await;
+                    outcome = SliceOutcome::Sent;
                 }
-                Next::Nobody => break,
-                Next::Lost => return Ok(Worked::Lost),
+                NextMail::Nobody => break,
+                NextMail::Lost => return Ok(SliceOutcome::Lost),
             }
         }
-        if round.outcome.is_some() || self.is_closed() {
+        if round.outcome.is_some() || self.is_paused() {
             self.settle(&mut round).await?;
         }
-        Ok(worked)
+        Ok(outcome)
     }
 
     /// Whether this sender may claim the mailing.
@@ -262,7 +264,7 @@ impl Sender {
         if *seen != version {
             (*seen, *since) = (version, Instant::now());
         }
-        since.elapsed() > SILENCE
+        since.elapsed() > CLAIM_TIMEOUT
     }
 
     /// Whether a mailing's start time has come.
@@ -274,7 +276,7 @@ impl Sender {
     }
 
     /// Sends one mail. Returns its delivery record, or `None` if it must be sent again.
-    async fn send(&mut self, letter: &Letter, fate: Fate, election: ElectionId, mailing: &mut Mailing) -> Option<Fate> {
+    async fn send(&mut self, letter: &Letter, delivery: Delivery, election: ElectionId, mailing: &mut Mailing) -> Option<Delivery> {
         let sent = match self.deliver(letter).await {
             Err(PostError::Closed(reason)) => {
                 mailing.trouble = Some(reason);
@@ -283,29 +285,32 @@ impl Sender {
             sent => sent,
         };
         mailing.trouble = None;
-        let undeliverable = if let Err(PostError::Undeliverable(reason)) = &sent { Some(brief(reason)) } else { None };
+        let undeliverable = if let Err(PostError::Undeliverable(reason)) = &sent { Some(truncate_reason(reason)) } else { None };
         // Only a pass that retries refused mails can find that an undeliverable address works again.
         if (undeliverable.is_some() || mailing.retries_refused)
-            && let Err(problem) = self.state.note_reach(election, &fate.label, &letter.address, undeliverable.as_deref()).await
+            && let Err(problem) =
+                self.state.set_undeliverable(election, &delivery.label, &letter.address, undeliverable.as_deref()).await
         {
             warn!(?problem, "whether an address takes mail cannot be noted yet");
             if undeliverable.is_some() {
                 return None; // it is tried again, and refused again
             }
         }
-        let tries = fate.tries + 1;
+        let tries = delivery.tries + 1;
         let now = self.state.backend.clock.now();
         let became = match sent {
-            Ok(()) => Became::Sent,
-            Err(PostError::Later(reason)) if tries < MAX_TRIES => {
-                Became::Later(now.saturating_add(self.delay(tries)), brief(&reason))
+            Ok(()) => DeliveryStatus::Sent,
+            Err(PostError::Later(reason)) if tries < MAX_ATTEMPTS => {
+                DeliveryStatus::Later(now.saturating_add(self.delay(tries)), truncate_reason(&reason))
             }
-            Err(PostError::Later(reason)) => Became::Refused(brief(&format!("given up after {tries} tries: {reason}"))),
+            Err(PostError::Later(reason)) => {
+                DeliveryStatus::Refused(truncate_reason(&format!("given up after {tries} tries: {reason}")))
+            }
             Err(PostError::Refused(reason) | PostError::Undeliverable(reason) | PostError::Closed(reason)) => {
-                Became::Refused(brief(&reason))
+                DeliveryStatus::Refused(truncate_reason(&reason))
             }
         };
-        Some(Fate { tries, at: now, became, ..fate })
+        Some(Delivery { tries, at: now, became, ..delivery })
     }
 
     /// Passes a mail to the transport, and pauses sending if the server is unavailable.
@@ -323,9 +328,9 @@ impl Sender {
         metrics::gauge!("mail_server_closed").set(f64::from(u8::from(matches!(sent, Err(PostError::Closed(_))))));
         if let Err(PostError::Closed(reason)) = &sent {
             warn!(%reason, "no mail goes out; it will be tried again");
-            self.closed = (Instant::now() + self.closed.1, (self.closed.1 * 2).min(CLOSED.1));
+            self.pause = (Instant::now() + self.pause.1, (self.pause.1 * 2).min(PAUSE_RANGE.1));
         } else {
-            self.closed.1 = CLOSED.0;
+            self.pause.1 = PAUSE_RANGE.0;
         }
         sent
     }
@@ -343,74 +348,74 @@ impl Sender {
     }
 
     /// Finds the next mail and claims it.
-    async fn next(&mut self, round: &mut Round) -> Result<Next, StoreError> {
+    async fn next(&mut self, round: &mut Round) -> Result<NextMail, StoreError> {
         let state = self.state.backend.replica.state();
-        let Some(election) = state.election(round.id.0).cloned() else { return Ok(Next::Nobody) };
+        let Some(election) = state.election(round.id.0).cloned() else { return Ok(NextMail::Nobody) };
         let asks_for_votes = matches!(round.mailing.kind, Kind::Invitation | Kind::Reminder | Kind::Correction);
         if asks_for_votes && !matches!(election.phase(), Phase::Scheduled | Phase::Open) {
             let end = |mailing: &mut Mailing| {
                 (mailing.state, mailing.trouble) = (MailingState::Stopped, Some(format!("the election is {}", election.phase())));
             };
-            return Ok(if self.commit(round, &mut Vec::new(), None, end).await? { Next::Nobody } else { Next::Lost });
+            return Ok(if self.commit(round, &mut Vec::new(), None, end).await? { NextMail::Nobody } else { NextMail::Lost });
         }
-        let mut left = Vec::new();
+        let mut skipped = Vec::new();
         // Start with a mail that was left in flight by a crash or an unavailable server.
-        if let Some(UnderWay { label, tries }) = round.mailing.turn.as_ref().and_then(|turn| turn.under_way.clone())
+        if let Some(InFlight { label, tries }) = round.mailing.turn.as_ref().and_then(|turn| turn.under_way.clone())
             && round.outcome.is_none()
-            && let Some(next) = self.consider(round, &election, &label, tries, &mut left).await?
+            && let Some(next) = self.consider(round, &election, &label, tries, &mut skipped).await?
         {
             return Ok(next);
         }
         loop {
-            if left.len() >= LEFT_AT_ONCE && !self.commit(round, &mut left, None, |_| {}).await? {
-                return Ok(Next::Lost);
+            if skipped.len() >= MAX_SKIPPED_PER_WRITE && !self.commit(round, &mut skipped, None, |_| {}).await? {
+                return Ok(NextMail::Lost);
             }
             let Some((label, tries)) = self.candidate(round).await? else { break };
-            if let Some(next) = self.consider(round, &election, &label, tries, &mut left).await? {
+            if let Some(next) = self.consider(round, &election, &label, tries, &mut skipped).await? {
                 return Ok(next);
             }
             // Store a skipped retry now, or the loop would pick the same voter again.
-            if tries > 0 && !self.commit(round, &mut left, None, |_| {}).await? {
-                return Ok(Next::Lost);
+            if tries > 0 && !self.commit(round, &mut skipped, None, |_| {}).await? {
+                return Ok(NextMail::Lost);
             }
         }
-        if round.mailing.counts.later > 0 && left.is_empty() && round.outcome.is_none() {
-            return Ok(Next::Nobody);
+        if round.mailing.counts.later > 0 && skipped.is_empty() && round.outcome.is_none() {
+            return Ok(NextMail::Nobody);
         }
         let end = |mailing: &mut Mailing| {
             if mailing.counts.later == 0 {
                 mailing.state = MailingState::Done;
             }
         };
-        if !self.commit(round, &mut left, None, end).await? {
-            return Ok(Next::Lost);
+        if !self.commit(round, &mut skipped, None, end).await? {
+            return Ok(NextMail::Lost);
         }
         if round.mailing.state == MailingState::Done {
             info!(election = %round.id.0, mailing = round.id.1, sent = round.mailing.counts.sent, "all mails are sent");
         }
-        Ok(Next::Nobody)
+        Ok(NextMail::Nobody)
     }
 
     /// Returns the next voter's label and number of attempts: due retries first, then the roll.
     async fn candidate(&self, round: &mut Round) -> Result<Option<(String, u32)>, StoreError> {
         let store = self.state.backend.store.as_ref();
         if round.mailing.counts.later > 0 {
-            let (tag, prefix) = (queue::tag(round.id.0), queue::laters(round.id.1));
-            let due = queue::in_order(self.state.backend.clock.now());
+            let (tag, prefix) = (queue::tag(round.id.0), queue::retry_prefix(round.id.1));
+            let due = queue::sortable_time(self.state.backend.clock.now());
             let first = store.list(&tag, KeyClass::Account, &prefix, None, 1).await?;
             if let Some((key, found)) = first.first()
                 && key.path().trim_start_matches(&prefix) <= due.as_str()
             {
                 let label: String = from_json(&found.value)?;
                 // Skip a voter whose new outcome is not stored yet.
-                let is_noted = round.outcome.as_ref().is_some_and(|fate| fate.label == label);
-                if !is_noted && let Some(fate) = queue::fate(store, round.id.0, round.id.1, &label).await? {
-                    return Ok(Some((label, fate.tries)));
+                let is_noted = round.outcome.as_ref().is_some_and(|delivery| delivery.label == label);
+                if !is_noted && let Some(delivery) = queue::delivery(store, round.id.0, round.id.1, &label).await? {
+                    return Ok(Some((label, delivery.tries)));
                 }
             }
         }
         if round.roll.is_empty() {
-            round.roll = roll::page(store, round.id.0, round.mailing.cursor.as_deref(), PAGE).await?.into();
+            round.roll = roll::page(store, round.id.0, round.mailing.cursor.as_deref(), PAGE_LEN).await?.into();
         }
         let Some((path, voter)) = round.roll.pop_front() else { return Ok(None) };
         round.mailing.cursor = Some(path);
@@ -424,15 +429,15 @@ impl Sender {
         election: &ElectionState,
         label: &str,
         tries: u32,
-        left: &mut Vec<Fate>,
-    ) -> Result<Option<Next>, StoreError> {
+        skipped: &mut Vec<Delivery>,
+    ) -> Result<Option<NextMail>, StoreError> {
         let store = self.state.backend.store.clone();
         // Looked up at the last moment: addresses are corrected while mails go out.
         let voter = roll::find(store.as_ref(), round.id.0, label).await?;
-        let before = queue::fate(store.as_ref(), round.id.0, round.id.1, label).await?;
+        let before = queue::delivery(store.as_ref(), round.id.0, round.id.1, label).await?;
         let now = self.state.backend.clock.now();
-        let known = voter.clone().unwrap_or_else(|| Entitled::new(label));
-        let fate = |became| Fate {
+        let known = voter.clone().unwrap_or_else(|| Voter::new(label));
+        let delivery = |became| Delivery {
             label: label.to_owned(),
             name: known.name.clone(),
             address: known.mail_address().map(str::to_owned),
@@ -444,45 +449,45 @@ impl Sender {
         match self.plan(round, election, voter.as_ref(), before.as_ref()) {
             Plan::Keep => Ok(None),
             Plan::LeaveOut(reason) => {
-                left.push(fate(Became::LeftOut(reason)));
+                skipped.push(delivery(DeliveryStatus::LeftOut(reason)));
                 Ok(None)
             }
             Plan::Write(letter) => {
-                let under_way = UnderWay { label: label.to_owned(), tries };
-                let is_ours = self.commit(round, left, Some(under_way), |_| {}).await?;
-                Ok(Some(if is_ours { Next::Mail(letter, Box::new(fate(Became::Sent))) } else { Next::Lost }))
+                let under_way = InFlight { label: label.to_owned(), tries };
+                let is_ours = self.commit(round, skipped, Some(under_way), |_| {}).await?;
+                Ok(Some(if is_ours { NextMail::Mail(letter, Box::new(delivery(DeliveryStatus::Sent))) } else { NextMail::Lost }))
             }
         }
     }
 
-    fn plan(&self, round: &Round, election: &ElectionState, voter: Option<&Entitled>, before: Option<&Fate>) -> Plan {
+    fn plan(&self, round: &Round, election: &ElectionState, voter: Option<&Voter>, before: Option<&Delivery>) -> Plan {
         let mailing = &round.mailing;
-        let Some(voter) = voter else { return Plan::LeaveOut(Reason::StruckOut) };
-        let Some(address) = voter.mail_address() else { return Plan::LeaveOut(Reason::NoAddress) };
+        let Some(voter) = voter else { return Plan::LeaveOut(SkipReason::StruckOut) };
+        let Some(address) = voter.mail_address() else { return Plan::LeaveOut(SkipReason::NoAddress) };
         if voter.key.is_some() {
-            return Plan::LeaveOut(Reason::OwnKey);
+            return Plan::LeaveOut(SkipReason::OwnKey);
         }
         if voter.undeliverable.is_some() {
             match before.filter(|before| before.address.as_deref() == Some(address)).map(|before| &before.became) {
-                Some(Became::Refused(_)) if mailing.retries_refused => {}
-                Some(Became::Refused(_)) => return Plan::Keep,
-                _ => return Plan::LeaveOut(Reason::Undeliverable),
+                Some(DeliveryStatus::Refused(_)) if mailing.retries_refused => {}
+                Some(DeliveryStatus::Refused(_)) => return Plan::Keep,
+                _ => return Plan::LeaveOut(SkipReason::Undeliverable),
             }
         }
         let mut kind = mailing.kind;
         if let Some(before) = before {
             let is_same = before.address.as_deref() == Some(address) && before.link == voter.link;
             match &before.became {
-                Became::Sent if is_same => return Plan::Keep,
-                Became::Refused(_) if is_same && !mailing.retries_refused => return Plan::Keep,
-                Became::Sent if before.link != voter.link && kind == Kind::Invitation => kind = Kind::Correction,
+                DeliveryStatus::Sent if is_same => return Plan::Keep,
+                DeliveryStatus::Refused(_) if is_same && !mailing.retries_refused => return Plan::Keep,
+                DeliveryStatus::Sent if before.link != voter.link && kind == Kind::Invitation => kind = Kind::Correction,
                 _ => {}
             }
         }
         let asks_for_votes = matches!(kind, Kind::Invitation | Kind::Reminder | Kind::Correction);
         if asks_for_votes && compose::code_of(&self.state, election, &voter.label).is_some() {
-            let had_it = before.is_some_and(|before| before.became == Became::Sent);
-            return if had_it { Plan::Keep } else { Plan::LeaveOut(Reason::Voted) };
+            let had_it = before.is_some_and(|before| before.became == DeliveryStatus::Sent);
+            return if had_it { Plan::Keep } else { Plan::LeaveOut(SkipReason::Voted) };
         }
         let words = Some(&mailing.words).filter(|_| kind == mailing.kind);
         let letter = compose::letter(&self.state, election, voter, kind, words, mailing.language);
@@ -495,8 +500,8 @@ impl Sender {
     async fn commit(
         &mut self,
         round: &mut Round,
-        left: &mut Vec<Fate>,
-        under_way: Option<UnderWay>,
+        skipped: &mut Vec<Delivery>,
+        under_way: Option<InFlight>,
         end: impl Fn(&mut Mailing),
     ) -> Result<bool, StoreError> {
         let store = self.state.backend.store.clone();
@@ -506,12 +511,12 @@ impl Sender {
         loop {
             let mut mailing = round.mailing.clone();
             let mut ops = Vec::new();
-            for fate in left.iter().chain(&round.outcome) {
-                let before = queue::fate(store.as_ref(), election, number, &fate.label).await?;
-                mailing.counts.note(before.as_ref().map(|before| &before.became), &fate.became);
-                queue::write_fate(&mut ops, round.id, before.as_ref(), fate)?;
+            for delivery in skipped.iter().chain(&round.outcome) {
+                let before = queue::delivery(store.as_ref(), election, number, &delivery.label).await?;
+                mailing.counts.note(before.as_ref().map(|before| &before.became), &delivery.became);
+                queue::write_delivery(&mut ops, round.id, before.as_ref(), delivery)?;
             }
-            mailing.turn = Some(Turn { sender: self.name.clone(), under_way: under_way.clone() });
+            mailing.turn = Some(Claim { sender: self.name.clone(), under_way: under_way.clone() });
             if is_current {
                 end(&mut mailing);
             }
@@ -521,7 +526,7 @@ impl Sender {
             match store.batch(ops).await {
                 Ok(()) => {
                     (round.mailing, round.version, round.outcome) = (mailing, round.version + 1, None);
-                    left.clear();
+                    skipped.clear();
                     return Ok(is_current);
                 }
                 Err(StoreError::Conflict { .. }) => {}
@@ -529,7 +534,7 @@ impl Sender {
                 Err(StoreError::Unavailable(reason)) if round.outcome.is_some() => {
                     warn!(%reason, "a mail is sent and cannot be noted yet");
                     written = Some(value);
-                    sleep(TICK).await;
+                    sleep(POLL_INTERVAL).await;
                     continue;
                 }
                 Err(error) => return Err(error),
@@ -538,7 +543,7 @@ impl Sender {
             let now: Mailing = from_json(&found.value)?;
             if written.as_ref() == Some(&found.value) {
                 (round.mailing, round.version, round.outcome) = (now, found.version, None);
-                left.clear();
+                skipped.clear();
                 return Ok(is_current);
             }
             let sender = now.turn.as_ref().map(|turn| &turn.sender);

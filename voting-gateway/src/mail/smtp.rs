@@ -29,13 +29,13 @@ use voting_cluster::deploy::{Security, SmtpSettings};
 use super::{Letter, Post, PostError, Postman, one_line};
 
 /// How long a server may take to answer (RFC 5321, 4.5.3.2).
-const ANSWER: Duration = Duration::from_secs(5 * 60);
+const REPLY_TIMEOUT: Duration = Duration::from_secs(5 * 60);
 /// Timeout for connecting and authenticating.
-const ENTRANCE: Duration = Duration::from_secs(60);
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(60);
 /// Timeout for the reply to `QUIT`.
-const FAREWELL: Duration = Duration::from_secs(5);
+const QUIT_TIMEOUT: Duration = Duration::from_secs(5);
 /// An idle connection is closed after this long.
-const IDLE: Duration = Duration::from_secs(20);
+const IDLE_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// An error in the SMTP settings.
 #[derive(Debug, Error)]
@@ -104,7 +104,7 @@ impl SmtpPostman {
     /// # Errors
     /// [`SmtpSettingsError`].
     pub fn new(settings: &SmtpSettings) -> Result<Self, SmtpSettingsError> {
-        if settings.security == Security::None && !is_here(&settings.server) {
+        if settings.security == Security::None && !is_loopback(&settings.server) {
             return Err(SmtpSettingsError::InClear(settings.server.clone()));
         }
         let wrong = || SmtpSettingsError::Sender(settings.sender.clone());
@@ -123,7 +123,7 @@ impl SmtpPostman {
             credentials: credentials(settings)?,
             hello: ClientId::Domain(sender.email.domain().to_owned()),
             sender,
-            kept: Mutex::default(),
+            idle: Mutex::default(),
         };
         Ok(Self(Arc::new(inner)))
     }
@@ -165,12 +165,12 @@ fn in_ascii(address: &str) -> Option<Address> {
 }
 
 /// Whether an address requires SMTPUTF8 (RFC 6531).
-fn is_wide(address: &Address) -> bool {
+fn needs_smtputf8(address: &Address) -> bool {
     !address.user().is_ascii()
 }
 
 /// Whether `server` is a loopback address or `localhost`.
-fn is_here(server: &str) -> bool {
+fn is_loopback(server: &str) -> bool {
     server == "localhost" || server.parse::<IpAddr>().is_ok_and(|address| address.is_loopback())
 }
 
@@ -185,11 +185,11 @@ struct Inner {
     credentials: Option<Credentials>,
     hello: ClientId,
     sender: Mailbox,
-    kept: Mutex<Option<Kept>>,
+    idle: Mutex<Option<IdleConnection>>,
 }
 
 /// An open connection between two mails.
-struct Kept {
+struct IdleConnection {
     connection: AsyncSmtpConnection,
     used: Instant,
 }
@@ -204,23 +204,23 @@ impl fmt::Debug for SmtpPostman {
 impl Postman for SmtpPostman {
     async fn send(&self, letter: &Letter) -> Result<(), PostError> {
         let (recipient, message) = self.0.compose(letter)?;
-        let mut kept = self.0.kept.lock().await;
-        if let Some(mut known) = kept.take() {
-            match deliver(&mut known.connection, &self.0.sender.email, &recipient, &message).await {
+        let mut idle = self.0.idle.lock().await;
+        if let Some(mut open) = idle.take() {
+            match deliver(&mut open.connection, &self.0.sender.email, &recipient, &message).await {
                 // Reconnect: servers close connections after some idle time or number of mails.
-                Err(Failed::Entrance(_)) => leave(&mut known.connection).await,
+                Err(Failure::Session(_)) => quit(&mut open.connection).await,
                 delivered => {
-                    *kept = Some(known).filter(|known| !known.connection.has_broken());
-                    return self.keep(&mut kept, delivered);
+                    *idle = Some(open).filter(|open| !open.connection.has_broken());
+                    return self.keep(&mut idle, delivered);
                 }
             }
         }
         let mut connection = self.0.connect().await?;
         let delivered = deliver(&mut connection, &self.0.sender.email, &recipient, &message).await;
-        if connection.has_broken() || matches!(delivered, Err(Failed::Entrance(_) | Failed::Lost(_))) {
-            leave(&mut connection).await;
+        if connection.has_broken() || matches!(delivered, Err(Failure::Session(_) | Failure::Lost(_))) {
+            quit(&mut connection).await;
         } else {
-            *kept = Some(Kept { connection, used: Instant::now() });
+            *idle = Some(IdleConnection { connection, used: Instant::now() });
             tokio::spawn(close_when_idle(Arc::clone(&self.0)));
         }
         delivered.map_err(PostError::from)
@@ -232,15 +232,21 @@ impl SmtpPostman {
     ///
     /// # Errors
     /// [`PostError::Closed`] says why not.
-    pub async fn greet(&self) -> Result<(), PostError> {
-        leave(&mut self.0.connect().await?).await;
+    pub async fn check_connection(&self) -> Result<(), PostError> {
+        quit(&mut self.0.connect().await?).await;
         Ok(())
     }
 
-    fn keep(&self, kept: &mut Option<Kept>, delivered: Result<(), Failed>) -> Result<(), PostError> {
-        match (kept, &delivered) {
-            (kept, Err(Failed::Lost(_))) => *kept = None,
-            (Some(known), _) => known.used = Instant::now(),
+    /// The former name of [`Self::check_connection`].
+    #[deprecated(note = "renamed to `check_connection`")]
+    pub async fn greet(&self) -> Result<(), PostError> {
+        self.check_connection().await
+    }
+
+    fn keep(&self, idle: &mut Option<IdleConnection>, delivered: Result<(), Failure>) -> Result<(), PostError> {
+        match (idle, &delivered) {
+            (idle, Err(Failure::Lost(_))) => *idle = None,
+            (Some(open), _) => open.used = Instant::now(),
             _ => {}
         }
         delivered.map_err(PostError::from)
@@ -248,20 +254,20 @@ impl SmtpPostman {
 }
 
 /// Closes a connection. Without a timeout, the library could wait for ever for the reply to `QUIT` and block all mail.
-async fn leave(connection: &mut AsyncSmtpConnection) {
-    let _ = timeout(FAREWELL, connection.abort()).await; // it counts as broken either way
+async fn quit(connection: &mut AsyncSmtpConnection) {
+    let _ = timeout(QUIT_TIMEOUT, connection.abort()).await; // it counts as broken either way
 }
 
 /// Closes the connection once it has been idle for a while.
 async fn close_when_idle(postman: Arc<Inner>) {
     loop {
-        sleep(IDLE).await;
-        let mut kept = postman.kept.lock().await;
-        match kept.as_mut() {
-            Some(known) if known.used.elapsed() < IDLE => {}
-            Some(known) => {
-                leave(&mut known.connection).await;
-                *kept = None;
+        sleep(IDLE_TIMEOUT).await;
+        let mut idle = postman.idle.lock().await;
+        match idle.as_mut() {
+            Some(open) if open.used.elapsed() < IDLE_TIMEOUT => {}
+            Some(open) => {
+                quit(&mut open.connection).await;
+                *idle = None;
                 return;
             }
             None => return,
@@ -276,7 +282,7 @@ impl Inner {
         let work = async {
             let address = (server.as_str(), *port);
             let connected = if self.security == Security::Tls {
-                AsyncSmtpConnection::connect_tokio1(address, Some(ENTRANCE), &self.hello, self.tls.clone(), None).await
+                AsyncSmtpConnection::connect_tokio1(address, Some(CONNECT_TIMEOUT), &self.hello, self.tls.clone(), None).await
             } else {
                 let stream = TcpStream::connect(address).await.map_err(|error| closed("cannot be reached", &error))?;
                 // Nagle's algorithm would delay the end of a mail until the rest is acknowledged.
@@ -294,11 +300,11 @@ impl Inner {
             }
             if let Some(credentials) = &self.credentials {
                 let entered = connection.auth(DEFAULT_MECHANISMS, credentials).await;
-                entered.map_err(|error| closed("does not let us sign in", &said(&error)))?;
+                entered.map_err(|error| closed("does not let us sign in", &reply_text(&error)))?;
             }
             Ok(connection)
         };
-        timeout(ENTRANCE, work).await.unwrap_or_else(|_| Err(closed("cannot be reached", &"it takes too long")))
+        timeout(CONNECT_TIMEOUT, work).await.unwrap_or_else(|_| Err(closed("cannot be reached", &"it takes too long")))
     }
 
     fn compose(&self, letter: &Letter) -> Result<(Address, String), PostError> {
@@ -311,8 +317,10 @@ impl Inner {
             .subject(one_line(&letter.subject))
             .message_id(Some(format!("<{}@{}>", letter.id, self.sender.email.domain())));
         // Omit a `Reply-To` that would be the only reason to require SMTPUTF8.
-        let may_be_wide = is_wide(&recipient);
-        if let Some(address) = letter.reply_to.as_deref().and_then(in_ascii).filter(|address| may_be_wide || !is_wide(address)) {
+        let may_be_wide = needs_smtputf8(&recipient);
+        if let Some(address) =
+            letter.reply_to.as_deref().and_then(in_ascii).filter(|address| may_be_wide || !needs_smtputf8(address))
+        {
             message = message.reply_to(Mailbox::new(None, address));
         }
         let body = MultiPart::alternative_plain_html(letter.text.clone(), letter.html.clone());
@@ -326,9 +334,9 @@ impl Inner {
 }
 
 /// Why a mail was not delivered.
-enum Failed {
+enum Failure {
     /// The server rejected the session or the sender, not the recipient.
-    Entrance(String),
+    Session(String),
     /// The server rejected this mail permanently.
     Refused(String),
     /// The server rejected the recipient's address permanently.
@@ -339,13 +347,13 @@ enum Failed {
     Lost(String),
 }
 
-impl From<Failed> for PostError {
-    fn from(failed: Failed) -> Self {
-        match failed {
-            Failed::Entrance(reason) => Self::Closed(reason),
-            Failed::Refused(reason) => Self::Refused(reason),
-            Failed::Address(reason) => Self::Undeliverable(reason),
-            Failed::Later(reason) | Failed::Lost(reason) => Self::Later(reason),
+impl From<Failure> for PostError {
+    fn from(failure: Failure) -> Self {
+        match failure {
+            Failure::Session(reason) => Self::Closed(reason),
+            Failure::Refused(reason) => Self::Refused(reason),
+            Failure::Address(reason) => Self::Undeliverable(reason),
+            Failure::Later(reason) | Failure::Lost(reason) => Self::Later(reason),
         }
     }
 }
@@ -353,7 +361,7 @@ impl From<Failed> for PostError {
 type SmtpError = lettre::transport::smtp::Error;
 
 /// Returns the server's reply code and text.
-fn said(error: &SmtpError) -> String {
+fn reply_text(error: &SmtpError) -> String {
     match (error.status(), std::error::Error::source(error)) {
         (Some(code), Some(words)) => one_line(&format!("{code} {words}")),
         _ => one_line(&error.to_string()),
@@ -361,7 +369,7 @@ fn said(error: &SmtpError) -> String {
 }
 
 /// Reply codes about the session, such as a demand to authenticate or encrypt (RFC 4954, 6).
-const ABOUT_US: [&str; 5] = ["530", "534", "535", "538", "421"];
+const SESSION_ERROR_CODES: [&str; 5] = ["530", "534", "535", "538", "421"];
 
 /// Whether a rejection concerns the recipient's address, rather than the sender, size or content (RFC 3463).
 fn is_about_address(reason: &str, answers_recipient: bool) -> bool {
@@ -378,14 +386,14 @@ fn is_about_address(reason: &str, answers_recipient: bool) -> bool {
     }
 }
 
-fn judged(error: &SmtpError, answers_recipient: bool) -> Failed {
+fn classify(error: &SmtpError, answers_recipient: bool) -> Failure {
     let code = error.status().map(|code| code.to_string()).unwrap_or_default();
-    match said(error) {
-        reason if ABOUT_US.contains(&code.as_str()) => Failed::Entrance(reason),
-        reason if error.is_permanent() && is_about_address(&reason, answers_recipient) => Failed::Address(reason),
-        reason if error.is_permanent() => Failed::Refused(reason),
-        reason if error.is_transient() => Failed::Later(reason),
-        reason => Failed::Lost(reason),
+    match reply_text(error) {
+        reason if SESSION_ERROR_CODES.contains(&code.as_str()) => Failure::Session(reason),
+        reason if error.is_permanent() && is_about_address(&reason, answers_recipient) => Failure::Address(reason),
+        reason if error.is_permanent() => Failure::Refused(reason),
+        reason if error.is_transient() => Failure::Later(reason),
+        reason => Failure::Lost(reason),
     }
 }
 
@@ -400,34 +408,34 @@ impl Display for Content<'_> {
     }
 }
 
-async fn deliver(connection: &mut AsyncSmtpConnection, sender: &Address, to: &Address, message: &str) -> Result<(), Failed> {
+async fn deliver(connection: &mut AsyncSmtpConnection, sender: &Address, to: &Address, message: &str) -> Result<(), Failure> {
     let work = async {
         let mut parameters = Vec::new();
-        if is_wide(to) || is_wide(sender) {
+        if needs_smtputf8(to) || needs_smtputf8(sender) {
             if !connection.server_info().supports_feature(Extension::SmtpUtfEight) {
-                let wide = if is_wide(to) { to } else { sender };
-                return Err(Failed::Address(format!(
+                let wide = if needs_smtputf8(to) { to } else { sender };
+                return Err(Failure::Address(format!(
                     "`{wide}` has letters before the @ that this mail server does not take (it has no SMTPUTF8): use another address"
                 )));
             }
             parameters = vec![MailParameter::SmtpUtfEight, MailParameter::Body(MailBodyParameter::EightBitMime)];
         }
         let opened = connection.command(Mail::new(Some(sender.clone()), parameters)).await;
-        opened.map_err(|error| Failed::Entrance(said(&error)))?;
+        opened.map_err(|error| Failure::Session(reply_text(&error)))?;
         let sent = async {
-            connection.command(Rcpt::new(to.clone(), Vec::new())).await.map_err(|error| judged(&error, true))?;
-            connection.command(Data).await.map_err(|error| judged(&error, false))?;
-            connection.command(Content(message)).await.map_err(|error| judged(&error, false))
+            connection.command(Rcpt::new(to.clone(), Vec::new())).await.map_err(|error| classify(&error, true))?;
+            connection.command(Data).await.map_err(|error| classify(&error, false))?;
+            connection.command(Content(message)).await.map_err(|error| classify(&error, false))
         };
-        let Err(failed) = sent.await else { return Ok(()) };
+        let Err(failure) = sent.await else { return Ok(()) };
         // Reset the session for the next mail.
-        let is_over = matches!(failed, Failed::Refused(_) | Failed::Address(_) | Failed::Later(_));
+        let is_over = matches!(failure, Failure::Refused(_) | Failure::Address(_) | Failure::Later(_));
         if is_over && connection.command(Rset).await.is_err() {
-            leave(connection).await;
+            quit(connection).await;
         }
-        Err(failed)
+        Err(failure)
     };
-    timeout(ANSWER, work).await.unwrap_or_else(|_| Err(Failed::Lost("the mail server does not answer".to_owned())))
+    timeout(REPLY_TIMEOUT, work).await.unwrap_or_else(|_| Err(Failure::Lost("the mail server does not answer".to_owned())))
 }
 
 #[cfg(test)]
@@ -510,7 +518,7 @@ mod tests {
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
         let port = Some(listener.local_addr().unwrap().port());
         let postman = SmtpPostman::new(&SmtpSettings { port, ..settings("none", "127.0.0.1") }).unwrap();
-        let greeted = tokio::spawn(async move { postman.greet().await });
+        let greeted = tokio::spawn(async move { postman.check_connection().await });
         let (mut server, mut heard) = (BufReader::new(listener.accept().await.unwrap().0), String::new());
         for line in ["220 here\r\n", "250 here\r\n"] {
             server.write_all(line.as_bytes()).await.unwrap();
@@ -518,6 +526,6 @@ mod tests {
         }
         assert!(heard.ends_with("QUIT\r\n"), "{heard}");
         tokio::time::pause();
-        timeout(ANSWER, greeted).await.unwrap().unwrap().unwrap();
+        timeout(REPLY_TIMEOUT, greeted).await.unwrap().unwrap().unwrap();
     }
 }

@@ -12,10 +12,10 @@ use crate::limits::{Limits, VOTER_LIST_BYTES};
 use crate::problem::Problem;
 
 /// Passes a voter list's original `Content-Type`, including its parameters, to the handler.
-pub(crate) const SAID_TYPE: HeaderName = HeaderName::from_static("x-said-content-type");
+pub(crate) const ORIGINAL_CONTENT_TYPE: HeaderName = HeaderName::from_static("x-said-content-type");
 
 /// The content types accepted for a voter list. The parser detects the actual format from the bytes.
-const FILES: [&str; 7] = [
+const VOTER_LIST_TYPES: [&str; 7] = [
     "text/csv",
     "text/tab-separated-values",
     "text/plain",
@@ -26,7 +26,7 @@ const FILES: [&str; 7] = [
 ];
 
 /// Reads the body within its limits, and validates it against its content type. Returns the request and a copy of the body.
-pub(crate) async fn checked(mut request: Request, limits: Limits) -> Result<(Request, Bytes), Problem> {
+pub(crate) async fn read(mut request: Request, limits: Limits) -> Result<(Request, Bytes), Problem> {
     if request.headers().contains_key(CONTENT_ENCODING) {
         return Err(Problem::new(Code::UnsupportedMediaType, "send the body as it is: no Content-Encoding is accepted"));
     }
@@ -56,12 +56,12 @@ pub(crate) async fn checked(mut request: Request, limits: Limits) -> Result<(Req
         Some("application/json") => {
             strict_json::check(&bytes).map_err(|detail| Problem::new(Code::InvalidJson, detail))?;
         }
-        Some(kind) if is_roll(request.uri().path()) && FILES.contains(&kind) => {
+        Some(kind) if accepts_voter_list(request.uri().path()) && VOTER_LIST_TYPES.contains(&kind) => {
             // The framework needs the content type without parameters.
-            let said =
+            let original =
                 request.headers_mut().insert(CONTENT_TYPE, HeaderValue::from_str(kind).unwrap_or(HeaderValue::from_static("")));
-            request.headers_mut().remove(SAID_TYPE);
-            said.and_then(|said| request.headers_mut().insert(SAID_TYPE, said));
+            request.headers_mut().remove(ORIGINAL_CONTENT_TYPE);
+            original.and_then(|original| request.headers_mut().insert(ORIGINAL_CONTENT_TYPE, original));
         }
         Some("text/csv") => {
             std::str::from_utf8(&bytes).map_err(|error| Problem::new(Code::InvalidText, format!("not UTF-8: {error}")))?;
@@ -78,13 +78,13 @@ pub(crate) async fn checked(mut request: Request, limits: Limits) -> Result<(Req
 }
 
 /// Whether this path accepts a voter list.
-fn is_roll(path: &str) -> bool {
+fn accepts_voter_list(path: &str) -> bool {
     let path = path.strip_suffix("/preview").unwrap_or(path);
     path.starts_with("/elections/") && (path.ends_with("/voters") || path.ends_with("/late-voters"))
 }
 
 fn max_body(path: &str, limits: Limits) -> usize {
-    if is_roll(path) {
+    if accepts_voter_list(path) {
         limits.list_body_bytes.max(VOTER_LIST_BYTES)
     } else if path.starts_with("/votes/") {
         limits.ballot_body_bytes

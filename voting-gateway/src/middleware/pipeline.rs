@@ -13,7 +13,7 @@ use poem::{Endpoint, EndpointExt as _, IntoResponse as _, Request, Response};
 use voting_cluster::archive::unless_damaged;
 
 use super::prefix::Prefix;
-use super::schemas::Shapes;
+use super::schemas::Schemas;
 use super::{body, headers};
 use crate::audit;
 use crate::codes::Code;
@@ -27,7 +27,7 @@ use crate::state::GatewayState;
 pub(crate) struct Pipeline {
     state: GatewayState,
     prefix: Prefix,
-    shapes: Shapes,
+    schemas: Schemas,
     meter: Meter,
     /// Returns the `Allow` header for a path outside the API.
     page_methods: fn(&str) -> Option<&'static str>,
@@ -37,10 +37,10 @@ impl Pipeline {
     pub(crate) fn new(
         state: &GatewayState,
         prefix: Prefix,
-        shapes: Shapes,
+        schemas: Schemas,
         page_methods: fn(&str) -> Option<&'static str>,
     ) -> Self {
-        Self { state: state.clone(), prefix, shapes, meter: Meter::new(state.metrics.clone()), page_methods }
+        Self { state: state.clone(), prefix, schemas, meter: Meter::new(state.metrics.clone()), page_methods }
     }
 
     /// Wraps `routes` in the middleware.
@@ -48,7 +48,7 @@ impl Pipeline {
         let pipeline = Arc::new(self);
         routes
             .with(CookieJarManager::new())
-            .with(CatchPanic::new().with_handler(panicked))
+            .with(CatchPanic::new().with_handler(panic_problem))
             .around(move |endpoint, request| {
                 let pipeline = Arc::clone(&pipeline);
                 async move { Ok(pipeline.respond(endpoint, request).await) }
@@ -60,7 +60,7 @@ impl Pipeline {
     /// Handles one request. Every outcome becomes a response with the common headers.
     async fn respond(&self, endpoint: Arc<impl Endpoint>, mut request: Request) -> Response {
         let (config, started) = (&self.state.config, Instant::now());
-        self.prefix.take_from(&mut request);
+        self.prefix.strip(&mut request);
         let (method, path) = (request.method().clone(), request.uri().path().to_owned());
         let origin = headers::allowed_origin(request.headers(), config);
         let is_preflight = method == Method::OPTIONS && request.headers().contains_key(ACCESS_CONTROL_REQUEST_METHOD);
@@ -68,36 +68,36 @@ impl Pipeline {
         let mut response = if origin.is_some() && is_preflight {
             StatusCode::NO_CONTENT.into_response()
         } else {
-            let handled = REQUEST_ID.scope(id.clone(), admit(endpoint, request, config.limits, &self.shapes));
+            let handled = REQUEST_ID.scope(id.clone(), dispatch(endpoint, request, config.limits, &self.schemas));
             audit::audited(&self.state, &method, &path, handled).await
         };
         headers::add_common(&mut response, config, &id, origin);
         if response.status() == StatusCode::METHOD_NOT_ALLOWED {
             response.headers_mut().entry(ALLOW).or_insert_with(|| self.allowed_methods(&path));
         }
-        self.meter.note(&method, response.status(), started.elapsed());
+        self.meter.record(&method, response.status(), started.elapsed());
         response
     }
 
     fn allowed_methods(&self, path: &str) -> HeaderValue {
-        let methods = (self.page_methods)(path).map_or_else(|| self.shapes.methods(path), str::to_owned);
+        let methods = (self.page_methods)(path).map_or_else(|| self.schemas.methods(path), str::to_owned);
         HeaderValue::from_str(&methods).unwrap_or(HeaderValue::from_static(""))
     }
 }
 
 /// Reads the body and calls the handler, within their timeouts. Turns every error into a problem.
-async fn admit(endpoint: Arc<impl Endpoint>, request: Request, limits: Limits, shapes: &Shapes) -> Response {
+async fn dispatch(endpoint: Arc<impl Endpoint>, request: Request, limits: Limits, schemas: &Schemas) -> Response {
     let work = async {
         let (method, path) = (request.method().clone(), request.uri().path().to_owned());
-        let (request, body) = match body::checked(request, limits).await {
+        let (request, body) = match body::read(request, limits).await {
             Ok(request) => request,
             Err(problem) => return problem.into_response(),
         };
         match endpoint.call(request).await {
             Ok(response) => response.into_response(),
-            Err(error) => match shapes.fault(method.as_str(), &path, &body).filter(|_| problem::is_misread(&error)) {
+            Err(error) => match schemas.fault(method.as_str(), &path, &body).filter(|_| problem::is_schema_mismatch(&error)) {
                 Some(fault) => Problem::new(Code::InvalidRequest, fault).into_response(),
-                None => problem::answer(error).await,
+                None => problem::error_response(error).await,
             },
         }
     };
@@ -109,6 +109,6 @@ async fn admit(endpoint: Arc<impl Endpoint>, request: Request, limits: Limits, s
 }
 
 /// Turns a panic into a response that reveals nothing about it.
-fn panicked(_: Box<dyn Any + Send + 'static>) -> Problem {
+fn panic_problem(_: Box<dyn Any + Send + 'static>) -> Problem {
     Problem::internal("a handler panicked")
 }

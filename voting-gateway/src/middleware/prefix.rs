@@ -23,9 +23,9 @@ impl Prefix {
     }
 
     /// Removes the prefix from a request's path, if present.
-    pub(crate) fn take_from(&self, request: &mut Request) {
+    pub(crate) fn strip(&self, request: &mut Request) {
         let uri = request.uri();
-        let rest = self.behind(uri.path());
+        let rest = self.without_prefix(uri.path());
         if rest == uri.path() {
             return;
         }
@@ -36,7 +36,7 @@ impl Prefix {
         }
     }
 
-    fn behind<'a>(&self, asked: &'a str) -> &'a str {
+    fn without_prefix<'a>(&self, asked: &'a str) -> &'a str {
         match asked.strip_prefix(&self.path) {
             Some("") if !self.serves(asked) => "/",
             Some(rest) if rest.starts_with('/') && self.serves(rest) => rest,
@@ -59,7 +59,7 @@ mod tests {
 
     fn found<'a>(prefix: &str, asked: &'a str) -> &'a str {
         let paths = ["/", "/app/*path", "/vote/*path", "/ws", "/elections/:id", "/network"];
-        Prefix::new(prefix, paths.map(str::to_owned)).behind(asked)
+        Prefix::new(prefix, paths.map(str::to_owned)).without_prefix(asked)
     }
 
     #[test]

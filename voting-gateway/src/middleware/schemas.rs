@@ -3,7 +3,7 @@
 use serde_json::{Map, Value};
 
 /// The API's operations and the schemas of their request bodies.
-pub(crate) struct Shapes {
+pub(crate) struct Schemas {
     bodies: Vec<Body>,
     /// Path and method of every operation.
     operations: Vec<(String, String)>,
@@ -17,7 +17,7 @@ struct Body {
     schema: Value,
 }
 
-impl Shapes {
+impl Schemas {
     /// Extracts them from an OpenAPI description.
     pub(crate) fn of(spec: &str) -> Self {
         let mut spec: Value = serde_json::from_str(spec).unwrap_or_default();
@@ -39,7 +39,7 @@ impl Shapes {
 
     /// Returns the `Allow` header for a path.
     pub(crate) fn methods(&self, path: &str) -> String {
-        let fitting = self.operations.iter().filter(|(described, _)| is_at(path, described));
+        let fitting = self.operations.iter().filter(|(described, _)| matches_template(path, described));
         // As in the router, a literal segment takes precedence over a parameter.
         let best = fitting.clone().map(|(described, _)| described).min_by_key(|described| described.matches('{').count());
         let methods = fitting.filter(|(described, _)| Some(described) == best);
@@ -48,7 +48,7 @@ impl Shapes {
 
     /// Describes the first field of `body` that does not match the schema, if any.
     pub(crate) fn fault(&self, method: &str, path: &str, body: &[u8]) -> Option<String> {
-        let body_of = |body: &&Body| body.method == method && is_at(path, &body.path);
+        let body_of = |body: &&Body| body.method == method && matches_template(path, &body.path);
         self.fault_of(&self.bodies.iter().find(body_of)?.schema, &serde_json::from_slice(body).ok()?, "")
     }
 
@@ -104,10 +104,10 @@ fn fits(format: &str, value: &Value) -> bool {
     value.as_u64().is_some_and(|number| number.checked_shr(bits).unwrap_or(0) == 0)
 }
 
-fn is_at(path: &str, described: &str) -> bool {
+fn matches_template(path: &str, described: &str) -> bool {
     let (path, described) = (path.trim_end_matches('/').split('/'), described.split('/'));
     path.clone().count() == described.clone().count()
-        && path.zip(described).all(|(part, said)| said.starts_with('{') || part == said)
+        && path.zip(described).all(|(part, expected)| expected.starts_with('{') || part == expected)
 }
 
 #[cfg(test)]
@@ -116,8 +116,8 @@ mod tests {
 
     #[test]
     fn the_field_at_fault_is_named() {
-        let shapes = Shapes::of(include_str!("../../openapi.json"));
-        let fault = |method: &str, path: &str, body: &str| shapes.fault(method, path, body.as_bytes());
+        let schemas = Schemas::of(include_str!("../../openapi.json"));
+        let fault = |method: &str, path: &str, body: &str| schemas.fault(method, path, body.as_bytes());
         let election = |contests: &str| {
             let body = format!(r#"{{"title": "x", "start_date": "x", "end_date": "x", "contests": {contests}}}"#);
             fault("POST", "/elections", &body).unwrap_or_default()

@@ -76,7 +76,7 @@ impl From<&ClockReport> for ClockModel {
 
 impl ClockModel {
     /// Converts the clock summary from an authority's heartbeat.
-    pub(crate) fn said(summary: &ClockSummary, epoch: &Epoch) -> Self {
+    pub(crate) fn from_summary(summary: &ClockSummary, epoch: &Epoch) -> Self {
         let name = |index: AuthorityIndex| epoch.name_of(index).map(str::to_owned);
         let master = summary.master.and_then(name);
         let outlier = master.as_ref().filter(|_| summary.is_master_outlier());

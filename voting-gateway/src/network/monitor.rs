@@ -16,10 +16,10 @@ use super::status::{AccusedModel, AuthorityStatus, NetworkStatus, RedisModel, Re
 use crate::state::GatewayState;
 
 /// How long a status is cached. Many clients ask at once.
-const FRESH: Duration = Duration::from_millis(900);
+const CACHE_TTL: Duration = Duration::from_millis(900);
 
 /// Timeout for querying Redis, so that a failure appears in the status instead of delaying it.
-const REDIS_PATIENCE: Duration = Duration::from_secs(1);
+const REDIS_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// Timeout for reading the queue's depth.
 const QUEUE_TIMEOUT: Duration = Duration::from_secs(1);
@@ -29,16 +29,16 @@ impl GatewayState {
     pub(crate) async fn network_status(&self) -> Arc<NetworkStatus> {
         // Hold the lock while querying Redis, so that concurrent callers share one query.
         let mut cached = self.network_status.0.lock().await;
-        if let Some((_, status)) = cached.as_ref().filter(|(at, _)| at.elapsed() < FRESH) {
+        if let Some((_, status)) = cached.as_ref().filter(|(at, _)| at.elapsed() < CACHE_TTL) {
             return Arc::clone(status);
         }
-        let status = Arc::new(self.find_out().await);
+        let status = Arc::new(self.collect_status().await);
         *cached = Some((Instant::now(), Arc::clone(&status)));
         status
     }
 
     /// Updates the standstill detector. Call it about once a second.
-    pub(crate) async fn look_for_standstill(&self) {
+    pub(crate) async fn check_standstill(&self) {
         let backend = &self.backend;
         let queued = match timeout(QUEUE_TIMEOUT, backend.queue.depth()).await {
             Ok(Ok(depth)) => depth.waiting + depth.taken,
@@ -46,11 +46,11 @@ impl GatewayState {
         };
         let members = backend.network.members();
         let alive = |member: &&Member| member.health == Health::Alive;
-        let heard = || members.iter().filter(alive).filter_map(|member| member.heartbeat.as_ref());
-        let height = heard().map(|said| said.height).max().unwrap_or_default().max(backend.replica.state().height());
-        let is_waiting = queued > 0 || heard().any(|said| said.load.waiting > 0);
+        let heartbeats = || members.iter().filter(alive).filter_map(|member| member.heartbeat.as_ref());
+        let height = heartbeats().map(|heartbeat| heartbeat.height).max().unwrap_or_default().max(backend.replica.state().height());
+        let is_waiting = queued > 0 || heartbeats().any(|heartbeat| heartbeat.load.waiting > 0);
         let at = (backend.clock.monotonic(), backend.clock.now());
-        self.standstill.lock().look(height, is_waiting, at);
+        self.standstill.lock().observe(height, is_waiting, at);
     }
 
     /// Returns the start of the current standstill, if there is one.
@@ -58,12 +58,12 @@ impl GatewayState {
         self.standstill.lock().since(self.backend.clock.monotonic())
     }
 
-    async fn find_out(&self) -> NetworkStatus {
+    async fn collect_status(&self) -> NetworkStatus {
         let backend = &self.backend;
         let state = backend.replica.state();
         let epoch = state.epoch();
-        let redis = timeout(REDIS_PATIENCE, backend.network.topology());
-        let coordinator = timeout(REDIS_PATIENCE, backend.network.coordinator());
+        let redis = timeout(REDIS_TIMEOUT, backend.network.topology());
+        let coordinator = timeout(REDIS_TIMEOUT, backend.network.coordinator());
         let (redis, coordinator) = tokio::join!(redis, coordinator);
         let redis = match redis {
             Ok(answer) => {
@@ -110,24 +110,24 @@ fn accused(state: &LedgerState) -> Vec<AccusedModel> {
 fn authorities(members: &[Member], epoch: &Epoch, coordinator: Option<AuthorityIndex>) -> Vec<AuthorityStatus> {
     let highest = members.iter().filter_map(|member| member.heartbeat.as_ref()).map(|heartbeat| heartbeat.height.0).max();
     let shown = (0u16..).zip(members).map(|(index, member)| {
-        let said = member.heartbeat.as_ref();
+        let heartbeat = member.heartbeat.as_ref();
         AuthorityStatus {
             name: member.name.clone(),
             health: member.health.into(),
             coordinates: coordinator == Some(AuthorityIndex(index)),
-            height: said.map(|said| said.height.0),
-            lag: said.and_then(|said| Some(highest? - said.height.0)),
-            head: said.map(|said| said.head.to_string()),
-            view: said.map(|said| said.view.0),
-            leader: said.and_then(|said| epoch.name_of(said.leader).map(str::to_owned)),
+            height: heartbeat.map(|heartbeat| heartbeat.height.0),
+            lag: heartbeat.and_then(|heartbeat| Some(highest? - heartbeat.height.0)),
+            head: heartbeat.map(|heartbeat| heartbeat.head.to_string()),
+            view: heartbeat.map(|heartbeat| heartbeat.view.0),
+            leader: heartbeat.and_then(|heartbeat| epoch.name_of(heartbeat.leader).map(str::to_owned)),
             silent_ms: member.silent_for().map(|silent| silent.as_millis() as u64),
-            clock_ahead_ms: said.and_then(Heartbeat::clock_ahead_ms),
-            clock: said.map(|said| ClockModel::said(&said.clock, epoch)),
-            cpu_permille: said.map(|said| said.load.cpu_permille),
-            memory_bytes: said.map(|said| said.load.memory_bytes),
-            write_p99_us: said.map(|said| said.load.write_p99_us),
-            waiting: said.map(|said| said.load.waiting),
-            started: said.map(|said| said.started.to_string()),
+            clock_ahead_ms: heartbeat.and_then(Heartbeat::clock_ahead_ms),
+            clock: heartbeat.map(|heartbeat| ClockModel::from_summary(&heartbeat.clock, epoch)),
+            cpu_permille: heartbeat.map(|heartbeat| heartbeat.load.cpu_permille),
+            memory_bytes: heartbeat.map(|heartbeat| heartbeat.load.memory_bytes),
+            write_p99_us: heartbeat.map(|heartbeat| heartbeat.load.write_p99_us),
+            waiting: heartbeat.map(|heartbeat| heartbeat.load.waiting),
+            started: heartbeat.map(|heartbeat| heartbeat.started.to_string()),
         }
     });
     shown.collect()
@@ -136,7 +136,7 @@ fn authorities(members: &[Member], epoch: &Epoch, coordinator: Option<AuthorityI
 /// Returns the view that most live authorities are in, and its leader. The later view wins a tie.
 fn most_common_view(members: &[Member], epoch: &Epoch) -> (Option<u64>, Option<String>) {
     let alive = members.iter().filter(|member| member.health == Health::Alive).filter_map(|member| member.heartbeat.as_ref());
-    let mut views: Vec<_> = alive.map(|said| (said.view.0, said.leader)).collect();
+    let mut views: Vec<_> = alive.map(|heartbeat| (heartbeat.view.0, heartbeat.leader)).collect();
     views.sort_unstable();
     let runs = views.chunk_by(|a, b| a == b).max_by_key(|run| run.len());
     match runs.and_then(|run| run.first()) {

@@ -6,7 +6,7 @@ use voting_core::ids::Height;
 use voting_core::time::Timestamp;
 
 /// The wait that indicates a standstill. The simulator checks that ballots wait less, even with faulty authorities.
-const TOO_LONG: Duration = Duration::from_secs(20);
+const STANDSTILL_THRESHOLD: Duration = Duration::from_secs(20);
 
 /// The standstill detector.
 #[derive(Debug, Default)]
@@ -18,7 +18,7 @@ pub(crate) struct Standstill {
 
 impl Standstill {
     /// Records the highest final block, and whether entries are waiting.
-    pub(super) fn look(&mut self, height: Height, is_waiting: bool, at: (Duration, Timestamp)) {
+    pub(super) fn observe(&mut self, height: Height, is_waiting: bool, at: (Duration, Timestamp)) {
         let moved = height > self.height;
         self.height = self.height.max(height);
         self.waiting = match self.waiting {
@@ -29,7 +29,7 @@ impl Standstill {
 
     /// Returns the start of the current standstill, if there is one.
     pub(super) fn since(&self, now: Duration) -> Option<Timestamp> {
-        self.waiting.filter(|(began, _)| now.saturating_sub(*began) >= TOO_LONG).map(|(_, at)| at)
+        self.waiting.filter(|(began, _)| now.saturating_sub(*began) >= STANDSTILL_THRESHOLD).map(|(_, at)| at)
     }
 }
 
@@ -44,13 +44,13 @@ mod tests {
     #[test]
     fn only_entries_that_wait_while_nothing_becomes_final_are_a_standstill() {
         let mut detector = Standstill::default();
-        (0..60).for_each(|second| detector.look(Height(7), false, at(second)));
+        (0..60).for_each(|second| detector.observe(Height(7), false, at(second)));
         assert_eq!(detector.since(at(60).0), None, "nobody wants anything");
-        (60..120).for_each(|second| detector.look(Height(second), true, at(second)));
+        (60..120).for_each(|second| detector.observe(Height(second), true, at(second)));
         assert_eq!(detector.since(at(120).0), None, "there is always more to do, and it is done");
-        (120..145).for_each(|second| detector.look(Height(119), true, at(second)));
+        (120..145).for_each(|second| detector.observe(Height(119), true, at(second)));
         assert_eq!((detector.since(at(138).0), detector.since(at(145).0)), (None, Some(at(119).1)));
-        detector.look(Height(120), true, at(146));
+        detector.observe(Height(120), true, at(146));
         assert_eq!(detector.since(at(147).0), None, "it goes on");
     }
 }

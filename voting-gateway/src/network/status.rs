@@ -178,7 +178,7 @@ pub(crate) struct NetworkStatus {
 
 /// The most recent status, and when it was collected.
 #[derive(Default)]
-pub(crate) struct Cached(pub(super) tokio::sync::Mutex<Option<(Instant, Arc<NetworkStatus>)>>);
+pub(crate) struct StatusCache(pub(super) tokio::sync::Mutex<Option<(Instant, Arc<NetworkStatus>)>>);
 
 /// Describes a final block.
 pub(crate) fn block_model(committed: &Committed) -> BlockModel {

@@ -31,7 +31,7 @@ const IMMUTABLE: &str = "assets/";
 const COUNTER: &str = "assets/counter-";
 const COUNTER_POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'";
 /// The start of an asset URL in the built index page.
-const IN_PAGE: &str = "\"./assets/";
+const ASSET_URL_START: &str = "\"./assets/";
 
 /// The application's index page, adjusted to the gateway's path prefix.
 #[derive(Clone)]
@@ -41,7 +41,7 @@ impl Index {
     /// Builds the page for a path prefix such as `/voting`, which may be empty.
     pub(crate) fn below(prefix: &str) -> Self {
         let built = Files::get(INDEX).map(|found| found.data).unwrap_or_default();
-        let completed = String::from_utf8_lossy(&built).replace(IN_PAGE, &format!("\"{prefix}/assets/"));
+        let completed = String::from_utf8_lossy(&built).replace(ASSET_URL_START, &format!("\"{prefix}/assets/"));
         Self(Arc::new(Asset::new(INDEX, completed.into_bytes())))
     }
 }
@@ -61,7 +61,7 @@ fn assets() -> &'static BTreeMap<String, Asset> {
 /// Serves the index page.
 #[handler]
 pub(crate) fn page(index: Data<&Index>, headers: &HeaderMap) -> Response {
-    index.0.0.answer("no-cache", headers)
+    index.0.0.response("no-cache", headers)
 }
 
 /// Serves an asset. A missing file gives 404, not the index page.
@@ -70,9 +70,9 @@ pub(crate) fn file(headers: &HeaderMap, Path(path): Path<String>) -> Result<Resp
     let path = format!("{IMMUTABLE}{path}");
     let asset = assets().get(&path);
     let asset = asset.ok_or_else(|| Problem::new(Code::NoSuchRoute, "there is no such file; reload the page"))?;
-    let mut answer = asset.answer("public, max-age=31536000, immutable", headers);
+    let mut response = asset.response("public, max-age=31536000, immutable", headers);
     if path.starts_with(COUNTER) {
-        answer.headers_mut().insert(CONTENT_SECURITY_POLICY, HeaderValue::from_static(COUNTER_POLICY));
+        response.headers_mut().insert(CONTENT_SECURITY_POLICY, HeaderValue::from_static(COUNTER_POLICY));
     }
-    Ok(answer)
+    Ok(response)
 }

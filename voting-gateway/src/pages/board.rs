@@ -19,7 +19,7 @@ use voting_core::ids::{ElectionId, Height};
 use voting_core::seams::{Condition, KeyClass, StoreError, StoreKey};
 use voting_core::state::{ElectionState, Position};
 
-use crate::api::named;
+use crate::api::resolve_ballot;
 use crate::auth::viewer::Viewer;
 use crate::codes::Code;
 use crate::ledger::caches::CachedCheckpoint;
@@ -27,12 +27,12 @@ use crate::problem::Problem;
 use crate::state::GatewayState;
 
 /// How long to wait for a quorum to sign a checkpoint.
-const PATIENCE: Duration = Duration::from_secs(2);
+const CHECKPOINT_TIMEOUT: Duration = Duration::from_secs(2);
 /// The `Cache-Control` value for immutable content.
-const FOREVER: &str = "public, max-age=31536000, immutable";
+const CACHE_FOREVER: &str = "public, max-age=31536000, immutable";
 const TEXT: &str = "text/plain; charset=utf-8";
 /// Attempts to store a cosignature when several witnesses post at once.
-const TRIES: usize = 8;
+const MAX_ATTEMPTS: usize = 8;
 
 impl GatewayState {
     /// Returns a signed checkpoint that covers all entries in the replica. Concurrent callers share one fetch.
@@ -46,7 +46,7 @@ impl GatewayState {
         {
             return Ok(signed.clone());
         }
-        let signed = self.backend.network.checkpoint(election, PATIENCE).await.map_err(|error| match error {
+        let signed = self.backend.network.checkpoint(election, CHECKPOINT_TIMEOUT).await.map_err(|error| match error {
             CheckpointError::Quorum { .. } => Problem::new(Code::CheckpointQuorum, error.to_string()),
             error => Problem::internal(error),
         })?;
@@ -63,7 +63,7 @@ impl GatewayState {
 
     /// Verifies a cosigned checkpoint against the local log. Returns it with only the signatures of authorities and known
     /// witnesses.
-    fn cosigned(&self, election: ElectionId, text: &str) -> Result<SignedCheckpoint, Problem> {
+    fn verify_cosigned(&self, election: ElectionId, text: &str) -> Result<SignedCheckpoint, Problem> {
         let malformed = |error: CheckpointError| Problem::new(Code::MalformedCheckpoint, error.to_string());
         let offered: SignedCheckpoint = text.parse().map_err(malformed)?;
         let ours = self.backend.replica.boards().checkpoint(election, offered.checkpoint().size);
@@ -89,8 +89,8 @@ impl GatewayState {
     }
 
     /// Stores a cosigned checkpoint, unless the store has a newer one.
-    async fn keep_witnessed(&self, election: ElectionId, offered: &SignedCheckpoint) -> Result<(), Problem> {
-        for _ in 0..TRIES {
+    async fn store_witnessed(&self, election: ElectionId, offered: &SignedCheckpoint) -> Result<(), Problem> {
+        for _ in 0..MAX_ATTEMPTS {
             let (merged, condition) = match self.witnessed(election).await? {
                 Some((known, _)) if known.checkpoint().size > offered.checkpoint().size => return Ok(()),
                 Some((mut known, version)) => {
@@ -111,15 +111,15 @@ impl GatewayState {
     }
 
     /// Reads the bytes of the entries at these ledger positions.
-    async fn entries_at(&self, places: &[Position]) -> Result<Vec<Vec<u8>>, Problem> {
-        let mut entries = Vec::with_capacity(places.len());
-        for of_block in places.chunk_by(|one, next| one.height == next.height) {
-            let height = of_block.first().map_or(Height(0), |place| place.height);
+    async fn entries_at(&self, positions: &[Position]) -> Result<Vec<Vec<u8>>, Problem> {
+        let mut entries = Vec::with_capacity(positions.len());
+        for of_block in positions.chunk_by(|one, next| one.height == next.height) {
+            let height = of_block.first().map_or(Height(0), |position| position.height);
             let block = self.backend.ledger.block(height).await.map_err(Problem::internal)?;
             let block = block.ok_or_else(|| Problem::internal(format!("the ledger has no block {height}")))?;
-            for place in of_block {
-                let entry = block.block.entries.get(place.index as usize);
-                let entry = entry.ok_or_else(|| Problem::internal(format!("block {height} has no entry {}", place.index)))?;
+            for position in of_block {
+                let entry = block.block.entries.get(position.index as usize);
+                let entry = entry.ok_or_else(|| Problem::internal(format!("block {height} has no entry {}", position.index)))?;
                 entries.push(entry.as_slice().to_vec());
             }
         }
@@ -138,12 +138,12 @@ impl GatewayState {
             ));
         }
         let first = id.index().saturating_mul(voting_core::board::TILE_WIDTH as u64);
-        let places = {
+        let positions = {
             let boards = self.backend.replica.boards();
             let Some(board) = boards.get(election.id()).filter(|board| id.is_of(board.size())) else { return Ok(None) };
             board.positions(first, id.width())
         };
-        let bundle = EntryBundle(self.entries_at(&places).await?);
+        let bundle = EntryBundle(self.entries_at(&positions).await?);
         bundle.to_bytes().map(Some).ok_or_else(|| Problem::internal("a ballot is longer than a tile can hold"))
     }
 }
@@ -155,11 +155,11 @@ fn witnessed_key(election: ElectionId) -> Result<StoreKey, StoreError> {
 /// The request body that a witness posts.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Cosigned {
+struct CosignRequest {
     checkpoint: String,
 }
 
-fn answer(content_type: &'static str, cached: &'static str, body: impl Into<poem::Body>) -> Response {
+fn response(content_type: &'static str, cached: &'static str, body: impl Into<poem::Body>) -> Response {
     Response::builder().content_type(content_type).header("cache-control", cached).body(body)
 }
 
@@ -167,7 +167,7 @@ fn answer(content_type: &'static str, cached: &'static str, body: impl Into<poem
 #[handler]
 pub(crate) async fn checkpoint(state: Data<&GatewayState>, Path(id): Path<String>) -> Result<Response, Problem> {
     let election = state.election(&id, false)?;
-    Ok(answer(TEXT, "no-cache", state.checkpoint(election.id()).await?.to_string()))
+    Ok(response(TEXT, "no-cache", state.checkpoint(election.id()).await?.to_string()))
 }
 
 /// Serves the newest checkpoint that a witness has cosigned.
@@ -175,17 +175,17 @@ pub(crate) async fn checkpoint(state: Data<&GatewayState>, Path(id): Path<String
 pub(crate) async fn witnessed(state: Data<&GatewayState>, Path(id): Path<String>) -> Result<Response, Problem> {
     let election = state.election(&id, false)?;
     let (known, _) = state.witnessed(election.id()).await?.ok_or(Code::NotWitnessed)?;
-    Ok(answer(TEXT, "no-cache", known.to_string()))
+    Ok(response(TEXT, "no-cache", known.to_string()))
 }
 
 /// Accepts a witness's cosignature.
 #[handler]
 pub(crate) async fn cosign(state: Data<&GatewayState>, Path(id): Path<String>, body: Vec<u8>) -> Result<Response, Problem> {
     let election = state.election(&id, false)?.id();
-    let brought: Cosigned = serde_json::from_slice(&body)
+    let request: CosignRequest = serde_json::from_slice(&body)
         .map_err(|error| Problem::new(Code::InvalidRequest, format!("send {{\"checkpoint\": TEXT}}: {error}")))?;
-    let offered = state.cosigned(election, &brought.checkpoint)?;
-    state.keep_witnessed(election, &offered).await?;
+    let offered = state.verify_cosigned(election, &request.checkpoint)?;
+    state.store_witnessed(election, &offered).await?;
     Ok(StatusCode::NO_CONTENT.into_response())
 }
 
@@ -202,10 +202,10 @@ pub(crate) async fn tile(
     let id: TileId = path.parse().map_err(|error: voting_core::board::TileError| unknown(error.to_string()))?;
     let (bytes, cached) = match id.level() {
         TileLevel::Entries => (state.entries_tile(headers, &election, id).await?, "private, no-cache"),
-        TileLevel::Hashes(_) => (state.backend.replica.boards().get(election.id()).and_then(|board| board.tile(id)), FOREVER),
+        TileLevel::Hashes(_) => (state.backend.replica.boards().get(election.id()).and_then(|board| board.tile(id)), CACHE_FOREVER),
     };
     let bytes = bytes.ok_or_else(|| unknown(format!("the log has not grown to `{path}`")))?;
-    Ok(answer("application/octet-stream", cached, bytes))
+    Ok(response("application/octet-stream", cached, bytes))
 }
 
 /// Serves the proof that a ballot is in the log: <https://c2sp.org/tlog-proof>.
@@ -213,13 +213,13 @@ pub(crate) async fn tile(
 pub(crate) async fn proof(state: Data<&GatewayState>, Path((id, ballot)): Path<(String, String)>) -> Result<Response, Problem> {
     let election = state.election(&id, false)?;
     let unknown = || Problem::new(Code::UnknownBallot, "no such ballot is recorded in this election");
-    let place = election.ballot_position(named(&state, &ballot)?).ok_or_else(unknown)?;
-    let index_of = |place| state.backend.replica.boards().get(election.id()).and_then(|board| board.index_of(place));
-    let index = index_of(place).ok_or_else(unknown)?;
+    let position = election.ballot_position(resolve_ballot(&state, &ballot)?).ok_or_else(unknown)?;
+    let index_of = |position| state.backend.replica.boards().get(election.id()).and_then(|board| board.index_of(position));
+    let index = index_of(position).ok_or_else(unknown)?;
     let signed = state.checkpoint(election.id()).await?;
     let size = signed.checkpoint().size;
     let inclusion = state.backend.replica.boards().get(election.id()).and_then(|board| board.prove(index, size));
     let proof = inclusion.and_then(|inclusion| LogProof::new(inclusion, signed));
     let proof = proof.ok_or_else(|| Problem::internal("the log does not reach its own checkpoint"))?;
-    Ok(answer(TEXT, "no-cache", proof.to_string()))
+    Ok(response(TEXT, "no-cache", proof.to_string()))
 }

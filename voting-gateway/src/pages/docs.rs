@@ -3,7 +3,7 @@
 use poem::web::Data;
 use poem::{Response, handler};
 
-use super::{reference, typed};
+use super::{reference, uncached};
 
 const STYLE: &str = include_str!("style.css");
 
@@ -22,15 +22,15 @@ impl Reference {
 
 #[handler]
 pub(crate) fn page(reference: Data<&Reference>) -> Response {
-    typed("text/html; charset=utf-8", reference.page.clone())
+    uncached("text/html; charset=utf-8", reference.page.clone())
 }
 
 #[handler]
 pub(crate) fn openapi(reference: Data<&Reference>) -> Response {
-    typed("application/json", reference.spec.clone())
+    uncached("application/json", reference.spec.clone())
 }
 
 #[handler]
 pub(crate) fn style() -> Response {
-    typed("text/css; charset=utf-8", STYLE)
+    uncached("text/css; charset=utf-8", STYLE)
 }

@@ -8,14 +8,14 @@ use poem::{IntoResponse as _, Response, handler};
 use serde_json::{Value, json};
 use voting_core::seams::{KeyClass, StoreKey};
 
-use super::typed;
+use super::uncached;
 use crate::network::clock;
 use crate::state::GatewayState;
 
 /// Liveness: succeeds while the process responds.
 #[handler]
 pub(crate) fn healthz() -> Response {
-    typed("text/plain; charset=utf-8", "ok\n")
+    uncached("text/plain; charset=utf-8", "ok\n")
 }
 
 /// Readiness: lists every check by name, and responds with 503 if one fails.
@@ -50,7 +50,7 @@ pub(crate) async fn readyz(state: Data<&GatewayState>) -> Response {
         .map(|(name, result)| json!({"name": name, "ok": result.is_ok(), "detail": result.unwrap_or_else(|reason| reason)}))
         .collect();
     let status = if ready { StatusCode::OK } else { StatusCode::SERVICE_UNAVAILABLE };
-    typed("application/json", json!({"ready": ready, "checks": listed}).to_string()).with_status(status).into_response()
+    uncached("application/json", json!({"ready": ready, "checks": listed}).to_string()).with_status(status).into_response()
 }
 
 #[handler]
@@ -59,7 +59,7 @@ pub(crate) fn version(state: Data<&GatewayState>) -> Response {
     if let Some(commit) = state.config.commit {
         version["commit"] = commit.into();
     }
-    typed("application/json", version.to_string())
+    uncached("application/json", version.to_string())
 }
 
 #[handler]
@@ -69,5 +69,5 @@ pub(crate) fn prometheus(state: Data<&GatewayState>) -> Response {
     metrics::gauge!("elections").set(replica.elections().count() as f64);
     metrics::gauge!("elections_archived").set(replica.elections().filter(|election| election.is_archived()).count() as f64);
     clock::measure(&state.config.name, &state.backend().network);
-    typed("text/plain; version=0.0.4; charset=utf-8", state.metrics.render())
+    uncached("text/plain; version=0.0.4; charset=utf-8", state.metrics.render())
 }

@@ -9,6 +9,6 @@ mod reference;
 use poem::Response;
 
 /// Returns a response that caches must revalidate.
-fn typed(content_type: &'static str, body: impl Into<poem::Body>) -> Response {
+fn uncached(content_type: &'static str, body: impl Into<poem::Body>) -> Response {
     Response::builder().content_type(content_type).header("cache-control", "no-cache").body(body)
 }

@@ -44,7 +44,7 @@ use super::issue::refused_list;
 use super::progress::Progress;
 use super::write::write;
 use super::{
-    Added, Change, Difference, Entitled, List, Size, compare, count, find, find_version, pending, pseudonym, register,
+    Change, Difference, ImportSummary, List, Size, Voter, compare, find, find_version, len, pending, pseudonym, register,
     unknown_voter, weigh,
 };
 use crate::codes::Code;
@@ -53,12 +53,12 @@ use crate::problem::Problem;
 use crate::state::GatewayState;
 
 /// How long to wait for a final act to reach this replica.
-const AHEAD: Duration = Duration::from_secs(5);
+const REPLICA_TIMEOUT: Duration = Duration::from_secs(5);
 /// Attempts when other acts take the sequence number first.
-const TRIES: usize = 20;
+const MAX_ATTEMPTS: usize = 20;
 
 /// A requested change to a roll.
-pub(super) enum Wish<'a> {
+pub(super) enum Edit<'a> {
     /// Imports a list.
     Enrol(&'a List),
     /// Corrects the voter with this label.
@@ -67,14 +67,14 @@ pub(super) enum Wish<'a> {
     StrikeOut(&'a str),
     /// Adds voters after publication.
     Extend {
-        voters: &'a [Entitled],
+        voters: &'a [Voter],
         /// The public reason.
         reason: &'a str,
     },
 }
 
-impl Wish<'_> {
-    fn is_possible(&self, election: &ElectionState) -> Result<(), Problem> {
+impl Edit<'_> {
+    fn check_allowed(&self, election: &ElectionState) -> Result<(), Problem> {
         match self {
             Self::Extend { .. } => check_extendable(election),
             _ => check_changeable(election),
@@ -83,9 +83,9 @@ impl Wish<'_> {
 }
 
 /// The outcome of an act with a fixed sequence number.
-enum Fate {
+enum ActOutcome {
     /// The act is final.
-    Stands,
+    Final,
     /// Another act has its number.
     Overtaken,
     /// The ledger refused it.
@@ -96,53 +96,58 @@ enum Fate {
 
 impl GatewayState {
     /// Imports a list: adds new voters and updates the others. On error nobody was added, unless the problem says otherwise.
-    pub(crate) async fn enrol(&self, id: ElectionId, list: &List) -> Result<Added, Problem> {
+    pub(crate) async fn enrol(&self, id: ElectionId, list: &List) -> Result<ImportSummary, Problem> {
         let progress = self.imports.begin(id, list.voters.len());
-        let (difference, size) = self.revise(id, &Wish::Enrol(list), &progress).await?;
+        let (difference, size) = self.edit_roll(id, &Edit::Enrol(list), &progress).await?;
         let Difference { added, corrected, .. } = difference;
-        Ok(Added { added, corrected, already: list.voters.len() as u64 - added - corrected, total: size.voters })
+        Ok(ImportSummary { added, corrected, already: list.voters.len() as u64 - added - corrected, total: size.voters })
     }
 
     /// Applies an edit with the protocol described above.
-    pub(super) async fn revise(&self, id: ElectionId, wish: &Wish<'_>, progress: &Progress) -> Result<(Difference, Size), Problem> {
-        let _one_at_a_time = self.rolls.lock().await;
+    pub(super) async fn edit_roll(
+        &self,
+        id: ElectionId,
+        edit: &Edit<'_>,
+        progress: &Progress,
+    ) -> Result<(Difference, Size), Problem> {
+        let _one_at_a_time = self.roll_lock.lock().await;
         let store = self.backend.store.as_ref();
         register(store, id).await?;
-        for _ in 0..TRIES {
-            let election = self.look_at(id)?;
+        for _ in 0..MAX_ATTEMPTS {
+            let election = self.current_election(id)?;
             let free = self.end_pending(id).await?;
             progress.start_again();
-            let difference = self.plan(&election, wish, progress).await?;
+            let difference = self.plan(&election, edit, progress).await?;
             let changes = &difference.changes;
             progress.expect(changes.len());
             let size = size_of(store, &election).await?.with(changes);
-            let may_change = wish.is_possible(&election);
+            let may_change = edit.check_allowed(&election);
             if changes.is_empty() && (may_change.is_err() || size.voters == election.roll_size()) {
                 return Ok((difference, size));
             }
             may_change?;
             preconditions::check_weight(election.definition(), size)?;
-            let act = match wish {
-                Wish::Extend { reason, .. } => {
+            let act = match edit {
+                Edit::Extend { reason, .. } => {
                     let weight = changes.iter().map(Change::weighs).sum();
                     Act::ExtendRoll { voters: changes.len() as u64, weight, reason: (*reason).to_owned() }
                 }
-                _ => state(size.roll()),
+                _ => size_act(size.roll()),
             };
             let act = self.next_act(&election, act);
             let Some(slot) = pending::begin(store, id, free, &act, changes).await? else { continue };
             match self.decide(id, &act).await? {
-                Fate::Stands => {
+                ActOutcome::Final => {
                     let written = async {
-                        write(store, id, changes, number(&act), progress).await?;
+                        write(store, id, changes, sequence_of(&act), progress).await?;
                         pending::end(store, id, &slot).await
                     };
                     written.await.map_err(|_| listed_later())?;
                     return Ok((difference, size));
                 }
-                Fate::Undecided => return Err(undecided_list()),
-                Fate::Overtaken => pending::end(store, id, &slot).await?,
-                Fate::Refused(problem) => {
+                ActOutcome::Undecided => return Err(undecided_list()),
+                ActOutcome::Overtaken => pending::end(store, id, &slot).await?,
+                ActOutcome::Refused(problem) => {
                     pending::end(store, id, &slot).await?;
                     return Err(*problem);
                 }
@@ -152,42 +157,42 @@ impl GatewayState {
     }
 
     /// Returns the writes that an edit needs.
-    async fn plan(&self, election: &ElectionState, wish: &Wish<'_>, progress: &Progress) -> Result<Difference, Problem> {
+    async fn plan(&self, election: &ElectionState, edit: &Edit<'_>, progress: &Progress) -> Result<Difference, Problem> {
         let (store, id) = (self.backend.store.as_ref(), election.id());
-        let (label, correction) = match wish {
-            Wish::Enrol(list) => {
-                let difference = self.compared(id, list, progress).await?;
+        let (label, correction) = match edit {
+            Edit::Enrol(list) => {
+                let difference = self.preview_import(id, list, progress).await?;
                 if !difference.issues.is_empty() {
                     return Err(refused_list(&difference.issues));
                 }
                 return Ok(difference);
             }
-            Wish::Correct(label, correction) => (label, Some(correction)),
-            Wish::StrikeOut(label) => (label, None),
-            Wish::Extend { voters, .. } => {
-                let there = try_join_all(voters.iter().map(|voter| find(store, id, &voter.label))).await?;
-                let new = voters.iter().zip(there).filter(|(_, there)| there.is_none());
-                let change = |voter: &Entitled| Change { voter: voter.clone(), replaces: None, weighed: 0, is_struck_out: false };
+            Edit::Correct(label, correction) => (label, Some(correction)),
+            Edit::StrikeOut(label) => (label, None),
+            Edit::Extend { voters, .. } => {
+                let stored = try_join_all(voters.iter().map(|voter| find(store, id, &voter.label))).await?;
+                let new = voters.iter().zip(stored).filter(|(_, stored)| stored.is_none());
+                let change = |voter: &Voter| Change { voter: voter.clone(), replaces: None, weighed: 0, is_struck_out: false };
                 return Ok(Difference { changes: new.map(|(voter, _)| change(voter)).collect(), ..Difference::default() });
             }
         };
-        let (there, version) = find_version(store, id, label).await?.ok_or_else(|| unknown_voter(label))?;
-        let voter = correction.map_or_else(|| Ok(there.clone()), |correction| correction.applied(&there))?;
+        let (stored, version) = find_version(store, id, label).await?.ok_or_else(|| unknown_voter(label))?;
+        let voter = correction.map_or_else(|| Ok(stored.clone()), |correction| correction.applied(&stored))?;
         let is_struck_out = correction.is_none();
-        let is_certified = there.key.is_some() || election.voter(&pseudonym(&self.backend.pseudonym_secret, id, label)).is_some();
-        if is_certified && (is_struck_out || voter.weight != there.weight) {
+        let is_certified = stored.key.is_some() || election.voter(&pseudonym(&self.backend.pseudonym_secret, id, label)).is_some();
+        if is_certified && (is_struck_out || voter.weight != stored.weight) {
             let detail = format!("the key of `{label}` is certified with their weight: neither can be taken back");
             return Err(Problem::new(Code::AlreadyCertified, detail));
         }
-        let is_same = voter == there && !is_struck_out;
-        let change = Change { weighed: there.weight, voter, replaces: Some(version), is_struck_out };
+        let is_same = voter == stored && !is_struck_out;
+        let change = Change { weighed: stored.weight, voter, replaces: Some(version), is_struck_out };
         Ok(Difference { changes: if is_same { Vec::new() } else { vec![change] }, ..Difference::default() })
     }
 
     /// Returns the changes that importing a list would make.
-    pub(crate) async fn compared(&self, id: ElectionId, list: &List, progress: &Progress) -> Result<Difference, Problem> {
+    pub(crate) async fn preview_import(&self, id: ElectionId, list: &List, progress: &Progress) -> Result<Difference, Problem> {
         let store = self.backend.store.as_ref();
-        let known = if count(store, id).await? > 0 { Some(self.directories.get(store, id).await?) } else { None };
+        let known = if len(store, id).await? > 0 { Some(self.directories.get(store, id).await?) } else { None };
         let difference = compare(store, id, list, known.as_deref(), progress).await?;
         match &difference.other_key {
             Some(label) => Err(label_in_use(label)),
@@ -197,21 +202,21 @@ impl GatewayState {
 
     /// Publishes an election, or starts the ceremony of a sealed one.
     ///
-    /// Fails with `changed` if the election's context is no longer `looked_at`. `may` checks that the election can be held with
+    /// Fails with `changed` if the election's context is no longer `expected_context`. `check` checks that the election can be held with
     /// its roll.
-    pub(crate) async fn announce(
+    pub(crate) async fn publish_election(
         &self,
         id: ElectionId,
-        looked_at: Digest,
+        expected_context: Digest,
         changed: impl Fn(&ElectionState) -> Problem,
-        may: impl Fn(&ElectionState, Size) -> Result<(), Problem>,
+        check: impl Fn(&ElectionState, Size) -> Result<(), Problem>,
     ) -> Result<(), Problem> {
-        let _one_at_a_time = self.rolls.lock().await;
+        let _one_at_a_time = self.roll_lock.lock().await;
         let store = self.backend.store.as_ref();
         let mut began = None;
-        for _ in 0..TRIES {
-            let election = self.look_at(id)?;
-            if election.context() != looked_at {
+        for _ in 0..MAX_ATTEMPTS {
+            let election = self.current_election(id)?;
+            if election.context() != expected_context {
                 return Err(changed(&election));
             }
             let phase = election.phase();
@@ -232,14 +237,14 @@ impl GatewayState {
                 Roll { voters, weight } if is_frozen => Size { voters, weight: weight.unwrap_or(voters) },
                 _ => weigh(store, id).await?,
             };
-            may(&election, size)?;
-            let act = if is_frozen || stated == size.roll() { Act::Advance { to } } else { state(size.roll()) };
+            check(&election, size)?;
+            let act = if is_frozen || stated == size.roll() { Act::Advance { to } } else { size_act(size.roll()) };
             match self.decide(id, &self.next_act(&election, act)).await? {
-                Fate::Stands | Fate::Overtaken => {}
-                Fate::Refused(problem) => return Err(*problem),
-                Fate::Undecided => return Err(Code::NoQuorum.into()),
+                ActOutcome::Final | ActOutcome::Overtaken => {}
+                ActOutcome::Refused(problem) => return Err(*problem),
+                ActOutcome::Undecided => return Err(Code::NoQuorum.into()),
             }
-            if self.look_at(id)?.phase() == Phase::Scheduled {
+            if self.current_election(id)?.phase() == Phase::Scheduled {
                 pending::sweep(store, id).await?;
             }
         }
@@ -253,28 +258,28 @@ impl GatewayState {
             let slot = pending::read(store, id).await?;
             let Some(change) = &slot.pending else { return Ok(slot.condition) };
             match self.decide(id, &change.act()?).await? {
-                Fate::Stands => {
+                ActOutcome::Final => {
                     if let Some(changes) = pending::changes(store, id, change).await? {
-                        write(store, id, &changes, number(&change.act()?), &Progress::default()).await?;
+                        write(store, id, &changes, sequence_of(&change.act()?), &Progress::default()).await?;
                     }
                 }
-                Fate::Overtaken => {}
+                ActOutcome::Overtaken => {}
                 // Another authority may still accept the act. Submit a no-op with the same number, so that one of the two
                 // becomes final.
-                Fate::Refused(_) => {
-                    let election = self.look_at(id)?;
-                    if let Fate::Refused(problem) = self.decide(id, &self.next_act(&election, nothing(&election))).await? {
+                ActOutcome::Refused(_) => {
+                    let election = self.current_election(id)?;
+                    if let ActOutcome::Refused(problem) = self.decide(id, &self.next_act(&election, no_op_act(&election))).await? {
                         return Err(*problem);
                     }
                     continue;
                 }
-                Fate::Undecided => return Err(Code::NoQuorum.into()),
+                ActOutcome::Undecided => return Err(Code::NoQuorum.into()),
             }
             pending::end(store, id, &slot).await?;
         }
     }
 
-    fn look_at(&self, id: ElectionId) -> Result<Arc<ElectionState>, Problem> {
+    fn current_election(&self, id: ElectionId) -> Result<Arc<ElectionState>, Problem> {
         let found = self.backend.replica.state().election(id).cloned();
         found.ok_or_else(|| Problem::no_election(id))
     }
@@ -288,14 +293,14 @@ impl GatewayState {
     }
 
     /// Submits an act and waits for its outcome.
-    async fn decide(&self, id: ElectionId, entry: &Entry) -> Result<Fate, Problem> {
+    async fn decide(&self, id: ElectionId, entry: &Entry) -> Result<ActOutcome, Problem> {
         let Entry::Act(act) = entry else { return Err(Problem::internal("what is pending is no act")) };
         let (hash, sequence) = (entry.to_bytes().hash(), act.content.sequence as usize);
         // Watch for any act with this number. The replica shows it even if the refusal never arrives.
         let mut heights = self.backend.replica.heights();
         let taken = async {
             loop {
-                match self.look_at(id) {
+                match self.current_election(id) {
                     Ok(election) if election.acts().len() < sequence => {}
                     found => return found.map(|election| election.entry_position(hash).is_some()),
                 }
@@ -305,44 +310,44 @@ impl GatewayState {
             }
         };
         tokio::pin!(taken);
-        let fate = |stands: bool| if stands { Fate::Stands } else { Fate::Overtaken };
+        let outcome = |is_final: bool| if is_final { ActOutcome::Final } else { ActOutcome::Overtaken };
         let wait = self.config.act_wait;
-        let asked = tokio::select! {
+        let status = tokio::select! {
             biased;
-            stands = &mut taken => return Ok(fate(stands?)),
-            asked = self.submit(entry, wait) => asked?,
+            is_final = &mut taken => return Ok(outcome(is_final?)),
+            status = self.submit(entry, wait) => status?,
         };
-        match asked {
+        match status {
             EntryStatus::Refused { code, reason } if code != Code::ActSequence.as_str() => {
-                Ok(Fate::Refused(Box::new(Problem::refused(&code, reason))))
+                Ok(ActOutcome::Refused(Box::new(Problem::refused(&code, reason))))
             }
             // This gateway is about to see the act that came first, or has just missed its own.
-            _ => Ok(timeout(AHEAD, taken).await.map_or(Ok(Fate::Undecided), |stands| stands.map(fate))?),
+            _ => Ok(timeout(REPLICA_TIMEOUT, taken).await.map_or(Ok(ActOutcome::Undecided), |is_final| is_final.map(outcome))?),
         }
     }
 }
 
 /// Returns an act's sequence number.
-fn number(entry: &Entry) -> Option<u32> {
+fn sequence_of(entry: &Entry) -> Option<u32> {
     if let Entry::Act(act) = entry { Some(act.content.sequence) } else { None }
 }
 
 /// An act that uses up its number and changes nothing.
-fn nothing(election: &ElectionState) -> Act {
+fn no_op_act(election: &ElectionState) -> Act {
     match election.phase() {
-        Phase::Draft | Phase::Ready => state(election.roll()),
+        Phase::Draft | Phase::Ready => size_act(election.roll()),
         _ => Act::ExtendRoll { voters: 0, weight: 0, reason: "Nobody was added.".to_owned() },
     }
 }
 
 /// Returns the act that sets the roll's size and weight.
-fn state(Roll { voters: size, weight }: Roll) -> Act {
+fn size_act(Roll { voters: size, weight }: Roll) -> Act {
     weight.map_or(Act::SetRoll { size }, |weight| Act::WeighRoll { size, weight })
 }
 
 /// Returns the size of the stored roll. Uses the ledger's weight if the numbers of voters agree, to avoid reading every voter.
 async fn size_of(store: &dyn Store, election: &ElectionState) -> Result<Size, StoreError> {
-    let voters = count(store, election.id()).await?;
+    let voters = len(store, election.id()).await?;
     match election.roll() {
         Roll { voters: stated, weight: Some(weight) } if stated == voters => Ok(Size { voters, weight }),
         _ => weigh(store, election.id()).await,

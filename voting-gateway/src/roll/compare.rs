@@ -7,15 +7,15 @@ use voting_core::election::MAX_WEIGHT;
 use voting_core::ids::ElectionId;
 use voting_core::seams::{Store, StoreError};
 
-use super::columns::{Weight, shown_address};
+use super::columns::{Weight, display_address};
 use super::directory::Directory;
 use super::issue::{Issue, Kind};
 use super::progress::Progress;
-use super::{Change, Entitled, List, Listed, READ_AT_ONCE, decimals, page, voter_key};
+use super::{Change, List, ListedVoter, READ_BATCH_LEN, Voter, decimals, page, voter_key};
 use crate::store::from_json;
 
 /// Maximum number of corrections to report in detail.
-const TOLD: usize = 200;
+const MAX_REPORTED_CORRECTIONS: usize = 200;
 
 /// The changes that importing a list would make.
 #[derive(Debug, Default)]
@@ -26,7 +26,7 @@ pub(crate) struct Difference {
     /// The number of voters whose details differ.
     pub(crate) corrected: u64,
     /// The details of the first corrections.
-    pub(crate) corrections: Vec<Corrected>,
+    pub(crate) corrections: Vec<CorrectedVoter>,
     /// The lines that cannot be imported.
     pub(crate) issues: Vec<Issue>,
     /// A label that is on the roll with a different key.
@@ -37,7 +37,7 @@ pub(crate) struct Difference {
 
 /// A voter whose details differ between the roll and the list.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Corrected {
+pub(crate) struct CorrectedVoter {
     pub(crate) line: u64,
     pub(crate) label: String,
     pub(crate) name: String,
@@ -56,8 +56,8 @@ pub(crate) async fn compare(
     let before = decimals(store, election).await?;
     let after = before.max(list.decimals);
     let mut difference = Difference { decimals: after, ..Difference::default() };
-    let others = known.map(Others::of);
-    for some in list.voters.chunks(READ_AT_ONCE) {
+    let others = known.map(AliasIndex::of);
+    for some in list.voters.chunks(READ_BATCH_LEN) {
         // Skip the lookups if the roll is empty.
         let found =
             some.iter().filter(|_| known.is_some()).map(async |listed| store.get(&voter_key(election, &listed.label)?).await);
@@ -77,65 +77,70 @@ pub(crate) async fn compare(
                 difference.changes.push(Change { voter: new(listed, after), replaces: None, weighed: 0, is_struck_out: false });
                 continue;
             };
-            let there: Entitled = from_json(&found.value)?;
-            if there.key != listed.key {
+            let stored: Voter = from_json(&found.value)?;
+            if stored.key != listed.key {
                 difference.other_key = Some(listed.label.clone());
                 return Ok(difference);
             }
-            difference.compare(listed, there, found.version);
+            difference.compare(listed, stored, found.version);
         }
         progress.step(some.len());
     }
     if after > before && known.is_some() {
-        recount(store, election, list, &mut difference).await?;
+        rescale_weights(store, election, list, &mut difference).await?;
     }
     Ok(difference)
 }
 
 impl Difference {
     /// Compares a listed voter with their record on the roll.
-    fn compare(&mut self, listed: &Listed, there: Entitled, version: u64) {
-        let before = in_parts(&there, self.decimals);
+    fn compare(&mut self, listed: &ListedVoter, stored: Voter, version: u64) {
+        let before = in_parts(&stored, self.decimals);
         let mut voter = before.clone();
         // A credential cannot change: its weight is certified with its key.
         if listed.key.is_none() {
-            said(&mut voter, listed);
+            apply_listed(&mut voter, listed);
         }
         let facts = differences(&before, &voter);
         if !facts.is_empty() {
             self.corrected += 1;
-            if self.corrections.len() < TOLD {
+            if self.corrections.len() < MAX_REPORTED_CORRECTIONS {
                 let (label, name) = (voter.label.clone(), voter.name.clone());
-                self.corrections.push(Corrected { line: listed.line, label, name, facts });
+                self.corrections.push(CorrectedVoter { line: listed.line, label, name, facts });
             }
         }
-        if voter != there {
-            self.changes.push(Change { voter, replaces: Some(version), weighed: there.weight, is_struck_out: false });
+        if voter != stored {
+            self.changes.push(Change { voter, replaces: Some(version), weighed: stored.weight, is_struck_out: false });
         }
     }
 }
 
 /// Rescales the weights of the voters who are not on the list to the list's number of decimals.
-async fn recount(store: &dyn Store, election: ElectionId, list: &List, difference: &mut Difference) -> Result<(), StoreError> {
+async fn rescale_weights(
+    store: &dyn Store,
+    election: ElectionId,
+    list: &List,
+    difference: &mut Difference,
+) -> Result<(), StoreError> {
     let divided = list.voters.iter().find(|voter| voter.weight.is_some_and(|weight| weight.decimals > 0));
     let (line, weight) = divided.map_or((1, Weight::whole(1)), |voter| (voter.line, voter.weight.unwrap_or(Weight::whole(1))));
     let listed: HashSet<&str> = list.voters.iter().map(|voter| voter.label.as_str()).collect();
     let mut after = None::<String>;
     loop {
-        let voters = page(store, election, after.as_deref(), READ_AT_ONCE).await?;
+        let voters = page(store, election, after.as_deref(), READ_BATCH_LEN).await?;
         let Some((last, _)) = voters.last() else { return Ok(()) };
         after = Some(last.clone());
         let others: Vec<_> =
             voters.into_iter().map(|(_, voter)| voter).filter(|voter| !listed.contains(voter.label.as_str())).collect();
         let found = try_join_all(others.iter().map(async |voter| store.get(&voter_key(election, &voter.label)?).await)).await?;
         for found in found.into_iter().flatten() {
-            let there: Entitled = from_json(&found.value)?;
-            let voter = in_parts(&there, difference.decimals);
+            let stored: Voter = from_json(&found.value)?;
+            let voter = in_parts(&stored, difference.decimals);
             let kind = match voter.weight {
                 _ if voter.key.is_some() => Kind::WeightCertified,
                 weight if weight > MAX_WEIGHT => Kind::WeightDecimals,
                 _ => {
-                    let (replaces, weighed) = (Some(found.version), there.weight);
+                    let (replaces, weighed) = (Some(found.version), stored.weight);
                     difference.changes.push(Change { voter, replaces, weighed, is_struck_out: false });
                     continue;
                 }
@@ -147,21 +152,21 @@ async fn recount(store: &dyn Store, election: ElectionId, list: &List, differenc
 }
 
 /// Returns the voter with their weight scaled to `decimals` decimals.
-fn in_parts(voter: &Entitled, decimals: u8) -> Entitled {
+fn in_parts(voter: &Voter, decimals: u8) -> Voter {
     let weight = Weight { units: voter.weight, decimals: voter.decimals }.in_parts(decimals);
-    Entitled { weight, decimals, ..voter.clone() }
+    Voter { weight, decimals, ..voter.clone() }
 }
 
-fn new(listed: &Listed, decimals: u8) -> Entitled {
+fn new(listed: &ListedVoter, decimals: u8) -> Voter {
     let weight = Weight::whole(1).in_parts(decimals);
-    let mut voter = Entitled { weight, decimals, key: listed.key, ..Entitled::new(listed.label.clone()) };
-    said(&mut voter, listed);
+    let mut voter = Voter { weight, decimals, key: listed.key, ..Voter::new(listed.label.clone()) };
+    apply_listed(&mut voter, listed);
     voter
 }
 
 /// Copies the fields that the list provides into `voter`.
-fn said(voter: &mut Entitled, listed: &Listed) {
-    let Listed { name, weight, email, language, postal, .. } = listed.clone();
+fn apply_listed(voter: &mut Voter, listed: &ListedVoter) {
+    let ListedVoter { name, weight, email, language, postal, .. } = listed.clone();
     if let Some(name) = name {
         voter.name = name;
     }
@@ -177,13 +182,13 @@ fn said(voter: &mut Entitled, listed: &Listed) {
 }
 
 /// Returns each differing field with its old and new value.
-pub(super) fn differences(before: &Entitled, after: &Entitled) -> Vec<(&'static str, String, String)> {
-    let facts = |voter: &Entitled| {
+pub(super) fn differences(before: &Voter, after: &Voter) -> Vec<(&'static str, String, String)> {
+    let facts = |voter: &Voter| {
         let text = |text: Option<&str>| text.unwrap_or_default().to_owned();
         [
             ("name", voter.name.clone()),
             ("weight", Weight { units: voter.weight, decimals: voter.decimals }.to_string()),
-            ("email", voter.mail_address().map(shown_address).unwrap_or_default()),
+            ("email", voter.mail_address().map(display_address).unwrap_or_default()),
             ("language", text(voter.language.as_deref())),
             ("postal", text(voter.postal.as_deref())),
         ]
@@ -193,7 +198,7 @@ pub(super) fn differences(before: &Entitled, after: &Entitled) -> Vec<(&'static 
 }
 
 /// Indexes voters by their other identifiers, to keep one person from being on the roll twice.
-struct Others<'a> {
+struct AliasIndex<'a> {
     by_address: HashMap<&'a str, &'a str>,
     by_number: HashMap<&'a str, &'a str>,
     labels: HashSet<&'a str>,
@@ -204,7 +209,7 @@ fn without_zeros(label: &str) -> Option<&str> {
     label.bytes().all(|byte| byte.is_ascii_digit()).then(|| label.trim_start_matches('0'))
 }
 
-impl<'a> Others<'a> {
+impl<'a> AliasIndex<'a> {
     fn of(directory: &'a Directory) -> Self {
         let people = directory.people();
         Self {
@@ -215,7 +220,7 @@ impl<'a> Others<'a> {
     }
 
     /// Returns an issue if a seemingly new voter is on the roll under another label.
-    fn collision(&self, listed: &Listed) -> Option<Issue> {
+    fn collision(&self, listed: &ListedVoter) -> Option<Issue> {
         let label = listed.label.as_str();
         let issue = |kind, value: &str, other: &str| Some(Issue::new(listed.line, kind, value).with(other));
         if let Some(email) = listed.email.as_deref().filter(|email| self.labels.contains(email)) {

@@ -2,14 +2,14 @@
 
 use voting_core::ids::Digest;
 
-use super::Entitled;
+use super::Voter;
 
 /// Length of a mark. Collisions are very rare, and only make an unsent letter appear as sent.
-pub(super) const MARK: usize = 8;
+pub(super) const MARK_BYTES: usize = 8;
 
 /// The way in which a voter receives their link or key.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Way {
+pub(super) enum ContactMethod {
     /// The voter has an address that has not bounced.
     Mail,
     Letter,
@@ -17,8 +17,8 @@ pub(super) enum Way {
     OwnKey,
 }
 
-impl Way {
-    pub(super) fn of(voter: &Entitled) -> Self {
+impl ContactMethod {
+    pub(super) fn of(voter: &Voter) -> Self {
         if voter.key.is_some() {
             Self::OwnKey
         } else if voter.undeliverable.is_none() && voter.mail_address().is_some() {
@@ -36,13 +36,13 @@ impl Way {
 
 /// A short hash of a voter's label and link number.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Mark(pub(super) [u8; MARK]);
+pub(super) struct LetterMark(pub(super) [u8; MARK_BYTES]);
 
-impl Mark {
-    pub(super) fn of(voter: &Entitled) -> Self {
+impl LetterMark {
+    pub(super) fn of(voter: &Voter) -> Self {
         let Digest(digest) = Digest::of_parts("voting/letter/v1", &[&voter.link.to_be_bytes(), voter.label.as_bytes()]);
-        let mut mark = [0; MARK];
-        mark.copy_from_slice(&digest[..MARK]);
+        let mut mark = [0; MARK_BYTES];
+        mark.copy_from_slice(&digest[..MARK_BYTES]);
         Self(mark)
     }
 

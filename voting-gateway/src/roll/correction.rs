@@ -5,7 +5,7 @@ use voting_core::text::check_paragraph;
 
 use super::columns::{normalized_address, one_line, parse_language};
 use super::issue::check_text;
-use super::{Entitled, MAX_POSTAL_BYTES};
+use super::{MAX_POSTAL_BYTES, Voter};
 use crate::codes::Code;
 use crate::problem::Problem;
 
@@ -24,9 +24,9 @@ pub(crate) struct Correction {
 }
 
 impl Correction {
-    pub(super) fn applied(&self, there: &Entitled) -> Result<Entitled, Problem> {
+    pub(super) fn applied(&self, stored: &Voter) -> Result<Voter, Problem> {
         let wrong = |what: &str, reason: String| Problem::new(Code::InvalidVoter, format!("the {what} {reason}"));
-        let mut voter = there.clone();
+        let mut voter = stored.clone();
         if let Some(name) = &self.name {
             voter.name = one_line(name);
             if !voter.name.is_empty() {
@@ -41,7 +41,7 @@ impl Correction {
             voter.weight = weight;
         }
         if let Some(undeliverable) = &self.undeliverable {
-            voter.undeliverable = kept(one_line(undeliverable).chars().take(MAX_POSTAL_BYTES / 4).collect());
+            voter.undeliverable = non_empty(one_line(undeliverable).chars().take(MAX_POSTAL_BYTES / 4).collect());
         }
         if let Some(email) = &self.email {
             let address = match email.trim() {
@@ -51,12 +51,12 @@ impl Correction {
                     Some(normalized_address(email).ok_or_else(|| wrong("mail", reason()))?)
                 }
             };
-            if address.as_deref() != there.mail_address() {
+            if address.as_deref() != stored.mail_address() {
                 voter.undeliverable = None;
             }
             voter.email = match address {
-                Some(address) if address == there.label => None,
-                None if !there.label.contains('@') => None,
+                Some(address) if address == stored.label => None,
+                None if !stored.label.contains('@') => None,
                 address => Some(address.unwrap_or_default()),
             };
         }
@@ -69,7 +69,7 @@ impl Correction {
         }
         if let Some(postal) = &self.postal {
             let lines: Vec<String> = postal.lines().map(one_line).filter(|line| !line.is_empty()).collect();
-            voter.postal = kept(lines.join("\n"));
+            voter.postal = non_empty(lines.join("\n"));
             check_paragraph(&lines.join("\n"), MAX_POSTAL_BYTES).map_err(|error| wrong("postal address", error.to_string()))?;
         }
         voter.link += u32::from(self.has_new_link);
@@ -77,6 +77,6 @@ impl Correction {
     }
 }
 
-fn kept(text: String) -> Option<String> {
+fn non_empty(text: String) -> Option<String> {
     Some(text).filter(|text| !text.is_empty())
 }

@@ -13,15 +13,15 @@ use parking_lot::Mutex;
 use voting_core::ids::ElectionId;
 use voting_core::seams::{Store, StoreError};
 
-use super::columns::{folded, shown_address};
-use super::contact::{Mark, Way};
-use super::{Entitled, READ_AT_ONCE, count_key, find, page};
+use super::columns::{display_address, folded};
+use super::contact::{ContactMethod, LetterMark};
+use super::{READ_BATCH_LEN, Voter, count_key, find, page};
 use crate::codes::Code;
 use crate::problem::Problem;
 use crate::store::BUCKETS;
 
 /// How long a directory is cached.
-const KEPT: Duration = Duration::from_secs(60);
+const CACHE_TTL: Duration = Duration::from_secs(60);
 
 /// One voter in a directory.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -31,8 +31,8 @@ pub(crate) struct Person {
     pub(super) label: Box<str>,
     /// The mail address, if it is not the label.
     pub(super) email: Option<Box<str>>,
-    pub(super) way: Way,
-    pub(super) mark: Mark,
+    pub(super) contact: ContactMethod,
+    pub(super) mark: LetterMark,
 }
 
 /// The index of one roll.
@@ -51,17 +51,17 @@ pub(crate) struct Page {
     pub(crate) total: u64,
     /// The number of voters who match the search.
     pub(crate) found: u64,
-    pub(crate) voters: Vec<Entitled>,
+    pub(crate) voters: Vec<Voter>,
     /// The cursor of the next page.
     pub(crate) next: Option<String>,
 }
 
 impl Person {
-    fn of(voter: Entitled) -> Self {
-        let (way, mark) = (Way::of(&voter), Mark::of(&voter));
+    fn of(voter: Voter) -> Self {
+        let (contact, mark) = (ContactMethod::of(&voter), LetterMark::of(&voter));
         let name = folded(if voter.name.is_empty() { &voter.label } else { &voter.name }).into_boxed_str();
         let email = voter.email.filter(|email| !email.is_empty() && *email != voter.label).map(String::into_boxed_str);
-        Self { name, label: voter.label.into_boxed_str(), email, way, mark }
+        Self { name, label: voter.label.into_boxed_str(), email, contact, mark }
     }
 
     fn cursor(&self) -> String {
@@ -70,8 +70,8 @@ impl Person {
 
     /// Whether every word occurs in the name, label or address.
     fn has(&self, words: &[String]) -> bool {
-        let label = folded(&shown_address(&self.label));
-        let email = self.email.as_deref().map(|email| folded(&shown_address(email))).unwrap_or_default();
+        let label = folded(&display_address(&self.label));
+        let email = self.email.as_deref().map(|email| folded(&display_address(email))).unwrap_or_default();
         words.iter().all(|word| [&*self.name, &label, &email, &*self.label].iter().any(|text| text.contains(word.as_str())))
     }
 }
@@ -83,13 +83,13 @@ impl Directory {
 
     /// Labels of those whom mail does not reach, in order of name.
     pub(crate) fn unreached(&self) -> impl Iterator<Item = &str> {
-        self.people.iter().filter(|person| person.way == Way::Letter).map(|person| &*person.label)
+        self.people.iter().filter(|person| person.contact == ContactMethod::Letter).map(|person| &*person.label)
     }
 
     async fn read(store: &dyn Store, election: ElectionId, stamp: Vec<Option<u64>>) -> Result<Self, StoreError> {
         let (mut people, mut after) = (Vec::new(), None::<String>);
         loop {
-            let voters = page(store, election, after.as_deref(), READ_AT_ONCE).await?;
+            let voters = page(store, election, after.as_deref(), READ_BATCH_LEN).await?;
             let Some((last, _)) = voters.last() else { break };
             after = Some(last.clone());
             people.extend(voters.into_iter().map(|(_, voter)| Person::of(voter)));
@@ -121,7 +121,7 @@ impl Directories {
         drop(all);
         let held = Arc::clone(&made);
         tokio::spawn(async move {
-            tokio::time::sleep(KEPT).await;
+            tokio::time::sleep(CACHE_TTL).await;
             drop(held);
         });
         Ok(made)

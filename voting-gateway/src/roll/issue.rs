@@ -9,7 +9,7 @@ use crate::codes::Code;
 use crate::problem::{LineError, Problem};
 
 /// Maximum number of characters quoted from a cell.
-const SHOWN: usize = 60;
+const MAX_QUOTED_CHARS: usize = 60;
 
 /// An error in one line.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -83,7 +83,7 @@ impl Kind {
 
 impl Issue {
     pub(crate) fn new(line: u64, kind: Kind, value: impl AsRef<str>) -> Self {
-        Self { line, kind, value: value.as_ref().chars().take(SHOWN).collect(), other: String::new() }
+        Self { line, kind, value: value.as_ref().chars().take(MAX_QUOTED_CHARS).collect(), other: String::new() }
     }
 
     pub(crate) fn with(self, other: impl ToString) -> Self {

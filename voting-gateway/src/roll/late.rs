@@ -8,45 +8,45 @@ use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
 use voting_core::text::check_line;
 
-use super::change::{Wish, check_extendable};
+use super::change::{Edit, check_extendable};
 use super::issue::refused_list;
 use super::progress::Progress;
-use super::{Entitled, List};
+use super::{List, Voter};
 use crate::accounts::Account;
 use crate::codes::Code;
-use crate::elections::approval::{Answered, Matter, Request};
+use crate::elections::approval::{Proposal, Request, Resolution};
 use crate::problem::Problem;
 use crate::state::GatewayState;
 
 /// Maximum number of voters per request, so that it fits one value in the store.
-pub(crate) const MAX_FORGOTTEN: usize = 300;
+pub(crate) const MAX_LATE_VOTERS: usize = 300;
 
 /// A proposal to add voters.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Forgotten {
-    pub(crate) voters: Vec<Entitled>,
+pub(crate) struct LateVoters {
+    pub(crate) voters: Vec<Voter>,
     /// The public reason why they were not on the roll.
     pub(crate) reason: String,
 }
 
-impl Matter for Forgotten {
-    const PATHS: &'static str = "late:";
+impl Proposal for LateVoters {
+    const PATH_PREFIX: &'static str = "late:";
 }
 
 impl GatewayState {
     /// Requests approval to add voters to a published election.
-    pub(crate) async fn ask_to_add(
+    pub(crate) async fn request_late_voters(
         &self,
         election: &ElectionState,
         account: &Account,
         list: &List,
         reason: &str,
-    ) -> Result<Request<Forgotten>, Problem> {
+    ) -> Result<Request<LateVoters>, Problem> {
         let (id, reason) = (election.id(), reason.trim());
         check_extendable(election)?;
         check_line(reason, MAX_REASON_BYTES)
             .map_err(|error| Problem::new(Code::InvalidReason, format!("the reason {error}; everybody will read it")))?;
-        let difference = self.compared(id, list, &Progress::default()).await?;
+        let difference = self.preview_import(id, list, &Progress::default()).await?;
         if !difference.issues.is_empty() {
             return Err(refused_list(&difference.issues));
         }
@@ -61,26 +61,26 @@ impl GatewayState {
                 );
             }
             0 => return refused("everybody on this list is on the roll already".to_owned()),
-            1..=MAX_FORGOTTEN => {}
-            more => return refused(format!("{more} voters are not on the roll; ask for {MAX_FORGOTTEN} at a time")),
+            1..=MAX_LATE_VOTERS => {}
+            more => return refused(format!("{more} voters are not on the roll; ask for {MAX_LATE_VOTERS} at a time")),
         }
-        self.ask(id, account, Forgotten { voters, reason: reason.to_owned() }).await
+        self.propose(id, account, LateVoters { voters, reason: reason.to_owned() }).await
     }
 
     /// Answers a request. An approval adds the voters; if that fails, approving again resumes it.
-    pub(crate) async fn answer_request(
+    pub(crate) async fn answer_late_voters(
         &self,
         id: ElectionId,
         account: &Account,
         number: u32,
         agrees: bool,
-    ) -> Result<Request<Forgotten>, Problem> {
-        let may = |_: &Forgotten| check_extendable(self.election(&id.to_string(), true)?.as_ref());
-        match self.answer(id, account, number, agrees, may).await? {
-            Answered::Settled(request) => Ok(request),
-            Answered::Agreed(request, version) => {
-                let Forgotten { voters, reason } = &request.matter;
-                self.revise(id, &Wish::Extend { voters, reason }, &Progress::default()).await?;
+    ) -> Result<Request<LateVoters>, Problem> {
+        let check = |_: &LateVoters| check_extendable(self.election(&id.to_string(), true)?.as_ref());
+        match self.answer(id, account, number, agrees, check).await? {
+            Resolution::Settled(request) => Ok(request),
+            Resolution::Agreed(request, version) => {
+                let LateVoters { voters, reason } = &request.proposal;
+                self.edit_roll(id, &Edit::Extend { voters, reason }, &Progress::default()).await?;
                 self.settle(id, request, version).await
             }
         }

@@ -9,7 +9,7 @@ use futures_util::future::try_join_all;
 use voting_core::ids::ElectionId;
 use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
 
-use super::contact::{MARK, Mark, Way};
+use super::contact::{ContactMethod, LetterMark, MARK_BYTES};
 use super::directory::Person;
 use super::tag;
 use crate::state::GatewayState;
@@ -26,14 +26,14 @@ pub(crate) struct Reach {
 }
 
 impl Reach {
-    fn new<'a>(people: impl Iterator<Item = &'a Person>, sends_mail: bool, out: &BTreeSet<Mark>) -> Self {
+    fn new<'a>(people: impl Iterator<Item = &'a Person>, sends_mail: bool, sent_letters: &BTreeSet<LetterMark>) -> Self {
         people.fold(Self::default(), |mut reach, person| {
-            match person.way.without_mail(sends_mail) {
-                Way::Mail => reach.by_mail += 1,
-                Way::OwnKey => reach.own_key += 1,
-                Way::Letter => {
+            match person.contact.without_mail(sends_mail) {
+                ContactMethod::Mail => reach.by_mail += 1,
+                ContactMethod::OwnKey => reach.own_key += 1,
+                ContactMethod::Letter => {
                     reach.by_letter += 1;
-                    reach.letters_out += u64::from(out.contains(&person.mark));
+                    reach.letters_out += u64::from(sent_letters.contains(&person.mark));
                 }
             }
             reach
@@ -42,33 +42,33 @@ impl Reach {
 }
 
 /// The path of a bucket's marks.
-pub(crate) const LETTERS: &str = "letters";
+pub(crate) const LETTERS_PATH: &str = "letters";
 
 fn key_of(election: ElectionId, bucket: char) -> Result<StoreKey, StoreError> {
-    StoreKey::new(tag(election, bucket), KeyClass::Account, LETTERS)
+    StoreKey::new(tag(election, bucket), KeyClass::Account, LETTERS_PATH)
 }
 
 /// Returns the marks of all sent letters.
-async fn out(store: &dyn Store, election: ElectionId) -> Result<BTreeSet<Mark>, StoreError> {
-    let kept = BUCKETS.chars().map(async |bucket| store.get(&key_of(election, bucket)?).await);
-    let kept = try_join_all(kept).await?;
-    let marks = kept.iter().flatten().flat_map(|found| found.value.as_chunks::<MARK>().0);
-    Ok(marks.copied().map(Mark).collect())
+async fn sent_letters(store: &dyn Store, election: ElectionId) -> Result<BTreeSet<LetterMark>, StoreError> {
+    let records = BUCKETS.chars().map(async |bucket| store.get(&key_of(election, bucket)?).await);
+    let records = try_join_all(records).await?;
+    let marks = records.iter().flatten().flat_map(|found| found.value.as_chunks::<MARK_BYTES>().0);
+    Ok(marks.copied().map(LetterMark).collect())
 }
 
 impl GatewayState {
     /// Returns the number of voters per contact method.
     pub(crate) async fn reach(&self, election: ElectionId) -> Result<Reach, StoreError> {
         let directory = self.directories.get(self.backend.store.as_ref(), election).await?;
-        let out = out(self.backend.store.as_ref(), election).await?;
-        Ok(Reach::new(directory.people().iter(), self.post.can_send(), &out))
+        let sent_letters = sent_letters(self.backend.store.as_ref(), election).await?;
+        Ok(Reach::new(directory.people().iter(), self.post.can_send(), &sent_letters))
     }
 
     /// Marks all needed letters as sent, or clears all marks.
-    pub(crate) async fn note_letters(&self, election: ElectionId, are_out: bool) -> Result<Reach, StoreError> {
+    pub(crate) async fn mark_letters(&self, election: ElectionId, are_out: bool) -> Result<Reach, StoreError> {
         let directory = self.directories.get(self.backend.store.as_ref(), election).await?;
-        let needs_one = |person: &&Person| person.way.without_mail(self.post.can_send()) == Way::Letter;
-        let marks: BTreeSet<Mark> =
+        let needs_one = |person: &&Person| person.contact.without_mail(self.post.can_send()) == ContactMethod::Letter;
+        let marks: BTreeSet<LetterMark> =
             directory.people().iter().filter(|_| are_out).filter(needs_one).map(|person| person.mark).collect();
         let store = self.backend.store.as_ref();
         let written = BUCKETS.chars().enumerate().map(async |(place, bucket)| {

@@ -3,21 +3,21 @@
 use voting_core::formats::table::{Table, TableError};
 use voting_core::text::is_formula;
 
-use super::columns::{Collector, Field, Reading, read};
+use super::columns::{Collector, Field, ParsedList, read};
 use super::{Issue, List, MAX_LABEL_BYTES};
 use crate::codes::Code;
 use crate::problem::Problem;
 
 /// The uploader's options for parsing a file.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(crate) struct Wanted {
+pub(crate) struct ParseOptions {
     /// The field of each column. `None` skips a column.
     pub(crate) columns: Option<Vec<Option<Field>>>,
     /// The encoding of a text.
     pub(crate) encoding: Option<String>,
 }
 
-impl Wanted {
+impl ParseOptions {
     /// Parses a column list such as `number,first_name,last_name,-,email`.
     pub(crate) fn new(columns: Option<&str>, encoding: Option<String>) -> Result<Self, Problem> {
         let field = |name: &str| match name.trim() {
@@ -33,9 +33,9 @@ impl Wanted {
 }
 
 /// Reads voters from a file of any kind.
-pub(crate) fn parse(bytes: &[u8], wanted: &Wanted) -> Result<(Table, Reading), TableError> {
-    let table = Table::read(bytes, wanted.encoding.as_deref())?;
-    let reading = read(&table, wanted.columns.as_deref());
+pub(crate) fn parse(bytes: &[u8], options: &ParseOptions) -> Result<(Table, ParsedList), TableError> {
+    let table = Table::read(bytes, options.encoding.as_deref())?;
+    let reading = read(&table, options.columns.as_deref());
     Ok((table, reading))
 }
 

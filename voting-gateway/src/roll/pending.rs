@@ -16,13 +16,13 @@ use crate::secrets::random_bytes;
 use crate::store::{from_json, to_json};
 
 /// Voters per part. Even with the longest texts, they fit the store's value limit.
-const PART: usize = 300;
+const VOTERS_PER_PART: usize = 300;
 /// The prefix of a part's path.
-const PARTS: &str = "part:";
+const PART_PREFIX: &str = "part:";
 
 /// A change that is pending.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Pending {
+pub(super) struct PendingChange {
     /// Base64 of the canonical bytes of the act.
     act: String,
     /// The random name in its parts' paths.
@@ -32,18 +32,18 @@ pub(super) struct Pending {
 
 /// A roll's pending change, if any, and the store condition for replacing it.
 pub(super) struct Slot {
-    pub(super) pending: Option<Pending>,
+    pub(super) pending: Option<PendingChange>,
     pub(super) condition: Condition,
 }
 
-impl Pending {
+impl PendingChange {
     pub(super) fn act(&self) -> Result<Entry, StoreError> {
         let bytes = STANDARD.decode(&self.act).map_err(|error| StoreError::Damaged(error.to_string()))?;
         Entry::from_canonical(&bytes).map_err(|error| StoreError::Damaged(error.to_string()))
     }
 
     fn keys(&self, election: ElectionId) -> impl Iterator<Item = Result<StoreKey, StoreError>> {
-        (0..self.parts).map(move |part| key(election, &format!("{PARTS}{}:{part}", self.name)))
+        (0..self.parts).map(move |part| key(election, &format!("{PART_PREFIX}{}:{part}", self.name)))
     }
 }
 
@@ -67,9 +67,10 @@ pub(super) async fn begin(
     changes: &[Change],
 ) -> Result<Option<Slot>, StoreError> {
     let name = random_bytes::<8>().map_err(|error| StoreError::Unavailable(error.to_string()))?;
-    let parts = changes.len().div_ceil(PART);
-    let pending = Pending { act: STANDARD.encode(act.to_canonical()), name: format!("{:016x}", u64::from_le_bytes(name)), parts };
-    for (key, some) in pending.keys(election).zip(changes.chunks(PART)) {
+    let parts = changes.len().div_ceil(VOTERS_PER_PART);
+    let pending =
+        PendingChange { act: STANDARD.encode(act.to_canonical()), name: format!("{:016x}", u64::from_le_bytes(name)), parts };
+    for (key, some) in pending.keys(election).zip(changes.chunks(VOTERS_PER_PART)) {
         store.put(key?, to_json(&some)?, Condition::Absent, None).await?;
     }
     let taken = match free {
@@ -79,7 +80,7 @@ pub(super) async fn begin(
     match store.put(key(election, "pending")?, to_json(&Some(&pending))?, free, None).await {
         Ok(()) => Ok(Some(Slot { pending: Some(pending), condition: taken })),
         Err(StoreError::Conflict { .. }) => {
-            forget(store, election, &pending).await?;
+            delete_parts(store, election, &pending).await?;
             Ok(None)
         }
         Err(error) => Err(error),
@@ -87,7 +88,11 @@ pub(super) async fn begin(
 }
 
 /// Reads a pending change's voters. Returns `None` if another gateway has written them and is cleaning up.
-pub(super) async fn changes(store: &dyn Store, election: ElectionId, pending: &Pending) -> Result<Option<Vec<Change>>, StoreError> {
+pub(super) async fn changes(
+    store: &dyn Store,
+    election: ElectionId,
+    pending: &PendingChange,
+) -> Result<Option<Vec<Change>>, StoreError> {
     let mut changes = Vec::new();
     for key in pending.keys(election) {
         let Some(found) = store.get(&key?).await? else { return Ok(None) };
@@ -99,15 +104,15 @@ pub(super) async fn changes(store: &dyn Store, election: ElectionId, pending: &P
 /// Removes a pending change that was applied or discarded. Idempotent.
 pub(super) async fn end(store: &dyn Store, election: ElectionId, slot: &Slot) -> Result<(), StoreError> {
     if let Some(pending) = &slot.pending {
-        forget(store, election, pending).await?;
+        delete_parts(store, election, pending).await?;
     }
-    match store.put(key(election, "pending")?, to_json(&None::<Pending>)?, slot.condition, None).await {
+    match store.put(key(election, "pending")?, to_json(&None::<PendingChange>)?, slot.condition, None).await {
         Err(StoreError::Conflict { .. }) => Ok(()),
         ended => ended,
     }
 }
 
-async fn forget(store: &dyn Store, election: ElectionId, pending: &Pending) -> Result<(), StoreError> {
+async fn delete_parts(store: &dyn Store, election: ElectionId, pending: &PendingChange) -> Result<(), StoreError> {
     for key in pending.keys(election) {
         store.batch(vec![Op::Delete { key: key?, condition: Condition::Any }]).await?;
     }
@@ -118,7 +123,7 @@ async fn forget(store: &dyn Store, election: ElectionId, pending: &Pending) -> R
 pub(super) async fn sweep(store: &dyn Store, election: ElectionId) -> Result<(), StoreError> {
     let tag = format!("roll:{election}");
     loop {
-        let left = store.list(&tag, KeyClass::Account, PARTS, None, 10).await?;
+        let left = store.list(&tag, KeyClass::Account, PART_PREFIX, None, 10).await?;
         if left.is_empty() {
             return Ok(());
         }

@@ -12,9 +12,9 @@ use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
 use crate::store::{from_json, to_json};
 
 /// How often to write the progress to the store.
-const TOLD_EVERY: Duration = Duration::from_millis(500);
+const PUBLISH_INTERVAL: Duration = Duration::from_millis(500);
 /// Stored progress expires after this long, in case its gateway crashes.
-const GOOD_FOR: Duration = Duration::from_secs(5);
+const PROGRESS_TTL: Duration = Duration::from_secs(5);
 
 /// The progress of one import. Comparing a voter is one step, and writing one is another.
 #[derive(Debug, Default)]
@@ -26,7 +26,7 @@ pub(crate) struct Progress {
 
 /// The running imports.
 pub(crate) struct Imports {
-    here: Mutex<HashMap<ElectionId, Weak<Progress>>>,
+    local: Mutex<HashMap<ElectionId, Weak<Progress>>>,
     store: Arc<dyn Store>,
 }
 
@@ -59,28 +59,28 @@ impl Progress {
 
 impl Imports {
     pub(crate) fn new(store: Arc<dyn Store>) -> Self {
-        Self { here: Mutex::default(), store }
+        Self { local: Mutex::default(), store }
     }
 
     /// Begins an import; it is over when the progress is dropped.
     pub(super) fn begin(&self, election: ElectionId, voters: usize) -> Arc<Progress> {
         let progress = Arc::new(Progress { voters: voters as u64, ..Progress::default() });
         progress.start_again();
-        let mut here = self.here.lock();
-        here.retain(|_, other| other.strong_count() > 0);
-        here.insert(election, Arc::downgrade(&progress));
-        drop(here);
+        let mut local = self.local.lock();
+        local.retain(|_, other| other.strong_count() > 0);
+        local.insert(election, Arc::downgrade(&progress));
+        drop(local);
         let (store, known) = (Arc::clone(&self.store), Arc::downgrade(&progress));
         tokio::spawn(async move {
             // Short imports finish before the first write. A failed write only hides the progress bar.
-            let mut is_told = false;
-            tokio::time::sleep(TOLD_EVERY).await;
+            let mut is_published = false;
+            tokio::time::sleep(PUBLISH_INTERVAL).await;
             while let Some(steps) = known.upgrade().map(|progress| progress.steps()) {
-                is_told |= tell(store.as_ref(), election, Some(steps)).await.is_ok();
-                tokio::time::sleep(TOLD_EVERY).await;
+                is_published |= publish(store.as_ref(), election, Some(steps)).await.is_ok();
+                tokio::time::sleep(PUBLISH_INTERVAL).await;
             }
-            if is_told {
-                let _ = tell(store.as_ref(), election, None).await;
+            if is_published {
+                let _ = publish(store.as_ref(), election, None).await;
             }
         });
         progress
@@ -88,8 +88,8 @@ impl Imports {
 
     /// Returns the completed and the total number of steps, or `None` if no import is running.
     pub(crate) async fn of(&self, election: ElectionId) -> Result<Option<(u64, u64)>, StoreError> {
-        let here = self.here.lock().get(&election).and_then(Weak::upgrade);
-        match here {
+        let local = self.local.lock().get(&election).and_then(Weak::upgrade);
+        match local {
             Some(progress) => Ok(Some(progress.steps())),
             None => self.store.get(&key_of(election)?).await?.map(|found| from_json(&found.value)).transpose(),
         }
@@ -97,9 +97,9 @@ impl Imports {
 }
 
 /// Stores an import's progress, or deletes it.
-async fn tell(store: &dyn Store, election: ElectionId, steps: Option<(u64, u64)>) -> Result<(), StoreError> {
+async fn publish(store: &dyn Store, election: ElectionId, steps: Option<(u64, u64)>) -> Result<(), StoreError> {
     match steps {
-        Some(steps) => store.put(key_of(election)?, to_json(&steps)?, Condition::Any, Some(GOOD_FOR)).await,
+        Some(steps) => store.put(key_of(election)?, to_json(&steps)?, Condition::Any, Some(PROGRESS_TTL)).await,
         None => store.delete(key_of(election)?, Condition::Any).await,
     }
 }
@@ -115,31 +115,31 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn others_are_told_of_an_import_that_takes_a_while() {
         let store: Arc<dyn Store> = Arc::new(MemoryStore::new(Arc::new(ManualClock::default())));
-        let (here, there) = (Imports::new(Arc::clone(&store)), Imports::new(Arc::clone(&store)));
+        let (local, remote) = (Imports::new(Arc::clone(&store)), Imports::new(Arc::clone(&store)));
         let (short, long) = (ElectionId([1; 16]), ElectionId([2; 16]));
-        drop(here.begin(short, 10));
-        let progress = here.begin(long, 10);
+        drop(local.begin(short, 10));
+        let progress = local.begin(long, 10);
         progress.step(4);
-        tokio::time::sleep(TOLD_EVERY * 3 / 2).await;
-        assert_eq!((there.of(short).await.unwrap(), there.of(long).await.unwrap()), (None, Some((4, 20))));
+        tokio::time::sleep(PUBLISH_INTERVAL * 3 / 2).await;
+        assert_eq!((remote.of(short).await.unwrap(), remote.of(long).await.unwrap()), (None, Some((4, 20))));
         drop(progress);
-        tokio::time::sleep(TOLD_EVERY).await;
-        assert_eq!(there.of(long).await.unwrap(), None);
+        tokio::time::sleep(PUBLISH_INTERVAL).await;
+        assert_eq!(remote.of(long).await.unwrap(), None);
     }
 
     #[tokio::test]
     async fn another_gateway_knows_how_far_an_import_is() {
         let store: Arc<dyn Store> = Arc::new(MemoryStore::new(Arc::new(ManualClock::default())));
-        let (here, there) = (Imports::new(Arc::clone(&store)), Imports::new(Arc::clone(&store)));
+        let (local, remote) = (Imports::new(Arc::clone(&store)), Imports::new(Arc::clone(&store)));
         let election = ElectionId([1; 16]);
-        let progress = here.begin(election, 10);
+        let progress = local.begin(election, 10);
         progress.step(4);
-        tell(store.as_ref(), election, Some(progress.steps())).await.unwrap();
-        assert_eq!(there.of(election).await.unwrap(), Some((4, 20)));
+        publish(store.as_ref(), election, Some(progress.steps())).await.unwrap();
+        assert_eq!(remote.of(election).await.unwrap(), Some((4, 20)));
         progress.step(1);
-        assert_eq!(here.of(election).await.unwrap(), Some((5, 20)), "as it is now");
+        assert_eq!(local.of(election).await.unwrap(), Some((5, 20)), "as it is now");
         drop(progress);
-        tell(store.as_ref(), election, None).await.unwrap();
-        assert_eq!((here.of(election).await.unwrap(), there.of(election).await.unwrap()), (None, None));
+        publish(store.as_ref(), election, None).await.unwrap();
+        assert_eq!((local.of(election).await.unwrap(), remote.of(election).await.unwrap()), (None, None));
     }
 }

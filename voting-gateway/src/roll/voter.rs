@@ -6,7 +6,7 @@ use voting_core::ids::{Digest, ElectionId, Pseudonym};
 
 /// A voter on the roll. The label never changes; the other fields can.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Entitled {
+pub(crate) struct Voter {
     pub(crate) label: String,
     pub(crate) name: String,
     pub(crate) weight: u64,
@@ -32,7 +32,7 @@ pub(crate) struct Entitled {
     pub(crate) decimals: u8,
 }
 
-impl Entitled {
+impl Voter {
     /// Returns a voter with weight 1 and no further details.
     pub(crate) fn new(label: impl Into<String>) -> Self {
         Self { label: label.into(), weight: 1, ..Self::default() }

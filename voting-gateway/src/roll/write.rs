@@ -11,21 +11,21 @@ use voting_core::seams::store::MAX_BATCH_OPS;
 use voting_core::seams::{Condition, KeyClass, Op, Store, StoreError, StoreKey};
 
 use super::progress::Progress;
-use super::{Added, Change, Entitled, count, count_key, register, tag, voter_key};
-use crate::secrets::hashed;
+use super::{Change, ImportSummary, Voter, count_key, len, register, tag, voter_key};
+use crate::secrets::sha256_hex;
 use crate::store::{from_json, to_json};
 
 /// Voters per atomic batch, leaving room for the total and the act number.
-const WRITTEN_AT_ONCE: usize = MAX_BATCH_OPS - 2;
+const WRITE_BATCH_LEN: usize = MAX_BATCH_OPS - 2;
 
 /// Adds the voters who are missing. The caller needs exclusive access to the roll.
-pub(crate) async fn add(store: &dyn Store, election: ElectionId, voters: &[Entitled]) -> Result<Added, StoreError> {
+pub(crate) async fn add(store: &dyn Store, election: ElectionId, voters: &[Voter]) -> Result<ImportSummary, StoreError> {
     register(store, election).await?;
-    let new = |voter: &Entitled| Change { voter: voter.clone(), replaces: None, weighed: 0, is_struck_out: false };
+    let new = |voter: &Voter| Change { voter: voter.clone(), replaces: None, weighed: 0, is_struck_out: false };
     let changes: Vec<_> = voters.iter().map(new).collect();
     let added = write(store, election, &changes, None, &Progress::default()).await?;
-    let total = count(store, election).await?;
-    Ok(Added { added, corrected: 0, already: voters.len() as u64 - added, total })
+    let total = len(store, election).await?;
+    Ok(ImportSummary { added, corrected: 0, already: voters.len() as u64 - added, total })
 }
 
 /// Writes voters and totals in atomic batches, and returns the number of voters written.
@@ -40,12 +40,12 @@ pub(super) async fn write(
 ) -> Result<u64, StoreError> {
     let mut buckets: BTreeMap<char, Vec<&Change>> = BTreeMap::new();
     for change in changes {
-        buckets.entry(hashed(&change.voter.label).chars().next().unwrap_or('0')).or_default().push(change);
+        buckets.entry(sha256_hex(&change.voter.label).chars().next().unwrap_or('0')).or_default().push(change);
     }
     let mut written = 0;
     for (bucket, changes) in buckets {
-        for some in changes.chunks(WRITTEN_AT_ONCE) {
-            written += write_some(store, election, bucket, some, act).await?;
+        for some in changes.chunks(WRITE_BATCH_LEN) {
+            written += write_batch(store, election, bucket, some, act).await?;
             progress.step(some.len());
         }
     }
@@ -57,7 +57,7 @@ fn act_key(election: ElectionId, bucket: char) -> Result<StoreKey, StoreError> {
 }
 
 /// Writes voters of one bucket; returns how many.
-async fn write_some(
+async fn write_batch(
     store: &dyn Store,
     election: ElectionId,
     bucket: char,
@@ -65,7 +65,7 @@ async fn write_some(
     act: Option<u32>,
 ) -> Result<u64, StoreError> {
     // Write optimistically, and reread only after a conflict: the records have rarely changed since the comparison.
-    let mut looks_again = false;
+    let mut rereads = false;
     loop {
         let known = store.get(&count_key(election, bucket)?).await?;
         let (total, condition) = match &known {
@@ -84,11 +84,11 @@ async fn write_some(
         }
         let beside = ops.len();
         let keys = changes.iter().map(|change| voter_key(election, &change.voter.label)).collect::<Result<Vec<_>, _>>()?;
-        let there = try_join_all(keys.iter().filter(|_| looks_again).map(|key| store.get(key))).await?;
-        let there: Vec<_> = there.into_iter().map(|found| found.map(|found| found.version)).collect();
+        let stored = try_join_all(keys.iter().filter(|_| rereads).map(|key| store.get(key))).await?;
+        let stored: Vec<_> = stored.into_iter().map(|found| found.map(|found| found.version)).collect();
         let (mut added, mut struck_out) = (0, 0);
         for (at, (change, key)) in changes.iter().zip(keys).enumerate() {
-            if there.get(at).is_some_and(|version| *version != change.replaces) {
+            if stored.get(at).is_some_and(|version| *version != change.replaces) {
                 continue;
             }
             let condition = change.condition();
@@ -108,7 +108,7 @@ async fn write_some(
         let value = to_json(&(total + added).saturating_sub(struck_out))?;
         ops.push(Op::Put { key: count_key(election, bucket)?, value, condition, expires_in: None });
         match store.batch(ops).await {
-            Err(StoreError::Conflict { .. }) => looks_again = true, // someone wrote voters at the same time
+            Err(StoreError::Conflict { .. }) => rereads = true, // someone wrote voters at the same time
             other => return other.map(|()| written),
         }
     }

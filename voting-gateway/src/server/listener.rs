@@ -23,8 +23,8 @@ use tracing::debug;
 use voting_cluster::shutdown;
 
 use super::proxies::{self, Proxies};
-use super::slots::{Place, Places};
-use super::stream::{Prompt, Requests};
+use super::slots::{Slot, SlotPool};
+use super::stream::{RequestCounters, TimeoutStream};
 use crate::limits::{IDLE_TIMEOUT, MAX_HEADER_BYTES, SHUTDOWN_TIMEOUT};
 use crate::problem::{self, Problem};
 use crate::state::GatewayState;
@@ -33,7 +33,8 @@ use crate::{audit, router};
 /// Pause after `accept` fails, for example for lack of file descriptors.
 const ACCEPT_PAUSE: Duration = Duration::from_millis(50);
 /// Statuses that may be sent before the whole request has arrived.
-const EARLY: [StatusCode; 3] = [StatusCode::REQUEST_TIMEOUT, StatusCode::PAYLOAD_TOO_LARGE, StatusCode::UNSUPPORTED_MEDIA_TYPE];
+const EARLY_STATUSES: [StatusCode; 3] =
+    [StatusCode::REQUEST_TIMEOUT, StatusCode::PAYLOAD_TOO_LARGE, StatusCode::UNSUPPORTED_MEDIA_TYPE];
 
 /// Serves HTTP until `stop` becomes true, then lets running requests finish.
 ///
@@ -44,7 +45,7 @@ pub async fn serve(listener: TcpListener, state: GatewayState, mut stop: watch::
     let limits = state.config.limits;
     let endpoint: Arc<BoxEndpoint<'static>> = Arc::new(router::build(&state));
     let proxies = Arc::new(state.config.proxies.clone());
-    let places = Places::new("http_connections", limits.connections, limits.connections_per_address);
+    let pool = SlotPool::new("http_connections", limits.connections, limits.connections_per_address);
     let mut connections = JoinSet::new();
     let audit = tokio::spawn(audit::run(state.clone(), stop.clone()));
     loop {
@@ -64,11 +65,11 @@ pub async fn serve(listener: TcpListener, state: GatewayState, mut stop: watch::
         // Close a connection over the limit at once: a response would use the resources that the limit protects. A proxy serves
         // many clients, so it has no per-address limit.
         let caller = Some(remote.ip()).filter(|address| !state.config.proxies.include(*address));
-        let Some(place) = places.enter(caller) else { continue };
+        let Some(slot) = pool.acquire(caller) else { continue };
         let _ = stream.set_nodelay(true); // a failure only adds latency
         let server =
             Server { endpoint: Arc::clone(&endpoint), proxies: Arc::clone(&proxies), local, header_timeout: limits.header_timeout };
-        connections.spawn(server.connection(stream, remote, stop.clone(), place));
+        connections.spawn(server.connection(stream, remote, stop.clone(), slot));
     }
     drop(listener);
     let requests = async { while connections.join_next().await.is_some() {} };
@@ -92,25 +93,25 @@ impl Server {
         mut stream: impl AsyncRead + AsyncWrite + Unpin + Send + 'static,
         remote: SocketAddr,
         mut stop: watch::Receiver<bool>,
-        place: Place,
+        slot: Slot,
     ) {
-        let (mut remote, mut read, mut place) = (remote, Vec::new(), Some(place));
-        if self.proxies.introduce_callers(remote.ip()) {
-            let introduced = tokio::time::timeout(self.header_timeout, proxies::introduced(&mut stream)).await;
-            let Ok(Ok((caller, rest))) = introduced else {
-                return debug!(%remote, ?introduced, "a proxy did not say whose connection this is");
+        let (mut remote, mut read, mut slot) = (remote, Vec::new(), Some(slot));
+        if self.proxies.sends_proxy_header(remote.ip()) {
+            let header = tokio::time::timeout(self.header_timeout, proxies::read_proxy_header(&mut stream)).await;
+            let Ok(Ok((caller, rest))) = header else {
+                return debug!(%remote, ?header, "a proxy did not say whose connection this is");
             };
             read = rest;
             if let Some(caller) = caller {
                 remote = SocketAddr::new(caller, 0);
                 // The client may itself be a proxy.
                 if !self.proxies.include(caller) {
-                    place = place.and_then(|place| place.of(caller));
+                    slot = slot.and_then(|slot| slot.assign_to(caller));
                 }
             }
         }
-        let Some(place) = place else { return };
-        if let Err(error) = self.requests(stream, place, remote, read, &mut stop).await {
+        let Some(slot) = slot else { return };
+        if let Err(error) = self.requests(stream, slot, remote, read, &mut stop).await {
             debug!(%error, "a connection ended");
         }
     }
@@ -118,33 +119,33 @@ impl Server {
     async fn requests(
         self,
         stream: impl AsyncRead + AsyncWrite + Unpin + Send + 'static,
-        place: Place,
+        slot: Slot,
         peer: SocketAddr,
         read: Vec<u8>,
         stop: &mut watch::Receiver<bool>,
     ) -> hyper::Result<()> {
         let Self { endpoint, proxies, local, header_timeout } = self;
-        let (requests, place) = (Arc::new(Requests::default()), Arc::new(place));
-        let stream = Prompt::new(stream, read, header_timeout, Arc::clone(&requests));
+        let (requests, slot) = (Arc::new(RequestCounters::default()), Arc::new(slot));
+        let stream = TimeoutStream::new(stream, read, header_timeout, Arc::clone(&requests));
         let service = service_fn(move |request: hyper::Request<hyper::body::Incoming>| {
-            requests.asked();
+            requests.received();
             let caller = SocketAddr::new(proxies.caller(peer.ip(), request.headers()), peer.port());
             let addresses = (LocalAddr(Addr::SocketAddr(local)), RemoteAddr(Addr::SocketAddr(caller)));
-            let (endpoint, requests, place) = (Arc::clone(&endpoint), Arc::clone(&requests), Arc::clone(&place));
+            let (endpoint, requests, slot) = (Arc::clone(&endpoint), Arc::clone(&requests), Arc::clone(&slot));
             async move {
                 let request = Request::from((request, addresses.0, addresses.1, Scheme::HTTP));
                 // A separate task confines a panic to this request.
                 let mut response = match tokio::spawn(async move { endpoint.call(request).await }).await {
                     Ok(Ok(response)) => response,
-                    Ok(Err(error)) => problem::answer(error).await,
+                    Ok(Err(error)) => problem::error_response(error).await,
                     Err(panic) => Problem::internal(panic).into_response(),
                 };
                 // The header timeout does not apply to a WebSocket.
                 if response.status() != StatusCode::SWITCHING_PROTOCOLS {
-                    let is_early = EARLY.contains(&response.status());
-                    requests.answered(is_early);
+                    let is_early = EARLY_STATUSES.contains(&response.status());
+                    requests.responded(is_early);
                     // Browsers keep several connections open. Idle ones must not crowd out new clients.
-                    if is_early || place.is_scarce() {
+                    if is_early || slot.is_scarce() {
                         response.headers_mut().insert(CONNECTION, HeaderValue::from_static("close"));
                     }
                 }
@@ -181,15 +182,15 @@ mod tests {
     const WINDOW: usize = 1_024;
 
     /// Connects in memory, so that time can be simulated, to a server whose responses have `bytes` bytes.
-    fn connect(places: &Arc<Places>, bytes: usize) -> DuplexStream {
+    fn connect(pool: &Arc<SlotPool>, bytes: usize) -> DuplexStream {
         let (ours, theirs) = tokio::io::duplex(WINDOW);
         let endpoint = Arc::new(poem::endpoint::make_sync(move |_| vec![0u8; bytes].into_response()).boxed());
         let local = SocketAddr::from(([127, 0, 0, 1], 1));
         let server = Server { endpoint, proxies: Arc::default(), local, header_timeout: Duration::from_secs(10) };
-        let place = places.enter(Some(local.ip())).unwrap();
+        let slot = pool.acquire(Some(local.ip())).unwrap();
         tokio::spawn(async move {
             let (_running, stop) = watch::channel(false);
-            server.connection(theirs, local, stop, place).await;
+            server.connection(theirs, local, stop, slot).await;
         });
         ours
     }
@@ -203,7 +204,7 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn a_connection_rests_longer_than_proxies_keep_theirs_but_not_within_a_header() {
-        let mut stream = connect(&Places::new("places", 1, 1), 0);
+        let mut stream = connect(&SlotPool::new("places", 1, 1), 0);
         for _ in 0..3 {
             assert!(ask(&mut stream, REQUEST).await.starts_with("HTTP/1.1 200 "));
             sleep(Duration::from_secs(121)).await;
@@ -213,10 +214,10 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn connections_that_rest_leave_room_for_others() {
-        for places in [Places::new("places", 100, 4), Places::new("places", 4, 100)] {
+        for pool in [SlotPool::new("places", 100, 4), SlotPool::new("places", 4, 100)] {
             let mut browsers = Vec::new();
             for number in 0..10 {
-                let mut stream = connect(&places, 0);
+                let mut stream = connect(&pool, 0);
                 assert_eq!(ask(&mut stream, REQUEST).await.contains("connection: close"), number >= 2);
                 browsers.push(stream);
             }
@@ -225,14 +226,14 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn an_answer_may_be_taken_slowly_but_not_never() {
-        let places = Places::new("places", 1, 1);
-        let mut stream = connect(&places, 100 * WINDOW);
+        let pool = SlotPool::new("places", 1, 1);
+        let mut stream = connect(&pool, 100 * WINDOW);
         stream.write_all(REQUEST).await.unwrap();
         for _ in 0..10 {
             sleep(Duration::from_secs(50)).await;
             stream.read_exact(&mut [0; WINDOW]).await.unwrap();
         }
         sleep(Duration::from_secs(1_000)).await;
-        assert_eq!(*places.count().borrow(), 0);
+        assert_eq!(*pool.in_use().borrow(), 0);
     }
 }

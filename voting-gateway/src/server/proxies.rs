@@ -32,33 +32,40 @@ const MAX_LINE_BYTES: usize = 107;
 pub struct Proxies {
     networks: Vec<IpNet>,
     /// Whether their connections begin with a PROXY protocol header.
-    begin_with_address: bool,
+    uses_proxy_protocol: bool,
 }
 
 /// The text is neither an IP address nor a network in CIDR notation.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[error("`{0}` is no address and no network: write it like 10.0.0.5, 10.0.0.0/8 or 2001:db8::/32")]
-pub struct NoNetwork(String);
+pub struct ParseProxyError(String);
 
 impl Proxies {
     /// Parses the proxies' addresses or networks.
     ///
     /// # Errors
-    /// [`NoNetwork`] names the first that is neither.
-    pub fn at(networks: impl IntoIterator<Item = impl AsRef<str>>) -> Result<Self, NoNetwork> {
+    /// [`ParseProxyError`] names the first that is neither.
+    pub fn at(networks: impl IntoIterator<Item = impl AsRef<str>>) -> Result<Self, ParseProxyError> {
         let network = |text: &str| {
             let text = text.trim();
             let network = IpNet::from_str(text).or_else(|_| text.parse().map(|address: IpAddr| address.to_canonical().into()));
-            network.map_err(|_| NoNetwork(text.chars().take(60).collect()))
+            network.map_err(|_| ParseProxyError(text.chars().take(60).collect()))
         };
         let networks = networks.into_iter().map(|text| network(text.as_ref())).collect::<Result<_, _>>()?;
-        Ok(Self { networks, begin_with_address: false })
+        Ok(Self { networks, uses_proxy_protocol: false })
     }
 
     /// Sets whether connections from these proxies begin with a PROXY protocol header.
     #[must_use]
-    pub fn beginning_with_address(self, begin_with_address: bool) -> Self {
-        Self { begin_with_address, ..self }
+    pub fn with_proxy_protocol(self, uses_proxy_protocol: bool) -> Self {
+        Self { uses_proxy_protocol, ..self }
+    }
+
+    /// The former name of [`Self::with_proxy_protocol`].
+    #[deprecated(note = "renamed to `with_proxy_protocol`")]
+    #[must_use]
+    pub fn beginning_with_address(self, enabled: bool) -> Self {
+        self.with_proxy_protocol(enabled)
     }
 
     /// Whether `address` belongs to a trusted proxy.
@@ -69,8 +76,8 @@ impl Proxies {
     }
 
     /// Whether a connection from `peer` begins with a PROXY protocol header.
-    pub(crate) fn introduce_callers(&self, peer: IpAddr) -> bool {
-        self.begin_with_address && self.include(peer)
+    pub(crate) fn sends_proxy_header(&self, peer: IpAddr) -> bool {
+        self.uses_proxy_protocol && self.include(peer)
     }
 
     /// Returns the client's address: the nearest hop, starting at `peer`, that is not a trusted proxy.
@@ -85,9 +92,9 @@ impl Proxies {
             }
             return caller;
         }
-        for told in forwarded(headers) {
+        for hop in forwarded(headers) {
             // A proxy that hides its client is treated as the client.
-            let Some(address) = told else { break };
+            let Some(address) = hop else { break };
             caller = address;
             if !self.include(caller) {
                 break;
@@ -104,19 +111,19 @@ fn forwarded(headers: &HeaderMap) -> Vec<Option<IpAddr>> {
     if headers.contains_key(X_FORWARDED_FOR) {
         return lines(X_FORWARDED_FOR).iter().flat_map(|line| line.rsplit(',')).map(address).collect();
     }
-    let told = |element: &str| {
-        let pairs = unquoted(element, ';');
+    let hop = |element: &str| {
+        let pairs = rsplit_unquoted(element, ';');
         let asked_by =
             pairs.into_iter().filter_map(|pair| pair.split_once('=')).find(|(name, _)| name.trim().eq_ignore_ascii_case("for"))?;
         address(asked_by.1.trim().trim_matches('"'))
     };
-    lines(FORWARDED).iter().flat_map(|line| unquoted(line, ',')).map(told).collect()
+    lines(FORWARDED).iter().flat_map(|line| rsplit_unquoted(line, ',')).map(hop).collect()
 }
 
 /// Splits `text` at separators outside quotation marks, last part first.
 ///
 /// It scans from the end, because an unclosed quote from the client would otherwise swallow the parts that proxies appended.
-fn unquoted(text: &str, separator: char) -> Vec<&str> {
+fn rsplit_unquoted(text: &str, separator: char) -> Vec<&str> {
     let (mut parts, mut end, mut is_quoted) = (Vec::new(), text.len(), false);
     for (at, c) in text.char_indices().rev() {
         if c == '"' && !(is_quoted && text[..at].ends_with('\\')) {
@@ -139,7 +146,7 @@ fn address(text: &str) -> Option<IpAddr> {
 }
 
 /// Returns the address that limits apply to. For IPv6 this is the /64 network, in which a client can pick any address.
-pub(crate) fn home(address: IpAddr) -> IpAddr {
+pub(crate) fn limit_key(address: IpAddr) -> IpAddr {
     match address.to_canonical() {
         IpAddr::V6(address) => Ipv6Addr::from_bits(address.to_bits() & !u128::from(u64::MAX)).into(),
         address => address,
@@ -149,7 +156,7 @@ pub(crate) fn home(address: IpAddr) -> IpAddr {
 /// Reads a PROXY protocol header. Returns the client's address and any bytes read after the header.
 ///
 /// There is no address if the proxy connects on its own behalf.
-pub(crate) async fn introduced(stream: &mut (impl AsyncRead + Unpin)) -> io::Result<(Option<IpAddr>, Vec<u8>)> {
+pub(crate) async fn read_proxy_header(stream: &mut (impl AsyncRead + Unpin)) -> io::Result<(Option<IpAddr>, Vec<u8>)> {
     let wrong = |what: &dyn fmt::Display| io::Error::new(io::ErrorKind::InvalidData, format!("no PROXY header: {what}"));
     let mut read = Vec::with_capacity(256);
     loop {
@@ -163,9 +170,9 @@ pub(crate) async fn introduced(stream: &mut (impl AsyncRead + Unpin)) -> io::Res
             continue;
         }
         let (caller, length) = match header {
-            HeaderResult::V1(Ok(header)) => (said_in_text(header.addresses), header.header.len()),
+            HeaderResult::V1(Ok(header)) => (source_v1(header.addresses), header.header.len()),
             HeaderResult::V2(Ok(header)) if header.command == v2::Command::Local => (None, header.len()),
-            HeaderResult::V2(Ok(header)) => (said_in_bytes(header.addresses), header.len()),
+            HeaderResult::V2(Ok(header)) => (source_v2(header.addresses), header.len()),
             HeaderResult::V1(Err(error)) => return Err(wrong(&error)),
             HeaderResult::V2(Err(error)) => return Err(wrong(&error)),
         };
@@ -173,7 +180,7 @@ pub(crate) async fn introduced(stream: &mut (impl AsyncRead + Unpin)) -> io::Res
     }
 }
 
-const fn said_in_text(addresses: v1::Addresses) -> Option<IpAddr> {
+const fn source_v1(addresses: v1::Addresses) -> Option<IpAddr> {
     match addresses {
         v1::Addresses::Tcp4(addresses) => Some(IpAddr::V4(addresses.source_address)),
         v1::Addresses::Tcp6(addresses) => Some(IpAddr::V6(addresses.source_address)),
@@ -181,7 +188,7 @@ const fn said_in_text(addresses: v1::Addresses) -> Option<IpAddr> {
     }
 }
 
-const fn said_in_bytes(addresses: v2::Addresses) -> Option<IpAddr> {
+const fn source_v2(addresses: v2::Addresses) -> Option<IpAddr> {
     match addresses {
         v2::Addresses::IPv4(addresses) => Some(IpAddr::V4(addresses.source_address)),
         v2::Addresses::IPv6(addresses) => Some(IpAddr::V6(addresses.source_address)),
@@ -236,10 +243,13 @@ mod tests {
 
     #[test]
     fn a_home_has_one_address_however_many_it_takes() {
-        let home = |text: &str| home(text.parse().unwrap()).to_string();
-        assert_eq!(home("2001:db8:1:2:3:4:5:6"), home("2001:db8:1:2::1"));
-        assert_ne!(home("2001:db8:1:3::1"), home("2001:db8:1:2::1"));
-        assert_eq!((home("198.51.100.7"), home("::ffff:198.51.100.7")), ("198.51.100.7".to_owned(), "198.51.100.7".to_owned()));
+        let limit_key = |text: &str| limit_key(text.parse().unwrap()).to_string();
+        assert_eq!(limit_key("2001:db8:1:2:3:4:5:6"), limit_key("2001:db8:1:2::1"));
+        assert_ne!(limit_key("2001:db8:1:3::1"), limit_key("2001:db8:1:2::1"));
+        assert_eq!(
+            (limit_key("198.51.100.7"), limit_key("::ffff:198.51.100.7")),
+            ("198.51.100.7".to_owned(), "198.51.100.7".to_owned())
+        );
     }
 
     #[tokio::test]
@@ -250,14 +260,14 @@ mod tests {
             // It may come in any number of pieces.
             for at in 1..header.len() - 6 {
                 let mut pieces = header[..at].chain(&header[at..]);
-                let (caller, mut rest) = introduced(&mut pieces).await.unwrap();
+                let (caller, mut rest) = read_proxy_header(&mut pieces).await.unwrap();
                 pieces.read_to_end(&mut rest).await.unwrap();
                 assert_eq!((caller, rest.as_slice()), (Some([198, 51, 100, 7].into()), &b"GET / "[..]), "{at}");
             }
         }
-        assert_eq!(introduced(&mut &b"PROXY UNKNOWN\r\nx"[..]).await.unwrap(), (None, b"x".to_vec()));
+        assert_eq!(read_proxy_header(&mut &b"PROXY UNKNOWN\r\nx"[..]).await.unwrap(), (None, b"x".to_vec()));
         for wrong in [&b"GET / HTTP/1.1\r\nHost: x\r\n\r\n"[..], b"PROXY TCP4 1 2 3 4\r\n", b"", b"PROXY TCP4", &[b'P'; 9_000]] {
-            assert!(introduced(&mut &wrong[..]).await.is_err(), "{wrong:?}");
+            assert!(read_proxy_header(&mut &wrong[..]).await.is_err(), "{wrong:?}");
         }
     }
 

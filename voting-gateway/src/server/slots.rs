@@ -7,12 +7,12 @@ use std::sync::Arc;
 use parking_lot::Mutex;
 use tokio::sync::watch;
 
-use super::proxies::home;
+use super::proxies::limit_key;
 
 /// A pool with one slot per connection.
-pub(crate) struct Places {
+pub(crate) struct SlotPool {
     taken: Mutex<HashMap<IpAddr, usize>>,
-    count: watch::Sender<usize>,
+    in_use: watch::Sender<usize>,
     max: usize,
     max_per_address: usize,
     /// The metric that reports the number of slots in use.
@@ -20,28 +20,28 @@ pub(crate) struct Places {
 }
 
 /// A slot in use. Dropping it releases it.
-pub(crate) struct Place {
-    places: Arc<Places>,
+pub(crate) struct Slot {
+    pool: Arc<SlotPool>,
     /// The client's address, if known.
     address: Option<IpAddr>,
 }
 
-impl Place {
+impl Slot {
     /// Whether more than half of the slots are in use, for this address or in total. Never true for a proxy, which serves many
     /// clients.
     pub(crate) fn is_scarce(&self) -> bool {
         let Some(address) = self.address else { return false };
-        let places = &self.places;
-        let here = places.taken.lock().get(&address).copied().unwrap_or(0);
-        here > places.max_per_address.div_ceil(2) || *places.count.borrow() > places.max.div_ceil(2)
+        let pool = &self.pool;
+        let here = pool.taken.lock().get(&address).copied().unwrap_or(0);
+        here > pool.max_per_address.div_ceil(2) || *pool.in_use.borrow() > pool.max.div_ceil(2)
     }
 
     /// Assigns the slot to a client whose address is now known. Returns `None` if that address has reached its limit.
-    pub(crate) fn of(mut self, address: IpAddr) -> Option<Self> {
-        let places = Arc::clone(&self.places);
-        let mut taken = places.taken.lock();
-        let address = Some(home(address));
-        let has_more = self.address.is_none() && places.take(&mut taken, address);
+    pub(crate) fn assign_to(mut self, address: IpAddr) -> Option<Self> {
+        let pool = Arc::clone(&self.pool);
+        let mut taken = pool.taken.lock();
+        let address = Some(limit_key(address));
+        let has_more = self.address.is_none() && pool.take(&mut taken, address);
         drop(taken); // dropping `self` takes the same lock
         if has_more {
             self.address = address;
@@ -50,20 +50,20 @@ impl Place {
     }
 }
 
-impl Places {
+impl SlotPool {
     pub(crate) fn new(gauge: &'static str, max: usize, max_per_address: usize) -> Arc<Self> {
-        Arc::new(Self { taken: Mutex::default(), count: watch::Sender::new(0), max, max_per_address, gauge })
+        Arc::new(Self { taken: Mutex::default(), in_use: watch::Sender::new(0), max, max_per_address, gauge })
     }
 
     /// Acquires a slot, or returns `None` if a limit is reached. Without an address, only the total limit applies.
-    pub(crate) fn enter(self: &Arc<Self>, address: Option<IpAddr>) -> Option<Place> {
+    pub(crate) fn acquire(self: &Arc<Self>, address: Option<IpAddr>) -> Option<Slot> {
         let mut taken = self.taken.lock();
-        let address = address.map(home);
-        if *self.count.borrow() >= self.max || !self.take(&mut taken, address) {
+        let address = address.map(limit_key);
+        if *self.in_use.borrow() >= self.max || !self.take(&mut taken, address) {
             return None;
         }
         self.change(1);
-        Some(Place { places: Arc::clone(self), address })
+        Some(Slot { pool: Arc::clone(self), address })
     }
 
     fn take(&self, taken: &mut HashMap<IpAddr, usize>, address: Option<IpAddr>) -> bool {
@@ -76,28 +76,28 @@ impl Places {
     }
 
     fn change(&self, by: isize) {
-        self.count.send_modify(|count| *count = count.saturating_add_signed(by));
-        metrics::gauge!(self.gauge).set(*self.count.borrow() as f64);
+        self.in_use.send_modify(|in_use| *in_use = in_use.saturating_add_signed(by));
+        metrics::gauge!(self.gauge).set(*self.in_use.borrow() as f64);
     }
 
     /// Watches the number of slots in use.
-    pub(crate) fn count(&self) -> watch::Receiver<usize> {
-        self.count.subscribe()
+    pub(crate) fn in_use(&self) -> watch::Receiver<usize> {
+        self.in_use.subscribe()
     }
 }
 
-impl Drop for Place {
+impl Drop for Slot {
     fn drop(&mut self) {
-        let mut taken = self.places.taken.lock();
+        let mut taken = self.pool.taken.lock();
         if let Some(address) = self.address
-            && let Some(count) = taken.get_mut(&address)
+            && let Some(in_use) = taken.get_mut(&address)
         {
-            *count -= 1;
-            if *count == 0 {
+            *in_use -= 1;
+            if *in_use == 0 {
                 taken.remove(&address);
             }
         }
-        self.places.change(-1);
+        self.pool.change(-1);
     }
 }
 
@@ -107,28 +107,28 @@ mod tests {
 
     #[test]
     fn places_are_bounded_in_all_and_by_address_and_come_back() {
-        let places = Places::new("places", 3, 2);
+        let pool = SlotPool::new("places", 3, 2);
         let [one, two] = [IpAddr::from([127, 0, 0, 1]), IpAddr::from([127, 0, 0, 2])];
-        let first = places.enter(Some(one)).unwrap();
-        let _second = places.enter(Some(one)).unwrap();
-        assert!(places.enter(Some(one)).is_none(), "two of one address");
-        let _third = places.enter(Some(two)).unwrap();
-        assert!(places.enter(Some(two)).is_none(), "three in all");
-        assert_eq!(*places.count().borrow(), 3);
+        let first = pool.acquire(Some(one)).unwrap();
+        let _second = pool.acquire(Some(one)).unwrap();
+        assert!(pool.acquire(Some(one)).is_none(), "two of one address");
+        let _third = pool.acquire(Some(two)).unwrap();
+        assert!(pool.acquire(Some(two)).is_none(), "three in all");
+        assert_eq!(*pool.in_use().borrow(), 3);
         drop(first);
-        assert_eq!(*places.count().borrow(), 2);
-        let _again = places.enter(Some(two)).unwrap();
-        assert_eq!(places.taken.lock().len(), 2);
+        assert_eq!(*pool.in_use().borrow(), 2);
+        let _again = pool.acquire(Some(two)).unwrap();
+        assert_eq!(pool.taken.lock().len(), 2);
     }
 
     #[test]
     fn a_place_can_turn_out_to_be_for_somebody() {
-        let places = Places::new("places", 3, 1);
+        let pool = SlotPool::new("places", 3, 1);
         let one = IpAddr::from([127, 0, 0, 1]);
-        let first = places.enter(None).unwrap().of(one).unwrap();
-        assert!(places.enter(None).unwrap().of(one).is_none() && places.enter(Some(one)).is_none());
-        assert_eq!(*places.count().borrow(), 1, "who was refused has given the place back");
+        let first = pool.acquire(None).unwrap().assign_to(one).unwrap();
+        assert!(pool.acquire(None).unwrap().assign_to(one).is_none() && pool.acquire(Some(one)).is_none());
+        assert_eq!(*pool.in_use().borrow(), 1, "who was refused has given the place back");
         drop(first);
-        assert!(places.enter(Some(one)).is_some() && places.taken.lock().is_empty());
+        assert!(pool.acquire(Some(one)).is_some() && pool.taken.lock().is_empty());
     }
 }

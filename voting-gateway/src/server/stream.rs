@@ -15,32 +15,32 @@ use crate::limits::{LINGER_TIMEOUT, WRITE_TIMEOUT};
 
 /// The numbers of requests received and of responses started on one connection.
 #[derive(Debug, Default)]
-pub(crate) struct Requests {
-    asked: AtomicUsize,
-    answered: AtomicUsize,
+pub(crate) struct RequestCounters {
+    received: AtomicUsize,
+    responded: AtomicUsize,
     was_early: AtomicBool,
 }
 
-impl Requests {
+impl RequestCounters {
     /// Records that a request's header is complete.
-    pub(crate) fn asked(&self) {
-        self.asked.fetch_add(1, Ordering::Relaxed);
+    pub(crate) fn received(&self) {
+        self.received.fetch_add(1, Ordering::Relaxed);
     }
 
     /// Records that a response has started. `is_early` means that the client may still be sending the request.
-    pub(crate) fn answered(&self, is_early: bool) {
+    pub(crate) fn responded(&self, is_early: bool) {
         self.was_early.store(is_early, Ordering::Relaxed);
-        self.answered.fetch_add(1, Ordering::Relaxed);
+        self.responded.fetch_add(1, Ordering::Relaxed);
     }
 }
 
 /// A stream that fails when a header or a response takes too long.
-pub(crate) struct Prompt<S> {
+pub(crate) struct TimeoutStream<S> {
     stream: S,
     /// Bytes that were read together with the PROXY header.
     read: Vec<u8>,
     header_timeout: Duration,
-    requests: Arc<Requests>,
+    requests: Arc<RequestCounters>,
     /// The index of the request whose header is arriving, and its deadline.
     begun: Option<(usize, Pin<Box<Sleep>>)>,
     /// The deadline of a blocked write.
@@ -49,17 +49,18 @@ pub(crate) struct Prompt<S> {
     lingering: Option<Pin<Box<Sleep>>>,
 }
 
-impl<S> Prompt<S> {
-    pub(crate) fn new(stream: S, read: Vec<u8>, header_timeout: Duration, requests: Arc<Requests>) -> Self {
+impl<S> TimeoutStream<S> {
+    pub(crate) fn new(stream: S, read: Vec<u8>, header_timeout: Duration, requests: Arc<RequestCounters>) -> Self {
         Self { stream, read, header_timeout, requests, begun: None, stalled: None, lingering: None }
     }
 
     /// Whether the current header has missed its deadline. `more` means that bytes have just arrived.
     fn is_late(&mut self, cx: &mut Context<'_>, more: bool) -> bool {
-        let (asked, answered) = (self.requests.asked.load(Ordering::Relaxed), self.requests.answered.load(Ordering::Relaxed));
-        self.begun = self.begun.take().filter(|(before, _)| asked == answered && *before == asked);
-        if more && asked == answered && self.begun.is_none() {
-            self.begun = Some((asked, Box::pin(sleep_until(Instant::now() + self.header_timeout))));
+        let (received, responded) =
+            (self.requests.received.load(Ordering::Relaxed), self.requests.responded.load(Ordering::Relaxed));
+        self.begun = self.begun.take().filter(|(before, _)| received == responded && *before == received);
+        if more && received == responded && self.begun.is_none() {
+            self.begun = Some((received, Box::pin(sleep_until(Instant::now() + self.header_timeout))));
         }
         self.begun.as_mut().is_some_and(|(_, late)| late.as_mut().poll(cx).is_ready())
     }
@@ -78,7 +79,7 @@ impl<S> Prompt<S> {
     }
 }
 
-impl<S: AsyncRead + Unpin> AsyncRead for Prompt<S> {
+impl<S: AsyncRead + Unpin> AsyncRead for TimeoutStream<S> {
     fn poll_read(mut self: Pin<&mut Self>, cx: &mut Context<'_>, buffer: &mut ReadBuf<'_>) -> Poll<io::Result<()>> {
         let before = buffer.filled().len();
         let polled = if self.read.is_empty() {
@@ -94,7 +95,7 @@ impl<S: AsyncRead + Unpin> AsyncRead for Prompt<S> {
     }
 }
 
-impl<S: AsyncRead + AsyncWrite + Unpin> AsyncWrite for Prompt<S> {
+impl<S: AsyncRead + AsyncWrite + Unpin> AsyncWrite for TimeoutStream<S> {
     fn poll_write(mut self: Pin<&mut Self>, cx: &mut Context<'_>, bytes: &[u8]) -> Poll<io::Result<usize>> {
         let written = Pin::new(&mut self.stream).poll_write(cx, bytes);
         self.wrote(cx, written)

@@ -72,7 +72,7 @@ pub fn backup_file(data: &[u8]) {
 
 /// Checks that a parsed voter list has distinct labels, positive weights and a message for each issue.
 pub fn roll_file(data: &[u8]) {
-    let Ok((_, reading)) = roll::parse(data, &roll::Wanted::default()) else { return };
+    let Ok((_, reading)) = roll::parse(data, &roll::ParseOptions::default()) else { return };
     let labels: HashSet<&str> = reading.list.voters.iter().map(|voter| voter.label.as_str()).collect();
     assert_eq!(labels.len(), reading.list.voters.len(), "nobody twice");
     assert!(reading.list.voters.iter().all(|voter| !voter.label.is_empty() && voter.weight.is_none_or(|weight| weight.units > 0)));
@@ -84,10 +84,10 @@ fn backups() -> Vec<Seed> {
     let digit = |hash: &str| hash.chars().next().unwrap_or('0');
     let mut records: Vec<(String, String)> = Vec::new();
     for label in ["ada", "bob"] {
-        let hash = crate::secrets::hashed(label);
-        records.push((crate::accounts::tag(digit(&hash)), format!("{}{hash}", crate::accounts::PATHS)));
+        let hash = crate::secrets::sha256_hex(label);
+        records.push((crate::accounts::tag(digit(&hash)), format!("{}{hash}", crate::accounts::PATH_PREFIX)));
         let id = voting_core::ElectionId([1; 16]);
-        records.push((roll::tag(id, digit(&hash)), format!("{}{hash}", roll::PATHS)));
+        records.push((roll::tag(id, digit(&hash)), format!("{}{hash}", roll::PATH_PREFIX)));
     }
     records.sort();
     let mut seeds = Vec::new();

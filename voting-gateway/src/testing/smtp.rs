@@ -24,7 +24,7 @@ const PASSWORD: &str = "a password, with blanks";
 
 /// A mail that the server accepted.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Taken {
+pub struct ReceivedMail {
     /// The recipient.
     pub to: String,
     /// The raw message.
@@ -32,6 +32,10 @@ pub struct Taken {
     /// The index of the connection that carried it.
     pub connection: usize,
 }
+
+/// The former name of [`ReceivedMail`].
+#[deprecated(note = "renamed to `ReceivedMail`")]
+pub type Taken = ReceivedMail;
 
 /// The server's response to a recipient.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -47,14 +51,14 @@ pub enum Treatment {
 type Rule = Box<dyn Fn(&str, usize) -> Treatment + Send + Sync>;
 
 struct Shared {
-    taken: Mutex<Vec<Taken>>,
-    news: Condvar,
+    taken: Mutex<Vec<ReceivedMail>>,
+    arrival: Condvar,
     /// The number of delivery attempts per recipient.
-    asked: Mutex<std::collections::HashMap<String, usize>>,
+    attempts: Mutex<std::collections::HashMap<String, usize>>,
     rule: Rule,
     security: Security,
     /// Whether the server supports SMTPUTF8.
-    is_wide: bool,
+    has_smtputf8: bool,
     tls: TlsAcceptor,
 }
 
@@ -96,11 +100,18 @@ impl MailServer {
     /// # Panics
     /// If it cannot be set up.
     #[must_use]
-    pub fn wide() -> Self {
+    pub fn with_smtputf8() -> Self {
         Self::new(Security::Tls, true, |_, _| Treatment::Take)
     }
 
-    fn new(security: Security, is_wide: bool, rule: impl Fn(&str, usize) -> Treatment + Send + Sync + 'static) -> Self {
+    /// The former name of [`Self::with_smtputf8`].
+    #[deprecated(note = "renamed to `with_smtputf8`")]
+    #[must_use]
+    pub fn wide() -> Self {
+        Self::with_smtputf8()
+    }
+
+    fn new(security: Security, has_smtputf8: bool, rule: impl Fn(&str, usize) -> Treatment + Send + Sync + 'static) -> Self {
         let made = rcgen::generate_simple_self_signed(["localhost".to_owned(), "127.0.0.1".to_owned()]).expect("a certificate");
         let folder = tempfile::tempdir().expect("a folder");
         let write = |name: &str, content: &str| std::fs::write(folder.path().join(name), content).expect("a file");
@@ -113,11 +124,11 @@ impl MailServer {
             config.with_no_client_auth().with_single_cert(vec![made.cert.der().clone()], key).expect("a usable certificate");
         let shared = Arc::new(Shared {
             taken: Mutex::default(),
-            news: Condvar::new(),
-            asked: Mutex::default(),
+            arrival: Condvar::new(),
+            attempts: Mutex::default(),
             rule: Box::new(rule),
             security,
-            is_wide,
+            has_smtputf8,
             tls: TlsAcceptor::from(Arc::new(config)),
         });
         let (stop, stopped) = oneshot::channel::<()>();
@@ -178,7 +189,7 @@ impl MailServer {
 
     /// Returns the mails accepted so far.
     #[must_use]
-    pub fn taken(&self) -> Vec<Taken> {
+    pub fn taken(&self) -> Vec<ReceivedMail> {
         self.shared.taken.lock().clone()
     }
 
@@ -187,10 +198,10 @@ impl MailServer {
     /// # Panics
     /// After two minutes.
     #[must_use]
-    pub fn wait_for(&self, count: usize) -> Vec<Taken> {
+    pub fn wait_for(&self, count: usize) -> Vec<ReceivedMail> {
         let patience = Duration::from_secs(120);
         let mut taken = self.shared.taken.lock();
-        let late = self.shared.news.wait_while_for(&mut taken, |taken| taken.len() < count, patience);
+        let late = self.shared.arrival.wait_while_for(&mut taken, |taken| taken.len() < count, patience);
         assert!(!late.timed_out(), "{} of {count} mails came", taken.len());
         taken.clone()
     }
@@ -229,7 +240,7 @@ impl Session {
             stream.write_all(b"220 localhost at your service\r\n").await?;
             stream.flush().await?;
         }
-        let (mut line, mut to, mut is_wide) = (String::new(), None::<String>, false);
+        let (mut line, mut to, mut has_smtputf8) = (String::new(), None::<String>, false);
         loop {
             line.clear();
             if stream.read_line(&mut line).await? == 0 {
@@ -237,7 +248,7 @@ impl Session {
             }
             let verb = line.split([' ', '\r']).next().unwrap_or_default().to_ascii_uppercase();
             let answer = match verb.as_str() {
-                "EHLO" if self.is_secure && self.shared.is_wide => {
+                "EHLO" if self.is_secure && self.shared.has_smtputf8 => {
                     "250-localhost\r\n250-8BITMIME\r\n250-SMTPUTF8\r\n250 AUTH PLAIN"
                 }
                 "EHLO" if self.is_secure => "250-localhost\r\n250 AUTH PLAIN",
@@ -259,13 +270,13 @@ impl Session {
                 }
                 _ if !self.may_send => "530 5.7.0 sign in first",
                 "MAIL" => {
-                    is_wide = line.contains(" SMTPUTF8");
-                    if is_wide && !self.shared.is_wide { "555 5.5.4 what is SMTPUTF8?" } else { "250 fine" }
+                    has_smtputf8 = line.contains(" SMTPUTF8");
+                    if has_smtputf8 && !self.shared.has_smtputf8 { "555 5.5.4 what is SMTPUTF8?" } else { "250 fine" }
                 }
-                "RCPT" if !line.is_ascii() && !is_wide => "553 5.6.7 this address takes SMTPUTF8",
+                "RCPT" if !line.is_ascii() && !has_smtputf8 => "553 5.6.7 this address takes SMTPUTF8",
                 "RCPT" => {
                     let address = line.split(['<', '>']).nth(1).unwrap_or_default().to_owned();
-                    let before = self.asked(&address);
+                    let before = self.attempts(&address);
                     match (self.shared.rule)(&address, before) {
                         Treatment::Take => {
                             to = Some(address);
@@ -281,8 +292,8 @@ impl Session {
                         stream.flush().await?;
                         let data = read_message(&mut stream).await?;
                         let connection = self.number;
-                        self.shared.taken.lock().push(Taken { to, data, connection });
-                        self.shared.news.notify_all();
+                        self.shared.taken.lock().push(ReceivedMail { to, data, connection });
+                        self.shared.arrival.notify_all();
                         "250 2.0.0 it will be delivered"
                     }
                     None => "503 for whom?",
@@ -294,9 +305,9 @@ impl Session {
         }
     }
 
-    fn asked(&self, address: &str) -> usize {
-        let mut asked = self.shared.asked.lock();
-        let times = asked.entry(address.to_owned()).or_default();
+    fn attempts(&self, address: &str) -> usize {
+        let mut attempts = self.shared.attempts.lock();
+        let times = attempts.entry(address.to_owned()).or_default();
         *times += 1;
         *times - 1
     }

@@ -41,7 +41,7 @@ impl Lag {
         });
         backend.replica = Arc::clone(&behind);
         let lag = Arc::new(Self { ahead, behind, is_behind, feeding });
-        backend.queue = Arc::new(Intercepted { queue: Arc::clone(&backend.queue), by: Telling(Arc::clone(&lag)) });
+        backend.queue = Arc::new(Intercepted { queue: Arc::clone(&backend.queue), by: RefusalForwarder(Arc::clone(&lag)) });
         lag
     }
 
@@ -61,10 +61,10 @@ impl Lag {
 }
 
 /// Delivers a refusal to the lagging gateway, and only then releases the blocks.
-struct Telling(Arc<Lag>);
+struct RefusalForwarder(Arc<Lag>);
 
 #[async_trait]
-impl OnSubmit for Telling {
+impl OnSubmit for RefusalForwarder {
     async fn submit(&self, queue: &dyn BallotQueue, entry: EntryBytes) -> Result<Submitted, QueueError> {
         let (hash, lag) = (entry.hash(), Arc::clone(&self.0));
         let waiter = lag.ahead.watch(hash);

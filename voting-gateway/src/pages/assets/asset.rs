@@ -33,13 +33,13 @@ impl Coding {
         }
     }
 
-    fn pack(self, mut bytes: &[u8]) -> io::Result<Vec<u8>> {
+    fn compress(self, mut bytes: &[u8]) -> io::Result<Vec<u8>> {
         match self {
             Self::Brotli => {
-                let mut packed = Vec::new();
+                let mut compressed = Vec::new();
                 let params = BrotliEncoderParams { quality: BROTLI_QUALITY, size_hint: bytes.len(), ..Default::default() };
-                brotli::BrotliCompress(&mut bytes, &mut packed, &params)?;
-                Ok(packed)
+                brotli::BrotliCompress(&mut bytes, &mut compressed, &params)?;
+                Ok(compressed)
             }
             Self::Gzip => {
                 let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
@@ -53,7 +53,7 @@ impl Coding {
 pub(super) struct Asset {
     bytes: Bytes,
     /// Compressed on first use, per coding. `None` if compression does not shrink the file.
-    packed: [OnceLock<Option<Bytes>>; Coding::ALL.len()],
+    compressed: [OnceLock<Option<Bytes>>; Coding::ALL.len()],
     content_type: &'static str,
     etag: String,
 }
@@ -61,32 +61,33 @@ pub(super) struct Asset {
 impl Asset {
     pub(super) fn new(path: &str, bytes: Vec<u8>) -> Self {
         let etag = format!("\"{}\"", data_encoding::HEXLOWER.encode(&Sha256::digest(&bytes)[..16]));
-        Self { bytes: bytes.into(), packed: Default::default(), content_type: content_type(path), etag }
+        Self { bytes: bytes.into(), compressed: Default::default(), content_type: content_type(path), etag }
     }
 
     /// Responds with the file, or with 304 if the client's copy is current.
-    pub(super) fn answer(&self, cache: &'static str, headers: &HeaderMap) -> Response {
+    pub(super) fn response(&self, cache: &'static str, headers: &HeaderMap) -> Response {
         let text = |name: HeaderName| headers.get(name).and_then(|value| value.to_str().ok()).unwrap_or_default();
         // The ETag is weak because all codings share it (RFC 9110, 8.8.1).
-        let answer = Response::builder()
+        let response = Response::builder()
             .header(CACHE_CONTROL, cache)
             .header(ETAG, format!("W/{}", self.etag))
             .header(VARY, "accept-encoding");
         if text(IF_NONE_MATCH).split(',').any(|tag| tag.trim().trim_start_matches("W/") == self.etag) {
-            return answer.status(StatusCode::NOT_MODIFIED).finish();
+            return response.status(StatusCode::NOT_MODIFIED).finish();
         }
-        let answer = answer.header(CONTENT_TYPE, self.content_type);
+        let response = response.header(CONTENT_TYPE, self.content_type);
         let accepted = text(ACCEPT_ENCODING);
-        let packed = Coding::ALL.into_iter().filter(|coding| accepts(accepted, coding.name()));
-        match packed.filter_map(|coding| Some((coding, self.packed(coding)?))).next() {
-            Some((coding, packed)) => answer.header(CONTENT_ENCODING, coding.name()).body(packed.clone()),
-            None => answer.body(self.bytes.clone()),
+        let compressed = Coding::ALL.into_iter().filter(|coding| accepts(accepted, coding.name()));
+        match compressed.filter_map(|coding| Some((coding, self.compressed(coding)?))).next() {
+            Some((coding, compressed)) => response.header(CONTENT_ENCODING, coding.name()).body(compressed.clone()),
+            None => response.body(self.bytes.clone()),
         }
     }
 
-    fn packed(&self, coding: Coding) -> Option<&Bytes> {
-        let pack = || coding.pack(&self.bytes).ok().filter(|packed| packed.len() < self.bytes.len()).map(Bytes::from);
-        if is_packed(self.content_type) { None } else { self.packed[coding as usize].get_or_init(pack).as_ref() }
+    fn compressed(&self, coding: Coding) -> Option<&Bytes> {
+        let compress =
+            || coding.compress(&self.bytes).ok().filter(|compressed| compressed.len() < self.bytes.len()).map(Bytes::from);
+        if is_compressed(self.content_type) { None } else { self.compressed[coding as usize].get_or_init(compress).as_ref() }
     }
 }
 
@@ -113,6 +114,6 @@ fn content_type(path: &str) -> &'static str {
     }
 }
 
-fn is_packed(content_type: &str) -> bool {
+fn is_compressed(content_type: &str) -> bool {
     matches!(content_type, "image/png" | "font/woff2")
 }

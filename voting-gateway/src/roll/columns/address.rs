@@ -41,7 +41,7 @@ pub(crate) fn normalized(address: &str) -> Option<String> {
 }
 
 /// Returns an address for display, with its domain in Unicode.
-pub(crate) fn shown(address: &str) -> String {
+pub(crate) fn display(address: &str) -> String {
     match address.rsplit_once('@') {
         Some((local, domain)) if domain.contains("xn--") => format!("{local}@{}", idna::domain_to_unicode(domain).0),
         _ => address.to_owned(),
@@ -71,7 +71,7 @@ mod tests {
             let read = Mailbox { address: address.to_owned(), name: name.map(str::to_owned) };
             assert_eq!(parse(cell), Ok(Some(read)), "{cell}");
         }
-        assert_eq!(shown("ann@xn--mller-kva.example"), "ann@müller.example");
+        assert_eq!(display("ann@xn--mller-kva.example"), "ann@müller.example");
         for cell in ["", "-", "n/a", "keine"] {
             assert_eq!(parse(cell), Ok(None), "{cell}");
         }
@@ -86,7 +86,7 @@ mod tests {
         fn an_address_is_kept_in_one_form(cell in "[a-zäé<>(). ]{0,8}@?[a-zäöxn.-]{0,12}") {
             if let Ok(Some(Mailbox { address, .. })) = parse(&cell) {
                 prop_assert_eq!(normalized(&address), Some(address.clone()));
-                prop_assert!(normalized(&shown(&address)).is_none_or(|again| again == address));
+                prop_assert!(normalized(&display(&address)).is_none_or(|again| again == address));
             }
         }
     }

@@ -11,7 +11,7 @@ use super::address::{self, Mailbox};
 use super::weight::{Weight, scientific};
 use super::{Field, language};
 use crate::roll::issue::{Issue, Kind, check_text};
-use crate::roll::{List, Listed, MAX_POSTAL_BYTES};
+use crate::roll::{List, ListedVoter, MAX_POSTAL_BYTES};
 
 /// Labels of a totals row at the end of a list.
 const TOTALS: [&str; 7] = ["total", "totals", "sum", "grand total", "summe", "gesamt", "insgesamt"];
@@ -27,7 +27,7 @@ pub(crate) struct Collector {
 
 /// A row's fields before validation.
 #[derive(Debug, Default)]
-struct Said {
+struct RawVoter {
     number: String,
     email: String,
     name: String,
@@ -43,8 +43,8 @@ impl Collector {
     }
 
     /// Adds a row of a table.
-    pub(super) fn row(&mut self, row: Row<'_>, places: &HashMap<Field, usize>) {
-        let cell = |field: Field| places.get(&field).map_or("", |at| row.cell(*at));
+    pub(super) fn row(&mut self, row: Row<'_>, indices: &HashMap<Field, usize>) {
+        let cell = |field: Field| indices.get(&field).map_or("", |at| row.cell(*at));
         let issue = |kind, field| Issue::new(row.line(), kind, cell(field));
         let weight = Some(cell(Field::Weight)).filter(|weight| !weight.is_empty()).map(Weight::parse).transpose();
         let weight = match weight {
@@ -68,16 +68,19 @@ impl Collector {
         };
         let postal = Some(postal).filter(|postal| !postal.is_empty());
         let (number, email) = (cell(Field::Number).to_owned(), cell(Field::Email).to_owned());
-        self.take(row.line(), Said { number, email, name, weight, language: spoken, postal });
+        self.take(row.line(), RawVoter { number, email, name, weight, language: spoken, postal });
     }
 
     /// Adds a voter who is identified by e-mail address.
     pub(crate) fn voter(&mut self, line: u64, email: String, name: Option<String>, weight: Option<u64>) {
-        self.take(line, Said { email, name: name.unwrap_or_default(), weight: weight.map(Weight::whole), ..Said::default() });
+        self.take(
+            line,
+            RawVoter { email, name: name.unwrap_or_default(), weight: weight.map(Weight::whole), ..RawVoter::default() },
+        );
     }
 
-    fn take(&mut self, line: u64, said: Said) {
-        match judged(line, said) {
+    fn take(&mut self, line: u64, raw: RawVoter) {
+        match validate(line, raw) {
             Ok(voter) => {
                 if let Some(first) = self.seen.insert(voter.label.clone(), line) {
                     let kind = if voter.email.is_none() && voter.label.contains('@') { Kind::AddressTwice } else { Kind::Twice };
@@ -100,12 +103,12 @@ impl Collector {
 }
 
 /// Validates one row.
-fn judged(line: u64, said: Said) -> Result<Listed, Issue> {
+fn validate(line: u64, raw: RawVoter) -> Result<ListedVoter, Issue> {
     let issue = |kind, value: &str| Issue::new(line, kind, value);
-    let mailbox = address::parse(&said.email).map_err(|kind| issue(kind, &said.email))?;
-    let number = one_line(&said.number);
+    let mailbox = address::parse(&raw.email).map_err(|kind| issue(kind, &raw.email))?;
+    let number = one_line(&raw.number);
     let (address, written) = mailbox.map_or((None, None), |Mailbox { address, name }| (Some(address), name));
-    let name = Some(one_line(&said.name)).filter(|name| !name.is_empty()).or(written.as_deref().map(one_line));
+    let name = Some(one_line(&raw.name)).filter(|name| !name.is_empty()).or(written.as_deref().map(one_line));
     if let Some(name) = &name {
         check_text(name).map_err(|reason| issue(Kind::NameText, name).with(reason))?;
     }
@@ -128,19 +131,19 @@ fn judged(line: u64, said: Said) -> Result<Listed, Issue> {
         check_text(&number).map_err(|reason| issue(Kind::NumberText, &number).with(reason))?;
         (number, address)
     } else {
-        let kind = if said.name.is_empty() { Kind::Address } else { Kind::Nobody };
-        (address.ok_or_else(|| issue(kind, &said.email))?, None)
+        let kind = if raw.name.is_empty() { Kind::Address } else { Kind::Nobody };
+        (address.ok_or_else(|| issue(kind, &raw.email))?, None)
     };
-    if let Some(weight) = said.weight
+    if let Some(weight) = raw.weight
         && (weight.units == 0 || weight.units > MAX_WEIGHT)
     {
         return Err(issue(Kind::WeightRange, &weight.to_string()));
     }
-    let postal = said.postal.map(|postal| postal.nfc().collect::<String>());
+    let postal = raw.postal.map(|postal| postal.nfc().collect::<String>());
     if let Some(postal) = &postal {
         check_paragraph(postal, MAX_POSTAL_BYTES).map_err(|reason| issue(Kind::PostalText, postal).with(reason))?;
     }
-    Ok(Listed { line, label, name, weight: said.weight, key: None, email, language: said.language, postal })
+    Ok(ListedVoter { line, label, name, weight: raw.weight, key: None, email, language: raw.language, postal })
 }
 
 /// Normalises text to one line in NFC, without invisible characters.

@@ -1,17 +1,17 @@
 use voting_core::testing::workbooks::{Value, ods, xlsx};
 
 use super::*;
-use crate::roll::list::{Wanted, parse};
+use crate::roll::list::{ParseOptions, parse};
 
-fn reading(bytes: impl AsRef<[u8]>) -> Reading {
-    parse(bytes.as_ref(), &Wanted::default()).unwrap().1
+fn reading(bytes: impl AsRef<[u8]>) -> ParsedList {
+    parse(bytes.as_ref(), &ParseOptions::default()).unwrap().1
 }
 
 /// Each voter as `label|name|weight|address`.
-fn voters(reading: &Reading) -> Vec<String> {
+fn voters(reading: &ParsedList) -> Vec<String> {
     let shown = |weight: Option<Weight>| weight.map(|weight| weight.to_string()).unwrap_or_default();
     let text = |text: &Option<String>| text.clone().unwrap_or_default();
-    let voter = |voter: &crate::roll::Listed| {
+    let voter = |voter: &crate::roll::ListedVoter| {
         format!("{}|{}|{}|{}", voter.label, text(&voter.name), shown(voter.weight), text(&voter.email))
             .trim_end_matches('|')
             .to_owned()
@@ -19,7 +19,7 @@ fn voters(reading: &Reading) -> Vec<String> {
     reading.list.voters.iter().map(voter).collect()
 }
 
-fn fields(reading: &Reading) -> Vec<&'static str> {
+fn fields(reading: &ParsedList) -> Vec<&'static str> {
     reading.columns.iter().map(|column| column.field.map_or("-", Field::name)).collect()
 }
 
@@ -123,13 +123,13 @@ fn without_headings_columns_are_known_by_what_is_in_them() {
 
 #[test]
 fn whoever_brings_a_list_may_say_what_its_columns_mean() {
-    let read = |text: &str, columns: &str| parse(text.as_bytes(), &Wanted::new(Some(columns), None).unwrap()).unwrap().1;
+    let read = |text: &str, columns: &str| parse(text.as_bytes(), &ParseOptions::new(Some(columns), None).unwrap()).unwrap().1;
     let reading = read("Kennwort;Wer;Privat\nA1;Ann;ann@example.org\nA2;Ben;\n", "number,name,email");
     assert_eq!((voters(&reading), reading.headings), (vec!["A1|Ann||ann@example.org".to_owned(), "A2|Ben".to_owned()], Some(1)));
     let reading = read("Kennwort;Wer\nA1;Ann\n", "number,-");
     assert_eq!((voters(&reading), reading.headings), (vec!["A1".to_owned()], Some(1)), "nobody has an address");
     assert_eq!(voters(&read("A1\nA2\n", "number")), ["A1", "A2"]);
-    assert!(Wanted::new(Some("number,colour"), None).is_err());
+    assert!(ParseOptions::new(Some("number,colour"), None).is_err());
 }
 
 #[test]

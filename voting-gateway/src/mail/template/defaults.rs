@@ -4,7 +4,7 @@ use super::{Kind, Language};
 
 /// Subject and text.
 #[rustfmt::skip]
-pub(super) const fn words(kind: Kind, language: Language) -> (&'static str, &'static str) {
+pub(super) const fn default_template(kind: Kind, language: Language) -> (&'static str, &'static str) {
     match (kind, language) {
         (Kind::Invitation, Language::En) => ("{title}: your voting link", "
 Hello {name},

@@ -7,16 +7,16 @@ use voting_core::ids::ElectionId;
 use voting_core::seams::StoreError;
 use voting_core::time::Timestamp;
 
-use super::notices::{SETTINGS, TOLD};
-use super::queue::{COMMON, FATES, MAILINGS, Mailing, MailingState, tag};
+use super::notices::{CONFIRMING_PREFIX, SETTINGS_PATH};
+use super::queue::{DELIVERY_PREFIX, GLOBAL_TAG, MAILING_PREFIX, Mailing, MailingState, tag};
 use crate::store::{from_json, to_json};
 
 /// Digits of a mailing's number in keys.
-const NUMBER: usize = 6;
+const NUMBER_DIGITS: usize = 6;
 
 /// The global tag and path prefix to back up, followed by the prefixes per election in key order.
-pub(crate) const OF_ALL: (&str, &str) = (COMMON, TOLD);
-pub(crate) const OF_EACH: [&str; 3] = [MAILINGS, SETTINGS, FATES];
+pub(crate) const GLOBAL_RECORDS: (&str, &str) = (GLOBAL_TAG, CONFIRMING_PREFIX);
+pub(crate) const ELECTION_PREFIXES: [&str; 3] = [MAILING_PREFIX, SETTINGS_PATH, DELIVERY_PREFIX];
 
 /// Returns the tag of an election's mail records.
 pub(crate) fn tag_of(election: ElectionId) -> String {
@@ -25,23 +25,23 @@ pub(crate) fn tag_of(election: ElectionId) -> String {
 
 /// Whether a tag holds mail records.
 pub(crate) fn is_mail(text: &str) -> bool {
-    text == COMMON || text.strip_prefix(COMMON).is_some_and(|rest| rest.starts_with(':'))
+    text == GLOBAL_TAG || text.strip_prefix(GLOBAL_TAG).is_some_and(|rest| rest.starts_with(':'))
 }
 
 /// Returns `Some(true)` for a mailing, `Some(false)` for another record to back up, and `None` otherwise.
-pub(crate) fn kept(tag: &str, path: &str) -> Option<bool> {
+pub(crate) fn classify(tag: &str, path: &str) -> Option<bool> {
     let is_election = |id: &str| id.parse::<ElectionId>().is_ok();
-    let is_number = |text: &str| text.len() == NUMBER && text.bytes().all(|byte| byte.is_ascii_digit());
+    let is_number = |text: &str| text.len() == NUMBER_DIGITS && text.bytes().all(|byte| byte.is_ascii_digit());
     let is_hash = |text: &str| text.len() == 64 && text.bytes().all(|byte| byte.is_ascii_digit() || (b'a'..=b'f').contains(&byte));
-    if tag == COMMON {
-        return path.strip_prefix(TOLD).filter(|id| is_election(id)).map(|_| false);
+    if tag == GLOBAL_TAG {
+        return path.strip_prefix(CONFIRMING_PREFIX).filter(|id| is_election(id)).map(|_| false);
     }
-    tag.strip_prefix(COMMON)?.strip_prefix(':').filter(|id| is_election(id))?;
-    if let Some(number) = path.strip_prefix(MAILINGS) {
+    tag.strip_prefix(GLOBAL_TAG)?.strip_prefix(':').filter(|id| is_election(id))?;
+    if let Some(number) = path.strip_prefix(MAILING_PREFIX) {
         return is_number(number).then_some(true);
     }
-    let fate = path.strip_prefix(FATES).and_then(|rest| rest.split_once(':'));
-    (path == SETTINGS || fate.is_some_and(|(number, hash)| is_number(number) && is_hash(hash))).then_some(false)
+    let delivery = path.strip_prefix(DELIVERY_PREFIX).and_then(|rest| rest.split_once(':'));
+    (path == SETTINGS_PATH || delivery.is_some_and(|(number, hash)| is_number(number) && is_hash(hash))).then_some(false)
 }
 
 /// Prepares a mailing for restore. An unfinished one is stopped, because it is unknown who got it after the backup.
@@ -58,26 +58,26 @@ pub(crate) fn mailing(value: &[u8], made: Timestamp) -> Result<Vec<u8>, StoreErr
 mod tests {
     use voting_core::seams::StoreKey;
 
-    use super::super::queue::{fate_key, later_key, mailing_key};
+    use super::super::queue::{delivery_key, mailing_key, retry_key};
     use super::*;
 
     #[test]
     fn what_was_sent_is_kept_and_what_waits_is_not() {
         let election = ElectionId([3; 16]);
-        let of = |key: StoreKey| kept(key.tag(), key.path());
+        let of = |key: StoreKey| classify(key.tag(), key.path());
         assert_eq!(of(mailing_key(election, 12).unwrap()), Some(true));
-        assert_eq!(of(fate_key(election, 12, "ann@example.org").unwrap()), Some(false));
-        assert_eq!(of(later_key(election, 12, Timestamp::default(), "ann@example.org").unwrap()), None);
+        assert_eq!(of(delivery_key(election, 12, "ann@example.org").unwrap()), Some(false));
+        assert_eq!(of(retry_key(election, 12, Timestamp::default(), "ann@example.org").unwrap()), None);
         let tag = tag_of(election);
         for (tag, path, expected) in [
             (tag.as_str(), "settings", Some(false)),
             (tag.as_str(), "single:1:2", None),
             (tag.as_str(), "certified:1", None),
-            (COMMON, "active:1:2", None),
+            (GLOBAL_TAG, "active:1:2", None),
             ("mail:1", "settings", None),
             ("mailing", "settings", None),
         ] {
-            assert_eq!(kept(tag, path), expected, "{{{tag}}}{path}");
+            assert_eq!(classify(tag, path), expected, "{{{tag}}}{path}");
         }
     }
 }

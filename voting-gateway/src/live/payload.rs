@@ -9,7 +9,7 @@ use voting_core::tally::ContestTally;
 use voting_core::time::Timestamp;
 
 use crate::accounts::Account;
-use crate::api::show_result;
+use crate::api::result_model;
 use crate::auth::viewer::Viewer;
 use crate::elections::visibility::Turnout;
 use crate::ledger::cursor;
@@ -85,7 +85,7 @@ pub(super) fn tally(election: &ElectionState, at: Timestamp) -> Value {
 }
 
 pub(super) fn result(election: &ElectionState) -> Value {
-    show_result(election).to_json().unwrap_or_default()
+    result_model(election).to_json().unwrap_or_default()
 }
 
 /// The election entered a phase.
@@ -135,4 +135,4 @@ pub(super) fn certified(election: &ElectionState, position: Position, at: Timest
 }
 
 /// The position of a chain without blocks.
-pub(super) const NOWHERE: Position = Position { height: voting_core::ids::Height(0), index: 0 };
+pub(super) const GENESIS_POSITION: Position = Position { height: voting_core::ids::Height(0), index: 0 };

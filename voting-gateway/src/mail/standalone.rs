@@ -2,11 +2,11 @@
 
 use voting_core::time::Timestamp;
 
-use super::words::{Kind, Language, Values, Words, when};
-use super::{Letter, Post, WordsByLanguage, compose};
+use super::template::{Kind, Language, Template, Values, format_time};
+use super::{Letter, Post, Templates, compose};
 use crate::problem::LineError;
-use crate::roll::{self, Wanted};
-use crate::secrets::hashed;
+use crate::roll::{self, ParseOptions};
+use crate::secrets::sha256_hex;
 
 /// A voter's contact details from a list.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -32,11 +32,11 @@ impl Recipient {
     /// One error for each invalid line.
     pub fn read_list(file: &[u8]) -> Result<Vec<Self>, Vec<LineError>> {
         let (_, reading) =
-            roll::parse(file, &Wanted::default()).map_err(|error| vec![LineError { line: 1, message: error.to_string() }])?;
+            roll::parse(file, &ParseOptions::default()).map_err(|error| vec![LineError { line: 1, message: error.to_string() }])?;
         if !reading.issues.is_empty() {
             return Err(reading.issues.iter().map(LineError::from).collect());
         }
-        let recipient = |voter: roll::Listed| Self {
+        let recipient = |voter: roll::ListedVoter| Self {
             line: voter.line,
             name: voter.name.unwrap_or_default(),
             address: voter.email.or_else(|| Some(voter.label.clone()).filter(|label| label.contains('@'))),
@@ -50,16 +50,20 @@ impl Recipient {
 
 /// A template that replaces the default one in every language.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct OwnWords(WordsByLanguage);
+pub struct CustomTemplate(Templates);
 
-impl OwnWords {
+/// The former name of [`CustomTemplate`].
+#[deprecated(note = "renamed to `CustomTemplate`")]
+pub type OwnWords = CustomTemplate;
+
+impl CustomTemplate {
     /// Parses a template. The first line is the subject, and the rest is the text.
     ///
     /// # Errors
     /// A description of the mistake.
     pub fn read(text: &str) -> Result<Self, String> {
         let (subject, text) = text.trim_start_matches('\u{feff}').trim_start().split_once('\n').unwrap_or_default();
-        let words = Words { subject: subject.to_owned(), text: text.to_owned() };
+        let words = Template { subject: subject.to_owned(), text: text.to_owned() };
         let words = words.checked(Kind::Invitation).map_err(|error| error.to_string())?;
         Ok(Self(Language::ALL.map(|language| (language, words.clone())).into()))
     }
@@ -79,7 +83,7 @@ pub struct Invitation {
     /// Whether this is a reminder.
     pub reminds: bool,
     /// A custom template.
-    pub words: Option<OwnWords>,
+    pub words: Option<CustomTemplate>,
 }
 
 impl Invitation {
@@ -90,17 +94,22 @@ impl Invitation {
         let kind = if self.reminds { Kind::Reminder } else { Kind::Invitation };
         let address = recipient.address.as_deref().unwrap_or_default();
         // Hash the link, because a Message-ID is not secret.
-        let id = hashed(&format!("{address} {link} {}", self.reminds));
+        let id = sha256_hex(&format!("{address} {link} {}", self.reminds));
         let values = Values::from([
             ("name", recipient.name.clone()),
             ("title", self.title.clone()),
             ("organiser", self.organiser.clone()),
-            ("opens", when(self.opens_at, post.zone(), language)),
-            ("closes", when(self.closes_at, post.zone(), language)),
+            ("opens", format_time(self.opens_at, post.zone(), language)),
+            ("closes", format_time(self.closes_at, post.zone(), language)),
             ("link", link),
         ]);
-        let letter =
-            compose::write(kind, self.words.as_ref().map(|OwnWords(words)| words), language, &values, (&recipient.name, address));
+        let letter = compose::write(
+            kind,
+            self.words.as_ref().map(|CustomTemplate(words)| words),
+            language,
+            &values,
+            (&recipient.name, address),
+        );
         Letter { id: format!("k.{}", id.get(..24).unwrap_or_default()), ..letter }
     }
 }
@@ -118,8 +127,8 @@ mod tests {
         assert_eq!((ben.label.as_str(), &ben.address), ("18", &None));
         let alone = Recipient::read_list(b"ann@example.org\n").unwrap();
         assert_eq!((alone[0].label.as_str(), alone[0].address.as_deref()), ("ann@example.org", Some("ann@example.org")));
-        assert!(OwnWords::read("Vote, {name}\n\nHere: {link}").is_ok());
-        assert!(OwnWords::read("Vote\n\nHello").unwrap_err().contains("{link}"));
+        assert!(CustomTemplate::read("Vote, {name}\n\nHere: {link}").is_ok());
+        assert!(CustomTemplate::read("Vote\n\nHello").unwrap_err().contains("{link}"));
         assert_eq!(Recipient::read_list(b"number;email\n17;ann@example\n").unwrap_err()[0].line, 2);
     }
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::{Language, Words};
+use super::{Language, Template};
 use crate::mail::one_line;
 
 /// The value of each placeholder.
@@ -10,7 +10,7 @@ pub(crate) type Values = BTreeMap<&'static str, String>;
 
 /// Subject and text of one mail.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Filled {
+pub(crate) struct RenderedMail {
     pub(crate) subject: String,
     pub(crate) text: String,
     pub(crate) html: String,
@@ -23,8 +23,8 @@ enum Part<'a> {
 }
 
 /// Splits a template. A placeholder is a word in braces; all other braces are literal.
-fn parts(words: &str) -> impl Iterator<Item = Part<'_>> {
-    let mut rest = words;
+fn parts(template: &str) -> impl Iterator<Item = Part<'_>> {
+    let mut rest = template;
     std::iter::from_fn(move || {
         if let Some((name, after)) = placeholder(rest) {
             rest = after;
@@ -43,27 +43,27 @@ fn placeholder(text: &str) -> Option<(&str, &str)> {
     (!name.is_empty() && name.chars().all(|letter| letter.is_alphanumeric() || letter == '_')).then_some((name, after))
 }
 
-pub(super) fn placeholders(words: &str) -> impl Iterator<Item = &str> {
-    parts(words).filter_map(|part| match part {
+pub(super) fn placeholders(template: &str) -> impl Iterator<Item = &str> {
+    parts(template).filter_map(|part| match part {
         Part::Placeholder(name) => Some(name),
         Part::Text(_) => None,
     })
 }
 
-impl Words {
+impl Template {
     /// Renders the subject, the text and the HTML.
-    pub(crate) fn fill(&self, language: Language, values: &Values) -> Filled {
-        let plain = |words: &str| filled(words, values, |_, value| value.to_owned(), str::to_owned);
+    pub(crate) fn fill(&self, language: Language, values: &Values) -> RenderedMail {
+        let plain = |template: &str| filled(template, values, |_, value| value.to_owned(), str::to_owned);
         let html = filled(&self.text, values, in_html, escaped);
-        Filled { subject: one_line(&plain(&self.subject)), text: plain(&self.text), html: page(&html, language) }
+        RenderedMail { subject: one_line(&plain(&self.subject)), text: plain(&self.text), html: page(&html, language) }
     }
 }
 
-fn filled(words: &str, values: &Values, show: impl Fn(&str, &str) -> String, text: impl Fn(&str) -> String) -> String {
-    let mut filled = String::with_capacity(words.len() * 2);
-    for part in parts(words) {
+fn filled(template: &str, values: &Values, show: impl Fn(&str, &str) -> String, text: impl Fn(&str) -> String) -> String {
+    let mut filled = String::with_capacity(template.len() * 2);
+    for part in parts(template) {
         match part {
-            Part::Text(words) => filled.push_str(&text(words)),
+            Part::Text(template) => filled.push_str(&text(template)),
             Part::Placeholder(name) => match values.get(name).map(|value| one_line(value)).filter(|value| !value.is_empty()) {
                 Some(value) => filled.push_str(&show(name, &value)),
                 // Without a name, "Hello {name}," becomes "Hello,".
@@ -102,7 +102,7 @@ mod tests {
     use proptest::prelude::*;
 
     use super::*;
-    use crate::mail::words::Kind;
+    use crate::mail::template::Kind;
 
     fn values(name: &str, title: &str) -> Values {
         let link = "https://vote.example.org/vote/1#ABCDE-FGHJK";
@@ -113,9 +113,9 @@ mod tests {
 
     #[test]
     fn text_of_users_stays_text() {
-        let words = Words { subject: "{title}".into(), text: "Hello {name},\n\n<i>{title}</i> &\n{link}".into() };
+        let template = Template { subject: "{title}".into(), text: "Hello {name},\n\n<i>{title}</i> &\n{link}".into() };
         let title = "Board\r\nBcc: all@example.org\n\n<b>now</b>";
-        let Filled { subject, text, html } = words.fill(Language::En, &values("Ann \"<Ace>\" Lee", title));
+        let RenderedMail { subject, text, html } = template.fill(Language::En, &values("Ann \"<Ace>\" Lee", title));
         assert_eq!(subject, "Board Bcc: all@example.org <b>now</b>");
         assert!(text.starts_with("Hello Ann \"<Ace>\" Lee,\n\n<i>Board Bcc: all@example.org <b>now</b></i> &\nhttps://"), "{text}");
         assert!(html.contains("<p>Hello Ann &quot;&lt;Ace&gt;&quot; Lee,</p>\n<p>&lt;i&gt;Board Bcc: "), "{html}");
@@ -127,14 +127,14 @@ mod tests {
     #[test]
     fn whoever_has_no_name_is_greeted_all_the_same() {
         for (language, greeting) in [(Language::En, "Hello,"), (Language::De, "Guten Tag,")] {
-            let filled = Kind::Invitation.words(language).fill(language, &values("", "Board"));
+            let filled = Kind::Invitation.default_template(language).fill(language, &values("", "Board"));
             assert!(filled.text.starts_with(greeting), "{}", filled.text);
         }
     }
 
     #[test]
     fn nothing_is_loaded_from_elsewhere() {
-        let html = Kind::Invitation.words(Language::En).fill(Language::En, &values("Ann", "Board")).html;
+        let html = Kind::Invitation.default_template(Language::En).fill(Language::En, &values("Ann", "Board")).html;
         for loaded in ["<img", "<script", "<link", "src=", "url(", "@import"] {
             assert!(!html.contains(loaded), "{loaded}");
         }
@@ -142,20 +142,20 @@ mod tests {
 
     proptest! {
         #[test]
-        fn any_words_are_taken_apart_and_lose_nothing(words in "[{}a-z <é\n]{0,40}") {
-            let together: String = parts(&words).map(|part| match part {
+        fn any_words_are_taken_apart_and_lose_nothing(template in "[{}a-z <é\n]{0,40}") {
+            let together: String = parts(&template).map(|part| match part {
                 Part::Text(text) => text.to_owned(),
                 Part::Placeholder(name) => format!("{{{name}}}"),
             }).collect();
-            prop_assert_eq!(together, words);
+            prop_assert_eq!(together, template);
         }
 
         #[test]
         fn no_value_gets_out_of_the_html(name in ".{0,30}", title in ".{0,30}") {
             let tags = |html: &str| html.matches('<').count();
-            let words = Kind::Invitation.words(Language::De);
-            let html = words.fill(Language::De, &values(&format!("x{name}"), &format!("x{title}"))).html;
-            prop_assert_eq!(tags(&html), tags(&words.fill(Language::De, &values("x", "x")).html));
+            let template = Kind::Invitation.default_template(Language::De);
+            let html = template.fill(Language::De, &values(&format!("x{name}"), &format!("x{title}"))).html;
+            prop_assert_eq!(tags(&html), tags(&template.fill(Language::De, &values("x", "x")).html));
         }
     }
 }

@@ -11,7 +11,7 @@ const MONTHS: [&str; 12] =
     ["Januar", "Februar", "März", "April", "Mai", "Juni", "Juli", "August", "September", "Oktober", "November", "Dezember"];
 
 /// Formats a time like `Friday, 15 January 2027, 18:00 (CET)`.
-pub(crate) fn when(at: Timestamp, zone: Tz, language: Language) -> String {
+pub(crate) fn format_time(at: Timestamp, zone: Tz, language: Language) -> String {
     let Some(at) = i64::try_from(at.as_millis()).ok().and_then(|millis| zone.timestamp_millis_opt(millis).single()) else {
         return at.to_string();
     };
@@ -41,10 +41,10 @@ mod tests {
     fn a_date_says_its_time_zone() {
         let winter: Timestamp = "2027-01-15T17:00:00Z".parse().unwrap();
         let summer: Timestamp = "2027-07-01T22:30:00Z".parse().unwrap();
-        assert_eq!(when(winter, Tz::UTC, Language::En), "Friday, 15 January 2027, 17:00 (UTC)");
-        assert_eq!(when(winter, Tz::Europe__Vienna, Language::En), "Friday, 15 January 2027, 18:00 (CET)");
-        assert_eq!(when(winter, Tz::Europe__Vienna, Language::De), "Freitag, 15. Januar 2027, 18:00 Uhr (MEZ)");
-        assert_eq!(when(summer, Tz::Europe__Vienna, Language::De), "Freitag, 2. Juli 2027, 00:30 Uhr (MESZ)");
-        assert_eq!(when(winter, Tz::America__Sao_Paulo, Language::En), "Friday, 15 January 2027, 14:00 (UTC-03)");
+        assert_eq!(format_time(winter, Tz::UTC, Language::En), "Friday, 15 January 2027, 17:00 (UTC)");
+        assert_eq!(format_time(winter, Tz::Europe__Vienna, Language::En), "Friday, 15 January 2027, 18:00 (CET)");
+        assert_eq!(format_time(winter, Tz::Europe__Vienna, Language::De), "Freitag, 15. Januar 2027, 18:00 Uhr (MEZ)");
+        assert_eq!(format_time(summer, Tz::Europe__Vienna, Language::De), "Freitag, 2. Juli 2027, 00:30 Uhr (MESZ)");
+        assert_eq!(format_time(winter, Tz::America__Sao_Paulo, Language::En), "Friday, 15 January 2027, 14:00 (UTC-03)");
     }
 }

@@ -7,16 +7,16 @@
 //!
 //! Values are escaped: they cannot end a header or a paragraph, or inject HTML.
 
+mod defaults;
 mod fill;
-mod house;
-mod when;
+mod time;
 
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 use voting_core::text::{TextError, check_line};
 
 pub(crate) use fill::Values;
-pub(crate) use when::when;
+pub(crate) use time::format_time;
 
 /// Longest subject in bytes.
 const MAX_SUBJECT_BYTES: usize = 300;
@@ -75,14 +75,14 @@ impl Language {
 
 /// Subject and text of a mail, with placeholders such as `{name}`. An empty line begins a paragraph.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Words {
+pub(crate) struct Template {
     pub(crate) subject: String,
     pub(crate) text: String,
 }
 
 /// The reason why a template is invalid.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
-pub(crate) enum WordsError {
+pub(crate) enum TemplateError {
     #[error("nothing can be filled in for `{{{unknown}}}`; there are {}", listed(.known))]
     Unknown { unknown: String, known: &'static [&'static str] },
     #[error("`{{link}}` is missing in the text: without their link nobody can vote")]
@@ -116,32 +116,32 @@ impl Kind {
     }
 
     /// Returns the default template.
-    pub(crate) fn words(self, language: Language) -> Words {
-        let (subject, text) = house::words(self, language);
-        Words { subject: subject.to_owned(), text: text.trim().to_owned() }
+    pub(crate) fn default_template(self, language: Language) -> Template {
+        let (subject, text) = defaults::default_template(self, language);
+        Template { subject: subject.to_owned(), text: text.trim().to_owned() }
     }
 }
 
-impl Words {
+impl Template {
     /// Normalises the template and validates it for a kind of mail.
-    pub(crate) fn checked(self, kind: Kind) -> Result<Self, WordsError> {
+    pub(crate) fn checked(self, kind: Kind) -> Result<Self, TemplateError> {
         let subject = self.subject.trim().to_owned();
-        check_line(&subject, MAX_SUBJECT_BYTES).map_err(WordsError::Subject)?;
+        check_line(&subject, MAX_SUBJECT_BYTES).map_err(TemplateError::Subject)?;
         let text = self.text.replace("\r\n", "\n").replace('\r', "\n").trim().to_owned();
         if text.is_empty() || text.len() > MAX_TEXT_BYTES {
-            return Err(WordsError::Text);
+            return Err(TemplateError::Text);
         }
         let known = kind.placeholders();
         for name in fill::placeholders(&subject).chain(fill::placeholders(&text)) {
             if !known.contains(&name) {
-                return Err(WordsError::Unknown { unknown: name.to_owned(), known });
+                return Err(TemplateError::Unknown { unknown: name.to_owned(), known });
             }
         }
         if fill::placeholders(&subject).any(|name| name == "link") {
-            return Err(WordsError::LinkInSubject);
+            return Err(TemplateError::LinkInSubject);
         }
         if kind.needs_link() && !fill::placeholders(&text).any(|name| name == "link") {
-            return Err(WordsError::NoLink);
+            return Err(TemplateError::NoLink);
         }
         Ok(Self { subject, text })
     }
@@ -165,25 +165,25 @@ mod tests {
     fn the_words_of_the_house_are_acceptable() {
         for kind in KINDS {
             for language in Language::ALL {
-                let words = kind.words(language);
-                assert_eq!(words.clone().checked(kind), Ok(words), "{kind:?} {language:?}");
+                let template = kind.default_template(language);
+                assert_eq!(template.clone().checked(kind), Ok(template), "{kind:?} {language:?}");
             }
         }
     }
 
     #[test]
     fn what_cannot_be_filled_in_is_named() {
-        let words = |subject: &str, text: &str| Words { subject: subject.to_owned(), text: text.to_owned() };
-        let refused = |kind, words: Words| words.checked(kind).unwrap_err().to_string();
-        let unknown = refused(Kind::Invitation, words("Hello {nmae}", "{link}"));
+        let template = |subject: &str, text: &str| Template { subject: subject.to_owned(), text: text.to_owned() };
+        let refused = |kind, template: Template| template.checked(kind).unwrap_err().to_string();
+        let unknown = refused(Kind::Invitation, template("Hello {nmae}", "{link}"));
         assert!(unknown.contains("`{nmae}`") && unknown.contains("`{name}`, `{title}`"), "{unknown}");
-        assert!(refused(Kind::Invitation, words("Vote", "{link} {Title}")).contains("`{Title}`"));
-        assert_eq!(words("Vote", "Come to the hall.").checked(Kind::Reminder), Err(WordsError::NoLink));
-        assert!(words("Result", "It is on the wall.").checked(Kind::Result).is_ok());
-        assert_eq!(words("{link}", "{link}").checked(Kind::Reminder), Err(WordsError::LinkInSubject));
-        assert!(matches!(words("a\nb", "{link}").checked(Kind::Reminder), Err(WordsError::Subject(_))));
-        assert_eq!(words("Vote", " \n").checked(Kind::Reminder), Err(WordsError::Text));
-        let windows = words("Vote", "Hello\r\n\r\n{link} { } {} {not this}\r\n").checked(Kind::Invitation).unwrap();
+        assert!(refused(Kind::Invitation, template("Vote", "{link} {Title}")).contains("`{Title}`"));
+        assert_eq!(template("Vote", "Come to the hall.").checked(Kind::Reminder), Err(TemplateError::NoLink));
+        assert!(template("Result", "It is on the wall.").checked(Kind::Result).is_ok());
+        assert_eq!(template("{link}", "{link}").checked(Kind::Reminder), Err(TemplateError::LinkInSubject));
+        assert!(matches!(template("a\nb", "{link}").checked(Kind::Reminder), Err(TemplateError::Subject(_))));
+        assert_eq!(template("Vote", " \n").checked(Kind::Reminder), Err(TemplateError::Text));
+        let windows = template("Vote", "Hello\r\n\r\n{link} { } {} {not this}\r\n").checked(Kind::Invitation).unwrap();
         assert_eq!(windows.text, "Hello\n\n{link} { } {} {not this}");
     }
 
