@@ -132,7 +132,7 @@ impl Command {
 
     /// Returns the log filter that applies without RUST_LOG. Servers log more, because the log is their only output. `serve`
     /// omits the membership messages of its in-process authorities, which are noise.
-    pub(crate) const fn usual_log(&self) -> &'static str {
+    pub(crate) const fn default_log_filter(&self) -> &'static str {
         match self {
             Self::Node(_) | Self::Gateway(_) => "info",
             Self::Serve(_) => "warn,voting_gateway=info",

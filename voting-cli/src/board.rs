@@ -24,13 +24,13 @@ use crate::state;
 const CONFLICT: &str = "conflict";
 
 /// The genesis and epochs that checkpoints are verified against.
-pub(crate) struct Trusted {
+pub(crate) struct TrustedNetwork {
     pub(crate) genesis: Genesis,
     pub(crate) epochs: Epochs,
 }
 
-impl Trusted {
-    pub(crate) async fn of(client: &Client, context: &Context) -> Result<Self> {
+impl TrustedNetwork {
+    pub(crate) async fn fetch(client: &Client, context: &Context) -> Result<Self> {
         let genesis = pinned::ensure(client, &context.out).await?;
         let epochs = pinned::epochs(client, &genesis, PartitionId(0)).await?;
         Ok(Self { genesis, epochs })
@@ -38,7 +38,7 @@ impl Trusted {
 }
 
 /// A copy that was brought up to date.
-pub(crate) struct Copied {
+pub(crate) struct UpdatedCopy {
     /// Its newest checkpoint.
     pub(crate) checkpoint: SignedCheckpoint,
     pub(crate) origin: Origin,
@@ -48,20 +48,20 @@ pub(crate) struct Copied {
 }
 
 /// Updates the hashes of a copy, and checks that the board has only grown.
-pub(crate) async fn update(client: &Client, trusted: &Trusted, election: ElectionId, dir: &Path) -> Result<Copied> {
-    let Trusted { genesis, epochs } = trusted;
+pub(crate) async fn update(client: &Client, trusted: &TrustedNetwork, election: ElectionId, dir: &Path) -> Result<UpdatedCopy> {
+    let TrustedNetwork { genesis, epochs } = trusted;
     let origin = Origin { chain: genesis.chain_id(PartitionId(0)), election };
     let folder = Folder(dir);
     let text = fetch(client, &format!("/board/{election}/checkpoint")).await?;
     let place = client.address().to_owned();
     let fresh = read_checkpoint(&text, &place)?;
-    let signers = signed_by(&fresh, origin, epochs).map_err(|error| does_not_hold(&error, &place))?;
+    let signers = verify_signers(&fresh, origin, epochs).map_err(|error| invalid_checkpoint(&error, &place))?;
     let before = match state::read(&folder.checkpoint())? {
         None => None,
         Some(bytes) => {
             let place = folder.checkpoint().display().to_string();
             let before = read_checkpoint(&bytes, &place)?;
-            signed_by(&before, origin, epochs).map_err(|error| does_not_hold(&error, &place))?;
+            verify_signers(&before, origin, epochs).map_err(|error| invalid_checkpoint(&error, &place))?;
             Some(before)
         }
     };
@@ -70,17 +70,17 @@ pub(crate) async fn update(client: &Client, trusted: &Trusted, election: Electio
     fetch_hashes(client, folder, election, newest.checkpoint().size).await?;
     let tree = match (folder.tree(&newest), &before) {
         (Ok(tree), before) if before.iter().chain([&fresh]).all(|known| extends(&tree, known)) => tree,
-        (read, Some(before)) => return Err(differs(client, folder, election, before, &fresh, read.err()).await?),
-        (read, None) => return Err(not_a_copy(&read.err().unwrap_or(CopyError::Entry(0)), dir)),
+        (read, Some(before)) => return Err(diagnose_mismatch(client, folder, election, before, &fresh, read.err()).await?),
+        (read, None) => return Err(invalid_copy(&read.err().unwrap_or(CopyError::Entry(0)), dir)),
     };
     state::write(&folder.checkpoint(), newest.to_string().as_bytes())?;
     let extends = before.map(|before| before.checkpoint().size);
-    Ok(Copied { checkpoint: newest, origin, signers, tree, extends })
+    Ok(UpdatedCopy { checkpoint: newest, origin, signers, tree, extends })
 }
 
 /// Diagnoses a mismatch between the copy and the board. A second, independent copy shows whether one of them is damaged or a
 /// quorum has signed two histories.
-async fn differs(
+async fn diagnose_mismatch(
     client: &Client,
     folder: Folder<'_>,
     election: ElectionId,
@@ -92,19 +92,19 @@ async fn differs(
     let second = Folder(&path);
     fetch_hashes(client, second, election, fresh.checkpoint().size).await?;
     let damaged = match (folder.tree(before), second.tree(fresh)) {
-        (Err(error), _) => not_a_copy(&error, folder.0),
-        (Ok(_), Err(error)) => not_a_copy(&error, &path),
+        (Err(error), _) => invalid_copy(&error, folder.0),
+        (Ok(_), Err(error)) => invalid_copy(&error, &path),
         (Ok(here), Ok(there)) => {
             let shared = here.size().min(there.size());
             if here.root_at(shared) != there.root_at(shared) {
                 state::write(&second.checkpoint(), fresh.to_string().as_bytes())?;
-                return Ok(contradicts(shared, folder.0, &path));
+                return Ok(history_changed(shared, folder.0, &path));
             }
-            not_a_copy(&error.unwrap_or(CopyError::Entry(shared)), folder.0)
+            invalid_copy(&error.unwrap_or(CopyError::Entry(shared)), folder.0)
         }
     };
     // The second copy is no evidence of anything.
-    std::fs::remove_dir_all(&path).map_err(|error| state::cannot("remove", &path, &error))?;
+    std::fs::remove_dir_all(&path).map_err(|error| state::io_error("remove", &path, &error))?;
     Ok(damaged)
 }
 
@@ -160,17 +160,21 @@ async fn fetch_hashes(client: &Client, folder: Folder<'_>, election: ElectionId,
 
 pub(crate) fn read_checkpoint(bytes: &[u8], place: &str) -> Result<SignedCheckpoint> {
     let text = std::str::from_utf8(bytes).map_err(|_| CheckpointError::Text("it is not UTF-8"));
-    text.and_then(str::parse).map_err(|error| does_not_hold(&error, place))
+    text.and_then(str::parse).map_err(|error| invalid_checkpoint(&error, place))
 }
 
 /// A checkpoint's log and its verified signers.
-pub(crate) struct Signed {
+pub(crate) struct CheckpointSigners {
     pub(crate) origin: Origin,
     pub(crate) signers: Vec<String>,
 }
 
 /// Checks that a quorum of some epoch has signed, trying the newest first. Returns the signers' names.
-pub(crate) fn signed_by(checkpoint: &SignedCheckpoint, origin: Origin, epochs: &Epochs) -> Result<Vec<String>, CheckpointError> {
+pub(crate) fn verify_signers(
+    checkpoint: &SignedCheckpoint,
+    origin: Origin,
+    epochs: &Epochs,
+) -> Result<Vec<String>, CheckpointError> {
     let mut newest = None;
     for (_, epoch) in epochs.iter().collect::<Vec<_>>().into_iter().rev() {
         match checkpoint.verify(origin, epoch) {
@@ -184,8 +188,12 @@ pub(crate) fn signed_by(checkpoint: &SignedCheckpoint, origin: Origin, epochs: &
     Err(newest.unwrap_or(CheckpointError::Text("no authorities are known")))
 }
 
-/// Like [`signed_by`], for the log that the checkpoint names. That log must belong to this network.
-pub(crate) fn signed(checkpoint: &SignedCheckpoint, genesis: &Genesis, epochs: &Epochs) -> Result<Signed, CheckpointError> {
+/// Like [`verify_signers`], for the log that the checkpoint names. That log must belong to this network.
+pub(crate) fn verify_checkpoint(
+    checkpoint: &SignedCheckpoint,
+    genesis: &Genesis,
+    epochs: &Epochs,
+) -> Result<CheckpointSigners, CheckpointError> {
     let chain = genesis.chain_id(PartitionId(0));
     let named = checkpoint.checkpoint().origin.strip_prefix(&format!("voting/{chain}/"));
     let election = named.and_then(|election| election.parse().ok()).ok_or_else(|| CheckpointError::Origin {
@@ -193,10 +201,10 @@ pub(crate) fn signed(checkpoint: &SignedCheckpoint, genesis: &Genesis, epochs: &
         expected: format!("voting/{chain}/ELECTION"),
     })?;
     let origin = Origin { chain, election };
-    Ok(Signed { origin, signers: signed_by(checkpoint, origin, epochs)? })
+    Ok(CheckpointSigners { origin, signers: verify_signers(checkpoint, origin, epochs)? })
 }
 
-pub(crate) fn does_not_hold(error: &CheckpointError, place: &str) -> CliError {
+pub(crate) fn invalid_checkpoint(error: &CheckpointError, place: &str) -> CliError {
     CliError::verification(
         format!("the checkpoint of {place} does not hold: {error}"),
         "ask another gateway; if the network was founded anew, see voting trust --help",
@@ -204,7 +212,7 @@ pub(crate) fn does_not_hold(error: &CheckpointError, place: &str) -> CliError {
     .with_code(error.code())
 }
 
-pub(crate) fn not_a_copy(error: &CopyError, dir: &Path) -> CliError {
+pub(crate) fn invalid_copy(error: &CopyError, dir: &Path) -> CliError {
     CliError::verification(
         format!("{} is no copy of the board: {error}", dir.display()),
         "remove the file and copy again, from another gateway if it comes back the same",
@@ -212,7 +220,7 @@ pub(crate) fn not_a_copy(error: &CopyError, dir: &Path) -> CliError {
     .with_code(error.code())
 }
 
-fn contradicts(shared: u64, one: &Path, other: &Path) -> CliError {
+fn history_changed(shared: u64, one: &Path, other: &Path) -> CliError {
     CliError::verification(
         format!(
             "the board was changed: the first {shared} ballots in {} are others than in {}, and a quorum has signed both",

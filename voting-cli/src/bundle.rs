@@ -17,7 +17,7 @@ use voting_core::verify::{Options, Progress, Report, verify_election};
 use crate::client::Client;
 use crate::context::Context;
 use crate::exit::{CliError, Result};
-use crate::files::share;
+use crate::files::make_readable;
 use crate::keys::random_seed;
 use crate::state;
 
@@ -25,10 +25,10 @@ use crate::state;
 pub(crate) const BUFFER_BYTES: usize = 1 << 20;
 
 /// Verifies a bundle on all cores. Also returns the replayed election if all checks pass.
-pub(crate) fn check(path: &Path, options: Options, context: &Context) -> Result<(Report, Option<Arc<ElectionState>>)> {
+pub(crate) fn verify(path: &Path, options: Options, context: &Context) -> Result<(Report, Option<Arc<ElectionState>>)> {
     let scratch: Arc<dyn Scratch> = Arc::new(ScratchFile::default());
     let options = Options { randomness: Some(*random_seed()?), scratch: Some(scratch), ..options };
-    let file = File::open(path).map_err(|error| state::cannot("read", path, &error))?;
+    let file = File::open(path).map_err(|error| state::io_error("read", path, &error))?;
     let length = file.metadata().map_or(0, |metadata| metadata.len());
     let bar = context.out.progress(length, "verifying {bar:40} {percent:>3} %  {msg}");
     let mut show = |progress: Progress| {
@@ -50,7 +50,7 @@ pub(crate) async fn download(client: &Client, id: ElectionId, path: &Path, conte
 pub(crate) async fn download_from(client: &Client, from: &str, path: &Path, context: &Context) -> Result<(u64, String)> {
     let mut response = client.download(from).await?;
 
-    let cannot = |error: std::io::Error| state::cannot("write", path, &error);
+    let cannot = |error: std::io::Error| state::io_error("write", path, &error);
     let mut file = tempfile::NamedTempFile::new_in(state::parent(path)).map_err(cannot)?;
     let bar = context.out.progress(response.content_length().unwrap_or(0), "{bytes} received, {bytes_per_sec}");
     let (mut hasher, mut length) = (Sha256::new(), 0u64);
@@ -70,7 +70,7 @@ pub(crate) async fn download_from(client: &Client, from: &str, path: &Path, cont
     }
     bar.finish_and_clear();
     file.as_file().sync_all().map_err(cannot)?;
-    share(&file).map_err(cannot)?;
+    make_readable(&file).map_err(cannot)?;
     file.persist(path).map_err(|error| cannot(error.error))?;
     Ok((length, HEXLOWER.encode(&hasher.finalize())))
 }

@@ -23,9 +23,9 @@ use voting_core::ballot::SignedBallot;
 use voting_core::receipt::{Receipt, Recorded};
 use voting_gateway::api::{BallotStage, BallotStatus, CastBallot, ReceiptModel};
 
-use crate::client::{Answer, Auth, Body, CallError, Client, json_body};
+use crate::client::{Auth, Body, CallError, Client, Response, json_body};
 use crate::exit::CliError;
-use crate::pinned::Trusted;
+use crate::pinned::ProofVerifier;
 use crate::problem::Problem;
 
 /// Delay before the first retry.
@@ -35,11 +35,11 @@ const BACKOFF_MAX: Duration = Duration::from_secs(5);
 /// Upper limit for `Retry-After`: a longer wait would look like a hang.
 const RETRY_AFTER_MAX: Duration = Duration::from_secs(60);
 /// Interval for polling a pending ballot.
-const POLL: Duration = Duration::from_millis(300);
+const POLL_INTERVAL: Duration = Duration::from_millis(300);
 
 /// A recorded ballot.
 #[derive(Debug, Clone)]
-pub(crate) struct Cast {
+pub(crate) struct RecordedBallot {
     pub(crate) receipt: Receipt,
     /// The facts that the receipt proves.
     pub(crate) recorded: Recorded,
@@ -62,31 +62,31 @@ pub(crate) enum CastError {
 pub(crate) struct Caster<'a> {
     pub(crate) client: &'a Client,
     /// Verifies the receipts.
-    pub(crate) trusted: &'a Trusted,
+    pub(crate) trusted: &'a ProofVerifier,
     /// How long to wait for a ballot's outcome.
-    pub(crate) patience: Duration,
+    pub(crate) timeout: Duration,
 }
 
 /// The outcome of one attempt.
-enum Step {
-    Recorded(Answer),
+enum Attempt {
+    Recorded(Response),
     Refused(Box<Problem>),
-    Again { reason: String, wait: Option<Duration>, sent: bool },
+    Retry { reason: String, wait: Option<Duration>, sent: bool },
 }
 
 impl Caster<'_> {
     /// Sends a ballot until its outcome is known. Calls `on_retry` with the reason for each retry.
-    pub(crate) async fn cast(&self, ballot: &SignedBallot, trouble: impl Fn(&str)) -> Result<Cast, CastError> {
+    pub(crate) async fn cast(&self, ballot: &SignedBallot, on_retry: impl Fn(&str)) -> Result<RecordedBallot, CastError> {
         let body = body(ballot).map_err(CastError::Local)?;
-        let deadline = Instant::now() + self.patience;
+        let deadline = Instant::now() + self.timeout;
         let mut backoff = BACKOFF_MIN;
         let mut any_sent = false;
         loop {
             let step = self.attempt(ballot, &body, deadline).await.map_err(CastError::Local)?;
             let (reason, wait) = match step {
-                Step::Recorded(answer) => return self.check(ballot, &answer).await,
-                Step::Refused(problem) => return Err(CastError::Refused(problem)),
-                Step::Again { reason, wait, sent } => {
+                Attempt::Recorded(response) => return self.verify_receipt(ballot, &response).await,
+                Attempt::Refused(problem) => return Err(CastError::Refused(problem)),
+                Attempt::Retry { reason, wait, sent } => {
                     any_sent |= sent;
                     (reason, wait.unwrap_or_else(|| jittered(backoff)).min(RETRY_AFTER_MAX))
                 }
@@ -95,81 +95,81 @@ impl Caster<'_> {
             if Instant::now() + wait >= deadline {
                 return Err(CastError::Unknown { reason, sent: any_sent });
             }
-            trouble(&reason);
+            on_retry(&reason);
             sleep(wait).await;
         }
     }
 
-    async fn attempt(&self, ballot: &SignedBallot, body: &Value, deadline: Instant) -> Result<Step, CliError> {
+    async fn attempt(&self, ballot: &SignedBallot, body: &Value, deadline: Instant) -> Result<Attempt, CliError> {
         let path = format!("/votes/{}", ballot.ballot.election);
         match self.client.call(Method::PUT, &path, Body::Json(body), Auth::None).await {
-            Ok(answer) if answer.status == StatusCode::ACCEPTED => self.await_final(ballot.hash(), deadline).await,
-            Ok(answer) => Ok(Step::Recorded(answer)),
+            Ok(response) if response.status == StatusCode::ACCEPTED => self.await_final(ballot.hash(), deadline).await,
+            Ok(response) => Ok(Attempt::Recorded(response)),
             Err(CallError::Refused(problem)) if problem.is_busy() => {
-                Ok(Step::Again { reason: describe(&problem), wait: problem.retry_after, sent: problem.may_take_effect() })
+                Ok(Attempt::Retry { reason: describe(&problem), wait: problem.retry_after, sent: problem.may_take_effect() })
             }
             Err(CallError::Refused(problem)) if problem.status >= 500 => {
-                Ok(Step::Again { reason: describe(&problem), wait: None, sent: true })
+                Ok(Attempt::Retry { reason: describe(&problem), wait: None, sent: true })
             }
-            Err(CallError::Refused(problem)) => self.really_refused(ballot.hash(), problem, deadline).await,
-            Err(CallError::Unreachable(reason)) => Ok(Step::Again { reason, wait: None, sent: false }),
-            Err(CallError::Lost(reason) | CallError::Malformed(reason)) => Ok(Step::Again { reason, wait: None, sent: true }),
+            Err(CallError::Refused(problem)) => self.confirm_refusal(ballot.hash(), problem, deadline).await,
+            Err(CallError::Unreachable(reason)) => Ok(Attempt::Retry { reason, wait: None, sent: false }),
+            Err(CallError::Lost(reason) | CallError::Malformed(reason)) => Ok(Attempt::Retry { reason, wait: None, sent: true }),
             Err(CallError::Local(error)) => Err(error),
         }
     }
 
     /// A copy sent earlier may have been recorded although this one is refused.
-    async fn really_refused(&self, hash: BallotHash, problem: Box<Problem>, deadline: Instant) -> Result<Step, CliError> {
+    async fn confirm_refusal(&self, hash: BallotHash, problem: Box<Problem>, deadline: Instant) -> Result<Attempt, CliError> {
         let same = problem.ballot_hash.is_some_and(|first| first == hash);
-        match self.standing(hash).await? {
-            Ok((BallotStage::Final, _)) => self.fetch(hash).await,
+        match self.fetch_status(hash).await? {
+            Ok((BallotStage::Final, _)) => self.fetch_receipt(hash).await,
             Ok((BallotStage::Pending, _)) => self.await_final(hash, deadline).await,
-            Ok(_) if same => Ok(Step::Again { reason: "the receipt is not there yet".to_owned(), wait: None, sent: true }),
-            Ok(_) => Ok(Step::Refused(problem)),
-            Err(reason) => Ok(Step::Again { reason, wait: None, sent: true }),
+            Ok(_) if same => Ok(Attempt::Retry { reason: "the receipt is not there yet".to_owned(), wait: None, sent: true }),
+            Ok(_) => Ok(Attempt::Refused(problem)),
+            Err(reason) => Ok(Attempt::Retry { reason, wait: None, sent: true }),
         }
     }
 
-    async fn await_final(&self, hash: BallotHash, deadline: Instant) -> Result<Step, CliError> {
+    async fn await_final(&self, hash: BallotHash, deadline: Instant) -> Result<Attempt, CliError> {
         while Instant::now() < deadline {
-            sleep(POLL).await;
-            match self.standing(hash).await? {
-                Ok((BallotStage::Final, _)) => return self.fetch(hash).await,
+            sleep(POLL_INTERVAL).await;
+            match self.fetch_status(hash).await? {
+                Ok((BallotStage::Final, _)) => return self.fetch_receipt(hash).await,
                 Ok((BallotStage::Pending, _)) => {}
                 Ok((BallotStage::Unknown, _)) => {
-                    return Ok(Step::Again {
+                    return Ok(Attempt::Retry {
                         reason: "the server has lost the ballot on its way".to_owned(),
                         wait: None,
                         sent: true,
                     });
                 }
                 Ok((BallotStage::Refused, BallotStatus { reason_code, reason, .. })) => {
-                    return Ok(Step::Refused(Box::new(Problem {
+                    return Ok(Attempt::Refused(Box::new(Problem {
                         status: 422,
                         code: reason_code.unwrap_or_else(|| "refused".to_owned()),
                         detail: reason.unwrap_or_else(|| "the ledger's rules are against this ballot".to_owned()),
                         ..Problem::default()
                     })));
                 }
-                Err(reason) => return Ok(Step::Again { reason, wait: None, sent: true }),
+                Err(reason) => return Ok(Attempt::Retry { reason, wait: None, sent: true }),
             }
         }
-        Ok(Step::Again { reason: "the ballot is still on its way".to_owned(), wait: None, sent: true })
+        Ok(Attempt::Retry { reason: "the ballot is still on its way".to_owned(), wait: None, sent: true })
     }
 
     /// Fetches a ballot's status. The inner error is temporary.
-    async fn standing(&self, hash: BallotHash) -> Result<Result<(BallotStage, BallotStatus), String>, CliError> {
-        let answer = self.client.call(Method::GET, &format!("/ballots/{hash}"), Body::Empty, Auth::None).await;
-        match answer.and_then(|answer| answer.json()).and_then(|status: BallotStatus| Ok((status.stage()?, status))) {
+    async fn fetch_status(&self, hash: BallotHash) -> Result<Result<(BallotStage, BallotStatus), String>, CliError> {
+        let response = self.client.call(Method::GET, &format!("/ballots/{hash}"), Body::Empty, Auth::None).await;
+        match response.and_then(|response| response.json()).and_then(|status: BallotStatus| Ok((status.stage()?, status))) {
             Ok(status) => Ok(Ok(status)),
             Err(error) => transient(error),
         }
     }
 
-    async fn fetch(&self, hash: BallotHash) -> Result<Step, CliError> {
+    async fn fetch_receipt(&self, hash: BallotHash) -> Result<Attempt, CliError> {
         match self.client.call(Method::GET, &format!("/ballots/{hash}/receipt"), Body::Empty, Auth::None).await {
-            Ok(answer) => Ok(Step::Recorded(answer)),
-            Err(error) => transient(error).map(|error: Result<(), _>| Step::Again {
+            Ok(response) => Ok(Attempt::Recorded(response)),
+            Err(error) => transient(error).map(|error: Result<(), _>| Attempt::Retry {
                 reason: error.err().unwrap_or_default(),
                 wait: None,
                 sent: true,
@@ -177,12 +177,12 @@ impl Caster<'_> {
         }
     }
 
-    async fn check(&self, ballot: &SignedBallot, answer: &Answer) -> Result<Cast, CastError> {
-        let bad = |reason: String| CastError::BadReceipt { reason, bytes: answer.bytes.clone() };
-        let shown: ReceiptModel = serde_json::from_slice(&answer.bytes).map_err(|error| bad(error.to_string()))?;
-        let receipt = shown.receipt().map_err(|error| bad(error.to_string()))?;
+    async fn verify_receipt(&self, ballot: &SignedBallot, response: &Response) -> Result<RecordedBallot, CastError> {
+        let bad = |reason: String| CastError::BadReceipt { reason, bytes: response.bytes.clone() };
+        let model: ReceiptModel = serde_json::from_slice(&response.bytes).map_err(|error| bad(error.to_string()))?;
+        let receipt = model.receipt().map_err(|error| bad(error.to_string()))?;
         let recorded = self.trusted.verify(self.client, &receipt, ballot).await.map_err(bad)?;
-        Ok(Cast { receipt, recorded })
+        Ok(RecordedBallot { receipt, recorded })
     }
 }
 

@@ -4,8 +4,8 @@
 //!  connection refused ── Unreachable   the server has seen nothing
 //!  cut, timed out     ── Lost          it may have acted
 //!  a proxy's 502, 504 ── Lost
-//!  4xx, 5xx           ── Refused       it said no, and why
-//!  anything else      ── Malformed     no answer of this API
+//!  4xx, 5xx           ── Refused       it returned an error response
+//!  anything else      ── Malformed     the response does not match the API
 //! ```
 
 use std::time::Duration;
@@ -32,7 +32,7 @@ const REQUEST_TIMEOUT: Duration = Duration::from_secs(40);
 /// A download has no overall timeout, but must not stall for longer than this.
 const READ_TIMEOUT: Duration = Duration::from_secs(60);
 /// Largest response held in memory. A list of 100,000 voters takes about 10 MiB.
-const MAX_ANSWER_BYTES: usize = 32 * 1024 * 1024;
+const MAX_RESPONSE_BYTES: usize = 32 * 1024 * 1024;
 /// Number of retries when the server is busy.
 const BUSY_RETRIES: u32 = 3;
 /// A longer `Retry-After` is reported as an error instead of keeping the user waiting.
@@ -78,7 +78,7 @@ pub(crate) enum Body<'a> {
 
 /// A complete, successful response.
 #[derive(Debug)]
-pub(crate) struct Answer {
+pub(crate) struct Response {
     pub(crate) status: StatusCode,
     pub(crate) bytes: Vec<u8>,
     /// The header `Date`, for comparing clocks.
@@ -102,17 +102,17 @@ impl Client {
         let url = parse_url(url)?;
         let dir = ServerDir::of(&state::root()?, &url);
         let session = Session::load(&dir)?;
-        Self::begin(url, dir, session, None, out)
+        Self::from_parts(url, dir, session, None, out)
     }
 
     /// Creates a client that authenticates with `token` and stores nothing.
     pub(crate) fn with_token(url: &str, token: String, out: Output) -> Result<Self> {
         let url = parse_url(url)?;
         let dir = ServerDir::of(&std::env::temp_dir(), &url); // nothing is read or written there
-        Self::begin(url, dir, None, Some(token), out)
+        Self::from_parts(url, dir, None, Some(token), out)
     }
 
-    fn begin(url: Url, dir: ServerDir, session: Option<Session>, own_token: Option<String>, out: Output) -> Result<Self> {
+    fn from_parts(url: Url, dir: ServerDir, session: Option<Session>, own_token: Option<String>, out: Output) -> Result<Self> {
         let session = Mutex::new(session);
         let http = with_tls(reqwest::Client::builder(), &url)
             .connect_timeout(CONNECT_TIMEOUT)
@@ -172,8 +172,8 @@ impl Client {
 
     /// Sends a GET request and parses the JSON response.
     pub(crate) async fn get<T: DeserializeOwned>(&self, path: &str, auth: Auth) -> Result<T> {
-        let answer = self.patient(Method::GET, path, Body::Empty, auth).await;
-        answer.and_then(|answer| answer.json()).map_err(|error| match error {
+        let response = self.call_with_retries(Method::GET, path, Body::Empty, auth).await;
+        response.and_then(|response| response.json()).map_err(|error| match error {
             CallError::Lost(reason) => self.explain(CallError::Unreachable(reason)), // reading changes nothing
             error => self.explain(error),
         })
@@ -181,23 +181,29 @@ impl Client {
 
     /// Sends a GET request and returns the raw body.
     pub(crate) async fn bytes(&self, path: &str, auth: Auth) -> Result<Vec<u8>, CallError> {
-        Ok(self.patient(Method::GET, path, Body::Empty, auth).await?.bytes)
+        Ok(self.call_with_retries(Method::GET, path, Body::Empty, auth).await?.bytes)
     }
 
     /// Sends an authenticated POST request and parses the JSON response.
     pub(crate) async fn post<T: DeserializeOwned>(&self, path: &str, body: &impl Serialize) -> Result<T> {
-        let answer = self.send_json(Method::POST, path, body, Auth::Required).await?;
-        answer.json().map_err(|error| self.explain(error))
+        let response = self.send_json(Method::POST, path, body, Auth::Required).await?;
+        response.json().map_err(|error| self.explain(error))
     }
 
     /// Sends a JSON body and returns the raw response.
-    pub(crate) async fn send_json(&self, method: Method, path: &str, body: &impl Serialize, auth: Auth) -> Result<Answer> {
+    pub(crate) async fn send_json(&self, method: Method, path: &str, body: &impl Serialize, auth: Auth) -> Result<Response> {
         let body = json_body(body)?;
-        self.patient(method, path, Body::Json(&body), auth).await.map_err(|error| self.explain(error))
+        self.call_with_retries(method, path, Body::Json(&body), auth).await.map_err(|error| self.explain(error))
     }
 
     /// Sends a request, and retries a few times while the server is busy.
-    pub(crate) async fn patient(&self, method: Method, path: &str, body: Body<'_>, auth: Auth) -> Result<Answer, CallError> {
+    pub(crate) async fn call_with_retries(
+        &self,
+        method: Method,
+        path: &str,
+        body: Body<'_>,
+        auth: Auth,
+    ) -> Result<Response, CallError> {
         for _ in 0..BUSY_RETRIES {
             match self.call(method.clone(), path, body, auth).await {
                 // This request alone is not idempotent: each retry would become a draft once the authorities are back.
@@ -218,13 +224,13 @@ impl Client {
     }
 
     /// Sends a request. Repeats it only after refreshing a rejected token.
-    pub(crate) async fn call(&self, method: Method, path: &str, body: Body<'_>, auth: Auth) -> Result<Answer, CallError> {
+    pub(crate) async fn call(&self, method: Method, path: &str, body: Body<'_>, auth: Auth) -> Result<Response, CallError> {
         let token = self.token(auth).await?;
-        match self.once(method.clone(), path, body, token.as_deref()).await {
+        match self.send_once(method.clone(), path, body, token.as_deref()).await {
             Err(CallError::Refused(problem)) if problem.status == 401 && token.is_some() && self.own_token.is_none() => {
                 self.refresh(token.as_deref().unwrap_or_default()).await?;
                 let token = self.session.lock().await.as_ref().map(|session| session.access_token.clone());
-                self.once(method, path, body, token.as_deref()).await
+                self.send_once(method, path, body, token.as_deref()).await
             }
             other => other,
         }
@@ -299,9 +305,9 @@ impl Client {
             return Err(CallError::Local(self.session_over()));
         };
         let body = json_body(&Refresh { refresh_token: Some(refresh_token) }).map_err(CallError::Local)?;
-        match self.once(Method::POST, "/auth/refresh", Body::Json(&body), None).await {
-            Ok(answer) => {
-                let session = Session::new(answer.json()?)?;
+        match self.send_once(Method::POST, "/auth/refresh", Body::Json(&body), None).await {
+            Ok(response) => {
+                let session = Session::new(response.json()?)?;
                 session.save(&self.dir).map_err(CallError::Local)?;
                 *current = Some(session);
                 Ok(())
@@ -332,7 +338,7 @@ impl Client {
         }
     }
 
-    async fn once(&self, method: Method, path: &str, body: Body<'_>, token: Option<&str>) -> Result<Answer, CallError> {
+    async fn send_once(&self, method: Method, path: &str, body: Body<'_>, token: Option<&str>) -> Result<Response, CallError> {
         let request = self.request(method, path, token).timeout(REQUEST_TIMEOUT);
         let request = match body {
             Body::Empty => request,
@@ -344,11 +350,11 @@ impl Client {
             return Err(refusal(response).await);
         }
         let date = response.headers().get(reqwest::header::DATE).and_then(|date| date.to_str().ok()).map(str::to_owned);
-        Ok(Answer { status: response.status(), bytes: read(response).await?, date })
+        Ok(Response { status: response.status(), bytes: read_body(response).await?, date })
     }
 }
 
-impl Answer {
+impl Response {
     /// Parses the body as JSON.
     pub(crate) fn json<T: DeserializeOwned>(&self) -> Result<T, CallError> {
         serde_json::from_slice(&self.bytes).map_err(|error| CallError::Malformed(error.to_string()))
@@ -449,7 +455,7 @@ async fn refusal(response: reqwest::Response) -> CallError {
         return CallError::Malformed(format!("it redirects to {target:.200}, and redirections are not followed"));
     }
     let seconds = response.headers().get(RETRY_AFTER).and_then(|value| value.to_str().ok()?.parse().ok());
-    let bytes = match read(response).await {
+    let bytes = match read_body(response).await {
         Ok(bytes) => bytes,
         Err(error) => return error,
     };
@@ -465,11 +471,11 @@ async fn refusal(response: reqwest::Response) -> CallError {
     CallError::Refused(Box::new(problem))
 }
 
-async fn read(mut response: reqwest::Response) -> Result<Vec<u8>, CallError> {
+async fn read_body(mut response: reqwest::Response) -> Result<Vec<u8>, CallError> {
     let mut bytes = Vec::new();
     while let Some(piece) = response.chunk().await.map_err(|error| CallError::Lost(root_cause(&error)))? {
-        if bytes.len() + piece.len() > MAX_ANSWER_BYTES {
-            return Err(CallError::Malformed(format!("it is longer than {MAX_ANSWER_BYTES} bytes")));
+        if bytes.len() + piece.len() > MAX_RESPONSE_BYTES {
+            return Err(CallError::Malformed(format!("it is longer than {MAX_RESPONSE_BYTES} bytes")));
         }
         bytes.extend_from_slice(&piece);
     }

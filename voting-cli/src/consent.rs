@@ -13,13 +13,13 @@ pub(crate) struct Consent {
 
 impl Consent {
     /// Whether to prompt: there is a terminal, and `--yes` is not given.
-    pub(crate) fn is_asked(self, out: &Output) -> bool {
+    pub(crate) fn needs_prompt(self, out: &Output) -> bool {
         !self.yes && out.can_ask()
     }
 
     /// Prompts if necessary. Any answer but yes fails with the message `refused`.
-    pub(crate) fn get(self, out: &Output, question: &str, refused: &str) -> Result<()> {
-        if self.is_asked(out) && !out.confirm(question) { Err(declined(refused)) } else { Ok(()) }
+    pub(crate) fn confirm(self, out: &Output, question: &str, refused: &str) -> Result<()> {
+        if self.needs_prompt(out) && !out.confirm(question) { Err(declined(refused)) } else { Ok(()) }
     }
 }
 

@@ -4,11 +4,11 @@ use voting_core::count::{QuorumOf, Roll, Settings, Ties, Unranked, Verdict, asks
 use voting_core::election::{BallotForm, Contest, Majority};
 use voting_core::tally::Decision;
 
-use crate::output::count;
+use crate::output::plural;
 
 /// A contest with its vote totals, from a server or a bundle.
 #[derive(Debug)]
-pub(crate) struct Counted<'a> {
+pub(crate) struct ContestSummary<'a> {
     pub(crate) rules: &'a Contest,
     pub(crate) roll: Roll,
     pub(crate) ballots: u64,
@@ -21,30 +21,32 @@ pub(crate) struct Counted<'a> {
     /// `None` while voting is open.
     pub(crate) decision: Option<Decision>,
     /// Names of the options in an unresolved tie, if known.
-    pub(crate) level: Vec<&'a str>,
+    pub(crate) tied: Vec<&'a str>,
 }
 
-impl Counted<'_> {
+impl ContestSummary<'_> {
     /// Returns the lines to print below the table of options.
     pub(crate) fn lines(&self) -> String {
-        let lines = [Some(self.cast()), self.whole(), self.quorum(), self.majority(), self.outcome()];
+        let lines = [Some(self.turnout()), self.share_base(), self.quorum(), self.majority(), self.outcome()];
         lines.into_iter().flatten().map(|line| line + "\n").collect()
     }
 
     /// Describes the turnout. The weight is stated separately if it differs from the number of ballots.
-    fn cast(&self) -> String {
+    fn turnout(&self) -> String {
         let Self { ballots, weight, blank, .. } = self;
-        let ballots_cast = count(*ballots, "ballot", "ballots");
+        let ballots_cast = plural(*ballots, "ballot", "ballots");
         match (weight == ballots, blank) {
             (true, 0) => ballots_cast,
             (true, blank) => format!("{ballots_cast}, {blank} of them blank"),
-            (false, 0) => format!("{ballots_cast}, which {}", weigh(*ballots, *weight)),
-            (false, blank) => format!("{ballots_cast}, which {}; blank ones weigh {blank} of that", weigh(*ballots, *weight)),
+            (false, 0) => format!("{ballots_cast}, which {}", describe_weight(*ballots, *weight)),
+            (false, blank) => {
+                format!("{ballots_cast}, which {}; blank ones weigh {blank} of that", describe_weight(*ballots, *weight))
+            }
         }
     }
 
     /// Describes the base of the percentages, unless it is simply all ballots.
-    fn whole(&self) -> Option<String> {
+    fn share_base(&self) -> Option<String> {
         let whole =
             self.share_of.filter(|whole| *whole > 0 && (*whole != u128::from(self.ballots) || self.weight != self.ballots))?;
         let scored = self.rules.method.form() == BallotForm::Scores;
@@ -67,8 +69,8 @@ impl Counted<'_> {
         let reached = reached(cast >= quorum);
         Some(match self.rules.thresholds.quorum_of() {
             QuorumOf::Voters => {
-                let voters = count(self.roll.voters, "voter", "voters");
-                let have_voted = count(cast, "has voted", "have voted");
+                let voters = plural(self.roll.voters, "voter", "voters");
+                let have_voted = plural(cast, "has voted", "have voted");
                 format!("quorum {reached}: {percent} % of {voters} are {quorum}, and {have_voted}")
             }
             QuorumOf::Weight => {
@@ -80,8 +82,8 @@ impl Counted<'_> {
 
     /// Describes whether the required majority was reached. It is irrelevant if the turnout was too low.
     fn majority(&self) -> Option<String> {
-        let is_told = matches!(self.decision, Some(Decision::Elected | Decision::NoMajority));
-        let verdict = self.verdict.filter(|_| is_told)?;
+        let is_relevant = matches!(self.decision, Some(Decision::Elected | Decision::NoMajority));
+        let verdict = self.verdict.filter(|_| is_relevant)?;
         let rule = match self.rules.thresholds.majority() {
             Majority::Simple => "simple majority",
             Majority::TwoThirds => "majority of two thirds",
@@ -90,7 +92,7 @@ impl Counted<'_> {
         };
         let reached = reached(self.decision == Some(Decision::Elected));
         Some(match verdict.needed {
-            Some(needed) => format!("{rule} {reached}: it takes {}", count_votes(needed, self.rules)),
+            Some(needed) => format!("{rule} {reached}: it takes {}", format_votes(needed, self.rules)),
             None => format!("{rule} {reached}: nobody knows what all votes on the roll weigh together"),
         })
     }
@@ -105,8 +107,8 @@ impl Counted<'_> {
             Decision::NoQuorum => format!("The quorum is missed: {undecided}."),
             Decision::NoVotes => format!("No option has a single vote: {undecided}."),
             Decision::NoMajority => format!("No option has the majority that it needs: {failed}."),
-            Decision::Tied if self.level.is_empty() => format!("The count ended in a tie: {failed}."),
-            Decision::Tied => format!("A tie between {}: {failed}.", self.level.join(" and ")),
+            Decision::Tied if self.tied.is_empty() => format!("The count ended in a tie: {failed}."),
+            Decision::Tied => format!("A tie between {}: {failed}.", self.tied.join(" and ")),
         })
     }
 }
@@ -142,11 +144,11 @@ const fn reached(is_reached: bool) -> &'static str {
     if is_reached { "reached" } else { "missed" }
 }
 
-fn weigh(ballots: u64, weight: u64) -> String {
+fn describe_weight(ballots: u64, weight: u64) -> String {
     if ballots == 1 { format!("weighs {weight}") } else { format!("weigh {weight} together") }
 }
 
-fn count_votes(number: u128, rules: &Contest) -> String {
+fn format_votes(number: u128, rules: &Contest) -> String {
     let unit = match (rules.method.form(), number) {
         (BallotForm::Scores, 1) => "point",
         (BallotForm::Scores, _) => "points",
@@ -168,8 +170,8 @@ mod tests {
     }
 
     /// Ten voters; 4 ballots, one of them blank.
-    fn counted(rules: &Contest, decision: Decision) -> Counted<'_> {
-        Counted {
+    fn summarize(rules: &Contest, decision: Decision) -> ContestSummary<'_> {
+        ContestSummary {
             rules,
             roll: Roll { voters: 10, weight: None },
             ballots: 4,
@@ -178,7 +180,7 @@ mod tests {
             share_of: Some(3),
             verdict: Some(Verdict { needed: Some(2), quorum: 5, ballots: 4 }),
             decision: Some(decision),
-            level: vec!["Yes", "No"],
+            tied: vec!["Yes", "No"],
         }
     }
 
@@ -186,7 +188,7 @@ mod tests {
     fn a_missed_quorum_is_said_and_no_majority_spoken_of() {
         let rules = asked(&["Yes", "No"], Thresholds { majority: Majority::Simple, quorum_percent: 50 });
         assert_eq!(
-            counted(&rules, Decision::NoQuorum).lines(),
+            summarize(&rules, Decision::NoQuorum).lines(),
             "4 ballots, 1 of them blank\n100 % is all ballots that are not blank: 3\n\
              quorum missed: 50 % of 10 voters are 5, and 4 have voted\nThe quorum is missed: nothing is decided.\n"
         );
@@ -196,7 +198,7 @@ mod tests {
     fn motions_fail_and_people_are_not_elected() {
         let thresholds = Thresholds { majority: Majority::TwoThirds, quorum_percent: 0 };
         let (motion, people) = (asked(&["Yes", "No"], thresholds), asked(&["Ada", "Bob"], thresholds));
-        let last = |rules: &Contest, decision| counted(rules, decision).lines().lines().last().unwrap().to_owned();
+        let last = |rules: &Contest, decision| summarize(rules, decision).lines().lines().last().unwrap().to_owned();
         assert_eq!(last(&motion, Decision::Tied), "A tie between Yes and No: the motion has failed.");
         assert_eq!(last(&motion, Decision::NoMajority), "No option has the majority that it needs: the motion has failed.");
         assert_eq!(last(&people, Decision::NoMajority), "No option has the majority that it needs: nobody is elected.");
@@ -210,14 +212,14 @@ mod tests {
             &["Ada", "Bob"],
             Thresholds { majority: Majority::Absolute, quorum_percent: 50 }.with_quorum_of(QuorumOf::Weight),
         );
-        let shares = Counted {
+        let shares = ContestSummary {
             roll: Roll { voters: 3, weight: Some(100) },
             ballots: 2,
             weight: 90,
             blank: 20,
             share_of: Some(100),
             verdict: Some(Verdict { needed: Some(51), quorum: 50, ballots: 90 }),
-            ..counted(&rules, Decision::Elected)
+            ..summarize(&rules, Decision::Elected)
         };
         assert_eq!(
             shares.lines(),
@@ -232,9 +234,9 @@ mod tests {
     fn what_is_usual_needs_no_words() {
         let usual = asked(&["Ada", "Bob"], Thresholds::default());
         assert!(rules(&usual).is_empty());
-        let plain = Counted { blank: 0, share_of: Some(4), verdict: None, ..counted(&usual, Decision::Elected) };
+        let plain = ContestSummary { blank: 0, share_of: Some(4), verdict: None, ..summarize(&usual, Decision::Elected) };
         assert_eq!(plain.lines(), "4 ballots\n");
-        let running = Counted { decision: None, ..counted(&usual, Decision::Elected) };
+        let running = ContestSummary { decision: None, ..summarize(&usual, Decision::Elected) };
         assert_eq!(running.lines().lines().count(), 2, "nothing is reached or missed while votes come in");
 
         let strict = Thresholds { majority: Majority::Simple, quorum_percent: 40 }.with_ties(Ties::Fail);

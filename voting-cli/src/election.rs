@@ -13,7 +13,7 @@ pub(crate) async fn fetch(client: &Client, id: ElectionId) -> Result<ParsedElect
 }
 
 /// Explains the server's code for why the caller cannot vote.
-pub(crate) fn why_not(reason: &str) -> &str {
+pub(crate) fn explain_reason(reason: &str) -> &str {
     match reason {
         "not_signed_in" => "you are not signed in",
         "not_on_roll" => "you are not on the roll",
@@ -26,7 +26,7 @@ pub(crate) fn why_not(reason: &str) -> &str {
 }
 
 /// Returns the option of `voting vote` for a ballot form.
-pub(crate) const fn how(form: BallotForm) -> &'static str {
+pub(crate) const fn vote_option(form: BallotForm) -> &'static str {
     match form {
         BallotForm::Marks => "--choice NAME",
         BallotForm::Ranking => "--rank NAME --rank NAME, the best first",

@@ -11,14 +11,14 @@ use voting_core::ids::PartitionId;
 use voting_core::seams::Store;
 
 use crate::exit::{CliError, Exit, Result};
-use crate::server::config_wrong;
+use crate::server::invalid_config;
 
 /// The one partition that processes work on.
 pub(crate) const PARTITION: PartitionId = PartitionId(0);
 
 /// Options that select a deployed network.
 #[derive(Debug, clap::Args)]
-pub(crate) struct OfNetwork {
+pub(crate) struct NetworkArgs {
     /// The configuration of any authority or gateway of the network
     #[arg(long, value_name = "FILE")]
     config: PathBuf,
@@ -27,14 +27,14 @@ pub(crate) struct OfNetwork {
     set: Vec<String>,
 }
 
-impl OfNetwork {
+impl NetworkArgs {
     pub(crate) fn at(config: &Path) -> Self {
         Self { config: config.to_owned(), set: Vec::new() }
     }
 }
 
 /// The authorities' latest heartbeats, with verified signatures.
-pub(crate) struct Heard {
+pub(crate) struct Heartbeats {
     pub(crate) genesis: Genesis,
     /// The authorities in office.
     pub(crate) epoch: Epoch,
@@ -42,21 +42,23 @@ pub(crate) struct Heard {
     pub(crate) redis: RedisBackends,
 }
 
-impl Heard {
+impl Heartbeats {
     /// Returns the versions that authorities and gateways have announced.
     pub(crate) async fn announcements(&self) -> Result<Vec<Announcement>> {
-        Announcement::all(&self.redis.store(), PARTITION).await.map_err(|error| away(&error))
+        Announcement::all(&self.redis.store(), PARTITION).await.map_err(|error| redis_unreachable(&error))
     }
 }
 
 /// Reads the current epoch and its heartbeats from Redis.
-pub(crate) async fn hear(OfNetwork { config, set }: &OfNetwork) -> Result<Heard> {
-    let overrides = Overrides::parse(set).map_err(config_wrong)?;
-    let settings = ClusterSettings::load(config, &overrides).map_err(config_wrong)?;
-    let genesis = settings.read_genesis().map_err(config_wrong)?;
-    let redis = RedisBackends::connect(settings.redis.to_config().map_err(config_wrong)?).await.map_err(|error| away(&error))?;
+pub(crate) async fn read_heartbeats(NetworkArgs { config, set }: &NetworkArgs) -> Result<Heartbeats> {
+    let overrides = Overrides::parse(set).map_err(invalid_config)?;
+    let settings = ClusterSettings::load(config, &overrides).map_err(invalid_config)?;
+    let genesis = settings.read_genesis().map_err(invalid_config)?;
+    let redis = RedisBackends::connect(settings.redis.to_config().map_err(invalid_config)?)
+        .await
+        .map_err(|error| redis_unreachable(&error))?;
     let store = redis.store();
-    let handovers = handovers_of(&store as &dyn Store, PARTITION).await.map_err(|error| away(&error))?;
+    let handovers = handovers_of(&store as &dyn Store, PARTITION).await.map_err(|error| redis_unreachable(&error))?;
     let epochs = Epochs::proved(&genesis, PARTITION, &handovers).map_err(|error| {
         CliError::verification(
             format!("Redis does not prove who the authorities are: {error}"),
@@ -64,10 +66,11 @@ pub(crate) async fn hear(OfNetwork { config, set }: &OfNetwork) -> Result<Heard>
         )
     })?;
     let epoch = Epoch::clone(epochs.last());
-    let heartbeats = heartbeats_of(&store as &dyn Store, epochs.chain(), PARTITION, &epoch).await.map_err(|error| away(&error))?;
-    Ok(Heard { genesis, epoch, heartbeats, redis })
+    let heartbeats =
+        heartbeats_of(&store as &dyn Store, epochs.chain(), PARTITION, &epoch).await.map_err(|error| redis_unreachable(&error))?;
+    Ok(Heartbeats { genesis, epoch, heartbeats, redis })
 }
 
-pub(crate) fn away(error: &dyn std::fmt::Display) -> CliError {
+pub(crate) fn redis_unreachable(error: &dyn std::fmt::Display) -> CliError {
     CliError::new(Exit::Unreachable, error, "start Redis, or mend redis.servers")
 }

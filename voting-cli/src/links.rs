@@ -11,11 +11,11 @@ use voting_core::ids::{CROCKFORD, Digest, crockford_value};
 
 use crate::exit::{CliError, Result};
 
-const SUM: usize = 3;
+const CHECKSUM_BYTES: usize = 3;
 /// Digits of a key. Access codes have twenty.
-const KEY_DIGITS: usize = (32 + SUM) * 8 / 5;
+const KEY_DIGITS: usize = (32 + CHECKSUM_BYTES) * 8 / 5;
 /// A secret with more digits than this is a key or part of one.
-const CODE_MAX: usize = 24;
+const MAX_CODE_DIGITS: usize = 24;
 
 /// A link that opens a ballot.
 pub(crate) struct Link {
@@ -57,7 +57,7 @@ impl Link {
 
 /// Whether a link's secret is a key or part of one. Such a secret must never be sent to a server.
 pub(crate) fn is_key(secret: &str) -> bool {
-    secret.chars().filter(|c| !c.is_whitespace() && *c != '-').count() > CODE_MAX
+    secret.chars().filter(|c| !c.is_whitespace() && *c != '-').count() > MAX_CODE_DIGITS
 }
 
 /// The link, with its secret.
@@ -71,14 +71,14 @@ impl fmt::Display for Link {
     }
 }
 
-fn sum_of(seed: &[u8]) -> [u8; SUM] {
+fn checksum(seed: &[u8]) -> [u8; CHECKSUM_BYTES] {
     let Digest([first, second, third, ..]) = Digest::of_parts("voting/key-link/v1", &[seed]);
     [first, second, third]
 }
 
 fn write_key(key: &SigningKey, f: &mut fmt::Formatter<'_>) -> fmt::Result {
     let seed = key.to_seed();
-    let bytes = [seed.as_slice(), &sum_of(&seed)].concat();
+    let bytes = [seed.as_slice(), &checksum(&seed)].concat();
     for five in bytes.chunks_exact(5) {
         let bits = five.iter().fold(0u64, |bits, byte| (bits << 8) | u64::from(*byte));
         for digit in 0..8 {
@@ -101,7 +101,7 @@ fn read_key(text: &str) -> Option<SigningKey> {
         })
         .collect();
     let (seed, sum) = bytes.split_first_chunk::<32>()?;
-    (sum_of(seed) == sum).then(|| SigningKey::from_seed(*seed))
+    (checksum(seed) == sum).then(|| SigningKey::from_seed(*seed))
 }
 
 #[cfg(test)]

@@ -27,6 +27,7 @@ mod heartbeats;
 mod keys;
 mod links;
 mod local;
+mod local_time;
 mod naming;
 mod office;
 mod output;
@@ -41,7 +42,6 @@ mod standalone;
 mod state;
 mod version;
 mod wallet;
-mod when;
 
 use std::io::IsTerminal as _;
 use std::process::ExitCode;
@@ -61,7 +61,7 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 fn main() -> ExitCode {
     let Cli { global, command } = Cli::parse(); // on a usage error clap prints it and exits with 2
     let out = Output::new(global.output, global.quiet, global.verbose);
-    log_to_stderr(command.usual_log());
+    log_to_stderr(command.default_log_filter());
     match run(global, command, out) {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
@@ -72,9 +72,9 @@ fn main() -> ExitCode {
 }
 
 /// Sends the libraries' logs to stderr. RUST_LOG overrides the filter.
-fn log_to_stderr(usual: &str) {
-    let filter =
-        tracing_subscriber::EnvFilter::try_from_default_env().unwrap_or_else(|_| tracing_subscriber::EnvFilter::new(usual));
+fn log_to_stderr(default_filter: &str) {
+    let filter = tracing_subscriber::EnvFilter::try_from_default_env()
+        .unwrap_or_else(|_| tracing_subscriber::EnvFilter::new(default_filter));
     tracing_subscriber::fmt()
         .with_env_filter(filter)
         .with_writer(std::io::stderr)

@@ -11,7 +11,7 @@ use crate::client::{Auth, Client};
 use crate::exit::{CliError, Result};
 
 /// Shortest text that is treated as the prefix of an id.
-const ID_MIN: usize = 4;
+const MIN_ID_PREFIX: usize = 4;
 /// Maximum number of elections listed when a name is ambiguous.
 const LISTED_MAX: usize = 10;
 
@@ -41,25 +41,25 @@ pub(crate) async fn resolve(client: &Client, typed: &str) -> Result<ElectionId> 
 }
 
 /// Returns the elections whose id or title equals `typed`, or else those where it is a prefix.
-pub(crate) fn fitting<T: Named>(elections: impl IntoIterator<Item = T>, typed: &str) -> Vec<T> {
-    let typed = folded(typed);
+pub(crate) fn matching<T: Named>(elections: impl IntoIterator<Item = T>, typed: &str) -> Vec<T> {
+    let typed = normalize(typed);
     if typed.is_empty() {
         return Vec::new(); // an unset variable in a script must not match everything
     }
-    let (mut whole, mut begun) = (Vec::new(), Vec::new());
+    let (mut exact, mut by_prefix) = (Vec::new(), Vec::new());
     for election in elections {
-        let (id, title) = (election.id().to_string(), folded(election.title()));
+        let (id, title) = (election.id().to_string(), normalize(election.title()));
         if title == typed || id == typed {
-            whole.push(election);
-        } else if title.starts_with(&typed) || (typed.len() >= ID_MIN && id.starts_with(&typed)) {
-            begun.push(election);
+            exact.push(election);
+        } else if title.starts_with(&typed) || (typed.len() >= MIN_ID_PREFIX && id.starts_with(&typed)) {
+            by_prefix.push(election);
         }
     }
-    if whole.is_empty() { begun } else { whole }
+    if exact.is_empty() { by_prefix } else { exact }
 }
 
 fn pick(elections: &[ParsedListItem], typed: &str) -> Result<ElectionId> {
-    let found = fitting(elections, typed);
+    let found = matching(elections, typed);
     match found.as_slice() {
         [one] => Ok(one.id),
         [] => Err(CliError::usage(
@@ -91,7 +91,7 @@ impl<T: Named> Named for &T {
 }
 
 /// Normalises a title for comparison: case, composed accents, spaces, joiners and apostrophes.
-fn folded(text: &str) -> String {
+fn normalize(text: &str) -> String {
     let words = text.split_whitespace().collect::<Vec<_>>().join(" ");
     // Upper case first, which unifies `ß` with `SS`, and the two lower-case sigmas.
     let letters = words.chars().flat_map(char::to_uppercase).flat_map(char::to_lowercase);
@@ -100,7 +100,7 @@ fn folded(text: &str) -> String {
 }
 
 /// Finds an option's index by exact name, else ignoring case and joiners, else by its number from 1.
-pub(crate) fn option_by(contest: &Contest, lot: Lot, typed: &str) -> Result<u16> {
+pub(crate) fn find_option(contest: &Contest, lot: Lot, typed: &str) -> Result<u16> {
     let names = || contest.options.iter().map(|option| option.name.as_str());
     let lower = typed.to_lowercase();
     let alike: Vec<_> =
@@ -113,7 +113,7 @@ pub(crate) fn option_by(contest: &Contest, lot: Lot, typed: &str) -> Result<u16>
         (None, _) => None,
     };
     found.and_then(|at| u16::try_from(at).ok()).ok_or_else(|| {
-        let list: Vec<_> = shown(contest, lot).map(|(at, name)| format!("{} {name}", at + 1)).collect();
+        let list: Vec<_> = options_in_order(contest, lot).map(|(at, name)| format!("{} {name}", at + 1)).collect();
         CliError::usage(
             format!("`{typed}` is none of the options of `{}`", contest.title),
             format!("choose one of: {}", list.join(", ")),
@@ -121,13 +121,13 @@ pub(crate) fn option_by(contest: &Contest, lot: Lot, typed: &str) -> Result<u16>
     })
 }
 
-/// Like [`option_by`], but an error lists the options in their listed order.
-pub(crate) fn option_of(contest: &Contest, typed: &str) -> Result<u16> {
-    option_by(&contest.clone().with_order(Order::Listed), Lot { seed: Digest::ZERO, contest: 0 }, typed)
+/// Like [`find_option`], but an error lists the options in their listed order.
+pub(crate) fn find_listed_option(contest: &Contest, typed: &str) -> Result<u16> {
+    find_option(&contest.clone().with_order(Order::Listed), Lot { seed: Digest::ZERO, contest: 0 }, typed)
 }
 
 /// Returns the options in this voter's order, each with its index.
-pub(crate) fn shown(contest: &Contest, lot: Lot) -> impl Iterator<Item = (usize, &str)> {
+pub(crate) fn options_in_order(contest: &Contest, lot: Lot) -> impl Iterator<Item = (usize, &str)> {
     let places = contest.shown_by(lot).into_iter().map(usize::from);
     places.filter_map(|at| Some((at, contest.options.get(at)?.name.as_str())))
 }
@@ -169,11 +169,11 @@ mod tests {
     #[test]
     fn several_that_fit_are_listed_to_choose_from() {
         let elections = list([(0xaa, "Budget"), (0xbb, "budget"), (0xbc, "Budget 2026")]);
-        let whole = pick(&elections, "Budget").unwrap_err();
-        assert!(whole.what.contains("2 elections") && !whole.what.contains("2026"), "{whole:?}");
-        let begun = pick(&elections, "Budg").unwrap_err();
+        let exact = pick(&elections, "Budget").unwrap_err();
+        assert!(exact.what.contains("2 elections") && !exact.what.contains("2026"), "{exact:?}");
+        let by_prefix = pick(&elections, "Budg").unwrap_err();
         let line = format!("Budget 2026 (open) {}", ElectionId([0xbc; 16]));
-        assert!(begun.what.contains("3 elections") && begun.what.contains(&line), "{begun:?}");
+        assert!(by_prefix.what.contains("3 elections") && by_prefix.what.contains(&line), "{by_prefix:?}");
         let many = list([(1, "x"); 12]);
         assert!(pick(&many, "x").unwrap_err().what.contains("and 2 more"));
         // A word that is the beginning of a title and of an id could be meant either way.

@@ -17,7 +17,7 @@ use voting_core::epoch::Genesis;
 use crate::client::Client;
 use crate::exit::{CliError, Exit, Result};
 use crate::output::Output;
-use crate::server::config_wrong;
+use crate::server::invalid_config;
 use crate::session::now;
 
 /// The address and credentials for the gateway on this machine.
@@ -31,24 +31,29 @@ pub(crate) struct Office {
 
 impl Office {
     /// Reads the configuration of a gateway or of a server.
-    pub(crate) fn of(config: &Path, set: &[String]) -> Result<Self> {
-        let overrides = Overrides::parse(set).map_err(config_wrong)?;
+    pub(crate) fn load(config: &Path, set: &[String]) -> Result<Self> {
+        let overrides = Overrides::parse(set).map_err(invalid_config)?;
         let named = config.display();
         match (GatewaySettings::load(config, &overrides), ServeSettings::load(config, &overrides)) {
             (Ok(settings), _) => {
-                let genesis = read_genesis(&settings.genesis).map_err(config_wrong)?;
+                let genesis = read_genesis(&settings.genesis).map_err(invalid_config)?;
                 let officer = read_key(&settings.officer_key).map_err(unreadable)?;
-                Ok(Self { address: here(settings.listen), genesis, officer, start: format!("voting gateway --config {named}") })
+                Ok(Self {
+                    address: local_address(settings.listen),
+                    genesis,
+                    officer,
+                    start: format!("voting gateway --config {named}"),
+                })
             }
             (_, Ok(settings)) => {
                 let start = format!("voting serve --config {named}");
                 let Identity { genesis, officer, .. } = identity(&settings.data, &start)?;
-                Ok(Self { address: here(settings.listen), genesis, officer, start })
+                Ok(Self { address: local_address(settings.listen), genesis, officer, start })
             }
             // Report the error for the kind of configuration that the file appears to be.
             (Err(gateway), Err(server)) => {
                 let is_gateway = std::fs::read_to_string(config).is_ok_and(|text| text.contains("officer_key"));
-                Err(config_wrong(if is_gateway { gateway } else { server }))
+                Err(invalid_config(if is_gateway { gateway } else { server }))
             }
         }
     }
@@ -73,7 +78,7 @@ impl Office {
 }
 
 /// Replaces a wildcard listen address with the loopback address.
-fn here(listen: SocketAddr) -> SocketAddr {
+fn local_address(listen: SocketAddr) -> SocketAddr {
     let ip = match listen.ip() {
         IpAddr::V4(ip) if ip.is_unspecified() => Ipv4Addr::LOCALHOST.into(),
         IpAddr::V6(ip) if ip.is_unspecified() => Ipv6Addr::LOCALHOST.into(),
@@ -110,7 +115,7 @@ mod tests {
             ("10.0.0.7:82", "10.0.0.7:82"),
             ("127.0.0.1:83", "127.0.0.1:83"),
         ] {
-            assert_eq!(here(listen.parse().unwrap()).to_string(), expected);
+            assert_eq!(local_address(listen.parse().unwrap()).to_string(), expected);
         }
     }
 }

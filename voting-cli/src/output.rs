@@ -13,16 +13,16 @@ use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use serde::Serialize;
 
 use crate::exit::{CliError, Exit, Result};
-use crate::when::told;
+use crate::local_time::localize_times;
 
 pub(crate) use voting_core::report::fields;
-pub(crate) use voting_core::text::{count, harmless as clean};
+pub(crate) use voting_core::text::{count as plural, harmless as clean};
 
 /// A terminal that reports fewer columns has an unknown size. Tables are not wrapped for it.
-const NARROWEST: u16 = 40;
+const MIN_TABLE_WIDTH: u16 = 40;
 
 /// Only a line under the headings, which suits both people and `grep`.
-const RULED: TableStyle = TableStyle::new().header_separator(LineStyle::none().fill('─').junction('─'));
+const TABLE_STYLE: TableStyle = TableStyle::new().header_separator(LineStyle::none().fill('─').junction('─'));
 
 /// How results are printed.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, ValueEnum)]
@@ -52,7 +52,7 @@ impl Output {
     }
 
     /// Prints the command's result: `value` as JSON, or the text from `human`.
-    pub(crate) fn answer(&self, value: &impl Serialize, human: impl FnOnce() -> String) -> Result<()> {
+    pub(crate) fn result(&self, value: &impl Serialize, human: impl FnOnce() -> String) -> Result<()> {
         let text = match self.format {
             Format::Table | Format::Html | Format::Rctab => clean(&human()),
             Format::Json => serde_json::to_string_pretty(value)
@@ -77,7 +77,7 @@ impl Output {
     }
 
     /// Whether results go to a terminal as text.
-    pub(crate) fn is_read_here(&self) -> bool {
+    pub(crate) fn is_for_terminal(&self) -> bool {
         self.format == Format::Table && io::stdout().is_terminal()
     }
 
@@ -111,7 +111,7 @@ impl Output {
             Format::Table | Format::Html | Format::Rctab => {
                 // A user at a terminal needs the times in a refusal in local time. A log keeps UTC.
                 let by_wall_clock = error.exit == Exit::Refused && io::stderr().is_terminal();
-                let what = if by_wall_clock { told(&error.what) } else { error.what.clone() };
+                let what = if by_wall_clock { localize_times(&error.what) } else { error.what.clone() };
                 write_stderr(&format!("error: {}\n next: {}", clean(&what), clean(&error.next)));
             }
             Format::Json => write_stderr(&error.to_json().to_string()),
@@ -152,8 +152,8 @@ impl Output {
 /// Formats a table. Numeric columns are right-aligned.
 pub(crate) fn table<const N: usize>(headings: [&str; N], rows: impl IntoIterator<Item = [String; N]>) -> String {
     let mut table = Table::new();
-    table.load_style(RULED).set_header(headings);
-    if io::stdout().is_terminal() && table.width().is_some_and(|width| width >= NARROWEST) {
+    table.load_style(TABLE_STYLE).set_header(headings);
+    if io::stdout().is_terminal() && table.width().is_some_and(|width| width >= MIN_TABLE_WIDTH) {
         table.set_content_arrangement(ContentArrangement::Dynamic);
     }
     let mut numbers = [true; N];

@@ -39,16 +39,16 @@ pub(crate) struct OfflineArgs {
 }
 
 /// The trusted network for offline verification.
-pub(crate) struct Relied<'a> {
+pub(crate) struct OfflineTrust<'a> {
     pub(crate) genesis: Genesis,
     epochs: Option<PathBuf>,
     /// Set only for the pinned genesis, because the stored handovers belong to it.
     pinned: Option<&'a ServerDir>,
 }
 
-impl<'a> Relied<'a> {
+impl<'a> OfflineTrust<'a> {
     /// Loads the genesis from the given file, or else the one pinned for the server.
-    pub(crate) fn on(args: &OfflineArgs, dir: &'a ServerDir, url: &str) -> Result<Self> {
+    pub(crate) fn load(args: &OfflineArgs, dir: &'a ServerDir, url: &str) -> Result<Self> {
         let (genesis, pinned) = match &args.genesis {
             Some(path) => (read_file(path)?, None),
             None => (load(dir)?.ok_or_else(|| nothing_pinned(url))?, Some(dir)),
@@ -61,7 +61,7 @@ impl<'a> Relied<'a> {
         let Self { genesis, epochs, pinned } = self;
         match (epochs, pinned) {
             (Some(path), _) => read_epochs(path, genesis, partition),
-            (None, Some(dir)) => Ok(offline(dir, genesis, partition)?.0),
+            (None, Some(dir)) => Ok(stored_epochs(dir, genesis, partition)?.0),
             (None, None) => {
                 Epochs::founded(genesis, partition).map_err(|error| CliError::usage(error, "give the genesis of a network"))
             }
@@ -116,13 +116,13 @@ pub(crate) fn forget(dir: &ServerDir) -> Result<()> {
 }
 
 /// Verifies a server's proofs against the known epochs, and fetches newer epochs when a proof needs them.
-pub(crate) struct Trusted {
+pub(crate) struct ProofVerifier {
     genesis: Genesis,
     partition: PartitionId,
     epochs: Mutex<Arc<Epochs>>,
 }
 
-impl Trusted {
+impl ProofVerifier {
     pub(crate) async fn new(client: &Client, genesis: Genesis, partition: PartitionId) -> Result<Self> {
         let epochs = Mutex::new(Arc::new(epochs(client, &genesis, partition).await?));
         Ok(Self { genesis, partition, epochs })
@@ -135,7 +135,7 @@ impl Trusted {
 
     /// Verifies a ballot's receipt.
     pub(crate) async fn verify(&self, client: &Client, receipt: &Receipt, ballot: &SignedBallot) -> Result<Recorded, String> {
-        self.by_newest(client, |epochs| receipt.verify(epochs, Some(ballot))).await
+        self.verify_with_refresh(client, |epochs| receipt.verify(epochs, Some(ballot))).await
     }
 
     /// Verifies an election proof. Returns the certified summary and its time.
@@ -144,11 +144,15 @@ impl Trusted {
         client: &Client,
         proof: &ElectionProof,
     ) -> Result<(ElectionSummary, Timestamp), String> {
-        self.by_newest(client, |epochs| proof.verify(epochs).map(|(summary, at)| (*summary, at))).await
+        self.verify_with_refresh(client, |epochs| proof.verify(epochs).map(|(summary, at)| (*summary, at))).await
     }
 
     /// Runs `verify`. If the proof is from an unknown epoch, fetches the epochs and retries once.
-    async fn by_newest<T>(&self, client: &Client, verify: impl Fn(&Epochs) -> Result<T, ReceiptError>) -> Result<T, String> {
+    async fn verify_with_refresh<T>(
+        &self,
+        client: &Client,
+        verify: impl Fn(&Epochs) -> Result<T, ReceiptError>,
+    ) -> Result<T, String> {
         match verify(&self.epochs()) {
             Err(ReceiptError::Chain(_)) => {
                 let newer = epochs(client, &self.genesis, self.partition).await.map_err(|error| error.what)?;
@@ -162,11 +166,11 @@ impl Trusted {
 
 /// Fetches, verifies and stores the epochs of a partition. If the server knows fewer than are stored, returns the stored ones.
 pub(crate) async fn epochs(client: &Client, genesis: &Genesis, partition: PartitionId) -> Result<Epochs> {
-    let (known, kept) = offline(client.dir(), genesis, partition)?;
-    let answer = client.patient(Method::GET, "/network/epochs", Body::Empty, Auth::None).await;
-    let listed: api::Epochs = answer.and_then(|answer| answer.json()).map_err(|error| client.explain(error))?;
+    let (known, num_stored) = stored_epochs(client.dir(), genesis, partition)?;
+    let response = client.call_with_retries(Method::GET, "/network/epochs", Body::Empty, Auth::None).await;
+    let listed: api::Epochs = response.and_then(|response| response.json()).map_err(|error| client.explain(error))?;
     let handovers = listed.handovers().map_err(|reason| not_proved(client.address(), reason))?;
-    if handovers.len() <= kept {
+    if handovers.len() <= num_stored {
         return Ok(known);
     }
     let proved = Epochs::proved(genesis, partition, &handovers).map_err(|error| not_proved(client.address(), error))?;
@@ -181,7 +185,7 @@ pub(crate) async fn epochs(client: &Client, genesis: &Genesis, partition: Partit
 }
 
 /// Loads the stored epochs and the number of their handovers.
-fn offline(dir: &ServerDir, genesis: &Genesis, partition: PartitionId) -> Result<(Epochs, usize)> {
+fn stored_epochs(dir: &ServerDir, genesis: &Genesis, partition: PartitionId) -> Result<(Epochs, usize)> {
     let path = dir.join("handovers.json");
     let handovers: Vec<Handover> = match state::read(&path)? {
         None => Vec::new(),
@@ -193,7 +197,7 @@ fn offline(dir: &ServerDir, genesis: &Genesis, partition: PartitionId) -> Result
 
 /// Reads and verifies a saved response of `GET /network/epochs`.
 fn read_epochs(path: &Path, genesis: &Genesis, partition: PartitionId) -> Result<Epochs> {
-    let bytes = std::fs::read(path).map_err(|error| state::cannot("read", path, &error))?;
+    let bytes = std::fs::read(path).map_err(|error| state::io_error("read", path, &error))?;
     let wrong = |reason: String| {
         let what = format!("{} proves no authorities: {reason}", path.display());
         CliError::usage(what, "give the JSON that GET /network/epochs of a gateway serves")
@@ -210,7 +214,7 @@ fn not_proved(server: &str, reason: impl std::fmt::Display) -> CliError {
 
 /// Reads a genesis file.
 fn read_file(path: &Path) -> Result<Genesis> {
-    let bytes = std::fs::read(path).map_err(|error| state::cannot("read", path, &error))?;
+    let bytes = std::fs::read(path).map_err(|error| state::io_error("read", path, &error))?;
     decode(&bytes).map_err(|reason| {
         CliError::usage(
             format!("{} is no genesis: {reason}", path.display()),
@@ -231,7 +235,7 @@ pub(crate) fn partition(genesis: &Genesis, chain: ChainId) -> Result<PartitionId
 }
 
 /// Refuses a digest other than the pinned one.
-pub(crate) fn same(genesis: &Genesis, other: Digest) -> Result<()> {
+pub(crate) fn check_digest(genesis: &Genesis, other: Digest) -> Result<()> {
     let pinned = genesis.digest();
     if pinned == other {
         return Ok(());
@@ -260,9 +264,9 @@ mod tests {
         let genesis = TestChain::new(4).genesis;
         pin(&dir, &genesis).unwrap();
         assert_eq!(load(&dir).unwrap().unwrap(), genesis);
-        same(&genesis, genesis.digest()).unwrap();
+        check_digest(&genesis, genesis.digest()).unwrap();
         let other = TestChain::new(7).genesis;
-        assert_eq!(same(&genesis, other.digest()).unwrap_err().exit, Exit::Verification);
+        assert_eq!(check_digest(&genesis, other.digest()).unwrap_err().exit, Exit::Verification);
         assert_eq!(partition(&genesis, genesis.chain_id(PartitionId(0))).unwrap(), PartitionId(0));
         assert_eq!(partition(&genesis, other.chain_id(PartitionId(0))).unwrap_err().exit, Exit::Verification);
         forget(&dir).unwrap();

@@ -37,8 +37,8 @@ pub(crate) struct SettingArgs {
 
 impl SettingArgs {
     /// Returns the given method, or else the statute's.
-    pub(crate) fn method(&self, said: Option<CountMethodId>) -> Option<CountMethodId> {
-        said.or(self.rules.map(|statute| statute.method))
+    pub(crate) fn method(&self, given: Option<CountMethodId>) -> Option<CountMethodId> {
+        given.or(self.rules.map(|statute| statute.method))
     }
 
     /// Returns the rules for electronic ballots.
@@ -84,7 +84,7 @@ pub(crate) struct SealingArgs {
 
 impl SealingArgs {
     /// Returns the trustees for the request, or `None` if none is named.
-    pub(crate) fn chosen(&self) -> Option<NewSealing> {
+    pub(crate) fn to_model(&self) -> Option<NewSealing> {
         (!self.trustees.is_empty()).then(|| NewSealing {
             threshold: self.threshold,
             min_ballots: self.min_ballots,

@@ -10,9 +10,9 @@ use zeroize::Zeroizing;
 use crate::client::{Auth, Client};
 use crate::exit::{CliError, Result};
 use crate::keys::random_seed;
-use crate::pinned::Trusted;
+use crate::pinned::ProofVerifier;
 
-fn lies(what: String) -> CliError {
+fn untrustworthy(what: String) -> CliError {
     CliError::verification(what, "do not vote here; tell whoever runs the election")
 }
 
@@ -26,24 +26,26 @@ impl BallotSealer {
     ///
     /// A quorum must have certified both the secrecy and the key. Otherwise a server could present a sealed election as open and
     /// learn the voter's choice, even though that ballot would not count.
-    pub(crate) async fn of(client: &Client, trusted: &Trusted, election: &ParsedElection) -> Result<Option<Self>> {
+    pub(crate) async fn fetch(client: &Client, trusted: &ProofVerifier, election: &ParsedElection) -> Result<Option<Self>> {
         let early = || CliError::usage("the election's key is not made yet", "wait until its trustees have held their ceremony");
         let bound = election.model.sealing.as_ref().map(|_| election.sealed.as_ref().ok_or_else(early)).transpose()?;
         let context = bound.map_or(election.context, |bound| bound.hash().context());
-        let answer: ElectionProofModel = client.get(&format!("/elections/{}/proof", election.id), Auth::IfSignedIn).await?;
-        let proof = answer.proof().map_err(|reason| lies(format!("what should prove the election is no proof: {reason}")))?;
+        let response: ElectionProofModel = client.get(&format!("/elections/{}/proof", election.id), Auth::IfSignedIn).await?;
+        let proof =
+            response.proof().map_err(|reason| untrustworthy(format!("what should prove the election is no proof: {reason}")))?;
         let certified = trusted.verify_election(client, &proof).await;
-        let (certified, _) =
-            certified.map_err(|reason| lies(format!("no quorum of the authorities has certified the election: {reason}")))?;
+        let (certified, _) = certified
+            .map_err(|reason| untrustworthy(format!("no quorum of the authorities has certified the election: {reason}")))?;
         if certified.id != election.id || certified.context != context {
             let what = "the server shows another election, other trustees or another key than the authorities have certified";
-            return Err(lies(what.to_owned()));
+            return Err(untrustworthy(what.to_owned()));
         }
         let Some(bound) = bound else { return Ok(None) };
         let hash = bound.hash();
-        let definition = election.definition.as_ref().ok_or_else(|| lies("the server does not name the registrar".to_owned()))?;
-        let contests = definition.sealed_contests().map_err(|error| lies(error.to_string()))?;
-        let sealer = Sealer::new(election.id, hash, &bound.key, contests).map_err(|error| lies(error.to_string()))?;
+        let definition =
+            election.definition.as_ref().ok_or_else(|| untrustworthy("the server does not name the registrar".to_owned()))?;
+        let contests = definition.sealed_contests().map_err(|error| untrustworthy(error.to_string()))?;
+        let sealer = Sealer::new(election.id, hash, &bound.key, contests).map_err(|error| untrustworthy(error.to_string()))?;
         Ok(Some(Self { sealer }))
     }
 
@@ -57,7 +59,12 @@ impl BallotSealer {
 
     /// Seals deterministically, with randomness derived from the voter's secret key. An import needs this to produce the same
     /// ballots when it resumes.
-    pub(crate) fn seal_again(&self, voter: &SigningKey, sequence: u32, selections: &[Selection]) -> Result<PreparedBallot> {
+    pub(crate) fn seal_deterministically(
+        &self,
+        voter: &SigningKey,
+        sequence: u32,
+        selections: &[Selection],
+    ) -> Result<PreparedBallot> {
         let (secret, sequence_bytes) = (Zeroizing::new(voter.to_seed()), sequence.to_le_bytes());
         let seed = Digest::of_parts("voting/import-seal/v1", &[secret.as_slice(), &sequence_bytes]);
         self.seal_with(voter.public(), sequence, selections, &mut HashRng::new(&seed.0))

@@ -12,19 +12,19 @@ use voting_gateway::mail::{Post, SmtpSettings};
 use crate::exit::{CliError, Result};
 
 /// Time for the gateway to finish its requests at shutdown.
-pub(crate) const SHUTDOWN: Duration = Duration::from_secs(15);
+pub(crate) const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(15);
 
 /// Sets up mail delivery. Without a configured mail server, no mail is sent.
 pub(crate) fn post(public_url: Option<&String>, mail: Option<&SmtpSettings>) -> Result<Post> {
     match (public_url, mail) {
-        (Some(url), Some(mail)) => Post::by_smtp(mail, url.clone()).map_err(|error| config_wrong(format!("mail: {error}"))),
+        (Some(url), Some(mail)) => Post::by_smtp(mail, url.clone()).map_err(|error| invalid_config(format!("mail: {error}"))),
         _ => Ok(Post::new(public_url.cloned(), None, 0)),
     }
 }
 
 /// Parses the setting `trusted_proxies`.
 pub(crate) fn proxies(trusted: &[String], begin_with_address: bool) -> Result<Proxies> {
-    let proxies = Proxies::at(trusted).map_err(|error| config_wrong(format!("trusted_proxies: {error}")))?;
+    let proxies = Proxies::at(trusted).map_err(|error| invalid_config(format!("trusted_proxies: {error}")))?;
     Ok(proxies.beginning_with_address(begin_with_address))
 }
 
@@ -35,14 +35,14 @@ pub(crate) fn backup_plan(backup: &BackupSettings) -> backups::Plan {
 }
 
 /// The error for an invalid setting.
-pub(crate) fn config_wrong(error: impl std::fmt::Display) -> CliError {
+pub(crate) fn invalid_config(error: impl std::fmt::Display) -> CliError {
     CliError::usage(error, "mend the setting in the file, the environment (VOTING__…) or with --set")
 }
 
 /// Adds advice to an error from starting an authority or a gateway.
 pub(crate) fn deploy_error(error: DeployError) -> CliError {
     let next = match &error {
-        DeployError::Config(_) => return config_wrong(error),
+        DeployError::Config(_) => return invalid_config(error),
         DeployError::Key(_) | DeployError::NotAnAuthority { .. } => {
             "give each machine the key that `voting cluster init` wrote for it"
         }
@@ -56,7 +56,7 @@ pub(crate) fn deploy_error(error: DeployError) -> CliError {
 }
 
 /// Adds advice to an error from opening the audit log.
-pub(crate) fn not_opened(error: &TrailError) -> CliError {
+pub(crate) fn audit_log_error(error: &TrailError) -> CliError {
     let next = match error {
         TrailError::Damaged { .. } => {
             "find out who changed it. To begin another log, move this file and the one with `.head` behind its name elsewhere, and keep them"

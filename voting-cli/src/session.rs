@@ -79,7 +79,7 @@ mod tests {
 
     use super::*;
 
-    fn answer() -> api::Session {
+    fn response() -> api::Session {
         api::Session {
             access_token: "a".into(),
             expires_at: now().saturating_add(Duration::from_secs(60)).to_string(),
@@ -99,7 +99,7 @@ mod tests {
         let root = tempfile::tempdir().unwrap();
         let dir = |url: &str| ServerDir::of(root.path(), &url.parse().unwrap());
         let (here, there) = (dir("http://a:1"), dir("http://b:1"));
-        let session = Session::new(answer()).unwrap();
+        let session = Session::new(response()).unwrap();
         session.save(&here).unwrap();
         assert!(Session::load(&here).unwrap() == Some(session));
         assert!(Session::load(&there).unwrap().is_none());
@@ -120,7 +120,7 @@ mod tests {
     #[test]
     fn tokens_go_stale_a_little_early() {
         let start = now();
-        let session = Session { expires_at: start.saturating_add(Duration::from_secs(60)), ..Session::new(answer()).unwrap() };
+        let session = Session { expires_at: start.saturating_add(Duration::from_secs(60)), ..Session::new(response()).unwrap() };
         assert!(!session.is_stale(start.saturating_add(Duration::from_secs(49))));
         assert!(session.is_stale(start.saturating_add(Duration::from_secs(50))));
     }

@@ -1,7 +1,7 @@
 //! Process signals.
 
 /// Completes on Ctrl-C or SIGTERM.
-pub(crate) async fn told_to_stop() {
+pub(crate) async fn stop_requested() {
     #[cfg(unix)]
     {
         let terminate = tokio::signal::unix::signal(tokio::signal::unix::SignalKind::terminate());

@@ -16,8 +16,8 @@ use voting_gateway::{Backend, GatewayState, scheduler, serve};
 
 use crate::context::Context;
 use crate::exit::{CliError, Result};
-use crate::server::{SHUTDOWN, not_opened};
-use crate::signals::told_to_stop;
+use crate::server::{SHUTDOWN_TIMEOUT, audit_log_error};
+use crate::signals::stop_requested;
 
 /// The gateway's name.
 pub(crate) const NAME: &str = "gateway";
@@ -41,7 +41,7 @@ impl Standalone {
     }
 
     /// Spawns a background task that runs until shutdown.
-    pub(crate) fn also<F: Future<Output = ()> + Send + 'static>(
+    pub(crate) fn spawn<F: Future<Output = ()> + Send + 'static>(
         &mut self,
         task: impl FnOnce(GatewayState, watch::Receiver<bool>) -> F,
     ) {
@@ -55,12 +55,12 @@ impl Standalone {
     /// Runs until a stop signal arrives or an authority stops.
     pub(crate) async fn run(self, data: Option<&Path>, context: &Context) -> Result<()> {
         let ended = tokio::select! {
-            () = told_to_stop() => Ok(()),
+            () = stop_requested() => Ok(()),
             name = authority_stopped(&self.network) => Err(name),
         };
         context.out.note("stopping …");
         let _ = self.stop.send(true); // the server may have stopped already
-        let _ = tokio::time::timeout(SHUTDOWN, futures_util::future::join_all(self.tasks)).await;
+        let _ = tokio::time::timeout(SHUTDOWN_TIMEOUT, futures_util::future::join_all(self.tasks)).await;
         match (ended, self.network.shutdown().await) {
             (Ok(()), Ok(())) => {
                 context.out.note(if data.is_some() {
@@ -96,7 +96,7 @@ pub(crate) fn backend(network: &Embedded, data: Option<&Path>) -> Result<Backend
     let identity = network.identity();
     let (genesis, key) = (identity.genesis.digest(), identity.officer.clone());
     let audit = match data {
-        Some(data) => Trail::open(&data.join("audit.jsonl"), genesis, NAME, key).map_err(|error| not_opened(&error))?,
+        Some(data) => Trail::open(&data.join("audit.jsonl"), genesis, NAME, key).map_err(|error| audit_log_error(&error))?,
         None => Trail::in_memory(genesis, NAME, key),
     };
     Ok(Backend {
@@ -127,7 +127,7 @@ pub(crate) fn url_of(address: SocketAddr) -> String {
 }
 
 /// Adds advice to a startup error. `data` names the option that selects the data folder.
-pub(crate) fn not_started(error: &EmbeddedError, data: &str) -> CliError {
+pub(crate) fn start_error(error: &EmbeddedError, data: &str) -> CliError {
     let next = match error {
         EmbeddedError::Config(_) => "choose other values for --authorities and --quorum".to_owned(),
         EmbeddedError::Redis(_) => "start Redis, or give its right address with --redis".to_owned(),
@@ -155,6 +155,6 @@ async fn authority_stopped(network: &Embedded) -> String {
 }
 
 /// Describes where the data is stored.
-pub(crate) fn kept_in(data: Option<&PathBuf>) -> String {
+pub(crate) fn describe_storage(data: Option<&PathBuf>) -> String {
     data.map_or_else(|| "nothing; all is gone when it stops".to_owned(), |dir| dir.display().to_string())
 }

@@ -24,9 +24,9 @@ use voting_core::Digest;
 use crate::exit::{CliError, Result};
 
 /// Timeout for a lock that another `voting` holds. It exceeds the default time for which a vote waits.
-const LOCK_WAIT: Duration = Duration::from_secs(150);
+const LOCK_TIMEOUT: Duration = Duration::from_secs(150);
 /// Interval between attempts to take a lock.
-const LOCK_POLL: Duration = Duration::from_millis(50);
+const LOCK_POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 /// The parent of all server directories.
 const SERVERS: &str = "servers";
@@ -88,7 +88,7 @@ pub(crate) fn read(path: &Path) -> Result<Option<Vec<u8>>> {
     match fs::read(path) {
         Ok(bytes) => Ok(Some(bytes)),
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
-        Err(error) => Err(cannot("read", path, &error)),
+        Err(error) => Err(io_error("read", path, &error)),
     }
 }
 
@@ -96,24 +96,24 @@ pub(crate) fn read(path: &Path) -> Result<Option<Vec<u8>>> {
 pub(crate) fn write(path: &Path, bytes: &[u8]) -> Result<()> {
     stage(path, bytes)
         .and_then(|file| file.persist(path).map_err(|error| error.error))
-        .map_err(|error| cannot("write", path, &error))?;
+        .map_err(|error| io_error("write", path, &error))?;
     sync_parent(path)
 }
 
 /// Creates a file durably. Returns `false` and changes nothing if it exists.
 pub(crate) fn write_new(path: &Path, bytes: &[u8]) -> Result<bool> {
-    let staged = stage(path, bytes).map_err(|error| cannot("write", path, &error))?;
+    let staged = stage(path, bytes).map_err(|error| io_error("write", path, &error))?;
     match staged.persist_noclobber(path) {
         Ok(_) => sync_parent(path).map(|()| true),
         Err(error) if error.error.kind() == io::ErrorKind::AlreadyExists => Ok(false),
-        Err(error) => Err(cannot("write", path, &error.error)),
+        Err(error) => Err(io_error("write", path, &error.error)),
     }
 }
 
 /// Removes a file if it exists.
 pub(crate) fn remove(path: &Path) -> Result<()> {
     match fs::remove_file(path) {
-        Err(error) if error.kind() != io::ErrorKind::NotFound => Err(cannot("remove", path, &error)),
+        Err(error) if error.kind() != io::ErrorKind::NotFound => Err(io_error("remove", path, &error)),
         _ => Ok(()),
     }
 }
@@ -122,7 +122,7 @@ pub(crate) fn remove(path: &Path) -> Result<()> {
 pub(crate) fn list(path: &Path) -> Result<Vec<String>> {
     let entries = match fs::read_dir(path) {
         Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(Vec::new()),
-        entries => entries.map_err(|error| cannot("list", path, &error))?,
+        entries => entries.map_err(|error| io_error("list", path, &error))?,
     };
     let mut names: Vec<_> = entries.filter_map(|entry| entry.ok()?.file_name().into_string().ok()).collect();
     names.sort();
@@ -135,19 +135,19 @@ pub(crate) struct Lock {
     _file: File,
 }
 
-/// Takes a lock, waiting up to [`LOCK_WAIT`].
+/// Takes a lock, waiting up to [`LOCK_TIMEOUT`].
 pub(crate) async fn lock(path: &Path) -> Result<Lock> {
-    let waiting = tokio::time::timeout(LOCK_WAIT, async {
+    let waiting = tokio::time::timeout(LOCK_TIMEOUT, async {
         loop {
             if let Some(lock) = try_lock(path)? {
                 return Ok(lock);
             }
-            tokio::time::sleep(LOCK_POLL).await;
+            tokio::time::sleep(LOCK_POLL_INTERVAL).await;
         }
     });
     waiting.await.unwrap_or_else(|_| {
         Err(CliError::failure(
-            format!("another `voting` has held {} for {} seconds", path.display(), LOCK_WAIT.as_secs()),
+            format!("another `voting` has held {} for {} seconds", path.display(), LOCK_TIMEOUT.as_secs()),
             "wait until it is done, or stop it, and run the command again",
         ))
     })
@@ -155,21 +155,21 @@ pub(crate) async fn lock(path: &Path) -> Result<Lock> {
 
 /// Takes the lock if it is free.
 pub(crate) fn try_lock(path: &Path) -> Result<Option<Lock>> {
-    ensure_parent(path).map_err(|error| cannot("create the directory of", path, &error))?;
+    ensure_parent(path).map_err(|error| io_error("create the directory of", path, &error))?;
     let mut options = File::options();
     options.create(true).truncate(false).write(true);
     #[cfg(unix)]
     std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
-    let file = options.open(path).map_err(|error| cannot("open", path, &error))?;
+    let file = options.open(path).map_err(|error| io_error("open", path, &error))?;
     match file.try_lock() {
         Ok(()) => Ok(Some(Lock { _file: file })),
         Err(TryLockError::WouldBlock) => Ok(None),
-        Err(TryLockError::Error(error)) => Err(cannot("lock", path, &error)),
+        Err(TryLockError::Error(error)) => Err(io_error("lock", path, &error)),
     }
 }
 
 /// The error for a file that cannot be used.
-pub(crate) fn cannot(what: &str, path: &Path, error: &io::Error) -> CliError {
+pub(crate) fn io_error(what: &str, path: &Path, error: &io::Error) -> CliError {
     CliError::failure(
         format!("cannot {what} {}: {error}", path.display()),
         "check that the disk is not full and that you may use this path; `voting doctor` looks at the state directory",
@@ -177,7 +177,7 @@ pub(crate) fn cannot(what: &str, path: &Path, error: &io::Error) -> CliError {
 }
 
 /// The error for a file that would be replaced.
-pub(crate) fn exists(path: &Path) -> CliError {
+pub(crate) fn exists_error(path: &Path) -> CliError {
     CliError::usage(format!("{} exists already", path.display()), "choose another name, or replace it with --force")
 }
 
@@ -214,7 +214,7 @@ fn ensure_parent(path: &Path) -> io::Result<()> {
 fn sync_parent(path: &Path) -> Result<()> {
     File::open(parent(path))
         .and_then(|directory| directory.sync_all())
-        .map_err(|error| cannot("flush the directory of", path, &error))
+        .map_err(|error| io_error("flush the directory of", path, &error))
 }
 
 #[cfg(test)]

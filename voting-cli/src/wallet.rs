@@ -34,7 +34,7 @@ pub(crate) struct Wallet {
 
 /// A signed ballot and its outcome.
 #[derive(Debug, Clone)]
-pub(crate) struct Held {
+pub(crate) struct StoredBallot {
     pub(crate) ballot: SignedBallot,
     pub(crate) receipt: Option<Receipt>,
     pub(crate) refused: Option<Refusal>,
@@ -48,7 +48,7 @@ pub(crate) struct Refusal {
     pub(crate) at: Timestamp,
 }
 
-impl Held {
+impl StoredBallot {
     /// Whether the ballot may have been sent, with an unknown outcome.
     pub(crate) const fn in_doubt(&self) -> bool {
         self.receipt.is_none() && self.refused.is_none()
@@ -87,17 +87,17 @@ impl Wallet {
     }
 
     /// Deletes the voter's key and creates a new one.
-    pub(crate) fn another_key(&self) -> Result<SigningKey> {
+    pub(crate) fn replace_key(&self) -> Result<SigningKey> {
         state::remove(&self.dir.join("key"))?;
         self.key()
     }
 
     /// Every ballot signed, oldest first.
-    pub(crate) fn ballots(&self) -> Result<Vec<Held>> {
+    pub(crate) fn ballots(&self) -> Result<Vec<StoredBallot>> {
         let sequence = |name: String| name.strip_suffix(".ballot")?.parse::<u32>().ok();
         let mut sequences: Vec<_> = state::list(&self.dir)?.into_iter().filter_map(sequence).collect();
         sequences.sort_unstable();
-        sequences.into_iter().filter_map(|sequence| self.held(sequence).transpose()).collect()
+        sequences.into_iter().filter_map(|sequence| self.load_ballot(sequence).transpose()).collect()
     }
 
     /// Stores a ballot. Call this before sending it.
@@ -123,13 +123,13 @@ impl Wallet {
     }
 
     /// Stores an invalid receipt as evidence.
-    pub(crate) fn keep_evidence(&self, ballot: &SignedBallot, bytes: &[u8]) -> Result<PathBuf> {
+    pub(crate) fn store_evidence(&self, ballot: &SignedBallot, bytes: &[u8]) -> Result<PathBuf> {
         let path = self.file(ballot, "bad-receipt");
         state::write(&path, bytes).map(|()| path)
     }
 
     /// Stores the election as the server presented it.
-    pub(crate) fn keep_election(&self, election: &ParsedElection) -> Result<()> {
+    pub(crate) fn store_election(&self, election: &ParsedElection) -> Result<()> {
         let path = self.dir.join("election.json");
         let bytes = serde_json::to_vec_pretty(election).map_err(|error| state::damaged(&path, error))?;
         state::write(&path, &bytes)
@@ -142,13 +142,13 @@ impl Wallet {
         serde_json::from_slice(&bytes).map(Some).map_err(|error| state::damaged(&path, error))
     }
 
-    fn held(&self, sequence: u32) -> Result<Option<Held>> {
+    fn load_ballot(&self, sequence: u32) -> Result<Option<StoredBallot>> {
         let path = |kind: &str| self.dir.join(format!("{sequence}.{kind}"));
         let Some(ballot) = decode::<SignedBallot>(&path("ballot"))? else { return Ok(None) };
         let refused = state::read(&path("refused"))?
             .map(|bytes| serde_json::from_slice(&bytes).map_err(|error| state::damaged(&path("refused"), error)))
             .transpose()?;
-        Ok(Some(Held { ballot, receipt: decode(&path("receipt"))?, refused }))
+        Ok(Some(StoredBallot { ballot, receipt: decode(&path("receipt"))?, refused }))
     }
 
     fn file(&self, ballot: &SignedBallot, kind: &str) -> PathBuf {
@@ -157,7 +157,7 @@ impl Wallet {
 }
 
 /// Whether `typed` matches the ballot's hash or code (with or without dashes). A prefix of eight characters is enough.
-pub(crate) fn means_ballot(typed: &str, ballot: BallotHash) -> bool {
+pub(crate) fn matches_ballot(typed: &str, ballot: BallotHash) -> bool {
     let plain = |text: &str| text.replace('-', "").to_ascii_lowercase();
     let typed = plain(typed);
     typed.len() >= 8 && (ballot.to_string().starts_with(&typed) || plain(&ballot.code()).starts_with(&typed))
@@ -198,8 +198,8 @@ mod tests {
 
         let refusal = Refusal { code: "wrong_phase".into(), detail: "closed".into(), at: Timestamp::default() };
         wallet.refuse(&first, &refusal).unwrap();
-        let held = &wallet.ballots().unwrap()[0];
-        assert_eq!((held.in_doubt(), held.refused.as_ref(), &held.ballot), (false, Some(&refusal), &first));
+        let stored = &wallet.ballots().unwrap()[0];
+        assert_eq!((stored.in_doubt(), stored.refused.as_ref(), &stored.ballot), (false, Some(&refusal), &first));
         assert_eq!(Wallet::all(&server).unwrap().len(), 1);
     }
 
@@ -207,9 +207,9 @@ mod tests {
     fn ballots_are_found_by_hash_or_code() {
         let hash = BallotHash([0xab; 32]);
         for typed in [hash.to_string(), hash.code(), hash.code().replace('-', "").to_lowercase(), "abababab".into()] {
-            assert!(means_ballot(&typed, hash), "{typed}");
+            assert!(matches_ballot(&typed, hash), "{typed}");
         }
-        assert!(!means_ballot("ababab", hash), "too short to be sure");
-        assert!(!means_ballot("abababac", hash));
+        assert!(!matches_ballot("ababab", hash), "too short to be sure");
+        assert!(!matches_ballot("abababac", hash));
     }
 }

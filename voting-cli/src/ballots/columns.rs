@@ -5,7 +5,7 @@ use voting_core::formats::ballots::Reading;
 
 /// Hints for reading a ballot file.
 #[derive(Debug, Clone, Default, clap::Args)]
-#[command(next_help_heading = "What the file does not say")]
+#[command(next_help_heading = "Layout of the file")]
 pub(crate) struct Columns {
     /// The candidates, separated by commas or one per option. Other names in the file are reported and not counted
     #[arg(long, value_name = "NAMES")]

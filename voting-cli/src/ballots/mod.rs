@@ -28,16 +28,16 @@ pub(crate) fn read(path: &Path, reading: &Reading, out: &Output) -> Result<Sourc
         io::ErrorKind::NotFound | io::ErrorKind::IsADirectory => {
             CliError::usage(format!("cannot read {}: {error}", path.display()), "name a file of ballots, such as BLT or CSV")
         }
-        _ => state::cannot("read", path, &error),
+        _ => state::io_error("read", path, &error),
     };
     let (digest, read) = if path == Path::new("-") {
-        of_pipe(io::stdin().lock(), reading)
+        read_pipe(io::stdin().lock(), reading)
     } else if path.is_dir() {
-        of_folder(path, reading)
+        read_folder(path, reading)
     } else {
         File::open(path).and_then(|file| match file.metadata()?.is_file() {
-            true => of_file(file, reading),
-            false => of_pipe(file, reading), // a pipe can be read only once
+            true => read_file(file, reading),
+            false => read_pipe(file, reading), // a pipe can be read only once
         })
     }
     .map_err(cannot)?;
@@ -51,14 +51,14 @@ pub(crate) fn read(path: &Path, reading: &Reading, out: &Output) -> Result<Sourc
             if let Some(format) = error.format {
                 out.note(format!("{} is read as {format}", path.display()));
             }
-            Err(refused(path, &error))
+            Err(invalid_file(path, &error))
         }
     }
 }
 
 type Outcome = (Digest, Result<BallotFile, BallotFileError>);
 
-fn of_file(mut file: File, reading: &Reading) -> io::Result<Outcome> {
+fn read_file(mut file: File, reading: &Reading) -> io::Result<Outcome> {
     if file.metadata()?.len() > MAX_FILE_BYTES {
         return Ok((Digest::ZERO, Err(too_large()))); // fail before reading it
     }
@@ -68,7 +68,7 @@ fn of_file(mut file: File, reading: &Reading) -> io::Result<Outcome> {
 }
 
 /// A folder's digest is the SHA-256 of its file list in the format of `sha256sum`.
-fn of_folder(path: &Path, reading: &Reading) -> io::Result<Outcome> {
+fn read_folder(path: &Path, reading: &Reading) -> io::Result<Outcome> {
     let mut folder = Folder::new(path)?;
     let mut list = String::new();
     for name in folder.names()? {
@@ -78,7 +78,7 @@ fn of_folder(path: &Path, reading: &Reading) -> io::Result<Outcome> {
     Ok((Digest(Sha256::digest(&list).into()), ballots::read_files(&mut folder, reading)))
 }
 
-fn of_pipe(file: impl Read, reading: &Reading) -> io::Result<Outcome> {
+fn read_pipe(file: impl Read, reading: &Reading) -> io::Result<Outcome> {
     let mut bytes = Vec::new();
     file.take(MAX_FILE_BYTES + 1).read_to_end(&mut bytes)?;
     let Some(digest) = hash(&mut bytes.as_slice())? else { return Ok((Digest::ZERO, Err(too_large()))) };
@@ -90,7 +90,7 @@ fn too_large() -> BallotFileError {
     BallotFileError::new(Reason::TooLarge, what, "put ballots that say the same into one line, with their number")
 }
 
-fn refused(path: &Path, error: &BallotFileError) -> CliError {
+fn invalid_file(path: &Path, error: &BallotFileError) -> CliError {
     let (what, next) = (format!("{}: {error}", path.display()), &error.next);
     match error.reason {
         Reason::Io => CliError::failure(what, next),
@@ -101,14 +101,14 @@ fn refused(path: &Path, error: &BallotFileError) -> CliError {
 
 /// Returns the SHA-256 of a file, or `None` if the file is too large.
 fn hash(file: &mut impl Read) -> io::Result<Option<Digest>> {
-    let mut hash = Hashed(Sha256::new());
+    let mut hash = HashWriter(Sha256::new());
     let length = io::copy(&mut file.take(MAX_FILE_BYTES + 1), &mut hash)?;
     Ok((length <= MAX_FILE_BYTES).then(|| Digest(hash.0.finalize().into())))
 }
 
-struct Hashed(Sha256);
+struct HashWriter(Sha256);
 
-impl Write for Hashed {
+impl Write for HashWriter {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         self.0.update(bytes);
         Ok(bytes.len())

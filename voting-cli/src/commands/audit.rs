@@ -13,11 +13,11 @@ use crate::client::{Auth, Client};
 use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::output::{fields, table};
-use crate::pinned::{self, OfflineArgs, Relied};
+use crate::pinned::{self, OfflineArgs, OfflineTrust};
 use crate::state;
 
 /// The largest page that a gateway returns.
-const PAGE: u64 = 1_000;
+const PAGE_SIZE: u64 = 1_000;
 
 /// Read, copy and verify the audit log of a gateway
 ///
@@ -45,7 +45,7 @@ Examples:
   voting audit show --last 200 --output json | jq -r '.[] | select(.outcome == \"invalid_credentials\")'")]
 struct ShowArgs {
     /// Number of records
-    #[arg(long, default_value_t = 20, value_name = "N", value_parser = clap::value_parser!(u64).range(1..=PAGE))]
+    #[arg(long, default_value_t = 20, value_name = "N", value_parser = clap::value_parser!(u64).range(1..=PAGE_SIZE))]
     last: u64,
 }
 
@@ -78,12 +78,12 @@ struct VerifyArgs {
     #[arg(long, value_name = "FILE")]
     head: Vec<PathBuf>,
     #[command(flatten)]
-    relied: OfflineArgs,
+    trust: OfflineArgs,
 }
 
 /// A page of the log.
 #[derive(Debug, Deserialize)]
-struct Page {
+struct AuditPage {
     lines: Vec<String>,
     size: u64,
     head: String,
@@ -95,17 +95,17 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         Command::Save(args) => save(&args.file, context).await?,
         Command::Verify(args) => verify(&args, context)?,
     };
-    context.out.answer(&summary, || describe(&summary))
+    context.out.result(&summary, || describe(&summary))
 }
 
 async fn show(args: &ShowArgs, context: &Context) -> Result<()> {
     let client = context.client()?;
-    let size = page(&client, u64::MAX, 1).await?.size;
-    let lines = page(&client, size.saturating_sub(args.last), args.last).await?.lines;
+    let size = fetch_page(&client, u64::MAX, 1).await?.size;
+    let lines = fetch_page(&client, size.saturating_sub(args.last), args.last).await?.lines;
     let records = lines.iter().map(|line| Record::of_line(line)).collect::<Result<Vec<_>, _>>();
     let records =
         records.map_err(|error| CliError::failure(format!("the log is not understood: {error}"), "use a newer `voting`"))?;
-    context.out.answer(&records, || {
+    context.out.result(&records, || {
         let row = |record: &Record| {
             let (who, about) = (record.who.clone().unwrap_or_default(), record.about.clone().unwrap_or_default());
             let times = if record.times == 1 { String::new() } else { format!(" × {}", record.times) };
@@ -126,7 +126,7 @@ async fn save(file: &Path, context: &Context) -> Result<Summary> {
     let known = text.iter().filter(|byte| **byte == b'\n').count() as u64;
     let mut lines = known;
     let newest = loop {
-        let page = page(&client, lines, PAGE).await?;
+        let page = fetch_page(&client, lines, PAGE_SIZE).await?;
         lines += page.lines.len() as u64;
         page.lines.iter().for_each(|line| text.extend_from_slice(format!("{line}\n").as_bytes()));
         if page.lines.is_empty() || lines >= page.size {
@@ -134,8 +134,8 @@ async fn save(file: &Path, context: &Context) -> Result<Summary> {
         }
     };
     let place = client.address().to_owned();
-    heads.push(newest.head.parse().map_err(|error: voting_core::board::CheckpointError| does_not_hold(&error.into(), &place))?);
-    let summary = check(&text, &heads, &genesis).map_err(|error| does_not_hold(&error, &place))?;
+    heads.push(newest.head.parse().map_err(|error: voting_core::board::CheckpointError| invalid_log(&error.into(), &place))?);
+    let summary = check(&text, &heads, &genesis).map_err(|error| invalid_log(&error, &place))?;
     state::write(file, &text)?;
     state::write(&head_of(file), newest.head.as_bytes())?;
     Ok(summary)
@@ -143,13 +143,13 @@ async fn save(file: &Path, context: &Context) -> Result<Summary> {
 
 fn verify(args: &VerifyArgs, context: &Context) -> Result<Summary> {
     let server = context.server_dir()?;
-    let relied = Relied::on(&args.relied, &server, &context.url)?;
+    let trust = OfflineTrust::load(&args.trust, &server, &context.url)?;
     let Some(text) = state::read(&args.file)? else {
         return Err(CliError::usage(format!("{} is not there", args.file.display()), "make a copy first: voting audit save FILE"));
     };
     let own = head_of(&args.file);
     let heads = args.head.iter().chain([&own]).map(|path| read_head(path)).collect::<Result<Vec<_>>>()?;
-    check(&text, &heads, &relied.genesis).map_err(|error| does_not_hold(&error, &args.file.display().to_string()))
+    check(&text, &heads, &trust.genesis).map_err(|error| invalid_log(&error, &args.file.display().to_string()))
 }
 
 /// Verifies a log against signed heads, which must all come from a gateway of this network.
@@ -162,7 +162,7 @@ fn check(text: &[u8], heads: &[SignedCheckpoint], genesis: &Genesis) -> Result<S
     Chain::verify(text, heads, &officers, |_, _| {}).map(|(_, summary)| summary)
 }
 
-async fn page(client: &Client, after: u64, limit: u64) -> Result<Page> {
+async fn fetch_page(client: &Client, after: u64, limit: u64) -> Result<AuditPage> {
     client.get(&format!("/audit?after={after}&limit={limit}"), Auth::Required).await
 }
 
@@ -174,10 +174,10 @@ fn read_head(path: &Path) -> Result<SignedCheckpoint> {
         ));
     };
     let text = String::from_utf8(bytes).map_err(|error| state::damaged(path, error))?;
-    text.parse().map_err(|error: voting_core::board::CheckpointError| does_not_hold(&error.into(), &path.display().to_string()))
+    text.parse().map_err(|error: voting_core::board::CheckpointError| invalid_log(&error.into(), &path.display().to_string()))
 }
 
-fn does_not_hold(error: &ChainError, place: &str) -> CliError {
+fn invalid_log(error: &ChainError, place: &str) -> CliError {
     CliError::verification(
         format!("the audit log of {place} does not hold: {error}"),
         "keep both copies, and ask who could write to the gateway's disk since the last one that held",

@@ -19,8 +19,8 @@ use voting_gateway::backup::{self, About, BackupError, Options, Restored, Summar
 use crate::consent::Consent;
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
-use crate::output::{count, fields};
-use crate::server::config_wrong;
+use crate::output::{fields, plural};
+use crate::server::invalid_config;
 use crate::state;
 
 /// Back up and restore accounts and rolls
@@ -43,7 +43,7 @@ enum Command {
 
 /// Options that select the store.
 #[derive(Debug, clap::Args)]
-struct Place {
+struct StoreArgs {
     /// The configuration of any gateway of the network
     #[arg(long, value_name = "FILE", required_unless_present = "data", conflicts_with = "data")]
     config: Option<PathBuf>,
@@ -67,7 +67,7 @@ Examples:
   voting backup create --config gateway-0.toml -o accounts.backup --output json | jq .sha256")]
 struct Create {
     #[command(flatten)]
-    place: Place,
+    place: StoreArgs,
     /// The file to write
     #[arg(long, short = 'o', value_name = "BACKUP")]
     out: PathBuf,
@@ -107,7 +107,7 @@ struct Restore {
     #[arg(value_name = "BACKUP")]
     file: PathBuf,
     #[command(flatten)]
-    place: Place,
+    place: StoreArgs,
     /// Write the backup's values over those that differ, changed passwords included
     #[arg(long)]
     overwrite: bool,
@@ -128,14 +128,14 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
 
 /// The output of `create` and `verify`.
 #[derive(Debug, Serialize)]
-struct Shown<'a> {
+struct BackupSummary<'a> {
     file: &'a Path,
     #[serde(flatten)]
     summary: &'a Summary,
 }
 
 fn show(file: &Path, summary: &Summary, context: &Context) -> Result<()> {
-    context.out.answer(&Shown { file, summary }, || {
+    context.out.result(&BackupSummary { file, summary }, || {
         let height = summary.height.map_or_else(|| "unknown".to_owned(), |height| height.to_string());
         let mut rows = vec![
             ("file", file.display().to_string()),
@@ -144,7 +144,7 @@ fn show(file: &Path, summary: &Summary, context: &Context) -> Result<()> {
             ("made", summary.created_at.to_string()),
             ("height", height),
             ("accounts", summary.accounts.to_string()),
-            ("voters", format!("{} on {}", summary.voters, count(summary.rolls, "roll", "rolls"))),
+            ("voters", format!("{} on {}", summary.voters, plural(summary.rolls, "roll", "rolls"))),
         ];
         rows.extend((summary.mailings > 0).then(|| ("mailings", summary.mailings.to_string())));
         rows.extend([("bytes", summary.bytes.to_string()), ("sha256", summary.sha256.clone())]);
@@ -154,30 +154,30 @@ fn show(file: &Path, summary: &Summary, context: &Context) -> Result<()> {
 
 async fn create(args: Create, context: &Context) -> Result<()> {
     if args.out.exists() && !args.force {
-        return Err(state::exists(&args.out));
+        return Err(state::exists_error(&args.out));
     }
-    let opened = Opened::open(&args.place, true).await?;
-    let Genesis { network, .. } = &opened.genesis;
+    let target = NetworkStore::open(&args.place, true).await?;
+    let Genesis { network, .. } = &target.genesis;
     let about = About {
         network: network.clone(),
-        genesis: opened.genesis.digest(),
+        genesis: target.genesis.digest(),
         created_at: SystemClock::new().now(),
-        height: opened.height().await.map_err(|error| opened.failed(error.into(), Exit::Unreachable))?,
+        height: target.height().await.map_err(|error| target.explain(error.into(), Exit::Unreachable))?,
     };
-    let made = backup::create(opened.store.as_ref(), &about, [], &args.out, args.force).await;
-    let made = made.map_err(|error| opened.failed(error, Exit::Unreachable))?;
-    opened.close().await?;
+    let made = backup::create(target.store.as_ref(), &about, [], &args.out, args.force).await;
+    let made = made.map_err(|error| target.explain(error, Exit::Unreachable))?;
+    target.close().await?;
     show(&args.out, &made, context)
 }
 
 fn verify(args: &Verify, context: &Context) -> Result<()> {
-    let summary = backup::verify(&args.file).map_err(file_wrong)?;
+    let summary = backup::verify(&args.file).map_err(file_error)?;
     show(&args.file, &summary, context)
 }
 
 /// The output of `restore`.
 #[derive(Debug, Serialize)]
-struct Done<'a> {
+struct RestoreSummary<'a> {
     file: &'a Path,
     dry_run: bool,
     #[serde(flatten)]
@@ -185,20 +185,20 @@ struct Done<'a> {
 }
 
 async fn restore(args: Restore, context: &Context) -> Result<()> {
-    backup::verify(&args.file).map_err(file_wrong)?; // report a bad file before connecting
-    let opened = Opened::open(&args.place, false).await?;
+    backup::verify(&args.file).map_err(file_error)?; // report a bad file before connecting
+    let target = NetworkStore::open(&args.place, false).await?;
     let Restore { file, overwrite, dry_run, consent, .. } = args;
-    if overwrite && !dry_run && consent.is_asked(&context.out) {
-        let lost = opened.restore(&file, Options { overwrite, dry_run: true }).await?.overwritten;
+    if overwrite && !dry_run && consent.needs_prompt(&context.out) {
+        let lost = target.restore(&file, Options { overwrite, dry_run: true }).await?.overwritten;
         if lost > 0 {
-            let differing = count(lost, "account or voter is", "accounts and voters are");
+            let differing = plural(lost, "account or voter is", "accounts and voters are");
             let question = format!("{differing} not as in the backup; what they are now would be lost.\nOverwrite them?");
-            consent.get(&context.out, &question, "nothing was written")?;
+            consent.confirm(&context.out, &question, "nothing was written")?;
         }
     }
-    let restored = opened.restore(&file, Options { overwrite, dry_run }).await?;
-    opened.close().await?;
-    context.out.answer(&Done { file: &file, dry_run, restored }, || {
+    let restored = target.restore(&file, Options { overwrite, dry_run }).await?;
+    target.close().await?;
+    context.out.result(&RestoreSummary { file: &file, dry_run, restored }, || {
         let rows = [
             (if dry_run { "would be restored" } else { "restored" }, restored.restored.to_string()),
             ("there, the same", restored.present_same.to_string()),
@@ -212,14 +212,14 @@ async fn restore(args: Restore, context: &Context) -> Result<()> {
 }
 
 /// A store, and the network it belongs to.
-struct Opened {
+struct NetworkStore {
     store: Arc<dyn Store>,
     genesis: Genesis,
     is_local: bool,
 }
 
-impl Opened {
-    async fn open(place: &Place, must_exist: bool) -> Result<Self> {
+impl NetworkStore {
+    async fn open(place: &StoreArgs, must_exist: bool) -> Result<Self> {
         match (&place.data, &place.config) {
             (Some(dir), _) => Self::local(dir, must_exist),
             (None, Some(config)) => Self::deployed(config, &place.set).await,
@@ -228,10 +228,10 @@ impl Opened {
     }
 
     async fn deployed(config: &Path, set: &[String]) -> Result<Self> {
-        let overrides = Overrides::parse(set).map_err(config_wrong)?;
-        let settings = GatewaySettings::load(config, &overrides).map_err(config_wrong)?;
-        let genesis = read_genesis(&settings.genesis).map_err(config_wrong)?;
-        let redis = RedisBackends::connect(settings.redis.to_config().map_err(config_wrong)?).await;
+        let overrides = Overrides::parse(set).map_err(invalid_config)?;
+        let settings = GatewaySettings::load(config, &overrides).map_err(invalid_config)?;
+        let genesis = read_genesis(&settings.genesis).map_err(invalid_config)?;
+        let redis = RedisBackends::connect(settings.redis.to_config().map_err(invalid_config)?).await;
         let redis = redis.map_err(|error| CliError::new(Exit::Unreachable, error, "start Redis, or mend redis.servers"))?;
         Ok(Self { store: Arc::new(redis.store()), genesis, is_local: false })
     }
@@ -261,7 +261,7 @@ impl Opened {
 
     async fn restore(&self, file: &Path, options: Options) -> Result<Restored> {
         let restored = backup::restore(self.store.as_ref(), file, self.genesis.digest(), options).await;
-        restored.map_err(|error| self.failed(error, Exit::Unknown))
+        restored.map_err(|error| self.explain(error, Exit::Unknown))
     }
 
     /// Returns the ledger's height from the read models, if they have it.
@@ -274,7 +274,7 @@ impl Opened {
         self.store.close().await.map_err(|error| CliError::failure(error, "check the disk, then run the command again"))
     }
 
-    fn failed(&self, error: BackupError, exit: Exit) -> CliError {
+    fn explain(&self, error: BackupError, exit: Exit) -> CliError {
         match error {
             BackupError::Store(StoreError::Damaged(_)) => {
                 CliError::failure(error, "find out what writes to the store besides gateways")
@@ -282,15 +282,15 @@ impl Opened {
             BackupError::Store(_) if self.is_local => CliError::failure(error, "check the disk, then run the command again"),
             BackupError::Store(_) => CliError::new(exit, error, "start Redis, then run the command again: it goes on where it was"),
             BackupError::Busy { .. } => CliError::new(exit, error, "run the command again"),
-            _ => file_wrong(error),
+            _ => file_error(error),
         }
     }
 }
 
 /// Adds advice to an error about a backup file.
-fn file_wrong(error: BackupError) -> CliError {
+fn file_error(error: BackupError) -> CliError {
     match &error {
-        BackupError::Exists { path } => state::exists(path),
+        BackupError::Exists { path } => state::exists_error(path),
         BackupError::File { .. } => CliError::failure(error, "check the path, its permissions, and the room on the disk"),
         BackupError::NotABackup { .. } => CliError::usage(error, "give a file that `voting backup create` wrote"),
         BackupError::Version { .. } => CliError::usage(error, "use the version of this program that wrote it"),

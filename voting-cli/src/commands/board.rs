@@ -9,14 +9,15 @@ use voting_core::epoch::change::Epochs;
 use voting_core::{Digest, ElectionId, PartitionId, Timestamp};
 
 use crate::board::{
-    Copied, Folder, Signed, Trusted, does_not_hold, extends, fetch, not_a_copy, read_checkpoint, signed, signed_by, update,
+    CheckpointSigners, Folder, TrustedNetwork, UpdatedCopy, extends, fetch, invalid_checkpoint, invalid_copy, read_checkpoint,
+    update, verify_checkpoint, verify_signers,
 };
 use crate::client::{Auth, CallError, Client};
 use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::naming::resolve;
 use crate::output::fields;
-use crate::pinned::{OfflineArgs, Relied};
+use crate::pinned::{OfflineArgs, OfflineTrust};
 use crate::state;
 
 /// Copy the public board of an election, and check that it only grows.
@@ -74,14 +75,14 @@ struct VerifyArgs {
     #[arg(value_name = "DIR")]
     dir: PathBuf,
     #[command(flatten)]
-    relied: OfflineArgs,
+    trust: OfflineArgs,
     #[command(flatten)]
     witnesses: Witnesses,
 }
 
 /// The output for a verified copy.
 #[derive(Debug, Serialize)]
-struct Answer {
+struct CopySummary {
     election: ElectionId,
     /// Number of ballots.
     size: u64,
@@ -95,77 +96,77 @@ struct Answer {
     ballots: bool,
     /// The checkpoint that all required witnesses have cosigned.
     #[serde(skip_serializing_if = "Option::is_none")]
-    witnessed: Option<Witnessed>,
+    witnessed: Option<WitnessedCheckpoint>,
 }
 
 /// A cosigned checkpoint.
 #[derive(Debug, Serialize)]
-struct Witnessed {
+struct WitnessedCheckpoint {
     /// Number of ballots.
     size: u64,
-    by: Vec<WitnessedBy>,
+    by: Vec<Cosignature>,
 }
 
 #[derive(Debug, Serialize)]
-struct WitnessedBy {
+struct Cosignature {
     witness: String,
     /// The time that the witness states.
     at: Timestamp,
 }
 
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
-    let answer = match args.command {
+    let summary = match args.command {
         Command::Copy(args) => copy(&args, context).await?,
         Command::Verify(args) => verify(&args, context)?,
     };
-    context.out.answer(&answer, || describe(&answer))
+    context.out.result(&summary, || describe(&summary))
 }
 
-async fn copy(args: &CopyArgs, context: &Context) -> Result<Answer> {
+async fn copy(args: &CopyArgs, context: &Context) -> Result<CopySummary> {
     let client = context.client()?;
-    let trusted = Trusted::of(&client, context).await?;
+    let trusted = TrustedNetwork::fetch(&client, context).await?;
     let election = resolve(&client, &args.election).await?;
     let folder = Folder(&args.dir);
     let keys = &args.witnesses.keys;
     // Fetch this first, so that the board fetched next is at least as long.
-    let seen = if keys.is_empty() { None } else { Some(fetch(&client, &format!("/board/{election}/witnessed")).await?) };
-    let Copied { checkpoint, origin, signers, tree, extends } = update(&client, &trusted, election, &args.dir).await?;
+    let cosigned = if keys.is_empty() { None } else { Some(fetch(&client, &format!("/board/{election}/witnessed")).await?) };
+    let UpdatedCopy { checkpoint, origin, signers, tree, extends } = update(&client, &trusted, election, &args.dir).await?;
     let (size, root) = (checkpoint.checkpoint().size, checkpoint.checkpoint().root);
     let ballots = fetch_entries(&client, folder, election, size, context).await?;
     if ballots {
         check_entries(&tree, size, folder)?;
     }
-    let witnessed = match seen {
+    let witnessed = match cosigned {
         None => None,
         Some(text) => {
-            let seen = read_checkpoint(&text, client.address())?;
-            let found = seen_by(&seen, origin, &trusted.epochs, &tree, keys, client.address())?;
+            let cosigned = read_checkpoint(&text, client.address())?;
+            let found = verify_cosignatures(&cosigned, origin, &trusted.epochs, &tree, keys, client.address())?;
             state::write(&folder.witnessed(), &text)?;
             Some(found)
         }
     };
-    Ok(Answer { election, size, root, signers, extends, ballots, witnessed })
+    Ok(CopySummary { election, size, root, signers, extends, ballots, witnessed })
 }
 
 /// Checks that all these witnesses have cosigned a checkpoint of `tree`.
-fn seen_by(
-    seen: &SignedCheckpoint,
+fn verify_cosignatures(
+    cosigned: &SignedCheckpoint,
     origin: Origin,
     epochs: &Epochs,
     tree: &BoardTree,
     keys: &[VerifierKey],
     place: &str,
-) -> Result<Witnessed> {
-    signed_by(seen, origin, epochs).map_err(|error| does_not_hold(&error, place))?;
-    let by = seen.verify_witnesses(keys, keys.len()).map_err(|error| does_not_hold(&error, place))?;
-    let size = seen.checkpoint().size;
+) -> Result<WitnessedCheckpoint> {
+    verify_signers(cosigned, origin, epochs).map_err(|error| invalid_checkpoint(&error, place))?;
+    let by = cosigned.verify_witnesses(keys, keys.len()).map_err(|error| invalid_checkpoint(&error, place))?;
+    let size = cosigned.checkpoint().size;
     if size > tree.size() {
         return Err(CliError::failure(
             format!("the witnesses have seen {size} ballots, the copy has {}", tree.size()),
             "bring the copy up to date: voting board copy ELECTION DIR",
         ));
     }
-    if !extends(tree, seen) {
+    if !extends(tree, cosigned) {
         return Err(CliError::verification(
             format!("the witnesses have cosigned a board of {size} ballots that is not this one"),
             "update the copy and try again; if it stays so, tell the witnesses and everybody whom the election concerns",
@@ -174,25 +175,25 @@ fn seen_by(
     }
     let named = |Cosigned { name, seconds }| {
         let at = Timestamp::from_millis(seconds.saturating_mul(1_000)).unwrap_or(Timestamp::MAX);
-        WitnessedBy { witness: name, at }
+        Cosignature { witness: name, at }
     };
-    Ok(Witnessed { size, by: by.into_iter().map(named).collect() })
+    Ok(WitnessedCheckpoint { size, by: by.into_iter().map(named).collect() })
 }
 
-fn verify(args: &VerifyArgs, context: &Context) -> Result<Answer> {
+fn verify(args: &VerifyArgs, context: &Context) -> Result<CopySummary> {
     let server = context.server_dir()?;
-    let relied = Relied::on(&args.relied, &server, &context.url)?;
+    let trust = OfflineTrust::load(&args.trust, &server, &context.url)?;
     let folder = Folder(&args.dir);
     let place = folder.checkpoint().display().to_string();
     let Some(text) = state::read(&folder.checkpoint())? else {
         return Err(CliError::usage(format!("{place} is not there"), "make a copy first: voting board copy ELECTION DIR"));
     };
     let checkpoint = read_checkpoint(&text, &place)?;
-    let epochs = relied.epochs(PartitionId(0))?;
-    let Signed { origin, signers } =
-        signed(&checkpoint, &relied.genesis, &epochs).map_err(|error| does_not_hold(&error, &place))?;
+    let epochs = trust.epochs(PartitionId(0))?;
+    let CheckpointSigners { origin, signers } =
+        verify_checkpoint(&checkpoint, &trust.genesis, &epochs).map_err(|error| invalid_checkpoint(&error, &place))?;
     let (size, root) = (checkpoint.checkpoint().size, checkpoint.checkpoint().root);
-    let tree = folder.tree(&checkpoint).map_err(|error| not_a_copy(&error, &args.dir))?;
+    let tree = folder.tree(&checkpoint).map_err(|error| invalid_copy(&error, &args.dir))?;
     let ballots = tiles_of(size).find(|id| id.level() == TileLevel::Entries).is_none_or(|id| folder.path(id).exists());
     if ballots {
         check_entries(&tree, size, folder)?;
@@ -205,9 +206,9 @@ fn verify(args: &VerifyArgs, context: &Context) -> Result<Answer> {
         let Some(text) = state::read(&folder.witnessed())? else {
             return Err(CliError::usage(format!("{place} is not there"), "bring it with: voting board copy --witness KEY"));
         };
-        Some(seen_by(&read_checkpoint(&text, &place)?, origin, &epochs, &tree, keys, &place)?)
+        Some(verify_cosignatures(&read_checkpoint(&text, &place)?, origin, &epochs, &tree, keys, &place)?)
     };
-    Ok(Answer { election: origin.election, size, root, signers, extends: None, ballots, witnessed })
+    Ok(CopySummary { election: origin.election, size, root, signers, extends: None, ballots, witnessed })
 }
 
 /// Fetches the ballots. Returns `false` if the caller may not see them yet.
@@ -230,11 +231,11 @@ async fn fetch_entries(client: &Client, folder: Folder<'_>, election: ElectionId
 }
 
 fn check_entries(tree: &BoardTree, size: u64, folder: Folder<'_>) -> Result<()> {
-    read_entries(tree, size, |id| folder.tile(id), |_, _| {}).map_err(|error| not_a_copy(&error, folder.0))
+    read_entries(tree, size, |id| folder.tile(id), |_, _| {}).map_err(|error| invalid_copy(&error, folder.0))
 }
 
-fn describe(answer: &Answer) -> String {
-    let Answer { election, size, root, signers, extends, ballots, witnessed } = answer;
+fn describe(summary: &CopySummary) -> String {
+    let CopySummary { election, size, root, signers, extends, ballots, witnessed } = summary;
     let mut rows = vec![
         ("election", election.to_string()),
         ("ballots", if *ballots { size.to_string() } else { format!("{size}, as hashes") }),
@@ -244,8 +245,8 @@ fn describe(answer: &Answer) -> String {
     if let Some(extends) = extends {
         rows.push(("extends", format!("the copy of {extends} ballots: none of these was changed")));
     }
-    if let Some(Witnessed { size, by }) = witnessed {
-        let by: Vec<_> = by.iter().map(|WitnessedBy { witness, at }| format!("{witness} at {at}")).collect();
+    if let Some(WitnessedCheckpoint { size, by }) = witnessed {
+        let by: Vec<_> = by.iter().map(|Cosignature { witness, at }| format!("{witness} at {at}")).collect();
         rows.push(("witnessed", format!("{size} ballots, by {}", by.join(", "))));
     }
     format!("The copy is the board that a quorum has signed.\n{}", fields(&rows))

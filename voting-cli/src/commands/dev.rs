@@ -23,7 +23,7 @@ use crate::{address, state};
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
-  voting dev                                  http://localhost:8000; goes on where it stopped
+  voting dev                                  http://localhost:8000; resumes with its stored data
   voting dev --ephemeral --port 8080          nothing is kept
   voting dev --authorities 7 --quorum majority --data ./network
   voting dev --redis auto                     queue, accounts and sessions on a Redis Cluster of its own
@@ -63,7 +63,7 @@ pub(crate) struct Args {
 
 /// The output at startup.
 #[derive(Debug, Serialize)]
-struct Started {
+struct StartupInfo {
     url: String,
     genesis: String,
     authorities: usize,
@@ -88,7 +88,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         quorum: args.quorum,
         ..EmbeddedConfig::default()
     };
-    let network = Embedded::start(config).await.map_err(|error| standalone::not_started(&error, "--data"))?;
+    let network = Embedded::start(config).await.map_err(|error| standalone::start_error(&error, "--data"))?;
     let url = standalone::url_of(address);
     let backend = standalone::backend(&network, data.as_deref())?;
     let post = Post::to_outbox(url.clone(), Arc::clone(&backend.store), Arc::clone(&backend.clock));
@@ -100,7 +100,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         )
     })?;
     let mut server = Standalone::start(network, gateway, listener);
-    server.also(demo::run_trustees);
+    server.spawn(demo::run_trustees);
     announce(context, server.network(), &url, data.clone())?;
     server.run(data.as_deref(), context).await
 }
@@ -108,14 +108,14 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
 fn announce(context: &Context, network: &Embedded, url: &str, data: Option<PathBuf>) -> Result<()> {
     let genesis = &network.identity().genesis;
     let epoch = &genesis.epoch;
-    let started = Started {
+    let started = StartupInfo {
         url: url.to_owned(),
         genesis: genesis.digest().to_string(),
         authorities: epoch.len(),
         quorum: epoch.quorum,
         data: data.clone(),
     };
-    let kept = standalone::kept_in(data.as_ref());
+    let kept = standalone::describe_storage(data.as_ref());
     context.out.line(&started, || {
         let rows = [
             ("address", url.to_owned()),

@@ -61,7 +61,7 @@ enum Contents {
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     let path = &args.out;
     if path.exists() && !args.force {
-        return Err(state::exists(path));
+        return Err(state::exists_error(path));
     }
     let client = context.client()?;
     let id = resolve(&client, &args.election).await?;
@@ -73,7 +73,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     } else {
         download(&client, id, path, context).await?
     };
-    context.out.answer(&json!({ "election": id, "file": path, "bytes": length, "sha256": hash }), || {
+    context.out.result(&json!({ "election": id, "file": path, "bytes": length, "sha256": hash }), || {
         let rows = [("file", path.display().to_string()), ("bytes", length.to_string()), ("sha256", hash.clone())];
         format!("{}Check it with: voting verify {}\n", fields(&rows), path.display())
     })

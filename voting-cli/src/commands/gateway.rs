@@ -20,14 +20,14 @@ use voting_gateway::{Backend, Config, GatewayState, Limits, demo, scheduler, ser
 
 use crate::context::Context;
 use crate::exit::{CliError, Result};
-use crate::server::{self, SHUTDOWN, backup_plan, config_wrong, deploy_error, not_opened};
-use crate::signals::told_to_stop;
+use crate::server::{self, SHUTDOWN_TIMEOUT, audit_log_error, backup_plan, deploy_error, invalid_config};
+use crate::signals::stop_requested;
 use crate::version::{COMMIT, build};
 
 /// Time to wait for the authorities at startup. After it, the gateway serves requests anyway.
-const CATCH_UP: Duration = Duration::from_secs(20);
+const CATCH_UP_TIMEOUT: Duration = Duration::from_secs(20);
 /// Time to wait while another gateway creates the demo data.
-const SEEDING: Duration = Duration::from_secs(120);
+const SEED_LOCK_TIMEOUT: Duration = Duration::from_secs(120);
 
 /// Run a gateway: the web application and the API
 ///
@@ -53,7 +53,7 @@ pub(crate) struct Args {
 
 /// The output at startup.
 #[derive(Debug, Serialize)]
-struct Started {
+struct StartupInfo {
     gateway: String,
     url: String,
     network: String,
@@ -62,8 +62,8 @@ struct Started {
 }
 
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
-    let overrides = Overrides::parse(&args.set).map_err(config_wrong)?;
-    let mut settings = GatewaySettings::load(&args.config, &overrides).map_err(config_wrong)?;
+    let overrides = Overrides::parse(&args.set).map_err(invalid_config)?;
+    let mut settings = GatewaySettings::load(&args.config, &overrides).map_err(invalid_config)?;
     settings.listen = args.listen.unwrap_or(settings.listen);
     let listener = TcpListener::bind(settings.listen).await.map_err(|error| {
         CliError::failure(
@@ -88,7 +88,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     let (_fitness, fit) = watch::channel(true);
     let leadership = Leadership::run_for(Arc::clone(&parts.locks), "scheduler", DEFAULT_LEASE, fit);
     let scheduler = tokio::spawn(schedule(state, (settings.backup.as_ref().map(backup_plan), settings.demo), leadership, stopping));
-    let started = Started {
+    let started = StartupInfo {
         gateway: settings.name.clone(),
         url: format!("http://{address}"),
         network: parts.genesis.network.clone(),
@@ -99,12 +99,12 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
 
     let mut heights = parts.follower.replica().heights();
     let follower_ended = tokio::select! {
-        () = told_to_stop() => false,
+        () = stop_requested() => false,
         () = follower_ended(&parts, &mut heights) => true,
     };
     context.out.note("stopping …");
     let _ = stop.send(true); // the server may have stopped already
-    let _ = tokio::time::timeout(SHUTDOWN, async { tokio::join!(server, scheduler) }).await;
+    let _ = tokio::time::timeout(SHUTDOWN_TIMEOUT, async { tokio::join!(server, scheduler) }).await;
     match parts.follower.shutdown().await {
         Ok(()) if follower_ended => Err(CliError::failure("following the authorities has ended", "see the log for the reason")),
         Ok(()) => Ok(()),
@@ -130,7 +130,7 @@ async fn catch_up(parts: &GatewayParts, context: &Context) {
             }
         }
     };
-    if tokio::time::timeout(CATCH_UP, caught_up).await.is_err() {
+    if tokio::time::timeout(CATCH_UP_TIMEOUT, caught_up).await.is_err() {
         context.out.note("no authority has answered yet; the gateway starts with what it has");
     }
 }
@@ -139,7 +139,7 @@ async fn catch_up(parts: &GatewayParts, context: &Context) {
 fn audit_log(settings: &GatewaySettings, parts: &GatewayParts) -> Result<Trail> {
     let (genesis, key) = (parts.genesis.digest(), parts.officer.clone());
     match &settings.audit_log {
-        Some(path) => Trail::open(path, genesis, &settings.name, key).map_err(|error| not_opened(&error)),
+        Some(path) => Trail::open(path, genesis, &settings.name, key).map_err(|error| audit_log_error(&error)),
         None => Ok(Trail::in_memory(genesis, &settings.name, key)),
     }
 }
@@ -189,7 +189,7 @@ async fn seed(parts: &GatewayParts, state: &GatewayState) -> Result<()> {
     let failed = |what: String| {
         CliError::failure(format!("the demonstration cannot be set up: {what}"), "start the authorities, then try again")
     };
-    let guard = LockGuard::acquire(Arc::clone(&parts.locks), "demonstration", DEFAULT_LEASE, SEEDING)
+    let guard = LockGuard::acquire(Arc::clone(&parts.locks), "demonstration", DEFAULT_LEASE, SEED_LOCK_TIMEOUT)
         .await
         .map_err(|error| failed(error.to_string()))?;
     let seeded = guard.run(demo::seed(state)).await.map_err(|error| failed(error.to_string()))?;

@@ -20,15 +20,15 @@ use crate::output::fields;
 /// The most that an import accepts.
 const BALLOTS_MAX: u64 = 1_000_000;
 /// The number of distinct names.
-const CANDIDATES_MAX: u16 = (GIVEN.len() * FAMILY.len()) as u16;
+const CANDIDATES_MAX: u16 = (GIVEN_NAMES.len() * FAMILY_NAMES.len()) as u16;
 /// One ballot in this many is blank.
 const BLANK_ONE_IN: u64 = 50;
 /// The most popular candidate is about this many times as popular as the least.
 const POPULARITY_MAX: u64 = 12;
 
-const GIVEN: [&str; 16] =
+const GIVEN_NAMES: [&str; 16] =
     ["Ada", "Bela", "Cleo", "Dana", "Emil", "Femi", "Gus", "Hana", "Ines", "Jun", "Kim", "Lou", "Mika", "Noor", "Ora", "Pia"];
-const FAMILY: [&str; 17] = [
+const FAMILY_NAMES: [&str; 17] = [
     "Archer", "Baker", "Cooper", "Dyer", "Fisher", "Glover", "Hooper", "Joiner", "Mason", "Miller", "Potter", "Sawyer", "Smith",
     "Tailor", "Turner", "Weaver", "Wright",
 ];
@@ -38,11 +38,11 @@ const FAMILY: [&str; 17] = [
 #[command(arg_required_else_help = true)]
 pub(crate) struct Args {
     #[command(subcommand)]
-    what: What,
+    command: Command,
 }
 
 #[derive(Debug, Subcommand)]
-enum What {
+enum Command {
     Blt(BltArgs),
 }
 
@@ -84,7 +84,7 @@ struct BltArgs {
 }
 
 pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
-    let What::Blt(args) = args.what;
+    let Command::Blt(args) = args.command;
     if args.seats == 0 || args.seats > args.candidates {
         return Err(CliError::usage(
             format!("{} seats for {} candidates", args.seats, args.candidates),
@@ -101,7 +101,7 @@ pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
     let Some(path) = &args.out else { return context.out.raw(blt.to_string().as_bytes()) };
     files::write(path, &blt.to_string(), args.force)?;
     let lines = blt.ballots.len();
-    context.out.answer(&json!({ "file": path, "title": blt.title, "ballots": args.ballots, "lines": lines }), || {
+    context.out.result(&json!({ "file": path, "title": blt.title, "ballots": args.ballots, "lines": lines }), || {
         let rows = [
             ("file", path.display().to_string()),
             ("title", blt.title.clone()),
@@ -132,8 +132,8 @@ fn names(rng: &mut SplitMix64, number: u16) -> Vec<String> {
     let mut places = draw(rng, &vec![1; usize::from(CANDIDATES_MAX)], usize::from(number));
     places.sort_unstable();
     let name = |place: u16| {
-        let (family, given) = (usize::from(place) / GIVEN.len(), usize::from(place) % GIVEN.len());
-        format!("{} {}", GIVEN[given], FAMILY[family])
+        let (family, given) = (usize::from(place) / GIVEN_NAMES.len(), usize::from(place) % GIVEN_NAMES.len());
+        format!("{} {}", GIVEN_NAMES[given], FAMILY_NAMES[family])
     };
     places.into_iter().map(name).collect()
 }

@@ -43,7 +43,7 @@ Examples:
 
 /// The output: the public key.
 #[derive(Debug, Serialize)]
-struct Key {
+struct KeyInfo {
     file: PathBuf,
     public_key: String,
     fingerprint: String,
@@ -66,12 +66,12 @@ pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
 
 fn show(file: PathBuf, key: &SigningKey, context: &Context) -> Result<()> {
     let public = key.public();
-    let shown = Key { file, public_key: public.to_string(), fingerprint: public.fingerprint() };
-    context.out.answer(&shown, || {
+    let info = KeyInfo { file, public_key: public.to_string(), fingerprint: public.fingerprint() };
+    context.out.result(&info, || {
         fields(&[
-            ("file", shown.file.display().to_string()),
-            ("public key", shown.public_key.clone()),
-            ("fingerprint", shown.fingerprint.clone()),
+            ("file", info.file.display().to_string()),
+            ("public key", info.public_key.clone()),
+            ("fingerprint", info.fingerprint.clone()),
         ])
     })
 }

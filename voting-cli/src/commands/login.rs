@@ -7,7 +7,7 @@ use reqwest::Method;
 use voting_gateway::api::{AccessCodeModel, Login, User};
 use zeroize::Zeroizing;
 
-use crate::client::{Answer, Auth, Client};
+use crate::client::{Auth, Client, Response};
 use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::links::is_key;
@@ -48,23 +48,23 @@ pub(crate) struct Args {
 
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     if let Some(link) = &args.link {
-        return enter(&Link::parse(link)?, context).await;
+        return sign_in_with_link(&Link::parse(link)?, context).await;
     }
     let client = context.client()?;
-    if !travels_safely(&client) {
+    if !is_secure(&client) {
         context.out.warn(format!("{} is not encrypted: others on the way can read the password", client.address()));
     }
     let email = args.email.as_deref().unwrap_or_default().trim();
     let password = password(email, args.password_file.as_deref(), context)?;
     let body = Login { email: email.to_owned(), password: password.to_string(), client: Some("cli".to_owned()) };
-    let answer = client.send_json(Method::POST, "/auth/login", &body, Auth::None).await?;
-    let user = keep(&client, &answer).await?;
-    context.out.answer(&user, || format!("signed in at {} as {} ({})", client.address(), user.email, user.roles.join(", ")))
+    let response = client.send_json(Method::POST, "/auth/login", &body, Auth::None).await?;
+    let user = store_session(&client, &response).await?;
+    context.out.result(&user, || format!("signed in at {} as {} ({})", client.address(), user.email, user.roles.join(", ")))
 }
 
 /// Stores the session from a login response.
-async fn keep(client: &Client, answer: &Answer) -> Result<User> {
-    let session = Session::new(answer.json().map_err(|error| client.explain(error))?)?;
+async fn store_session(client: &Client, response: &Response) -> Result<User> {
+    let session = Session::new(response.json().map_err(|error| client.explain(error))?)?;
     let user = session.user.clone();
     let _lock = session::lock(client.dir()).await?;
     client.set_session(Some(session)).await?;
@@ -73,7 +73,7 @@ async fn keep(client: &Client, answer: &Answer) -> Result<User> {
 }
 
 /// Signs in with a voting link.
-async fn enter(link: &Link, context: &Context) -> Result<()> {
+async fn sign_in_with_link(link: &Link, context: &Context) -> Result<()> {
     if is_key(&link.code) {
         let next = "vote with it, without signing in: voting vote 'LINK' --choice NAME";
         return Err(CliError::usage("this link has a voter's own key in it, which no server is told", next));
@@ -83,10 +83,10 @@ async fn enter(link: &Link, context: &Context) -> Result<()> {
         None => context.client()?,
     };
     let body = AccessCodeModel { code: link.code.clone(), election_id: link.election.clone() };
-    let answer = client.send_json(Method::POST, "/auth/link", &body, Auth::None).await?;
-    let user = keep(&client, &answer).await?;
+    let response = client.send_json(Method::POST, "/auth/link", &body, Auth::None).await?;
+    let user = store_session(&client, &response).await?;
     let election = user.election_id.clone().unwrap_or_default();
-    context.out.answer(&user, || {
+    context.out.result(&user, || {
         let voter = if user.name.is_empty() { "a voter".to_owned() } else { user.name.clone() };
         format!("signed in at {} as {voter}, for one election; to vote: voting vote {election} --choice NAME", client.address())
     })
@@ -116,7 +116,7 @@ impl Link {
     }
 }
 
-fn travels_safely(client: &Client) -> bool {
+fn is_secure(client: &Client) -> bool {
     let host = client.url().host_str().unwrap_or_default().trim_matches(['[', ']']);
     let loopback = host == "localhost" || host.parse::<std::net::IpAddr>().is_ok_and(|address| address.is_loopback());
     client.url().scheme() == "https" || loopback
@@ -124,7 +124,7 @@ fn travels_safely(client: &Client) -> bool {
 
 fn password(email: &str, file: Option<&Path>, context: &Context) -> Result<Zeroizing<String>> {
     let password = if let Some(path) = file {
-        first_line(std::fs::File::open(path).map_err(|error| state::cannot("read", path, &error))?, path)?
+        first_line(std::fs::File::open(path).map_err(|error| state::io_error("read", path, &error))?, path)?
     } else if io::stdin().is_terminal() {
         rpassword::prompt_password(format!("Password of {email} at {}: ", context.url)).map(Zeroizing::new).map_err(|error| {
             CliError::failure(format!("the password cannot be read: {error}"), "give it in a file with --password-file")
@@ -143,7 +143,7 @@ fn password(email: &str, file: Option<&Path>, context: &Context) -> Result<Zeroi
 
 fn first_line(input: impl io::Read, path: &Path) -> Result<Zeroizing<String>> {
     let mut text = Zeroizing::new(String::new());
-    input.take(MAX_PASSWORD_BYTES).read_to_string(&mut text).map_err(|error| state::cannot("read", path, &error))?;
+    input.take(MAX_PASSWORD_BYTES).read_to_string(&mut text).map_err(|error| state::io_error("read", path, &error))?;
     Ok(Zeroizing::new(text.lines().next().unwrap_or_default().to_owned()))
 }
 

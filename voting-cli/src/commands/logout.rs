@@ -25,10 +25,10 @@ pub(crate) struct Args {
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     let client = context.client()?;
     let Some(session) = client.session().await else {
-        return context.out.answer(&json!({ "signed_out": false }), || format!("nobody is signed in at {}", client.address()));
+        return context.out.result(&json!({ "signed_out": false }), || format!("nobody is signed in at {}", client.address()));
     };
     let path = if args.everywhere { "/auth/logout-everywhere" } else { "/auth/logout" };
-    let revoked = match client.patient(Method::POST, path, crate::client::Body::Empty, Auth::Required).await {
+    let revoked = match client.call_with_retries(Method::POST, path, crate::client::Body::Empty, Auth::Required).await {
         Ok(_) | Err(CallError::Local(_)) => true, // an expired session needs no revocation
         Err(error) if args.everywhere => return Err(client.explain(error)),
         Err(error) => {
@@ -41,7 +41,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     let _lock = session::lock(client.dir()).await?;
     client.set_session(None).await?;
     let email = session.user.email;
-    context.out.answer(&json!({ "signed_out": true, "revoked": revoked, "email": email }), || {
+    context.out.result(&json!({ "signed_out": true, "revoked": revoked, "email": email }), || {
         format!("{email} is signed out at {}", client.address())
     })
 }

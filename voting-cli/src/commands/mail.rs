@@ -51,7 +51,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     // Truncating is safe: the delivery status comes first, and the returned e-mail follows.
     let read = std::io::stdin().take(MAX_BYTES).read_to_end(&mut message);
     read.map_err(|error| CliError::failure(format!("the message cannot be read: {error}"), "pipe it into this command"))?;
-    let office = Office::of(&config, &set)?;
+    let office = Office::load(&config, &set)?;
     let client = office.client(context.out)?;
     let body = Bounce { message: STANDARD.encode(&message) };
     let noted: BounceNoted = client.post("/bounces", &body).await.map_err(|error| office.explain(error))?;

@@ -24,12 +24,12 @@ pub(crate) fn run(args: Args, cli: clap::Command, context: &Context) -> Result<(
     let Some(dir) = args.dir else {
         let mut page = Vec::new();
         let rendered = clap_mangen::Man::new(cli).render(&mut page);
-        rendered.map_err(|error| state::cannot("write", Path::new("voting.1"), &error))?;
+        rendered.map_err(|error| state::io_error("write", Path::new("voting.1"), &error))?;
         return context.out.raw(&page);
     };
-    std::fs::create_dir_all(&dir).map_err(|error| state::cannot("create", &dir, &error))?;
-    clap_mangen::generate_to(cli, &dir).map_err(|error| state::cannot("write to", &dir, &error))?;
-    context.out.answer(&json!({ "dir": dir }), || {
+    std::fs::create_dir_all(&dir).map_err(|error| state::io_error("create", &dir, &error))?;
+    clap_mangen::generate_to(cli, &dir).map_err(|error| state::io_error("write to", &dir, &error))?;
+    context.out.result(&json!({ "dir": dir }), || {
         format!("the pages are in {}; read them with: man -l {}/voting.1", dir.display(), dir.display())
     })
 }

@@ -9,8 +9,8 @@ use voting_core::Height;
 
 use crate::context::Context;
 use crate::exit::{CliError, Result};
-use crate::server::{config_wrong, deploy_error};
-use crate::signals::{StepSignals, told_to_stop};
+use crate::server::{deploy_error, invalid_config};
+use crate::signals::{StepSignals, stop_requested};
 use crate::version::build;
 
 /// Run one authority of a network
@@ -36,7 +36,7 @@ pub(crate) struct Args {
 
 /// The output at startup.
 #[derive(Debug, Serialize)]
-struct Started {
+struct StartupInfo {
     authority: String,
     network: String,
     height: Height,
@@ -44,11 +44,11 @@ struct Started {
 }
 
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
-    let overrides = Overrides::parse(&args.set).map_err(config_wrong)?;
-    let settings = NodeSettings::load(&args.config, &overrides).map_err(config_wrong)?;
+    let overrides = Overrides::parse(&args.set).map_err(invalid_config)?;
+    let settings = NodeSettings::load(&args.config, &overrides).map_err(invalid_config)?;
     let mut authority = Authority::start(&settings).await.map_err(deploy_error)?;
     authority.announce(build());
-    let started = Started {
+    let started = StartupInfo {
         authority: authority.name().to_owned(),
         network: authority.genesis().network.clone(),
         height: authority.node().replica().state().height(),
@@ -57,8 +57,8 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     context.out.line(&started, || format!("{} of {} runs, at height {}", started.authority, started.network, started.height))?;
     let mut status = authority.node().status();
     let stopped_by_itself = tokio::select! {
-        () = told_to_stop() => false,
-        () = step_when_told(authority.node(), context) => false,
+        () = stop_requested() => false,
+        () = step_clock_on_signal(authority.node(), context) => false,
         () = async { while status.changed().await.is_ok() {} } => true,
     };
     context.out.note("stopping …");
@@ -73,10 +73,10 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
 }
 
 /// Steps the clock on each signal, so that an operator can correct it without a restart.
-async fn step_when_told(node: &Node, context: &Context) {
-    let mut told = StepSignals::new();
+async fn step_clock_on_signal(node: &Node, context: &Context) {
+    let mut signals = StepSignals::new();
     loop {
-        told.next().await;
+        signals.next().await;
         match node.clock().step() {
             Ok(moved_us) => context.out.note(format!("the clock was stepped by {:+.1} ms", moved_us as f64 / 1_000.0)),
             Err(error) => context.out.note(format!("the clock was not stepped: {error}")),

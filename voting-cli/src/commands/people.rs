@@ -17,7 +17,7 @@ use crate::office::Office;
 use crate::output::{fields, table};
 
 /// Number of accounts per request.
-const PAGE: usize = 1_000;
+const PAGE_SIZE: usize = 1_000;
 
 /// Manage accounts and roles.
 #[derive(Debug, clap::Args)]
@@ -25,12 +25,12 @@ pub(crate) struct Args {
     #[command(subcommand)]
     command: Command,
     #[command(flatten)]
-    place: Place,
+    place: OfficeArgs,
 }
 
 /// Options for running on the server, as the office.
 #[derive(Debug, clap::Args)]
-struct Place {
+struct OfficeArgs {
     /// On the server itself: the configuration of `voting serve` or of a gateway; no account is needed then
     #[arg(long, value_name = "FILE", global = true)]
     config: Option<PathBuf>,
@@ -116,13 +116,13 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     let Some(config) = &place.config else {
         let client = context.client()?;
         client.signed_in().await?;
-        return carry_out(command, &client, context).await;
+        return dispatch(command, &client, context).await;
     };
-    let office = Office::of(config, &place.set)?;
-    carry_out(command, &office.client(context.out)?, context).await.map_err(|error| office.explain(error))
+    let office = Office::load(config, &place.set)?;
+    dispatch(command, &office.client(context.out)?, context).await.map_err(|error| office.explain(error))
 }
 
-async fn carry_out(command: Command, client: &Client, context: &Context) -> Result<()> {
+async fn dispatch(command: Command, client: &Client, context: &Context) -> Result<()> {
     match command {
         Command::List(args) => list(&args, client, context).await,
         Command::Add(args) => add(args, client, context).await,
@@ -132,8 +132,8 @@ async fn carry_out(command: Command, client: &Client, context: &Context) -> Resu
 }
 
 async fn list(args: &List, client: &Client, context: &Context) -> Result<()> {
-    let people = found(client, &args.search).await?;
-    context.out.answer(&people, || {
+    let people = search_people(client, &args.search).await?;
+    context.out.result(&people, || {
         if people.is_empty() {
             return "nobody".to_owned();
         }
@@ -148,13 +148,13 @@ async fn list(args: &List, client: &Client, context: &Context) -> Result<()> {
 async fn add(args: Add, client: &Client, context: &Context) -> Result<()> {
     let new = NewPerson { email: args.email.clone(), name: args.name.clone(), roles: args.role.clone() };
     let added = match client.post::<SetupLink>("/people", &new).await {
-        Err(error) if error.code.as_deref() == Some("account_exists") => again(&args, client).await?,
+        Err(error) if error.code.as_deref() == Some("account_exists") => reinvite(&args, client).await?,
         added => added?,
     };
     let front = args.public_url.as_deref().unwrap_or_else(|| client.address()).trim_end_matches('/');
     let link = added.link.map(|link| if link.starts_with('/') { format!("{front}{link}") } else { link });
     let added = SetupLink { link, ..added };
-    context.out.answer(&added, || {
+    context.out.result(&added, || {
         let Person { email, roles, .. } = &added.person;
         match &added.link {
             Some(link) => format!("{email} ({}) sets a password here, once and within 24 hours:\n{link}", role_names(roles)),
@@ -164,8 +164,8 @@ async fn add(args: Add, client: &Client, context: &Context) -> Result<()> {
 }
 
 /// Adds the new roles to an existing account, and creates a new link for it.
-async fn again(args: &Add, client: &Client) -> Result<SetupLink> {
-    let person = one(client, &args.email).await?;
+async fn reinvite(args: &Add, client: &Client) -> Result<SetupLink> {
+    let person = find_by_email(client, &args.email).await?;
     let mut roles = person.roles.clone();
     roles.extend(args.role.iter().filter(|role| !person.roles.contains(role)).cloned());
     if roles != person.roles || args.name.is_some() {
@@ -175,42 +175,42 @@ async fn again(args: &Add, client: &Client) -> Result<SetupLink> {
 }
 
 async fn change(args: &Change, client: &Client, context: &Context) -> Result<()> {
-    let person = one(client, &args.email).await?;
+    let person = find_by_email(client, &args.email).await?;
     let roles = Some(args.role.clone()).filter(|roles| !roles.is_empty());
     let person = put(client, &person, &PersonChange { name: args.name.clone(), roles }).await?;
-    context.out.answer(&person, || {
+    context.out.result(&person, || {
         fields(&[("name", person.name.clone()), ("email", person.email.clone()), ("roles", role_names(&person.roles))])
     })
 }
 
 async fn remove(args: &Remove, client: &Client, context: &Context) -> Result<()> {
-    let person = one(client, &args.email).await?;
+    let person = find_by_email(client, &args.email).await?;
     let question = format!("Remove the account of {} ({})?", person.name, person.email);
-    args.consent.get(&context.out, &question, "the account stays as it is")?;
+    args.consent.confirm(&context.out, &question, "the account stays as it is")?;
     client.send_json(Method::POST, &format!("/people/{}/remove", person.id), &json!({}), Auth::Required).await?;
-    context.out.answer(&person, || format!("{} has no account any more", person.email))
+    context.out.result(&person, || format!("{} has no account any more", person.email))
 }
 
 async fn put(client: &Client, person: &Person, change: &PersonChange) -> Result<Person> {
-    let answer = client.send_json(Method::PUT, &format!("/people/{}", person.id), change, Auth::Required).await?;
-    answer.json().map_err(|error| client.explain(error))
+    let response = client.send_json(Method::PUT, &format!("/people/{}", person.id), change, Auth::Required).await?;
+    response.json().map_err(|error| client.explain(error))
 }
 
 /// Finds the person with this e-mail address.
-async fn one(client: &Client, email: &str) -> Result<Person> {
+async fn find_by_email(client: &Client, email: &str) -> Result<Person> {
     let email = email.trim().to_lowercase();
-    let found = found(client, &email).await?.into_iter().find(|person| person.email == email);
+    let found = search_people(client, &email).await?.into_iter().find(|person| person.email == email);
     found.ok_or_else(|| {
         CliError::new(Exit::Refused, format!("nobody has an account with the address {email}"), "see voting people list")
     })
 }
 
-async fn found(client: &Client, search: &str) -> Result<Vec<Person>> {
+async fn search_people(client: &Client, search: &str) -> Result<Vec<Person>> {
     let (mut people, mut after) = (Vec::new(), None::<String>);
     loop {
         // The URL only serves to encode the query.
         let mut url = Url::clone(client.url());
-        url.query_pairs_mut().append_pair("search", search).append_pair("limit", &PAGE.to_string());
+        url.query_pairs_mut().append_pair("search", search).append_pair("limit", &PAGE_SIZE.to_string());
         if let Some(after) = &after {
             url.query_pairs_mut().append_pair("after", after);
         }

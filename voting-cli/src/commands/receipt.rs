@@ -11,15 +11,15 @@ use voting_core::receipt::{Receipt, ReceiptError, Recorded};
 use voting_core::{BallotHash, Canonical as _, ElectionId, Height, PartitionId, Timestamp};
 use voting_gateway::api::ReceiptModel;
 
-use crate::board::{self, Signed, Trusted};
+use crate::board::{self, CheckpointSigners, TrustedNetwork};
 use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::files;
-use crate::naming::{Named, fitting};
+use crate::naming::{Named, matching};
 use crate::output::{fields, table};
-use crate::pinned::{OfflineArgs, Relied};
+use crate::pinned::{OfflineArgs, OfflineTrust};
 use crate::state::{self, ServerDir};
-use crate::wallet::{Held, Wallet, invalid_receipt, means_ballot};
+use crate::wallet::{StoredBallot, Wallet, invalid_receipt, matches_ballot};
 
 /// Show and verify the receipts of your votes, offline.
 #[derive(Debug, clap::Args)]
@@ -63,7 +63,7 @@ struct VerifyArgs {
     /// A ballot's code or hash, an election's title or id, a prefix of one of these, or a file [default: all]
     which: Option<String>,
     #[command(flatten)]
-    relied: OfflineArgs,
+    trust: OfflineArgs,
 }
 
 /// Save a proof of one of your votes that other programs can read.
@@ -89,7 +89,7 @@ struct ProofArgs {
 
 /// One ballot, as it is listed.
 #[derive(Debug, Serialize)]
-struct Line {
+struct BallotRow {
     election: ElectionId,
     title: String,
     ballot_hash: BallotHash,
@@ -109,7 +109,7 @@ struct Line {
 
 /// The output for a verified receipt.
 #[derive(Debug, Serialize)]
-struct Proved {
+struct VerifiedReceipt {
     election: ElectionId,
     ballot_hash: BallotHash,
     code: String,
@@ -127,11 +127,12 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
 }
 
 fn show(args: &ShowArgs, server: &ServerDir, context: &Context) -> Result<()> {
-    let lines: Vec<_> = held(server, args.which.as_deref())?.into_iter().map(|(_, title, held)| line(title, &held)).collect();
+    let lines: Vec<_> =
+        stored_ballots(server, args.which.as_deref())?.into_iter().map(|(_, title, stored)| line(title, &stored)).collect();
     if let (Some(which), true) = (&args.which, lines.is_empty()) {
-        return Err(nothing_held(which, context));
+        return Err(no_such_receipt(which, context));
     }
-    context.out.answer(&lines, || {
+    context.out.result(&lines, || {
         if lines.is_empty() {
             return "no ballots were signed on this machine for this server".to_owned();
         }
@@ -147,41 +148,41 @@ fn show(args: &ShowArgs, server: &ServerDir, context: &Context) -> Result<()> {
     })
 }
 
-fn line(title: String, held: &Held) -> Line {
-    let last = held.receipt.as_ref().and_then(|receipt| receipt.headers.first());
-    Line {
-        election: held.ballot.ballot.election,
+fn line(title: String, stored: &StoredBallot) -> BallotRow {
+    let last = stored.receipt.as_ref().and_then(|receipt| receipt.headers.first());
+    BallotRow {
+        election: stored.ballot.ballot.election,
         title,
-        ballot_hash: held.ballot.hash(),
-        code: held.ballot.hash().code(),
-        sequence: held.ballot.ballot.sequence,
-        standing: match (&held.receipt, &held.refused) {
+        ballot_hash: stored.ballot.hash(),
+        code: stored.ballot.hash().code(),
+        sequence: stored.ballot.ballot.sequence,
+        standing: match (&stored.receipt, &stored.refused) {
             (Some(_), _) => "recorded",
             (None, Some(_)) => "refused",
             (None, None) => "unknown",
         },
-        height: held.receipt.as_ref().map(|receipt| receipt.position.height),
-        index: held.receipt.as_ref().map(|receipt| receipt.position.index),
+        height: stored.receipt.as_ref().map(|receipt| receipt.position.height),
+        index: stored.receipt.as_ref().map(|receipt| receipt.position.index),
         recorded_at: last.map(|header| header.timestamp),
-        reason: held.refused.as_ref().map(|refusal| refusal.detail.clone()),
+        reason: stored.refused.as_ref().map(|refusal| refusal.detail.clone()),
     }
 }
 
 fn verify(args: &VerifyArgs, server: &ServerDir, context: &Context) -> Result<()> {
-    let relied = Relied::on(&args.relied, server, &context.url)?;
+    let trust = OfflineTrust::load(&args.trust, server, &context.url)?;
     let proved = match args.which.as_deref().map(Path::new).filter(|which| which.is_file()) {
         Some(path) => {
-            let bytes = std::fs::read(path).map_err(|error| state::cannot("read", path, &error))?;
+            let bytes = std::fs::read(path).map_err(|error| state::io_error("read", path, &error))?;
             if LogProof::is_meant(&bytes) {
-                let trusted = Trusted { epochs: relied.epochs(PartitionId(0))?, genesis: relied.genesis };
-                let found = OnBoard::find(&bytes, &path.display(), &trusted, server)?;
-                return context.out.answer(&found, || found.describe());
+                let trusted = TrustedNetwork { epochs: trust.epochs(PartitionId(0))?, genesis: trust.genesis };
+                let found = BoardPosition::find(&bytes, &path.display(), &trusted, server)?;
+                return context.out.result(&found, || found.describe());
             }
-            vec![verify_file(path, &bytes, &relied, server)?]
+            vec![verify_file(path, &bytes, &trust, server)?]
         }
-        None => verify_held(args.which.as_deref(), &relied, server, context)?,
+        None => verify_stored(args.which.as_deref(), &trust, server, context)?,
     };
-    context.out.answer(&proved, || match proved.as_slice() {
+    context.out.result(&proved, || match proved.as_slice() {
         [] => "no receipts are held for this server".to_owned(),
         [one] => describe(one),
         several => {
@@ -196,30 +197,35 @@ fn verify(args: &VerifyArgs, server: &ServerDir, context: &Context) -> Result<()
     })
 }
 
-fn verify_held(which: Option<&str>, relied: &Relied<'_>, server: &ServerDir, context: &Context) -> Result<Vec<Proved>> {
+fn verify_stored(
+    which: Option<&str>,
+    trust: &OfflineTrust<'_>,
+    server: &ServerDir,
+    context: &Context,
+) -> Result<Vec<VerifiedReceipt>> {
     let mut proved = Vec::new();
-    for (wallet, _, held) in held(server, which)? {
-        if let Some(receipt) = &held.receipt {
-            let recorded = check(receipt, relied, Some(&held))?;
+    for (wallet, _, stored) in stored_ballots(server, which)? {
+        if let Some(receipt) = &stored.receipt {
+            let recorded = check(receipt, trust, Some(&stored))?;
             let recorded = recorded.map_err(|error| invalid_receipt(&error, &wallet.path().display()))?;
             proved.push(prove(receipt, recorded));
         }
     }
     match which {
-        Some(which) if proved.is_empty() => Err(nothing_held(which, context)),
+        Some(which) if proved.is_empty() => Err(no_such_receipt(which, context)),
         _ => Ok(proved),
     }
 }
 
-fn verify_file(path: &Path, bytes: &[u8], relied: &Relied<'_>, server: &ServerDir) -> Result<Proved> {
+fn verify_file(path: &Path, bytes: &[u8], trust: &OfflineTrust<'_>, server: &ServerDir) -> Result<VerifiedReceipt> {
     let receipt = read_receipt(bytes).map_err(|reason| {
         CliError::verification(
             format!("{} is no receipt: {reason}", path.display()),
             "give the bytes of a receipt, the JSON that GET /ballots/{hash}/receipt serves, or what `voting receipt proof` wrote",
         )
     })?;
-    let mine = held(server, Some(&receipt.ballot.to_string()))?.pop().map(|(_, _, held)| held);
-    let recorded = check(&receipt, relied, mine.as_ref())?.map_err(|error| invalid_receipt(&error, &path.display()))?;
+    let mine = stored_ballots(server, Some(&receipt.ballot.to_string()))?.pop().map(|(_, _, stored)| stored);
+    let recorded = check(&receipt, trust, mine.as_ref())?.map_err(|error| invalid_receipt(&error, &path.display()))?;
     Ok(prove(&receipt, recorded))
 }
 
@@ -232,19 +238,23 @@ fn read_receipt(bytes: &[u8]) -> Result<Receipt, String> {
 }
 
 /// Verifies a receipt in the partition of its first header. The outer error means that the epochs could not be loaded.
-fn check(receipt: &Receipt, relied: &Relied<'_>, held: Option<&Held>) -> Result<std::result::Result<Recorded, ReceiptError>> {
-    let genesis = &relied.genesis;
+fn check(
+    receipt: &Receipt,
+    trust: &OfflineTrust<'_>,
+    stored: Option<&StoredBallot>,
+) -> Result<std::result::Result<Recorded, ReceiptError>> {
+    let genesis = &trust.genesis;
     let chain = receipt.headers.first().map(|header| header.chain);
     let partition = (0..genesis.partitions).map(PartitionId).find(|partition| Some(genesis.chain_id(*partition)) == chain);
-    let epochs = relied.epochs(partition.unwrap_or_default())?;
-    Ok(receipt.verify(&epochs, held.map(|held| &held.ballot)))
+    let epochs = trust.epochs(partition.unwrap_or_default())?;
+    Ok(receipt.verify(&epochs, stored.map(|stored| &stored.ballot)))
 }
 
-fn prove(receipt: &Receipt, recorded: Recorded) -> Proved {
-    Proved { election: receipt.election, ballot_hash: receipt.ballot, code: receipt.ballot.code(), recorded }
+fn prove(receipt: &Receipt, recorded: Recorded) -> VerifiedReceipt {
+    VerifiedReceipt { election: receipt.election, ballot_hash: receipt.ballot, code: receipt.ballot.code(), recorded }
 }
 
-fn describe(proved: &Proved) -> String {
+fn describe(proved: &VerifiedReceipt) -> String {
     let Recorded { height, index, timestamp, signers, ballot_checked, .. } = &proved.recorded;
     let same = if *ballot_checked {
         "yes: it is the ballot signed on this machine"
@@ -266,34 +276,35 @@ fn describe(proved: &Proved) -> String {
 
 async fn save_proof(args: &ProofArgs, server: &ServerDir, context: &Context) -> Result<()> {
     if args.out.exists() && !args.force {
-        return Err(state::exists(&args.out));
+        return Err(state::exists_error(&args.out));
     }
-    let meant = held(server, Some(&args.ballot))?;
+    let meant = stored_ballots(server, Some(&args.ballot))?;
     let ballot = match meant.as_slice() {
-        [(_, _, held)] => &held.ballot,
-        [] => return Err(nothing_held(&args.ballot, context)),
+        [(_, _, stored)] => &stored.ballot,
+        [] => return Err(no_such_receipt(&args.ballot, context)),
         several => {
-            let line = |(_, title, held): &(Wallet, String, Held)| format!("\n  {} ({title})", held.ballot.hash().code());
+            let line =
+                |(_, title, stored): &(Wallet, String, StoredBallot)| format!("\n  {} ({title})", stored.ballot.hash().code());
             let lines: String = several.iter().map(line).collect();
             let what = format!("`{}` can mean {} ballots:{lines}", args.ballot, several.len());
             return Err(CliError::usage(what, "name one by its code"));
         }
     };
     let client = context.client()?;
-    let trusted = Trusted::of(&client, context).await?;
+    let trusted = TrustedNetwork::fetch(&client, context).await?;
     let bytes = board::fetch(&client, &format!("/board/{}/proof/{}", ballot.ballot.election, ballot.hash())).await?;
-    let found = OnBoard::find(&bytes, &client.address(), &trusted, server)?;
+    let found = BoardPosition::find(&bytes, &client.address(), &trusted, server)?;
     if found.ballot_hash != ballot.hash() {
         let what = format!("{} answered with the proof of another ballot, {}", client.address(), found.code);
         return Err(CliError::verification(what, "ask another gateway"));
     }
     files::write(&args.out, &String::from_utf8_lossy(&bytes), args.force)?;
-    context.out.answer(&found, || found.describe())
+    context.out.result(&found, || found.describe())
 }
 
 /// A ballot's place in the public board of its election.
 #[derive(Debug, Serialize)]
-struct OnBoard {
+struct BoardPosition {
     election: ElectionId,
     ballot_hash: BallotHash,
     code: String,
@@ -305,9 +316,9 @@ struct OnBoard {
     signers: Vec<String>,
 }
 
-impl OnBoard {
+impl BoardPosition {
     /// Verifies a proof's signatures, and finds the stored ballot that it includes.
-    fn find(text: &[u8], place: &impl fmt::Display, trusted: &Trusted, server: &ServerDir) -> Result<Self> {
+    fn find(text: &[u8], place: &impl fmt::Display, trusted: &TrustedNetwork, server: &ServerDir) -> Result<Self> {
         let wrong = |error: LogProofError| {
             CliError::verification(
                 format!("the proof in {place} does not hold: {error}"),
@@ -316,16 +327,16 @@ impl OnBoard {
         };
         let text = std::str::from_utf8(text).map_err(|_| wrong(LogProofError::Text("it is not UTF-8")))?;
         let proof: LogProof = text.parse().map_err(wrong)?;
-        let signed = board::signed(&proof.checkpoint, &trusted.genesis, &trusted.epochs);
-        let Signed { origin, signers } = signed.map_err(|error| wrong(error.into()))?;
-        let ballots = held(server, Some(&origin.election.to_string()))?;
+        let signed = board::verify_checkpoint(&proof.checkpoint, &trusted.genesis, &trusted.epochs);
+        let CheckpointSigners { origin, signers } = signed.map_err(|error| wrong(error.into()))?;
+        let ballots = stored_ballots(server, Some(&origin.election.to_string()))?;
         if ballots.is_empty() {
             return Err(CliError::usage(
                 format!("a quorum has signed the board of election {}, but no ballot of it is held here", origin.election),
                 "check it on the machine that the vote was cast from",
             ));
         }
-        let mut ballots = ballots.into_iter().map(|(_, _, held)| held.ballot);
+        let mut ballots = ballots.into_iter().map(|(_, _, stored)| stored.ballot);
         let found = ballots.find(|ballot| proof.includes(Entry::Cast(ballot.clone()).to_bytes().as_slice()));
         let ballot = found.ok_or_else(|| wrong(proof.not_included()))?.hash();
         let (index, size) = (proof.index, proof.checkpoint.checkpoint().size);
@@ -346,14 +357,14 @@ impl OnBoard {
 }
 
 /// The stored ballots of one election.
-struct Kept {
+struct ElectionBallots {
     wallet: Wallet,
     id: ElectionId,
     title: String,
-    ballots: Vec<Held>,
+    ballots: Vec<StoredBallot>,
 }
 
-impl Named for Kept {
+impl Named for ElectionBallots {
     fn id(&self) -> ElectionId {
         self.id
     }
@@ -364,28 +375,33 @@ impl Named for Kept {
 }
 
 /// Returns the stored ballots that match `which`, or all of them, each with its wallet and election title.
-fn held(server: &ServerDir, which: Option<&str>) -> Result<Vec<(Wallet, String, Held)>> {
-    let mut kept = Vec::new();
+fn stored_ballots(server: &ServerDir, which: Option<&str>) -> Result<Vec<(Wallet, String, StoredBallot)>> {
+    let mut elections = Vec::new();
     for wallet in Wallet::all(server)? {
         let title = wallet.election()?.map_or_else(|| "(title not kept)".to_owned(), |election| election.model.title);
         let ballots = wallet.ballots()?;
-        kept.extend(ballots.first().map(|first| first.ballot.ballot.election).map(|id| Kept { wallet, id, title, ballots }));
+        elections.extend(ballots.first().map(|first| first.ballot.ballot.election).map(|id| ElectionBallots {
+            wallet,
+            id,
+            title,
+            ballots,
+        }));
     }
     if let Some(typed) = which {
-        let is_meant = |held: &Held| means_ballot(typed, held.ballot.hash());
-        if kept.iter().flat_map(|kept| &kept.ballots).any(is_meant) {
-            kept.iter_mut().for_each(|kept| kept.ballots.retain(is_meant));
+        let is_meant = |stored: &StoredBallot| matches_ballot(typed, stored.ballot.hash());
+        if elections.iter().flat_map(|elections| &elections.ballots).any(is_meant) {
+            elections.iter_mut().for_each(|elections| elections.ballots.retain(is_meant));
         } else {
-            kept = fitting(kept, typed);
+            elections = matching(elections, typed);
         }
     }
-    let flat = |Kept { wallet, title, ballots, .. }| {
-        ballots.into_iter().map(move |held| (Wallet::clone(&wallet), String::clone(&title), held))
+    let flat = |ElectionBallots { wallet, title, ballots, .. }| {
+        ballots.into_iter().map(move |stored| (Wallet::clone(&wallet), String::clone(&title), stored))
     };
-    Ok(kept.into_iter().flat_map(flat).collect())
+    Ok(elections.into_iter().flat_map(flat).collect())
 }
 
-fn nothing_held(which: &str, context: &Context) -> CliError {
+fn no_such_receipt(which: &str, context: &Context) -> CliError {
     CliError::usage(
         format!("no receipt for `{which}` is held here for {}", context.url),
         "`voting receipt show` lists what is; receipts are kept per server, see --url",

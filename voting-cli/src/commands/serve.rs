@@ -13,7 +13,7 @@ use voting_gateway::{Config, GatewayState, Limits};
 use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::output::fields;
-use crate::server::{self, config_wrong};
+use crate::server::{self, invalid_config};
 use crate::standalone::{self, Standalone};
 use crate::version::COMMIT;
 
@@ -53,7 +53,7 @@ pub(crate) struct Args {
 
 /// The output at startup.
 #[derive(Debug, Serialize)]
-struct Started {
+struct StartupInfo {
     url: String,
     public_url: String,
     genesis: String,
@@ -62,7 +62,7 @@ struct Started {
 }
 
 /// The default listen address. A reverse proxy on the same machine forwards to it.
-const LISTEN: SocketAddr = SocketAddr::new(std::net::IpAddr::V4(std::net::Ipv4Addr::LOCALHOST), 8000);
+const DEFAULT_LISTEN: SocketAddr = SocketAddr::new(std::net::IpAddr::V4(std::net::Ipv4Addr::LOCALHOST), 8000);
 
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     match (args.init.clone(), args.config.clone()) {
@@ -74,7 +74,8 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
 
 fn init(dir: &std::path::Path, args: Args, context: &Context) -> Result<()> {
     let program = std::env::current_exe().map_err(|error| CliError::failure(error, "start `voting` by its whole path"))?;
-    let new = NewServer { organisation: args.organisation, public_url: args.public_url, listen: args.listen.unwrap_or(LISTEN) };
+    let new =
+        NewServer { organisation: args.organisation, public_url: args.public_url, listen: args.listen.unwrap_or(DEFAULT_LISTEN) };
     let files = new.write(dir, &program).map_err(|error| match error {
         PlanError::Redis(_) => CliError::usage(error, "give --public-url https://HOST"),
         PlanError::Exists(_) => CliError::failure(error, "to change the settings, edit that file"),
@@ -96,12 +97,12 @@ fn init(dir: &std::path::Path, args: Args, context: &Context) -> Result<()> {
 }
 
 async fn serve(config: &std::path::Path, args: &Args, context: &Context) -> Result<()> {
-    let overrides = Overrides::parse(&args.set).map_err(config_wrong)?;
-    let settings = ServeSettings::load(config, &overrides).map_err(config_wrong)?;
+    let overrides = Overrides::parse(&args.set).map_err(invalid_config)?;
+    let settings = ServeSettings::load(config, &overrides).map_err(invalid_config)?;
     let (listener, address) = standalone::listen(args.listen.unwrap_or(settings.listen), "--listen").await?;
     let network =
         EmbeddedConfig { data: Some(settings.data.clone()), network: settings.organisation.clone(), ..EmbeddedConfig::default() };
-    let network = Embedded::start(network).await.map_err(|error| standalone::not_started(&error, "the setting `data`"))?;
+    let network = Embedded::start(network).await.map_err(|error| standalone::start_error(&error, "the setting `data`"))?;
     let backend = standalone::backend(&network, Some(&settings.data))?;
     let post = server::post(Some(&settings.public_url), settings.mail.as_ref())?;
     let proxies = server::proxies(&settings.trusted_proxies, settings.proxy_protocol)?;
@@ -109,9 +110,9 @@ async fn serve(config: &std::path::Path, args: &Args, context: &Context) -> Resu
     let mut server = Standalone::start(network, gateway, listener);
     if let Some(backup) = &settings.backup {
         let plan = server::backup_plan(backup);
-        server.also(|gateway, stopping| backups::run(gateway, plan, stopping));
+        server.spawn(|gateway, stopping| backups::run(gateway, plan, stopping));
     }
-    let started = Started {
+    let started = StartupInfo {
         url: standalone::url_of(address),
         public_url: settings.public_url.clone(),
         genesis: server.network().identity().genesis.digest().to_string(),

@@ -31,7 +31,7 @@ pub(crate) struct Args {
 
 /// A pinned network.
 #[derive(Debug, Serialize)]
-struct Answer {
+struct NetworkSummary {
     network: String,
     genesis: Digest,
     founded_at: Timestamp,
@@ -53,11 +53,11 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         pinned::forget(client.dir())?;
         return context
             .out
-            .answer(&serde_json::json!({ "pinned": null }), || format!("no network is pinned for {} now", client.address()));
+            .result(&serde_json::json!({ "pinned": null }), || format!("no network is pinned for {} now", client.address()));
     }
     let genesis = match (args.genesis, pinned::load(client.dir())?) {
         (Some(published), Some(genesis)) => {
-            pinned::same(&genesis, published)?;
+            pinned::check_digest(&genesis, published)?;
             genesis
         }
         (Some(published), None) => {
@@ -75,9 +75,9 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         (None, _) => pinned::ensure(&client, &context.out).await?,
     };
     let epochs = pinned::epochs(&client, &genesis, PartitionId(0)).await?;
-    let answer = describe(&genesis, epochs.last());
-    context.out.answer(&answer, || {
-        let Answer { network, genesis, founded_at, changes, quorum, authorities } = &answer;
+    let summary = describe(&genesis, epochs.last());
+    context.out.result(&summary, || {
+        let NetworkSummary { network, genesis, founded_at, changes, quorum, authorities } = &summary;
         let heading = fields(&[
             ("network", network.clone()),
             ("genesis", genesis.to_string()),
@@ -90,15 +90,15 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     })
 }
 
-fn describe(genesis: &Genesis, epoch: &Epoch) -> Answer {
-    let shown = epoch.authorities.iter();
-    Answer {
+fn describe(genesis: &Genesis, epoch: &Epoch) -> NetworkSummary {
+    let authorities = epoch.authorities.iter();
+    NetworkSummary {
         network: genesis.network.clone(),
         genesis: genesis.digest(),
         founded_at: genesis.founded_at,
         changes: epoch.number,
         quorum: epoch.quorum,
-        authorities: shown
+        authorities: authorities
             .map(|authority| Authority { name: authority.name.clone(), fingerprint: authority.key.fingerprint() })
             .collect(),
     }

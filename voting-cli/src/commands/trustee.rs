@@ -29,11 +29,11 @@ use crate::exit::{CliError, Exit, Result};
 use crate::keys::{key_file_error, random_seed};
 use crate::naming::resolve;
 use crate::output::{Output, fields, table};
-use crate::signals::told_to_stop;
+use crate::signals::stop_requested;
 use crate::{bundle, pinned, state};
 
 /// Interval for polling the other trustees' progress.
-const LOOK: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Act as a trustee of a sealed election: create its key with the others, and decrypt the sums.
 ///
@@ -78,7 +78,7 @@ Examples:
   voting trustee ceremony 3f9a2c5e81d04b6f9c7a1e2d3b4c5d6e --key trustee.key --yes --once")]
 struct CeremonyArgs {
     #[command(flatten)]
-    who: Who,
+    who: TrusteeArgs,
     #[command(flatten)]
     consent: Consent,
     /// Take the steps that are possible now, and do not wait for the others
@@ -96,7 +96,7 @@ Examples:
   voting trustee check 3f9a2c5e81d04b6f9c7a1e2d3b4c5d6e --key /media/usb/trustee.key")]
 struct CheckArgs {
     #[command(flatten)]
-    who: Who,
+    who: TrusteeArgs,
 }
 
 /// Contribute your part to decrypting the sums of a closed election.
@@ -110,7 +110,7 @@ Examples:
   voting trustee decrypt Shed --key trustee.key --bundle shed.bundle --yes      a bundle fetched before")]
 struct DecryptArgs {
     #[command(flatten)]
-    who: Who,
+    who: TrusteeArgs,
     /// Verify this bundle instead of fetching one
     #[arg(long, value_name = "FILE")]
     bundle: Option<PathBuf>,
@@ -130,7 +130,7 @@ struct StatusArgs {
 
 /// The arguments that identify a trustee and an election.
 #[derive(Debug, clap::Args)]
-struct Who {
+struct TrusteeArgs {
     /// The election: its id; once it is announced also its title, or a prefix of either
     election: String,
     /// The trustee's key, as `voting trustee keygen` writes it
@@ -139,7 +139,7 @@ struct Who {
 }
 
 /// A trustee's key and connection for one election.
-struct Seat {
+struct Participant {
     key: SigningKey,
     client: Client,
     genesis: Genesis,
@@ -147,7 +147,7 @@ struct Seat {
 }
 
 /// A ceremony that belongs to the pinned network, replayed here.
-struct Attended {
+struct VerifiedCeremony {
     chain: ChainId,
     definition: ElectionDefinition,
     ceremony: Ceremony,
@@ -167,7 +167,7 @@ struct Trustee {
 
 /// The output for a ceremony.
 #[derive(Debug, Serialize)]
-struct Told {
+struct CeremonySummary {
     election: ElectionId,
     title: String,
     phase: CeremonyPhase,
@@ -187,7 +187,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         Command::Accept(args) => accept::run(&args, context).await,
         Command::Ceremony(args) => {
             tokio::select! {
-                () = told_to_stop() => Err(stopped()),
+                () = stop_requested() => Err(stopped()),
                 done = attend(&args, context) => done,
             }
         }
@@ -197,8 +197,8 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
             let client = context.client()?;
             let genesis = pinned::ensure(&client, &context.out).await?;
             let id = resolve(&client, &args.election).await?;
-            let told = tell(&Attended::fetch(&client, &genesis, id).await?);
-            context.out.answer(&told, || describe(&told))
+            let summary = summarize(&VerifiedCeremony::fetch(&client, &genesis, id).await?);
+            context.out.result(&summary, || describe(&summary))
         }
     }
 }
@@ -208,7 +208,7 @@ fn keygen(file: &Path, context: &Context) -> Result<()> {
     write_key(file, &key).map_err(key_file_error)?;
     let public = key.public();
     let answer = json!({ "file": file, "public_key": public, "fingerprint": public.fingerprint() });
-    context.out.answer(&answer, || {
+    context.out.result(&answer, || {
         let rows =
             [("file", file.display().to_string()), ("public key", public.to_string()), ("fingerprint", public.fingerprint())];
         format!(
@@ -222,74 +222,74 @@ fn keygen(file: &Path, context: &Context) -> Result<()> {
 
 /// Takes part until there is nothing left to do.
 async fn attend(args: &CeremonyArgs, context: &Context) -> Result<()> {
-    let seat = args.who.seat(context).await?;
+    let participant = args.who.connect(context).await?;
     let out = &context.out;
-    let mut attended = seat.attend().await?;
-    let first = attended.dealer(&seat.key)?;
-    if attended.ceremony.phase() != CeremonyPhase::Done && args.consent.is_asked(out) {
-        out.note(describe(&tell(&attended)));
-        let question = format!("Take part as trustee {} of `{}`?", first.index(), attended.definition.title);
-        args.consent.get(out, &question, "nothing was said: take part when you have compared the fingerprints")?;
+    let mut verified = participant.attend().await?;
+    let first = verified.dealer(&participant.key)?;
+    if verified.ceremony.phase() != CeremonyPhase::Done && args.consent.needs_prompt(out) {
+        out.note(describe(&summarize(&verified)));
+        let question = format!("Take part as trustee {} of `{}`?", first.index(), verified.definition.title);
+        args.consent.confirm(out, &question, "nothing was said: take part when you have compared the fingerprints")?;
     }
     let mut waited_in = None;
     loop {
-        let dealer = attended.dealer(&seat.key)?;
-        let phase = attended.ceremony.phase();
-        let step = dealer.next_step(&attended.ceremony).map_err(|error| cannot_go_on(&error))?;
+        let dealer = verified.dealer(&participant.key)?;
+        let phase = verified.ceremony.phase();
+        let step = dealer.next_step(&verified.ceremony).map_err(|error| dealer_error(&error))?;
         match step {
             Some(message) => {
                 let step = TrusteeStep::Ceremony(Box::new(message));
-                seat.post(attended.chain, step).await?;
+                participant.post(verified.chain, step).await?;
                 out.note(format!("step `{phase}` is done"));
             }
             None if phase == CeremonyPhase::Done => break,
             None if args.once => break,
             None => {
                 if waited_in.replace(phase) != Some(phase) {
-                    let missing: Vec<_> = attended.ceremony.missing().iter().map(u16::to_string).collect();
+                    let missing: Vec<_> = verified.ceremony.missing().iter().map(u16::to_string).collect();
                     out.note(format!("step `{phase}`: waiting for trustees {}", missing.join(", ")));
                 }
-                tokio::time::sleep(LOOK).await;
+                tokio::time::sleep(POLL_INTERVAL).await;
             }
         }
-        attended = seat.attend().await?;
+        verified = participant.attend().await?;
     }
-    if attended.ceremony.phase() == CeremonyPhase::Done {
-        attended.share(&seat.key)?;
+    if verified.ceremony.phase() == CeremonyPhase::Done {
+        verified.share(&participant.key)?;
     }
-    let told = tell(&attended);
-    out.answer(&told, || describe(&told))
+    let summary = summarize(&verified);
+    out.result(&summary, || describe(&summary))
 }
 
-async fn check(who: &Who, context: &Context) -> Result<()> {
-    let seat = who.seat(context).await?;
-    let attended = seat.attend().await?;
-    let share = attended.share(&seat.key)?;
-    let answer = json!({ "election": seat.id, "trustee": share.index(), "opens": true });
-    context.out.answer(&answer, || {
+async fn check(who: &TrusteeArgs, context: &Context) -> Result<()> {
+    let participant = who.connect(context).await?;
+    let verified = participant.attend().await?;
+    let share = verified.share(&participant.key)?;
+    let answer = json!({ "election": participant.id, "trustee": share.index(), "opens": true });
+    context.out.result(&answer, || {
         format!(
             "This key file gives trustee {}'s part of the key of `{}`; it would decrypt.\n",
             share.index(),
-            attended.definition.title
+            verified.definition.title
         )
     })
 }
 
 async fn decrypt(args: &DecryptArgs, context: &Context) -> Result<()> {
-    let seat = args.who.seat(context).await?;
-    let (out, id) = (&context.out, seat.id);
-    let options = Options { genesis: Some(seat.genesis.digest()), ..Options::default() };
+    let participant = args.who.connect(context).await?;
+    let (out, id) = (&context.out, participant.id);
+    let options = Options { genesis: Some(participant.genesis.digest()), ..Options::default() };
     let (report, election) = match &args.bundle {
-        Some(path) => bundle::check(path, options, context)?,
+        Some(path) => bundle::verify(path, options, context)?,
         None => {
-            let dir = tempfile::tempdir().map_err(|error| state::cannot("write", &std::env::temp_dir(), &error))?;
+            let dir = tempfile::tempdir().map_err(|error| state::io_error("write", &std::env::temp_dir(), &error))?;
             let path = dir.path().join("bundle");
-            match bundle::download(&seat.client, id, &path, context).await {
+            match bundle::download(&participant.client, id, &path, context).await {
                 // The sums are already decrypted, but hidden until publication because they reveal too much about individuals.
                 Err(error) if error.code.as_deref() == Some("results_hidden") => return not_needed(out, id),
                 downloaded => downloaded?,
             };
-            bundle::check(&path, options, context)?
+            bundle::verify(&path, options, context)?
         }
     };
     if let Some(failure) = &report.failure {
@@ -308,24 +308,25 @@ async fn decrypt(args: &DecryptArgs, context: &Context) -> Result<()> {
     if sealed.decryption().is_some() {
         return not_needed(out, id);
     }
-    let dealer = Dealer::of_key(&sealed.ceremony().record().setup, seat.key.clone()).map_err(|error| cannot_go_on(&error))?;
-    let share = dealer.finish(sealed.ceremony()).map_err(|error| cannot_go_on(&error))?;
+    let dealer =
+        Dealer::of_key(&sealed.ceremony().record().setup, participant.key.clone()).map_err(|error| dealer_error(&error))?;
+    let share = dealer.finish(sealed.ceremony()).map_err(|error| dealer_error(&error))?;
     out.note(format!(
         "the bundle holds; {} ballots are added up here, {} were opened as tests",
         sums.ballots(),
         sealed.challenged()
     ));
     let question = format!("Decrypt the sums of `{}` as trustee {}?", election.definition().title, share.index());
-    args.consent.get(out, &question, "nothing was decrypted")?;
+    args.consent.confirm(out, &question, "nothing was decrypted")?;
     let part = decrypt_sums(&share, sums, trustees)?;
-    seat.post(summary.chain, TrusteeStep::Decrypt(part)).await?;
+    participant.post(summary.chain, TrusteeStep::Decrypt(part)).await?;
     let answer = json!({ "election": id, "needed": true, "trustee": share.index(), "ballots": sums.ballots() });
-    out.answer(&answer, || format!("Trustee {}'s part of the decryption is recorded.\n", share.index()))
+    out.result(&answer, || format!("Trustee {}'s part of the decryption is recorded.\n", share.index()))
 }
 
 fn not_needed(out: &Output, id: ElectionId) -> Result<()> {
     out.note("enough trustees have decrypted already; your part is not needed");
-    out.answer(&json!({ "election": id, "needed": false }), || "nothing to do\n".to_owned())
+    out.result(&json!({ "election": id, "needed": false }), || "nothing to do\n".to_owned())
 }
 
 fn decrypt_sums(share: &ShareOfKey, sums: &voting_core::sealed::Aggregate, trustees: &Trustees) -> Result<PartialDecryption> {
@@ -336,19 +337,19 @@ fn decrypt_sums(share: &ShareOfKey, sums: &voting_core::sealed::Aggregate, trust
     })
 }
 
-impl Who {
-    async fn seat(&self, context: &Context) -> Result<Seat> {
+impl TrusteeArgs {
+    async fn connect(&self, context: &Context) -> Result<Participant> {
         let key = read_key(&self.key).map_err(key_file_error)?;
         let client = context.client()?;
         let genesis = pinned::ensure(&client, &context.out).await?;
         let id = resolve(&client, &self.election).await?;
-        Ok(Seat { key, client, genesis, id })
+        Ok(Participant { key, client, genesis, id })
     }
 }
 
-impl Seat {
-    async fn attend(&self) -> Result<Attended> {
-        Attended::fetch(&self.client, &self.genesis, self.id).await
+impl Participant {
+    async fn attend(&self) -> Result<VerifiedCeremony> {
+        VerifiedCeremony::fetch(&self.client, &self.genesis, self.id).await
     }
 
     async fn post(&self, chain: ChainId, step: TrusteeStep) -> Result<()> {
@@ -359,17 +360,17 @@ impl Seat {
     }
 }
 
-impl Attended {
+impl VerifiedCeremony {
     /// Fetches and replays a ceremony. It must belong to the pinned network and to the definition that comes with it.
     async fn fetch(client: &Client, genesis: &Genesis, id: ElectionId) -> Result<Self> {
         let answer: CeremonyModel = client.get(&format!("/elections/{id}/ceremony"), Auth::None).await?;
-        let lies = |reason: String| {
+        let invalid = |reason: String| {
             let next = "take no part in it; tell the other trustees and whoever runs the election";
             CliError::verification(format!("the server shows a ceremony that does not hold: {reason}"), next)
         };
-        let definition = answer.definition().map_err(|error| lies(error.to_string()))?;
-        definition.check_acceptable().map_err(|error| lies(error.to_string()))?;
-        let record = answer.record().map_err(|error| lies(error.to_string()))?;
+        let definition = answer.definition().map_err(|error| invalid(error.to_string()))?;
+        definition.check_acceptable().map_err(|error| invalid(error.to_string()))?;
+        let record = answer.record().map_err(|error| invalid(error.to_string()))?;
         let chains = (0..genesis.partitions).map(|partition| genesis.chain_id(PartitionId(partition)));
         let fits = |chain: &ChainId| {
             let setup =
@@ -377,19 +378,19 @@ impl Attended {
             definition.id == id && setup.as_ref() == Some(&record.setup)
         };
         let chain = chains.into_iter().find(fits);
-        let chain = chain.ok_or_else(|| lies("it is of another election, definition or network".to_owned()))?;
-        let ceremony = Ceremony::replay(&record).map_err(|(event, error)| lies(format!("event {event} is refused: {error}")))?;
+        let chain = chain.ok_or_else(|| invalid("it is of another election, definition or network".to_owned()))?;
+        let ceremony = Ceremony::replay(&record).map_err(|(event, error)| invalid(format!("event {event} is refused: {error}")))?;
         Ok(Self { chain, definition, ceremony })
     }
 
     fn dealer(&self, key: &SigningKey) -> Result<Dealer> {
         let setup = self.ceremony.record().setup;
-        Dealer::of_key(&setup, key.clone()).map_err(|error| cannot_go_on(&error))
+        Dealer::of_key(&setup, key.clone()).map_err(|error| dealer_error(&error))
     }
 
     /// Computes this trustee's share of the key, and checks it against its public part.
     fn share(&self, key: &SigningKey) -> Result<ShareOfKey> {
-        let share = self.dealer(key)?.finish(&self.ceremony).map_err(|error| cannot_go_on(&error))?;
+        let share = self.dealer(key)?.finish(&self.ceremony).map_err(|error| dealer_error(&error))?;
         let outcome = self.ceremony.outcome();
         let known = outcome.as_ref().and_then(|outcome| outcome.trustees.iter().find(|known| share.opens(known)));
         match known {
@@ -402,8 +403,8 @@ impl Attended {
     }
 }
 
-fn tell(attended: &Attended) -> Told {
-    let Attended { definition, ceremony, .. } = attended;
+fn summarize(verified: &VerifiedCeremony) -> CeremonySummary {
+    let VerifiedCeremony { definition, ceremony, .. } = verified;
     let outcome = ceremony.outcome();
     let missing = ceremony.missing();
     let trustees = definition.secrecy.trustees();
@@ -415,7 +416,7 @@ fn tell(attended: &Attended) -> Told {
         active: ceremony.active().contains(&number),
         awaited: missing.contains(&number),
     };
-    Told {
+    CeremonySummary {
         election: definition.id,
         title: definition.title.clone(),
         phase: ceremony.phase(),
@@ -426,8 +427,8 @@ fn tell(attended: &Attended) -> Told {
     }
 }
 
-fn describe(told: &Told) -> String {
-    let rows = told.trustees.iter().map(|trustee| {
+fn describe(summary: &CeremonySummary) -> String {
+    let rows = summary.trustees.iter().map(|trustee| {
         let state = match (trustee.active, trustee.awaited) {
             (false, _) => "left out",
             (true, true) => "awaited",
@@ -436,19 +437,19 @@ fn describe(told: &Told) -> String {
         [trustee.number.to_string(), trustee.name.clone(), trustee.fingerprint.clone(), state.to_owned()]
     });
     let mut lines = vec![
-        ("election", format!("{} ({})", told.title, told.election)),
-        ("decrypt", format!("{} of {} trustees together", told.threshold, told.trustees.len())),
-        ("step", told.phase.to_string()),
+        ("election", format!("{} ({})", summary.title, summary.election)),
+        ("decrypt", format!("{} of {} trustees together", summary.threshold, summary.trustees.len())),
+        ("step", summary.phase.to_string()),
     ];
     let short = |hex: &String| hex.chars().take(32).collect::<String>();
-    if let (Some(transcript), Some(key)) = (&told.transcript, &told.key) {
+    if let (Some(transcript), Some(key)) = (&summary.transcript, &summary.key) {
         lines.push(("transcript", format!("{}… (compare it with the other trustees)", short(transcript))));
         lines.push(("key", key.clone()));
     }
     format!("{}{}", fields(&lines), table(["No", "Trustee", "Fingerprint", "This step"], rows))
 }
 
-fn cannot_go_on(error: &voting_core::sealed::ceremony::DealerError) -> CliError {
+fn dealer_error(error: &voting_core::sealed::ceremony::DealerError) -> CliError {
     let next = "see who takes part with `voting trustee status`; give the key file that the election names";
     CliError::failure(format!("this trustee cannot go on: {error}"), next)
 }

@@ -13,14 +13,14 @@ use voting_core::tally::{ContestReport, OptionResult};
 use voting_core::verify::{CheckResult, Options, Outcome, Report, Summary};
 use voting_core::{Canonical as _, Digest};
 
-use crate::bundle::{BUFFER_BYTES, check};
+use crate::bundle::{BUFFER_BYTES, verify};
 use crate::context::Context;
-use crate::decision::Counted;
+use crate::decision::ContestSummary;
 use crate::exit::{CliError, Result};
-use crate::output::{clean, count, fields, table};
+use crate::output::{clean, fields, plural, table};
 use crate::pinned;
 use crate::state::{self, ServerDir};
-use crate::wallet::{Held, Wallet, invalid_receipt};
+use crate::wallet::{StoredBallot, Wallet, invalid_receipt};
 
 /// Verify an election from its bundle, without a server.
 ///
@@ -46,8 +46,8 @@ pub(crate) struct Args {
 pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
     let path = &args.bundle;
     let opening = open(path)?.ok().map(|reader| reader.opening().clone());
-    let mine = match &opening {
-        Some(opening) => mine(opening)?,
+    let own_ballots = match &opening {
+        Some(opening) => own_ballots(opening)?,
         None => Vec::new(), // the verifier reports the error below
     };
     let genesis = match (args.genesis, &opening) {
@@ -55,10 +55,10 @@ pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
         (None, Some(opening)) => pinned_here(opening.genesis.digest())?,
         (None, None) => None,
     };
-    let ballots = mine.iter().map(|held| held.ballot.hash()).collect();
+    let ballots = own_ballots.iter().map(|stored| stored.ballot.hash()).collect();
     let options = Options { genesis, ballots, ..Options::default() };
-    let (report, election) = check(path, options, context)?;
-    context.out.answer(&report, || describe(&report, election.as_deref()))?;
+    let (report, election) = verify(path, options, context)?;
+    context.out.result(&report, || describe(&report, election.as_deref()))?;
     if let Some(failure) = report.failure.as_ref().filter(|failure| failure.of_machine) {
         let next = "nothing was found wrong with the bundle; see that the file can be read and that there is room on the disk \
                     (TMPDIR=FOLDER names another one), and try again";
@@ -72,13 +72,13 @@ pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
         .with_code(failure.check.code()));
     }
     match &report.summary {
-        Some(summary) => own_ballots_are_there(summary, &mine, opening.as_ref(), context),
+        Some(summary) => check_own_ballots(summary, &own_ballots, opening.as_ref(), context),
         None => Ok(()),
     }
 }
 
 fn open(path: &Path) -> Result<Result<BundleReader<BufReader<File>>, voting_core::bundle::ReadBundleError>> {
-    let file = File::open(path).map_err(|error| state::cannot("read", path, &error))?;
+    let file = File::open(path).map_err(|error| state::io_error("read", path, &error))?;
     Ok(BundleReader::open(BufReader::with_capacity(BUFFER_BYTES, file)))
 }
 
@@ -93,28 +93,28 @@ fn pinned_here(digest: Digest) -> Result<Option<Digest>> {
 }
 
 /// Ballots for this election that were signed on this machine.
-fn mine(opening: &Opening) -> Result<Vec<Held>> {
-    let mut mine = Vec::new();
+fn own_ballots(opening: &Opening) -> Result<Vec<StoredBallot>> {
+    let mut own_ballots = Vec::new();
     for server in ServerDir::all(&state::root()?)? {
         for wallet in Wallet::all(&server)? {
-            mine.extend(wallet.ballots()?.into_iter().filter(|held| held.ballot.ballot.election == opening.election));
+            own_ballots.extend(wallet.ballots()?.into_iter().filter(|stored| stored.ballot.ballot.election == opening.election));
         }
     }
-    Ok(mine)
+    Ok(own_ballots)
 }
 
 /// Checks that the bundle contains each ballot at its receipt's position, if the bundle reaches that height.
-fn own_ballots_are_there(summary: &Summary, mine: &[Held], opening: Option<&Opening>, context: &Context) -> Result<()> {
-    for held in mine {
-        let (Some(receipt), Some(opening)) = (&held.receipt, opening) else { continue };
+fn check_own_ballots(summary: &Summary, own_ballots: &[StoredBallot], opening: Option<&Opening>, context: &Context) -> Result<()> {
+    for stored in own_ballots {
+        let (Some(receipt), Some(opening)) = (&stored.receipt, opening) else { continue };
         let proved = Epochs::proved(&opening.genesis, opening.partition, &opening.handovers);
         let Ok(epochs) = proved else { continue }; // cannot fail for a verified bundle
-        let holds = receipt.verify(&epochs, Some(&held.ballot));
+        let holds = receipt.verify(&epochs, Some(&stored.ballot));
         // A bundle that ends earlier knows nothing of later authorities.
         if receipt.position.height <= summary.last.height {
             holds.map_err(|error| invalid_receipt(&error, &"the state directory"))?;
         }
-        let hash = held.ballot.hash();
+        let hash = stored.ballot.hash();
         let found = summary.ballots.iter().find(|finding| finding.ballot == hash).and_then(|finding| finding.position);
         if receipt.position.height > summary.last.height {
             context.out.note(format!("the bundle ends before your ballot {} was recorded; export it again", hash.code()));
@@ -144,14 +144,14 @@ fn describe(report: &Report, election: Option<&ElectionState>) -> String {
 }
 
 /// Combines a recounted contest with its rules.
-fn counted<'a>(contest: &'a ContestReport, rules: &'a Contest, election: &ElectionState) -> Counted<'a> {
+fn summarize<'a>(contest: &'a ContestReport, rules: &'a Contest, election: &ElectionState) -> ContestSummary<'a> {
     let roll = Roll { voters: election.roll_size(), weight: election.roll_weight() };
     let stands = |option: &&OptionResult| !rules.withdrawn.contains(&option.option);
     let most = contest.options.iter().filter(stands).map(|option| option.votes).max();
     // A report does not list the options that tied at the end of a ranked count.
     let is_ranked = contest.method.form() == BallotForm::Ranking;
-    let level = contest.options.iter().filter(stands).filter(|option| !is_ranked && Some(option.votes) == most);
-    Counted {
+    let tied = contest.options.iter().filter(stands).filter(|option| !is_ranked && Some(option.votes) == most);
+    ContestSummary {
         rules,
         roll,
         ballots: contest.counts.ballots,
@@ -160,7 +160,7 @@ fn counted<'a>(contest: &'a ContestReport, rules: &'a Contest, election: &Electi
         share_of: contest.share_of(rules, roll),
         verdict: contest.verdict,
         decision: Some(contest.decision()),
-        level: level.map(|option| option.name.as_str()).collect(),
+        tied: tied.map(|option| option.name.as_str()).collect(),
     }
 }
 
@@ -193,7 +193,7 @@ fn describe_summary(summary: &Summary, election: Option<&ElectionState>) -> Stri
         .map(|authority| [authority.name.clone(), authority.fingerprint.clone(), authority.signatures.to_string()]);
     text.push_str(&format!("\n{}\n", table(["authority", "fingerprint of its key", "signatures"], rows)));
     for RollExtension { voters, reason, timestamp, .. } in &summary.roll_extensions {
-        let voters = count(*voters, "voter was", "voters were");
+        let voters = plural(*voters, "voter was", "voters were");
         text.push_str(&format!("\n{voters} added after the election was published, at {timestamp}: {}\n", clean(reason)));
     }
     for Withdrawal { contest, option, reason, timestamp, .. } in &summary.withdrawals {
@@ -215,7 +215,7 @@ fn describe_summary(summary: &Summary, election: Option<&ElectionState>) -> Stri
         let headings = ["option", "votes", "decided by", ""];
         text.push_str(&format!("\n{}, counted again here by {}\n{}\n", contest.title, contest.method, table(headings, rows)));
         let rules = election.and_then(|election| Some((election, election.rules().contests.get(place)?)));
-        text.push_str(&rules.map_or_else(String::new, |(election, rules)| counted(contest, rules, election).lines()));
+        text.push_str(&rules.map_or_else(String::new, |(election, rules)| summarize(contest, rules, election).lines()));
     }
     text.push_str("\nEvery check holds.\n");
     text

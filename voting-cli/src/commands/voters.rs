@@ -22,7 +22,7 @@ use crate::context::Context;
 use crate::election::fetch;
 use crate::exit::{CliError, Result};
 use crate::naming::resolve;
-use crate::output::{count, fields};
+use crate::output::{fields, plural};
 use crate::state;
 
 /// The most that a gateway accepts. It also guards against endless input.
@@ -108,21 +108,21 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
 
 async fn freeze(client: &Client, args: &FreezeArgs, context: &Context) -> Result<()> {
     let id = resolve(client, &args.election).await?;
-    if args.consent.is_asked(&context.out) {
+    if args.consent.needs_prompt(&context.out) {
         let Election { title, certified, .. } = fetch(client, id).await?.model;
-        let certified = count(certified, "voter has a certified key", "voters have a certified key");
+        let certified = plural(certified, "voter has a certified key", "voters have a certified key");
         let question = format!(
             "In `{title}`, {certified}. Once the roll is frozen, nobody else can ever vote in it.\nFreeze it at {}?",
             client.address()
         );
-        args.consent.get(&context.out, &question, "the roll stays as it is")?;
+        args.consent.confirm(&context.out, &question, "the roll stays as it is")?;
     }
     let roll: FrozenRoll = client.post(&format!("/elections/{id}/roll/freeze"), &json!({})).await?;
-    context.out.answer(&roll, || fields(&[("voters", roll.roll_size.to_string()), ("root of the roll", roll.root.clone())]))
+    context.out.result(&roll, || fields(&[("voters", roll.roll_size.to_string()), ("root of the roll", roll.root.clone())]))
 }
 
 async fn register(args: &RegisterArgs, context: &Context) -> Result<()> {
-    let bytes = std::fs::read(&args.file).map_err(|error| state::cannot("read", &args.file, &error))?;
+    let bytes = std::fs::read(&args.file).map_err(|error| state::io_error("read", &args.file, &error))?;
     let list: PublicList = serde_json::from_slice(&bytes).map_err(|error| {
         let what = format!("{} is no list of credentials: {error}", args.file.display());
         CliError::usage(what, "give the public.json that `voting voters credentials` wrote")
@@ -141,8 +141,8 @@ async fn register(args: &RegisterArgs, context: &Context) -> Result<()> {
         bar.inc(some.len() as u64);
     }
     bar.finish_and_clear();
-    context.out.answer(&json!({ "election": id, "added": added, "roll_size": total }), || {
-        fields(&[("added", count(added, "voter", "voters")), ("on the roll", count(total, "voter", "voters"))])
+    context.out.result(&json!({ "election": id, "added": added, "roll_size": total }), || {
+        fields(&[("added", plural(added, "voter", "voters")), ("on the roll", plural(total, "voter", "voters"))])
     })
 }
 
@@ -152,17 +152,17 @@ async fn import(args: ImportArgs, context: &Context) -> Result<()> {
     client.signed_in().await?;
     let id = resolve(&client, &args.election).await?;
     let body = Body::File { bytes: &bytes, kind: "text/csv" };
-    let answer = client.patient(Method::POST, &format!("/elections/{id}/voters"), body, Auth::Required).await;
-    added(&answer.and_then(|answer| answer.json()).map_err(|error| client.explain(error))?, context)
+    let response = client.call_with_retries(Method::POST, &format!("/elections/{id}/voters"), body, Auth::Required).await;
+    print_added(&response.and_then(|response| response.json()).map_err(|error| client.explain(error))?, context)
 }
 
 /// Prints the outcome of an upload.
-fn added(answer: &VotersAdded, context: &Context) -> Result<()> {
-    context.out.answer(answer, || {
-        let voters = |number| count(number, "voter", "voters");
-        let mut rows = vec![("added", voters(answer.added)), ("already there", voters(answer.already))];
-        rows.extend(answer.corrected.filter(|corrected| *corrected > 0).map(|corrected| ("corrected", voters(corrected))));
-        rows.push(("on the roll", voters(answer.total)));
+fn print_added(response: &VotersAdded, context: &Context) -> Result<()> {
+    context.out.result(response, || {
+        let voters = |number| plural(number, "voter", "voters");
+        let mut rows = vec![("added", voters(response.added)), ("already there", voters(response.already))];
+        rows.extend(response.corrected.filter(|corrected| *corrected > 0).map(|corrected| ("corrected", voters(corrected))));
+        rows.push(("on the roll", voters(response.total)));
         fields(&rows)
     })
 }
@@ -175,7 +175,7 @@ fn read_file(path: &Path) -> Result<Vec<u8>> {
     } else {
         std::fs::File::open(path).and_then(|file| file.take(MAX_ROLL_BYTES + 1).read_to_end(&mut bytes))
     };
-    read.map_err(|error| state::cannot("read", path, &error))?;
+    read.map_err(|error| state::io_error("read", path, &error))?;
     let wrong = |what: &str, next: &str| Err(CliError::usage(format!("{}: {what}", path.display()), next));
     if bytes.len() as u64 > MAX_ROLL_BYTES {
         return wrong("the file is larger than 32 MiB", "leave out columns that are not needed, or split it");

@@ -18,7 +18,7 @@ pub(crate) struct Args {}
 pub(crate) async fn run(_: Args, context: &Context) -> Result<()> {
     let client = context.client()?;
     let user: User = client.get("/auth/me", Auth::Required).await?;
-    context.out.answer(&user, || {
+    context.out.result(&user, || {
         fields(&[
             ("server", client.address().to_owned()),
             ("e-mail", user.email.clone()),

@@ -13,7 +13,7 @@ use voting_core::board::{SignatureKind, SignedCheckpoint, VerifierKey};
 use voting_core::crypto::SigningKey;
 use voting_gateway::api::ParsedListItem;
 
-use crate::board::{Trusted, update};
+use crate::board::{TrustedNetwork, update};
 use crate::client::{Auth, Client};
 use crate::context::Context;
 use crate::exit::{CliError, Result};
@@ -21,7 +21,7 @@ use crate::keys::key_file_error;
 use crate::naming::resolve;
 use crate::output::fields;
 use crate::session::now;
-use crate::signals::told_to_stop;
+use crate::signals::stop_requested;
 use crate::state;
 
 /// Cosign the public boards of elections, as long as they only grow.
@@ -42,7 +42,7 @@ enum Command {
 
 /// The witness's key and name.
 #[derive(Debug, clap::Args)]
-struct Who {
+struct IdentityArgs {
     /// The witness's secret key, from `voting keys generate`; use it for nothing else
     #[arg(long, value_name = "FILE")]
     key: PathBuf,
@@ -60,7 +60,7 @@ Examples:
   voting witness run --key witness.key --name witness.example.org/board --dir ./witness --once")]
 struct RunArgs {
     #[command(flatten)]
-    who: Who,
+    who: IdentityArgs,
     /// Folder for the boards seen so far. Keep it: without it the witness could be shown another history
     #[arg(long, value_name = "DIR")]
     dir: PathBuf,
@@ -81,12 +81,12 @@ Examples:
   voting witness key --key witness.key --name witness.example.org/board")]
 struct KeyArgs {
     #[command(flatten)]
-    who: Who,
+    who: IdentityArgs,
 }
 
 /// A board that was cosigned.
 #[derive(Debug, Serialize)]
-struct Seen {
+struct CosignedBoard {
     election: ElectionId,
     /// Number of ballots.
     size: u64,
@@ -101,42 +101,43 @@ struct Witness {
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     match args.command {
         Command::Key(args) => {
-            let (_, shown) = open(&args.who)?;
-            context.out.answer(&json!({ "key": shown }), || shown.to_string())
+            let (_, verifier_key) = open(&args.who)?;
+            context.out.result(&json!({ "key": verifier_key }), || verifier_key.to_string())
         }
         Command::Run(args) => {
-            let (key, shown) = open(&args.who)?;
-            context.out.note(format!("witness {shown}"));
+            let (key, verifier_key) = open(&args.who)?;
+            context.out.note(format!("witness {verifier_key}"));
             let witness = Witness { key, name: args.who.name.clone(), dir: args.dir.clone() };
             let client = context.client()?;
             if args.once {
-                let seen = witness.look(&client, &args.elections, context).await?;
-                return context.out.answer(&seen, || {
-                    let rows: Vec<_> = seen.iter().map(|seen| (seen.election.to_string(), seen.size.to_string())).collect();
+                let cosigned = witness.check_boards(&client, &args.elections, context).await?;
+                return context.out.result(&cosigned, || {
+                    let rows: Vec<_> =
+                        cosigned.iter().map(|cosigned| (cosigned.election.to_string(), cosigned.size.to_string())).collect();
                     let rows: Vec<_> = rows.iter().map(|(id, size)| (id.as_str(), format!("{size} ballots"))).collect();
                     if rows.is_empty() { "there is no board to look at".to_owned() } else { fields(&rows) }
                 });
             }
             tokio::select! {
-                () = told_to_stop() => Ok(()),
-                () = witness.keep_looking(&client, &args, context) => Ok(()),
+                () = stop_requested() => Ok(()),
+                () = witness.watch(&client, &args, context) => Ok(()),
             }
         }
     }
 }
 
-fn open(who: &Who) -> Result<(SigningKey, VerifierKey)> {
+fn open(who: &IdentityArgs) -> Result<(SigningKey, VerifierKey)> {
     let key = read_key(&who.key).map_err(key_file_error)?;
-    let shown = VerifierKey::new(who.name.as_str(), SignatureKind::Cosignature, key.public())
+    let verifier_key = VerifierKey::new(who.name.as_str(), SignatureKind::Cosignature, key.public())
         .map_err(|error| CliError::usage(error, "a name has no spaces and no `+`: take a domain and a path"))?;
-    Ok((key, shown))
+    Ok((key, verifier_key))
 }
 
 impl Witness {
-    async fn keep_looking(&self, client: &Client, args: &RunArgs, context: &Context) {
+    async fn watch(&self, client: &Client, args: &RunArgs, context: &Context) {
         loop {
-            match self.look(client, &args.elections, context).await {
-                Ok(seen) => context.out.detail(format!("{} boards cosigned", seen.len())),
+            match self.check_boards(client, &args.elections, context).await {
+                Ok(cosigned) => context.out.detail(format!("{} boards cosigned", cosigned.len())),
                 Err(error) => context.out.note(format!("{}: {}", error.what, error.next)),
             }
             tokio::time::sleep(Duration::from_secs(args.every)).await;
@@ -144,31 +145,31 @@ impl Witness {
     }
 
     /// Checks every board once. A failure is reported and does not stop the other boards from being checked.
-    async fn look(&self, client: &Client, elections: &[String], context: &Context) -> Result<Vec<Seen>> {
-        let trusted = Trusted::of(client, context).await?;
-        let mut asked = Vec::new();
+    async fn check_boards(&self, client: &Client, elections: &[String], context: &Context) -> Result<Vec<CosignedBoard>> {
+        let trusted = TrustedNetwork::fetch(client, context).await?;
+        let mut ids = Vec::new();
         for typed in elections {
-            asked.push(resolve(client, typed).await?);
+            ids.push(resolve(client, typed).await?);
         }
         if elections.is_empty() {
             let listed: Vec<ParsedListItem> = client.get("/elections", Auth::None).await?;
-            asked = listed.into_iter().map(|election| election.id).collect();
+            ids = listed.into_iter().map(|election| election.id).collect();
         }
-        let (mut seen, mut worst) = (Vec::new(), None);
-        for election in asked {
-            match self.see(client, &trusted, election).await {
-                Ok(size) => seen.push(Seen { election, size }),
+        let (mut cosigned, mut first_error) = (Vec::new(), None);
+        for election in ids {
+            match self.check_board(client, &trusted, election).await {
+                Ok(size) => cosigned.push(CosignedBoard { election, size }),
                 Err(error) => {
                     context.out.note(format!("election {election} is not cosigned: {}", error.what));
-                    worst = worst.or(Some(error));
+                    first_error = first_error.or(Some(error));
                 }
             }
         }
-        worst.map_or(Ok(seen), Err)
+        first_error.map_or(Ok(cosigned), Err)
     }
 
     /// Cosigns a board if it extends the stored copy.
-    async fn see(&self, client: &Client, trusted: &Trusted, election: ElectionId) -> Result<u64> {
+    async fn check_board(&self, client: &Client, trusted: &TrustedNetwork, election: ElectionId) -> Result<u64> {
         let dir = self.dir.join(election.to_string());
         let mut checkpoint = update(client, trusted, election, &dir).await?.checkpoint;
         let size = checkpoint.checkpoint().size;

@@ -11,7 +11,7 @@ use voting_cluster::local::{Process, RedisServers, free_ports, start_part};
 use voting_cluster::redis::{Redis, Usage};
 use voting_core::epoch::QuorumRule;
 
-use super::{Args, LIGHT_VOTES, Machine, Part, Site, cast_over_http, parts_table};
+use super::{Args, LIGHT_VOTES, Machine, Measurement, Testbed, cast_over_http, parts_table};
 use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::local;
@@ -20,7 +20,7 @@ use crate::output::table;
 /// Number of gateways that receive votes.
 const GATEWAYS: usize = 2;
 /// Timeout for the processes to become ready.
-const STARTS_WITHIN: Duration = Duration::from_secs(60);
+const START_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// The Redis load per vote.
 #[derive(Debug, Serialize)]
@@ -39,7 +39,7 @@ struct Figures {
     machine: Machine,
     authorities: usize,
     gateways: usize,
-    parts: Vec<Part>,
+    parts: Vec<Measurement>,
     redis: RedisCost,
 }
 
@@ -49,7 +49,7 @@ pub(super) fn failed(error: impl std::fmt::Display) -> CliError {
 
 /// A deployed network that runs until it is dropped.
 pub(super) struct Network {
-    pub(super) site: Site,
+    pub(super) testbed: Testbed,
     /// Addresses of the gateways' processes.
     pub(super) gateways: Vec<String>,
     /// The gateways' processes, in the same order.
@@ -89,7 +89,7 @@ impl Network {
         let own = written.gateways.last().ok_or_else(|| failed("no gateway was planned"))?;
         let settings = GatewaySettings::load(own, &Overrides::default()).map_err(failed)?;
         let parts = GatewayParts::start(&settings).await.map_err(failed)?;
-        let site = Site {
+        let testbed = Testbed {
             replica: Arc::clone(parts.follower.replica()),
             queue: Arc::clone(&parts.queue),
             clock: Arc::clone(&parts.clock) as _,
@@ -98,9 +98,9 @@ impl Network {
         };
         let gateways: Vec<String> = (0..gateways).map(|n| format!("http://127.0.0.1:{}", usize::from(ports) + n)).collect();
         let mut source = parts.follower.source();
-        let answers = tokio::time::timeout(STARTS_WITHIN, source.wait_for(|source| source.answers)).await;
+        let answers = tokio::time::timeout(START_TIMEOUT, source.wait_for(|source| source.answers)).await;
         answers.map_err(|_| failed("the authorities do not start"))?.map_err(failed)?;
-        Ok(Self { site, gateways, processes, authorities, parts, settings, _servers: servers })
+        Ok(Self { testbed, gateways, processes, authorities, parts, settings, _servers: servers })
     }
 
     /// Ends every process.
@@ -116,18 +116,18 @@ impl Network {
 pub(super) async fn run(args: &Args, machine: Machine, folder: &Path, context: &Context) -> Result<()> {
     let set = ["connections_per_address=2000"]; // all requests come from this machine
     let network = Network::start(args, GATEWAYS, &set, folder, context).await?;
-    let (site, gateways) = (&network.site, &network.gateways);
+    let (testbed, gateways) = (&network.testbed, &network.gateways);
     context.out.note(format!("light load: {LIGHT_VOTES} votes, one after the other …"));
-    let light = cast_over_http(site, "deployed, light load", gateways, 1, LIGHT_VOTES, 1).await?;
+    let light = cast_over_http(testbed, "deployed, light load", gateways, 1, LIGHT_VOTES, 1).await?;
     let votes = args.votes as usize;
     context.out.note(format!("full load: {votes} votes at {GATEWAYS} gateways …"));
     let redis = Redis::connect(network.settings.redis.to_config().map_err(failed)?).await.map_err(failed)?;
     let before = redis.usage().await.map_err(failed)?;
-    let full = cast_over_http(site, "deployed, full load", gateways, 2, votes, args.http_in_flight as usize).await?;
+    let full = cast_over_http(testbed, "deployed, full load", gateways, 2, votes, args.http_in_flight as usize).await?;
     let cost = cost(&before, &redis.usage().await.map_err(failed)?, votes);
     network.stop().await?;
     let figures = Figures { machine, authorities: args.authorities, gateways: GATEWAYS, parts: vec![light, full], redis: cost };
-    context.out.answer(&figures, || show(&figures))
+    context.out.result(&figures, || show(&figures))
 }
 
 fn cost(before: &[Usage], after: &[Usage], votes: usize) -> RedisCost {

@@ -19,18 +19,18 @@ use voting_core::ids::ElectionId;
 use voting_core::time::Timestamp;
 
 use super::deployed::{Network, failed};
-use super::load::{Requests, put_all};
-use super::{Args, Ballots, Machine, PATIENCE, prepare, request_bodies, until_known};
+use super::load::{Endpoint, put_all};
+use super::{Args, BallotKind, Machine, TIMEOUT, prepare, request_bodies, wait_for_gateways};
 use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::output::fields;
 
 /// Duration of the baseline run without clients.
-const ALONE: u32 = 5;
+const BASELINE_SECONDS: u32 = 5;
 /// Duration of the run with all clients connected.
-const WATCHED: u32 = 20;
+const LOADED_SECONDS: u32 = 20;
 /// Number of clients that connect at a time.
-const COMING: usize = 64;
+const CONCURRENT_CONNECTS: usize = 64;
 /// Number of concurrent requests.
 const IN_FLIGHT: usize = 64;
 
@@ -77,7 +77,7 @@ impl Gauge {
 
 /// Counters that all clients share.
 #[derive(Default)]
-struct Seen {
+struct Counters {
     frames: AtomicU64,
     bytes: AtomicU64,
     /// Clients that have seen every vote.
@@ -87,15 +87,15 @@ struct Seen {
 pub(super) async fn run(args: &Args, clients: usize, machine: Machine, folder: &Path, context: &Context) -> Result<()> {
     let set = ["connections_per_address=20000", "connections=20000", "sockets=20000", "sockets_per_address=20000"];
     let network = Network::start(args, 1, &set, folder, context).await?;
-    let (alone, watched) = ((args.pace * ALONE) as usize, (args.pace * WATCHED) as usize);
-    let (id, ballots) = prepare(&network.site, 1, alone + watched, Ballots::Open).await?;
+    let (alone, watched) = ((args.pace * BASELINE_SECONDS) as usize, (args.pace * LOADED_SECONDS) as usize);
+    let (id, ballots) = prepare(&network.testbed, 1, alone + watched, BallotKind::Open).await?;
     let mut bodies = request_bodies(&ballots)?;
-    until_known(&network.gateways, id, alone + watched).await?;
+    wait_for_gateways(&network.gateways, id, alone + watched).await?;
     let url = network.gateways.first().ok_or_else(|| failed("no gateway"))?;
     let address = url.trim_start_matches("http://").to_owned();
     let pid = network.processes.first().ok_or_else(|| failed("no gateway"))?.id();
     let mut gauge = Gauge::new(pid)?;
-    let server = || [Requests { address: address.clone(), path: format!("/votes/{id}") }];
+    let server = || [Endpoint { address: address.clone(), path: format!("/votes/{id}") }];
     let pace = Some(Duration::from_secs(1) / args.pace);
 
     context.out.note(format!("{alone} votes with nobody looking on …"));
@@ -106,14 +106,15 @@ pub(super) async fn run(args: &Args, clients: usize, machine: Machine, folder: &
 
     context.out.note(format!("{clients} clients come …"));
     let (memory_before, _) = gauge.read()?;
-    let coming = Instant::now();
-    let sockets: Vec<_> = stream::iter(0..clients).map(|_| open(&address, id)).buffer_unordered(COMING).collect().await;
+    let connecting = Instant::now();
+    let sockets: Vec<_> =
+        stream::iter(0..clients).map(|_| open(&address, id)).buffer_unordered(CONCURRENT_CONNECTS).collect().await;
     let sockets = sockets.into_iter().collect::<Result<Vec<_>, String>>().map_err(failed)?;
-    let connected_in_seconds = coming.elapsed().as_secs_f64();
-    let seen = Arc::new(Seen::default());
+    let connected_in_seconds = connecting.elapsed().as_secs_f64();
+    let counters = Arc::new(Counters::default());
     let mut readers = JoinSet::new();
     for socket in sockets {
-        readers.spawn(read(socket, Arc::clone(&seen), (alone + watched) as u64));
+        readers.spawn(read(socket, Arc::clone(&counters), (alone + watched) as u64));
     }
 
     context.out.note(format!("{watched} votes with everyone looking on …"));
@@ -128,9 +129,9 @@ pub(super) async fn run(args: &Args, clients: usize, machine: Machine, folder: &
         }
         Ok::<_, CliError>(())
     };
-    let ended = tokio::time::timeout(PATIENCE, all).await;
+    let ended = tokio::time::timeout(TIMEOUT, all).await;
     if ended.is_err() {
-        let complete = seen.complete.load(Ordering::Relaxed);
+        let complete = counters.complete.load(Ordering::Relaxed);
         return Err(failed(format!("only {complete} of {clients} clients have seen every vote")));
     }
     ended.map_err(failed)??;
@@ -138,7 +139,7 @@ pub(super) async fn run(args: &Args, clients: usize, machine: Machine, folder: &
 
     ages.sort_unstable();
     let at = |share: f64| ages.get((ages.len().saturating_sub(1) as f64 * share) as usize).map_or(0.0, |age| f64::from(*age));
-    let (frames, bytes) = (seen.frames.load(Ordering::Relaxed), seen.bytes.load(Ordering::Relaxed));
+    let (frames, bytes) = (counters.frames.load(Ordering::Relaxed), counters.bytes.load(Ordering::Relaxed));
     let figures = Figures {
         machine,
         clients,
@@ -156,7 +157,7 @@ pub(super) async fn run(args: &Args, clients: usize, machine: Machine, folder: &
         gateway_cores_alone,
         gateway_cores_watched: cores(after, before, took),
     };
-    context.out.answer(&figures, || show(&figures))
+    context.out.result(&figures, || show(&figures))
 }
 
 fn cores(after: Duration, before: Duration, took: Duration) -> f64 {
@@ -194,14 +195,14 @@ async fn text(socket: &mut WebSocketStream<TcpStream>) -> Result<String, String>
 }
 
 /// Reads until both channels have reported every vote. Returns the latencies in milliseconds.
-async fn read(mut socket: WebSocketStream<TcpStream>, seen: Arc<Seen>, votes: u64) -> Result<Vec<u32>, String> {
+async fn read(mut socket: WebSocketStream<TcpStream>, counters: Arc<Counters>, votes: u64) -> Result<Vec<u32>, String> {
     let mut ages = Vec::new();
     let (mut voted, mut counted) = (0, 0);
     while voted < votes || counted < votes {
         let frame = text(&mut socket).await?;
         let now = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).map_err(|error| error.to_string())?;
-        seen.frames.fetch_add(1, Ordering::Relaxed);
-        seen.bytes.fetch_add(frame.len() as u64, Ordering::Relaxed);
+        counters.frames.fetch_add(1, Ordering::Relaxed);
+        counters.bytes.fetch_add(frame.len() as u64, Ordering::Relaxed);
         let at: Timestamp =
             field(&frame, "\"at\":\"", |c| c == '"').and_then(|at| at.parse().ok()).ok_or("a frame without a time")?;
         ages.push(u32::try_from((now.as_millis() as u64).saturating_sub(at.as_millis())).unwrap_or(u32::MAX));
@@ -209,7 +210,7 @@ async fn read(mut socket: WebSocketStream<TcpStream>, seen: Arc<Seen>, votes: u6
         voted = number("\"voted\":").unwrap_or(voted);
         counted = number("\"total_votes\":").unwrap_or(counted);
     }
-    seen.complete.fetch_add(1, Ordering::Relaxed);
+    counters.complete.fetch_add(1, Ordering::Relaxed);
     Ok(ages)
 }
 

@@ -11,10 +11,10 @@ use tokio::net::TcpStream;
 use tokio::task::JoinSet;
 
 /// Far larger than any response of the gateway.
-const LONGEST_ANSWER: usize = 1 << 20;
+const MAX_RESPONSE_BYTES: usize = 1 << 20;
 
 /// The target of the requests.
-pub(super) struct Requests {
+pub(super) struct Endpoint {
     /// `HOST:PORT`.
     pub(super) address: String,
     /// Path of the resource that is put.
@@ -24,7 +24,7 @@ pub(super) struct Requests {
 /// PUTs each JSON body once, spreading the connections over the servers. Returns each request's latency. With `pace`, requests
 /// are scheduled at that interval. Any status but 201 is an error.
 pub(super) async fn put_all(
-    servers: &[Requests],
+    servers: &[Endpoint],
     bodies: Vec<String>,
     connections: usize,
     pace: Option<Duration>,
@@ -33,7 +33,7 @@ pub(super) async fn put_all(
     let (bodies, next) = (Arc::new(bodies), Arc::new(AtomicUsize::new(0)));
     let mut clients = JoinSet::new();
     for n in 0..connections.min(bodies.len()) {
-        let Requests { address, path } = &servers[n % servers.len()];
+        let Endpoint { address, path } = &servers[n % servers.len()];
         let head = format!("PUT {path} HTTP/1.1\r\nhost: {address}\r\ncontent-type: application/json\r\ncontent-length: ");
         let (address, bodies, next) = (address.clone(), Arc::clone(&bodies), Arc::clone(&next));
         clients.spawn(async move {
@@ -78,11 +78,11 @@ impl Client {
         self.stream.write_all(&self.buffer).await.map_err(|error| error.to_string())?;
         self.buffer.clear();
         let end = loop {
-            if let Some(end) = answer_length(&self.buffer)? {
+            if let Some(end) = response_length(&self.buffer)? {
                 break end;
             }
             let read = self.stream.read_buf(&mut self.buffer).await.map_err(|error| error.to_string())?;
-            if read == 0 || self.buffer.len() > LONGEST_ANSWER {
+            if read == 0 || self.buffer.len() > MAX_RESPONSE_BYTES {
                 return Err("the server ended the connection in an answer".to_owned());
             }
         };
@@ -96,7 +96,7 @@ impl Client {
 }
 
 /// Returns the length of a complete response, or `None` if more bytes are needed.
-fn answer_length(bytes: &[u8]) -> Result<Option<usize>, String> {
+fn response_length(bytes: &[u8]) -> Result<Option<usize>, String> {
     let Some(head) = bytes.windows(4).position(|window| window == b"\r\n\r\n") else { return Ok(None) };
     let text = String::from_utf8_lossy(&bytes[..head]);
     let length = text.lines().find_map(|line| {
@@ -113,11 +113,11 @@ mod tests {
 
     #[test]
     fn an_answer_is_whole_when_its_body_is() {
-        let answer = b"HTTP/1.1 201 Created\r\nContent-Length: 5\r\nx: y\r\n\r\nhello";
-        for cut in 0..answer.len() {
-            assert_eq!(answer_length(&answer[..cut]), Ok(None), "{cut}");
+        let response = b"HTTP/1.1 201 Created\r\nContent-Length: 5\r\nx: y\r\n\r\nhello";
+        for cut in 0..response.len() {
+            assert_eq!(response_length(&response[..cut]), Ok(None), "{cut}");
         }
-        assert_eq!(answer_length(answer), Ok(Some(answer.len())));
-        assert!(answer_length(b"HTTP/1.1 201 Created\r\n\r\n").is_err());
+        assert_eq!(response_length(response), Ok(Some(response.len())));
+        assert!(response_length(b"HTTP/1.1 201 Created\r\n\r\n").is_err());
     }
 }

@@ -32,14 +32,14 @@ use voting_core::seams::{BallotQueue, Clock};
 use voting_gateway::GatewayState;
 use voting_gateway::api::ParsedElection;
 
-use self::load::{Requests, put_all};
+use self::load::{Endpoint, put_all};
 use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::output::table;
 use crate::{cast, local, standalone};
 
 /// A step that takes longer than this has stalled.
-const PATIENCE: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 /// Limits the sealed votes, because sealing them takes longer than casting them.
 const SEALED_VOTES: usize = 5_000;
 /// Number of trustees in the sealed election. `THRESHOLD` of them can decrypt.
@@ -100,7 +100,7 @@ struct Machine {
 
 /// One part of the benchmark.
 #[derive(Debug, Clone, Serialize)]
-struct Part {
+struct Measurement {
     name: &'static str,
     votes: usize,
     in_flight: usize,
@@ -114,7 +114,7 @@ struct Part {
 struct Figures {
     machine: Machine,
     authorities: usize,
-    parts: Vec<Part>,
+    parts: Vec<Measurement>,
     /// Share of all cores spent on verifying signatures at the measured rate.
     verification_share_in_process: f64,
 }
@@ -143,12 +143,12 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
 
     let votes = args.votes as usize;
     context.out.note(format!("light load: {LIGHT_VOTES} votes, one after the other …"));
-    let light = in_process(&network, "in process, light load", 1, LIGHT_VOTES, 1, Ballots::Open).await?;
+    let light = in_process(&network, "in process, light load", 1, LIGHT_VOTES, 1, BallotKind::Open).await?;
     context.out.note(format!("full load: {votes} votes …"));
-    let full = in_process(&network, "in process, full load", 2, votes, args.in_flight as usize, Ballots::Open).await?;
+    let full = in_process(&network, "in process, full load", 2, votes, args.in_flight as usize, BallotKind::Open).await?;
     let sealed = votes.min(SEALED_VOTES);
     context.out.note(format!("full load: {sealed} sealed votes …"));
-    let sealed = in_process(&network, "in process, sealed", 4, sealed, args.in_flight as usize, Ballots::Sealed).await?;
+    let sealed = in_process(&network, "in process, sealed", 4, sealed, args.in_flight as usize, BallotKind::Sealed).await?;
     context.out.note(format!("over HTTP: {votes} votes …"));
     let http = over_http(&network, 3, votes, args.http_in_flight as usize).await?;
 
@@ -161,7 +161,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     };
     let shut = Arc::try_unwrap(network).map_err(|_| CliError::failure("the network is still in use", "report this"))?;
     shut.shutdown().await.map_err(|error| CliError::failure(error, "report this"))?;
-    context.out.answer(&figures, || show(&figures))
+    context.out.result(&figures, || show(&figures))
 }
 
 fn show(figures: &Figures) -> String {
@@ -179,7 +179,7 @@ fn show(figures: &Figures) -> String {
     )
 }
 
-fn parts_table(parts: &[Part]) -> String {
+fn parts_table(parts: &[Measurement]) -> String {
     let rows = parts.iter().map(|part| {
         [
             part.name.to_owned(),
@@ -219,7 +219,7 @@ fn measure_machine(folder: &std::path::Path) -> Result<Machine> {
 }
 
 /// Direct access to the network being measured: its replica, its queue and the office's keys.
-struct Site {
+struct Testbed {
     replica: Arc<Replica>,
     queue: Arc<dyn BallotQueue>,
     clock: Arc<dyn Clock>,
@@ -227,7 +227,7 @@ struct Site {
     registrar: SigningKey,
 }
 
-impl Site {
+impl Testbed {
     fn of(network: &Embedded) -> Self {
         Self {
             replica: Arc::clone(network.replica()),
@@ -238,11 +238,11 @@ impl Site {
         }
     }
 
-    async fn must(&self, entry: &Entry) -> Result<()> {
+    async fn finalize(&self, entry: &Entry) -> Result<()> {
         let bytes = entry.to_bytes();
         let waiter = self.replica.watch(bytes.hash());
         self.queue.submit(bytes).await.map_err(|error| CliError::failure(error, "use a smaller --in-flight"))?;
-        match waiter.wait(PATIENCE).await {
+        match waiter.wait(TIMEOUT).await {
             EntryStatus::Final(_) => Ok(()),
             other => Err(CliError::failure(format!("an entry did not become final: {other:?}"), "report this")),
         }
@@ -253,7 +253,7 @@ impl Site {
         let state = self.replica.state();
         let sequence = state.election(election).map_or(0, |election| election.acts().len()) as u32 + 1;
         let act = OfficerAct { chain: state.chain(), election, sequence, act, officer: self.officer.public() };
-        self.must(&Entry::act(act, &self.officer)).await
+        self.finalize(&Entry::act(act, &self.officer)).await
     }
 
     /// Runs the key ceremony on behalf of all trustees.
@@ -269,7 +269,7 @@ impl Site {
                 let Some(message) = dealer.next_step(ceremony).map_err(failed)? else { continue };
                 let step = TrusteeStep::Ceremony(Box::new(message));
                 let act = TrusteeAct { chain: state.chain(), election: id, step, trustee: key.public() };
-                self.must(&Entry::trustee(act, &key)).await?;
+                self.finalize(&Entry::trustee(act, &key)).await?;
             }
         }
     }
@@ -281,7 +281,7 @@ fn key(election: u8, voter: usize) -> SigningKey {
 
 /// The kind of ballots to cast.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Ballots {
+enum BallotKind {
     /// One mark of two.
     Open,
     /// One mark of five, sealed.
@@ -293,7 +293,7 @@ fn trustee_key(number: u8) -> SigningKey {
     SigningKey::from_seed(Digest::of_parts("voting/bench-trustee/v1", &[&[number]]).0)
 }
 
-impl Ballots {
+impl BallotKind {
     fn options(self) -> &'static [&'static str] {
         match self {
             Self::Open => &["A", "B"],
@@ -314,8 +314,8 @@ impl Ballots {
 }
 
 /// Creates and opens an election, and signs a ballot for each voter.
-async fn prepare(site: &Site, number: u8, voters: usize, kind: Ballots) -> Result<(ElectionId, Vec<SignedBallot>)> {
-    let now = site.clock.now();
+async fn prepare(testbed: &Testbed, number: u8, voters: usize, kind: BallotKind) -> Result<(ElectionId, Vec<SignedBallot>)> {
+    let now = testbed.clock.now();
     let definition = ElectionDefinition {
         id: ElectionId([number; 16]),
         title: format!("Benchmark {number}"),
@@ -330,21 +330,21 @@ async fn prepare(site: &Site, number: u8, voters: usize, kind: Ballots) -> Resul
         revote: RevoteRule::FirstCounts,
         secrecy: kind.secrecy(),
         results: ResultVisibility::Public,
-        registrar: site.registrar.public(),
+        registrar: testbed.registrar.public(),
         created_by: "Benchmark".to_owned(),
     };
     let id = definition.id;
-    let chain = site.replica.state().chain();
+    let chain = testbed.replica.state().chain();
     let context = definition.context(chain);
     let advance = |to| Act::Advance { to };
-    site.act(id, Act::Define(definition)).await?;
-    site.act(id, Act::SetRoll { size: voters as u64 }).await?;
-    site.act(id, advance(Phase::Ready)).await?;
-    if kind == Ballots::Sealed {
-        site.hold_ceremony(id).await?;
+    testbed.act(id, Act::Define(definition)).await?;
+    testbed.act(id, Act::SetRoll { size: voters as u64 }).await?;
+    testbed.act(id, advance(Phase::Ready)).await?;
+    if kind == BallotKind::Sealed {
+        testbed.hold_ceremony(id).await?;
     }
-    site.act(id, advance(Phase::Scheduled)).await?;
-    site.act(id, advance(Phase::Open)).await?;
+    testbed.act(id, advance(Phase::Scheduled)).await?;
+    testbed.act(id, advance(Phase::Open)).await?;
     let keys: Vec<SigningKey> = (0..voters).into_par_iter().map(|voter| key(number, voter)).collect();
     let certified: Vec<CertifiedVoter> = keys
         .par_iter()
@@ -355,11 +355,11 @@ async fn prepare(site: &Site, number: u8, voters: usize, kind: Ballots) -> Resul
         })
         .collect();
     for some in certified.chunks(MAX_CERTIFIED_PER_ENTRY) {
-        let content = Certification { chain, election: id, voters: some.to_vec(), registrar: site.registrar.public() };
-        site.must(&Entry::certify(content, &site.registrar)).await?;
+        let content = Certification { chain, election: id, voters: some.to_vec(), registrar: testbed.registrar.public() };
+        testbed.finalize(&Entry::certify(content, &testbed.registrar)).await?;
     }
-    let sealer = site.replica.state().election(id).and_then(|election| election.sealer());
-    if kind == Ballots::Sealed && sealer.is_none() {
+    let sealer = testbed.replica.state().election(id).and_then(|election| election.sealer());
+    if kind == BallotKind::Sealed && sealer.is_none() {
         return Err(CliError::failure("the ceremony made no key", "report this"));
     }
     let ballots = keys.par_iter().enumerate().map(|(voter, key)| {
@@ -381,18 +381,18 @@ async fn in_process(
     number: u8,
     votes: usize,
     in_flight: usize,
-    ballots: Ballots,
-) -> Result<Part> {
-    let site = Arc::new(Site::of(network));
-    let (id, ballots) = prepare(&site, number, votes, ballots).await?;
-    let first_block = site.replica.state().height().0;
+    ballots: BallotKind,
+) -> Result<Measurement> {
+    let testbed = Arc::new(Testbed::of(network));
+    let (id, ballots) = prepare(&testbed, number, votes, ballots).await?;
+    let first_block = testbed.replica.state().height().0;
     let started = Instant::now();
     let latencies: Vec<Result<Duration>> = stream::iter(ballots)
         .map(|ballot| {
-            let site = Arc::clone(&site);
+            let testbed = Arc::clone(&testbed);
             async move {
                 let submitted = Instant::now();
-                site.must(&Entry::Cast(ballot)).await?;
+                testbed.finalize(&Entry::Cast(ballot)).await?;
                 Ok(submitted.elapsed())
             }
         })
@@ -401,44 +401,44 @@ async fn in_process(
         .await;
     let took = started.elapsed();
     let latencies = latencies.into_iter().collect::<Result<Vec<_>>>()?;
-    part(&site.replica, name, id, in_flight, took, first_block, latencies).await
+    summarize(&testbed.replica, name, id, in_flight, took, first_block, latencies).await
 }
 
-async fn over_http(network: &Arc<Embedded>, number: u8, votes: usize, in_flight: usize) -> Result<Part> {
-    let site = Site::of(network);
+async fn over_http(network: &Arc<Embedded>, number: u8, votes: usize, in_flight: usize) -> Result<Measurement> {
+    let testbed = Testbed::of(network);
     let failed = |error: &dyn std::fmt::Display| CliError::failure(format!("over HTTP: {error}"), "use a smaller --http-in-flight");
     let listener = TcpListener::bind(("127.0.0.1", 0)).await.map_err(|error| failed(&error))?;
     let address = listener.local_addr().map_err(|error| failed(&error))?;
     let (stop, stopping) = watch::channel(false);
     let gateway = GatewayState::new(standalone::backend(network, None)?, local::demo_config(network, Vec::new()));
     let server = tokio::spawn(voting_gateway::serve(listener, gateway, stopping));
-    let part = cast_over_http(&site, "over HTTP, full load", &[format!("http://{address}")], number, votes, in_flight).await;
+    let part = cast_over_http(&testbed, "over HTTP, full load", &[format!("http://{address}")], number, votes, in_flight).await;
     let _ = stop.send(true); // the server may have stopped already
-    let _ = tokio::time::timeout(PATIENCE, server).await;
+    let _ = tokio::time::timeout(TIMEOUT, server).await;
     part
 }
 
 /// Casts votes over HTTP, at several gateways in turn.
 async fn cast_over_http(
-    site: &Site,
+    testbed: &Testbed,
     name: &'static str,
     gateways: &[String],
     number: u8,
     votes: usize,
     in_flight: usize,
-) -> Result<Part> {
-    let (id, ballots) = prepare(site, number, votes, Ballots::Open).await?;
+) -> Result<Measurement> {
+    let (id, ballots) = prepare(testbed, number, votes, BallotKind::Open).await?;
     let bodies = request_bodies(&ballots)?;
     let failed = |error: &dyn std::fmt::Display| CliError::failure(format!("over HTTP: {error}"), "use a smaller --http-in-flight");
-    until_known(gateways, id, votes).await?;
+    wait_for_gateways(gateways, id, votes).await?;
     let address = |url: &String| url.strip_prefix("http://").unwrap_or(url).trim_end_matches('/').to_owned();
-    let servers: Vec<_> = gateways.iter().map(|url| Requests { address: address(url), path: format!("/votes/{id}") }).collect();
+    let servers: Vec<_> = gateways.iter().map(|url| Endpoint { address: address(url), path: format!("/votes/{id}") }).collect();
 
-    let first_block = site.replica.state().height().0;
+    let first_block = testbed.replica.state().height().0;
     let started = Instant::now();
     let latencies = put_all(&servers, bodies, in_flight, None).await.map_err(|error| failed(&error))?;
     let took = started.elapsed();
-    part(&site.replica, name, id, in_flight, took, first_block, latencies).await
+    summarize(&testbed.replica, name, id, in_flight, took, first_block, latencies).await
 }
 
 fn request_bodies(ballots: &[SignedBallot]) -> Result<Vec<String>> {
@@ -446,16 +446,16 @@ fn request_bodies(ballots: &[SignedBallot]) -> Result<Vec<String>> {
 }
 
 /// Waits until every gateway sees the election open and all voters certified. Gateways lag slightly behind.
-async fn until_known(gateways: &[String], id: ElectionId, voters: usize) -> Result<()> {
+async fn wait_for_gateways(gateways: &[String], id: ElectionId, voters: usize) -> Result<()> {
     let failed = |error: &dyn std::fmt::Display| CliError::failure(error, "report this");
     let base = gateways.first().and_then(|url| reqwest::Url::parse(url).ok()).ok_or_else(|| failed(&"no gateway"))?;
     let client = crate::client::with_tls(reqwest::Client::builder(), &base).build().map_err(|error| failed(&error))?;
     let started = Instant::now();
     for gateway in gateways {
         loop {
-            let answer = client.get(format!("{gateway}/elections/{id}")).send().await;
-            let text = match answer {
-                Ok(answer) => answer.text().await.unwrap_or_default(),
+            let response = client.get(format!("{gateway}/elections/{id}")).send().await;
+            let text = match response {
+                Ok(response) => response.text().await.unwrap_or_default(),
                 Err(_) => String::new(), // retried below
             };
             let is_ready = serde_json::from_str::<ParsedElection>(&text)
@@ -463,7 +463,7 @@ async fn until_known(gateways: &[String], id: ElectionId, voters: usize) -> Resu
             if is_ready {
                 break;
             }
-            if started.elapsed() > PATIENCE {
+            if started.elapsed() > TIMEOUT {
                 return Err(CliError::failure(format!("{gateway} does not know the election: {text}"), "report this"));
             }
             tokio::time::sleep(Duration::from_millis(20)).await;
@@ -473,7 +473,7 @@ async fn until_known(gateways: &[String], id: ElectionId, voters: usize) -> Resu
 }
 
 /// Checks that every vote counts, and computes the figures. The local replica may lag behind the gateways.
-async fn part(
+async fn summarize(
     replica: &Replica,
     name: &'static str,
     id: ElectionId,
@@ -481,12 +481,12 @@ async fn part(
     took: Duration,
     first_block: u64,
     mut latencies: Vec<Duration>,
-) -> Result<Part> {
+) -> Result<Measurement> {
     latencies.sort_unstable();
     let mut heights = replica.heights();
     let counted = || replica.state().election(id).map_or(0, |election| election.voted());
     let all = async { while counted() < latencies.len() as u64 && heights.changed().await.is_ok() {} };
-    let _ = tokio::time::timeout(PATIENCE, all).await; // missing votes are reported below
+    let _ = tokio::time::timeout(TIMEOUT, all).await; // missing votes are reported below
     let (state, counted) = (replica.state(), counted());
     if counted != latencies.len() as u64 {
         return Err(CliError::failure(format!("{counted} votes count, {} were acknowledged", latencies.len()), "report this"));
@@ -494,7 +494,7 @@ async fn part(
     let at = |share: f64| {
         latencies.get(((latencies.len() - 1) as f64 * share) as usize).map_or(0.0, |latency| latency.as_secs_f64() * 1e3)
     };
-    Ok(Part {
+    Ok(Measurement {
         name,
         votes: latencies.len(),
         in_flight,

@@ -120,7 +120,7 @@ struct File {
 
 /// The output for a change.
 #[derive(Debug, Serialize)]
-struct Shown {
+struct ChangeSummary {
     epoch: u32,
     added: Vec<String>,
     removed: Vec<String>,
@@ -151,11 +151,11 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     let epochs = pinned::epochs(&client, &genesis, PARTITION).await?;
     match args.command {
         Command::New(new) => {
-            let change = ApprovedChange::new(EpochChange { chain: epochs.chain(), epoch: next(epochs.last(), &new)? });
-            if !state::write_new(&new.file, &text_of(&change)?)? {
+            let change = ApprovedChange::new(EpochChange { chain: epochs.chain(), epoch: next_epoch(epochs.last(), &new)? });
+            if !state::write_new(&new.file, &to_json(&change)?)? {
                 return Err(CliError::usage(format!("{} exists already", new.file.display()), "choose another name"));
             }
-            tell(&change, &epochs, None, context)
+            print(&change, &epochs, None, context)
         }
         Command::Approve(Approve { file, key }) => {
             let (mut change, key) = (read(&file, &epochs)?, read_key(&key).map_err(key_file_error)?);
@@ -166,21 +166,21 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
                 ));
             }
             change.approve(&key);
-            state::write(&file, &text_of(&change)?)?;
-            tell(&change, &epochs, None, context)
+            state::write(&file, &to_json(&change)?)?;
+            print(&change, &epochs, None, context)
         }
-        Command::Show(File { file }) => tell(&read(&file, &epochs)?, &epochs, None, context),
+        Command::Show(File { file }) => print(&read(&file, &epochs)?, &epochs, None, context),
         Command::Submit(Submit { file, consent }) => {
             let change = read(&file.file, &epochs)?;
-            if consent.is_asked(&context.out) {
-                let change = describe(&Shown::new(&change, &epochs, None), &change.content.epoch);
+            if consent.needs_prompt(&context.out) {
+                let change = describe(&ChangeSummary::new(&change, &epochs, None), &change.content.epoch);
                 let question = format!("{change}\n\nHand over to these authorities at {}?", client.address());
-                consent.get(&context.out, &question, "the authorities stay in office")?;
+                consent.confirm(&context.out, &question, "the authorities stay in office")?;
             }
             submit(&client, &change).await?;
             let now = pinned::epochs(&client, &genesis, PARTITION).await?;
             let first = now.iter().find(|(_, epoch)| epoch.number == change.content.epoch.number).map(|(first, _)| *first);
-            tell(&change, &epochs, first, context)
+            print(&change, &epochs, first, context)
         }
     }
 }
@@ -191,13 +191,13 @@ async fn submit(client: &Client, change: &ApprovedChange) -> Result<()> {
 }
 
 /// Builds the next epoch from the current one and the requested changes.
-fn next(current: &Epoch, new: &New) -> Result<Epoch> {
+fn next_epoch(current: &Epoch, new: &New) -> Result<Epoch> {
     let names: BTreeSet<&str> = current.authorities.iter().map(|authority| authority.name.as_str()).collect();
     let mut authorities = current.authorities.clone();
     let mentioned = new.remove.iter().chain(new.rekey.iter().map(|(name, _)| name));
-    if let Some(stranger) = mentioned.clone().find(|name| !names.contains(name.as_str())) {
+    if let Some(unknown) = mentioned.clone().find(|name| !names.contains(name.as_str())) {
         let known = current.authorities.iter().map(|authority| authority.name.as_str()).collect::<Vec<_>>().join(", ");
-        return Err(CliError::usage(format!("there is no authority `{stranger}`"), format!("in office are: {known}")));
+        return Err(CliError::usage(format!("there is no authority `{unknown}`"), format!("in office are: {known}")));
     }
     authorities.retain(|authority| !new.remove.contains(&authority.name));
     for (name, key) in &new.rekey {
@@ -217,7 +217,7 @@ fn next(current: &Epoch, new: &New) -> Result<Epoch> {
     Ok(epoch)
 }
 
-fn text_of(change: &ApprovedChange) -> Result<Vec<u8>> {
+fn to_json(change: &ApprovedChange) -> Result<Vec<u8>> {
     let mut text = serde_json::to_vec_pretty(change).map_err(|error| CliError::failure(error, "this is a fault of the program"))?;
     text.push(b'\n');
     Ok(text)
@@ -225,7 +225,7 @@ fn text_of(change: &ApprovedChange) -> Result<Vec<u8>> {
 
 /// Reads a change, and checks that it follows the current epoch and that its approvals are valid.
 fn read(path: &Path, epochs: &Epochs) -> Result<ApprovedChange> {
-    let bytes = std::fs::read(path).map_err(|error| state::cannot("read", path, &error))?;
+    let bytes = std::fs::read(path).map_err(|error| state::io_error("read", path, &error))?;
     let wrong =
         |reason: String| CliError::usage(format!("{}: {reason}", path.display()), "write it anew with `voting cluster change new`");
     let change: ApprovedChange = serde_json::from_slice(&bytes).map_err(|error| wrong(format!("not a change: {error}")))?;
@@ -243,12 +243,12 @@ fn read(path: &Path, epochs: &Epochs) -> Result<ApprovedChange> {
     Ok(change)
 }
 
-fn tell(change: &ApprovedChange, epochs: &Epochs, first_height: Option<Height>, context: &Context) -> Result<()> {
-    let shown = Shown::new(change, epochs, first_height);
-    context.out.answer(&shown, || describe(&shown, &change.content.epoch))
+fn print(change: &ApprovedChange, epochs: &Epochs, first_height: Option<Height>, context: &Context) -> Result<()> {
+    let summary = ChangeSummary::new(change, epochs, first_height);
+    context.out.result(&summary, || describe(&summary, &change.content.epoch))
 }
 
-impl Shown {
+impl ChangeSummary {
     fn new(change: &ApprovedChange, epochs: &Epochs, first_height: Option<Height>) -> Self {
         let (current, next) =
             (epochs.at(first_height.map_or(Height(u64::MAX), |first| Height(first.0 - 1))), &change.content.epoch);
@@ -275,24 +275,24 @@ impl Shown {
     }
 }
 
-fn describe(shown: &Shown, next: &Epoch) -> String {
+fn describe(summary: &ChangeSummary, next: &Epoch) -> String {
     let list = |names: &[String]| if names.is_empty() { "–".to_owned() } else { names.join(", ") };
     let mut rows = vec![
-        ("epoch", shown.epoch.to_string()),
-        ("added", list(&shown.added)),
-        ("removed", list(&shown.removed)),
-        ("other key", list(&shown.other_key)),
+        ("epoch", summary.epoch.to_string()),
+        ("added", list(&summary.added)),
+        ("removed", list(&summary.removed)),
+        ("other key", list(&summary.other_key)),
         (
             "quorum",
             format!(
                 "{} of {}: safe with {} lying, goes on with {} down",
-                shown.quorum, shown.authorities, shown.byzantine_safe, shown.down_tolerated
+                summary.quorum, summary.authorities, summary.byzantine_safe, summary.down_tolerated
             ),
         ),
-        ("leaders", shown.leader.clone()),
-        ("approved by", format!("{} ({} of {} needed)", list(&shown.approved), shown.approved.len(), shown.needed)),
+        ("leaders", summary.leader.clone()),
+        ("approved by", format!("{} ({} of {} needed)", list(&summary.approved), summary.approved.len(), summary.needed)),
     ];
-    if let Some(first) = shown.first_height {
+    if let Some(first) = summary.first_height {
         rows.push(("in office", format!("from block {first} on")));
     }
     let authorities = next.authorities.iter().map(|one| [one.name.clone(), one.key.fingerprint()]);

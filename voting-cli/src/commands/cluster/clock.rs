@@ -7,7 +7,7 @@ use voting_core::ids::AuthorityIndex;
 
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
-use crate::heartbeats::{Heard, OfNetwork, hear};
+use crate::heartbeats::{Heartbeats, NetworkArgs, read_heartbeats};
 use crate::output::table;
 
 /// Show the state of the authorities' clocks
@@ -21,7 +21,7 @@ Examples:
   voting cluster clock --config authority-0.toml --output json | jq '.authorities[] | [.name, .clock.machine_us]'")]
 pub(crate) struct Args {
     #[command(flatten)]
-    network: OfNetwork,
+    network: NetworkArgs,
 }
 
 /// An authority's clock. Offsets are in microseconds; positive means ahead.
@@ -52,7 +52,7 @@ struct Row {
 }
 
 #[derive(Debug, Serialize)]
-struct Shown {
+struct ClockReport {
     network: String,
     quorum: u16,
     /// Authorities whose clocks follow what a quorum agrees on.
@@ -77,7 +77,7 @@ fn clock(summary: &ClockSummary, epoch: &Epoch) -> Clock {
 }
 
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
-    let Heard { genesis, epoch, heartbeats, .. } = hear(&args.network).await?;
+    let Heartbeats { genesis, epoch, heartbeats, .. } = read_heartbeats(&args.network).await?;
     let row = |listed: voting_cluster::deploy::Listed| Row {
         name: listed.name,
         clock: listed.heartbeat.map(|heartbeat| clock(&heartbeat.clock, &epoch)),
@@ -88,19 +88,19 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     // One authority may lie about another; a quorum does not.
     let wrong = |name: &&str| named_by(name) >= usize::from(epoch.quorum);
     let names = epoch.authorities.iter().map(|authority| authority.name.as_str());
-    let shown = Shown {
+    let report = ClockReport {
         network: genesis.network,
         quorum: epoch.quorum,
         synced: clocks().filter(|clock| clock.state == ClockState::Synced).count(),
         outliers: names.filter(wrong).map(str::to_owned).collect(),
         authorities,
     };
-    context.out.answer(&shown, || for_people(&shown))?;
-    let usable = shown.authorities.iter().filter_map(|row| row.clock.as_ref()).filter(|clock| clock.state.is_usable()).count();
-    if usable < usize::from(shown.quorum) {
+    context.out.result(&report, || describe(&report))?;
+    let usable = report.authorities.iter().filter_map(|row| row.clock.as_ref()).filter(|clock| clock.state.is_usable()).count();
+    if usable < usize::from(report.quorum) {
         return Err(CliError::new(
             Exit::Unreachable,
-            format!("{usable} authorities know the time, a quorum is {}", shown.quorum),
+            format!("{usable} authorities know the time, a quorum is {}", report.quorum),
             "start the others, and set the machines' clocks, e.g. timedatectl set-ntp true",
         ));
     }
@@ -111,9 +111,9 @@ fn ms(us: i64) -> String {
     format!("{:+.1} ms", us as f64 / 1_000.0)
 }
 
-fn for_people(shown: &Shown) -> String {
+fn describe(report: &ClockReport) -> String {
     let none = || "–".to_owned();
-    let rows = shown.authorities.iter().map(|row| {
+    let rows = report.authorities.iter().map(|row| {
         let Some(clock) = &row.clock else {
             return [row.name.clone(), "absent".to_owned(), none(), none(), none(), none(), none(), none(), none()];
         };
@@ -130,15 +130,15 @@ fn for_people(shown: &Shown) -> String {
         ]
     });
     let heads = ["Authority", "Clock", "Follows", "Offset", "Bound", "Delay", "Rate", "Machine", "Wrong, it says"];
-    let wrong = match shown.outliers.as_slice() {
+    let wrong = match report.outliers.as_slice() {
         [] => String::new(),
         names => format!("\n\nThe clocks of these machines are wrong, a quorum says: {}", names.join(", ")),
     };
     format!(
         "{}: {} of {} authorities follow what a quorum agrees on\n\n{}{wrong}",
-        shown.network,
-        shown.synced,
-        shown.authorities.len(),
+        report.network,
+        report.synced,
+        report.authorities.len(),
         table(heads, rows)
     )
 }

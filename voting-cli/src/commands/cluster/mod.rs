@@ -16,7 +16,7 @@ use voting_core::seams::{Clock as _, Store};
 
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
-use crate::heartbeats::{Heard, OfNetwork, PARTITION, away, hear};
+use crate::heartbeats::{Heartbeats, NetworkArgs, PARTITION, read_heartbeats, redis_unreachable};
 use crate::output::{fields, table};
 
 /// Set up and inspect a network of separate processes
@@ -75,8 +75,8 @@ struct Init {
     #[arg(long, default_value_t = 8000, value_name = "PORT")]
     port: u16,
     /// How messages travel: over direct links, or through Redis
-    #[arg(long, value_enum, default_value_t = MessageWay::Direct, value_name = "WAY")]
-    messages: MessageWay,
+    #[arg(long, value_enum, default_value_t = TransportChoice::Direct, value_name = "WAY")]
+    messages: TransportChoice,
     /// Port on which the first authority accepts direct links; the others take the next ones
     #[arg(long, default_value_t = 7100, value_name = "PORT")]
     link_port: u16,
@@ -91,7 +91,7 @@ struct Init {
 
 /// How messages between nodes travel.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
-enum MessageWay {
+enum TransportChoice {
     /// TCP with TLS between the nodes: finality needs no Redis.
     Direct,
     /// Publish and subscribe.
@@ -108,12 +108,12 @@ Examples:
   voting cluster status --config authority-0.toml --output json | jq '.authorities[].height'")]
 struct Status {
     #[command(flatten)]
-    network: OfNetwork,
+    network: NetworkArgs,
 }
 
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     match args.command {
-        Command::Init(init) => found(init, context),
+        Command::Init(init) => create_network(init, context),
         Command::Status(status) => show(status, context).await,
         Command::Clock(clock) => clock::run(clock, context).await,
         Command::Join(join) => prepare(join, context),
@@ -143,7 +143,7 @@ struct Join {
 
 /// The output of `join`.
 #[derive(Debug, Serialize)]
-struct Prepared {
+struct JoinSummary {
     name: String,
     config: PathBuf,
     public_key: String,
@@ -167,14 +167,14 @@ fn prepare(join: Join, context: &Context) -> Result<()> {
         };
         CliError::failure(error, next)
     })?;
-    let prepared = Prepared {
+    let prepared = JoinSummary {
         name: newcomer.name,
         config: joining.config,
         public_key: joining.key.to_string(),
         fingerprint: joining.key.fingerprint(),
     };
-    context.out.answer(&prepared, || {
-        let Prepared { name, config, public_key, fingerprint } = &prepared;
+    context.out.result(&prepared, || {
+        let JoinSummary { name, config, public_key, fingerprint } = &prepared;
         let rows =
             [("written", config.display().to_string()), ("public key", public_key.clone()), ("fingerprint", fingerprint.clone())];
         let config = config.display();
@@ -189,7 +189,7 @@ fn prepare(join: Join, context: &Context) -> Result<()> {
 
 /// The output of `init`.
 #[derive(Debug, Serialize)]
-struct Founded {
+struct InitSummary {
     dir: PathBuf,
     genesis: String,
     authorities: usize,
@@ -198,7 +198,7 @@ struct Founded {
     gateways: Vec<PathBuf>,
 }
 
-fn found(init: Init, context: &Context) -> Result<()> {
+fn create_network(init: Init, context: &Context) -> Result<()> {
     let redis = RedisSettings { servers: init.redis, namespace: init.namespace, ..RedisSettings::default() };
     let plan = Plan {
         network: init.network,
@@ -209,8 +209,8 @@ fn found(init: Init, context: &Context) -> Result<()> {
         redis,
         port: init.port,
         messages: match init.messages {
-            MessageWay::Direct => Messages::Direct { port: init.link_port },
-            MessageWay::Redis => Messages::Redis,
+            TransportChoice::Direct => Messages::Direct { port: init.link_port },
+            TransportChoice::Redis => Messages::Redis,
         },
         demo: init.demo,
     };
@@ -228,7 +228,7 @@ fn found(init: Init, context: &Context) -> Result<()> {
         CliError::failure(error, next)
     })?;
     let epoch = &written.genesis.epoch;
-    let founded = Founded {
+    let founded = InitSummary {
         dir: init.dir.clone(),
         genesis: written.genesis.digest().to_string(),
         authorities: epoch.len(),
@@ -236,10 +236,10 @@ fn found(init: Init, context: &Context) -> Result<()> {
         nodes: written.nodes,
         gateways: written.gateways,
     };
-    context.out.answer(&founded, || next_steps(&init.dir, &founded, epoch))
+    context.out.result(&founded, || next_steps(&init.dir, &founded, epoch))
 }
 
-fn next_steps(dir: &Path, founded: &Founded, epoch: &voting_core::epoch::Epoch) -> String {
+fn next_steps(dir: &Path, founded: &InitSummary, epoch: &voting_core::epoch::Epoch) -> String {
     let rows = [
         ("written to", dir.display().to_string()),
         ("genesis", founded.genesis.clone()),
@@ -282,7 +282,7 @@ struct AuthorityRow {
 }
 
 #[derive(Debug, Serialize)]
-struct Shown {
+struct ClusterStatus {
     network: String,
     /// How often the authorities have changed.
     epoch: u32,
@@ -297,9 +297,9 @@ struct Shown {
 const SILENT_AFTER_MS: i64 = 3_000;
 
 async fn show(args: Status, context: &Context) -> Result<()> {
-    let Heard { genesis, epoch, heartbeats, redis } = hear(&args.network).await?;
-    let coordinator = coordinator_of(&redis.store() as &dyn Store, PARTITION).await.map_err(|error| away(&error))?;
-    let topology = redis.redis().topology().await.map_err(|error| away(&error))?;
+    let Heartbeats { genesis, epoch, heartbeats, redis } = read_heartbeats(&args.network).await?;
+    let coordinator = coordinator_of(&redis.store() as &dyn Store, PARTITION).await.map_err(|error| redis_unreachable(&error))?;
+    let topology = redis.redis().topology().await.map_err(|error| redis_unreachable(&error))?;
 
     let now = SystemClock::new().now();
     let highest = heartbeats.iter().filter_map(|listed| listed.heartbeat.as_ref()).map(|heartbeat| heartbeat.height.0).max();
@@ -330,7 +330,7 @@ async fn show(args: Status, context: &Context) -> Result<()> {
             }
         })
         .collect();
-    let shown = Shown {
+    let status = ClusterStatus {
         network: genesis.network.clone(),
         epoch: epoch.number,
         quorum: epoch.quorum,
@@ -339,11 +339,11 @@ async fn show(args: Status, context: &Context) -> Result<()> {
         slots_served: topology.slots_served(),
         redis: topology,
     };
-    context.out.answer(&shown, || for_people(&shown))?;
-    if shown.alive < usize::from(shown.quorum) {
+    context.out.result(&status, || describe(&status))?;
+    if status.alive < usize::from(status.quorum) {
         return Err(CliError::new(
             Exit::Unreachable,
-            format!("{} authorities are alive, a quorum is {}", shown.alive, shown.quorum),
+            format!("{} authorities are alive, a quorum is {}", status.alive, status.quorum),
             "start the others; nothing becomes final until then",
         ));
     }
@@ -359,9 +359,9 @@ fn clock_of(row: &AuthorityRow) -> String {
     }
 }
 
-fn for_people(shown: &Shown) -> String {
+fn describe(status: &ClusterStatus) -> String {
     let text = |value: Option<u64>| value.map_or_else(|| "–".to_owned(), |value| value.to_string());
-    let rows = shown.authorities.iter().map(|row| {
+    let rows = status.authorities.iter().map(|row| {
         let load = row.load.unwrap_or_default();
         let measured = |text: String| if row.load.is_some() { text } else { "–".to_owned() };
         [
@@ -394,7 +394,7 @@ fn for_people(shown: &Shown) -> String {
         "Waiting / taken",
     ];
     let authorities = table(heads, rows);
-    let shards = shown.redis.shards.iter().flat_map(|shard| {
+    let shards = status.redis.shards.iter().flat_map(|shard| {
         let slots: Vec<_> = shard.slots.iter().map(|(first, last)| format!("{first}–{last}")).collect();
         let head = shard.servers.iter().filter(|server| server.role == "master").map(|server| server.offset).max().unwrap_or(0);
         shard.servers.iter().map(move |server| {
@@ -410,10 +410,10 @@ fn for_people(shown: &Shown) -> String {
     let redis = table(["Redis", "Role", "Health", "Slots", "Replication"], shards);
     format!(
         "{}: {} of {} authorities alive, a quorum is {}\n\n{authorities}\n\n  * coordinates\n\n{redis}\n\n{} of 16384 slots are served",
-        shown.network,
-        shown.alive,
-        shown.authorities.len(),
-        shown.quorum,
-        shown.slots_served
+        status.network,
+        status.alive,
+        status.authorities.len(),
+        status.quorum,
+        status.slots_served
     )
 }

@@ -120,7 +120,7 @@ pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
     };
     let Some(path) = &args.out else { return context.out.raw(report.as_bytes()) };
     files::write(path, &report, args.force)?;
-    context.out.answer(&json!({ "file": path, "title": counted.title(), "elected": counted.elected() }), || {
+    context.out.result(&json!({ "file": path, "title": counted.title(), "elected": counted.elected() }), || {
         format!("{} is written: {}", path.display(), counted.elected_line())
     })
 }

@@ -17,11 +17,11 @@ use crate::client::with_tls;
 use crate::standalone::url_of;
 
 /// At least one tenth of the disk must be free, and at least `MIN_FREE_BYTES`.
-const LEFT_OF: u64 = 10;
-const LEFT_BYTES: u64 = 1 << 30;
+const MIN_FREE_DIVISOR: u64 = 10;
+const MIN_FREE_BYTES: u64 = 1 << 30;
 /// Certificates are renewed a month before they expire. Fewer days than this mean that renewal is failing.
-const CERTIFICATE_DAYS: i64 = 14;
-const PATIENCE: Duration = Duration::from_secs(10);
+const MIN_CERTIFICATE_DAYS: i64 = 14;
+const TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The settings of any kind of server.
 #[derive(Serialize)]
@@ -80,7 +80,7 @@ impl Settings {
         }
     }
 
-    pub(super) fn reached(&self) -> (Option<&str>, Option<&SmtpSettings>, Option<&BackupSettings>) {
+    pub(super) fn web_settings(&self) -> (Option<&str>, Option<&SmtpSettings>, Option<&BackupSettings>) {
         match self {
             Self::Serve(settings) => (Some(&settings.public_url), settings.mail.as_ref(), settings.backup.as_ref()),
             Self::Gateway(settings) => (settings.public_url.as_deref(), settings.mail.as_ref(), settings.backup.as_ref()),
@@ -89,9 +89,9 @@ impl Settings {
     }
 
     /// Checks every resource that the settings name.
-    pub(super) async fn look(&self) -> Vec<Finding> {
-        let (public_url, mail, backup) = self.reached();
-        let mut findings = vec![disk(self.data())];
+    pub(super) async fn check_all(&self) -> Vec<Finding> {
+        let (public_url, mail, backup) = self.web_settings();
+        let mut findings = vec![check_disk(self.data())];
         if !self.keys().is_empty() {
             findings.push(keys(&self.keys()));
         }
@@ -99,19 +99,19 @@ impl Settings {
             findings.push(redis(settings).await);
         }
         if let Some(url) = public_url {
-            findings.push(public(url).await);
+            findings.push(check_public_url(url).await);
         }
         if let Some(settings) = mail {
-            findings.push(mail_server(settings).await);
+            findings.push(check_mail_server(settings).await);
         }
         if let Some(settings) = backup {
-            findings.push(backups(settings));
+            findings.push(check_backups(settings));
         }
         findings
     }
 }
 
-fn disk(data: &Path) -> Finding {
+fn check_disk(data: &Path) -> Finding {
     let Ok(folder) = data.canonicalize() else {
         return Finding::bad("disk", format!("{} is not there", data.display()), "start the server once, which makes it");
     };
@@ -122,7 +122,7 @@ fn disk(data: &Path) -> Finding {
     };
     let (left, all) = (disk.available_space(), disk.total_space());
     let found = format!("{:.1} GiB of {:.1} are free for {}", gib(left), gib(all), folder.display());
-    if left < LEFT_BYTES || left < all / LEFT_OF {
+    if left < MIN_FREE_BYTES || left < all / MIN_FREE_DIVISOR {
         Finding::bad("disk", found, "make room, or move the folder to a larger disk: without room nothing can be recorded")
     } else {
         Finding::good("disk", found)
@@ -145,7 +145,7 @@ async fn redis(settings: &RedisSettings) -> Finding {
         Finding::bad("redis", reason, "start it, or correct redis.servers; ballots that were taken become final all the same")
     };
     let config = match settings.to_config() {
-        Ok(config) => config.with_patience(PATIENCE),
+        Ok(config) => config.with_patience(TIMEOUT),
         Err(error) => return away(error.to_string()),
     };
     let topology = match Redis::connect(config).await {
@@ -174,22 +174,22 @@ async fn redis(settings: &RedisSettings) -> Finding {
 }
 
 /// Checks that the public URL responds and that its certificate does not expire soon.
-async fn public(url: &str) -> Finding {
+async fn check_public_url(url: &str) -> Finding {
     let fix = "look at the proxy and at the name's entry in DNS; docs/deployment.md has settings for proxies";
     let Ok(address) = Url::parse(&format!("{}/version", url.trim_end_matches('/'))) else {
         return Finding::bad("public_url", format!("`{url}` is no address"), "correct it");
     };
-    let client = with_tls(reqwest::Client::builder(), &address).timeout(PATIENCE).no_proxy();
+    let client = with_tls(reqwest::Client::builder(), &address).timeout(TIMEOUT).no_proxy();
     #[cfg(feature = "tls")]
     let client = client.tls_info(true);
-    let answer = match client.build() {
+    let response = match client.build() {
         Ok(client) => client.get(address).send().await.and_then(reqwest::Response::error_for_status),
         Err(error) => Err(error),
     };
-    match answer {
+    match response {
         Err(error) => Finding::bad("public_url", format!("{url} does not lead here: {}", crate::client::root_cause(&error)), fix),
-        Ok(answer) => match days_left(&answer) {
-            Some(days) if days < CERTIFICATE_DAYS => {
+        Ok(response) => match days_left(&response) {
+            Some(days) if days < MIN_CERTIFICATE_DAYS => {
                 let found = format!("the certificate of {url} ends in {days} days");
                 Finding::bad("public_url", found, "renew it, and find out why that does not happen by itself")
             }
@@ -200,8 +200,8 @@ async fn public(url: &str) -> Finding {
 }
 
 #[cfg(feature = "tls")]
-fn days_left(answer: &reqwest::Response) -> Option<i64> {
-    let info = answer.extensions().get::<reqwest::tls::TlsInfo>()?;
+fn days_left(response: &reqwest::Response) -> Option<i64> {
+    let info = response.extensions().get::<reqwest::tls::TlsInfo>()?;
     let (_, certificate) = x509_parser::parse_x509_certificate(info.peer_certificate()?).ok()?;
     let now = i64::try_from(crate::session::now().as_millis() / 1_000).ok()?;
     Some((certificate.validity().not_after.timestamp() - now) / 86_400)
@@ -212,7 +212,7 @@ fn days_left(_: &reqwest::Response) -> Option<i64> {
     None
 }
 
-async fn mail_server(settings: &SmtpSettings) -> Finding {
+async fn check_mail_server(settings: &SmtpSettings) -> Finding {
     let entered = match SmtpPostman::new(settings) {
         Ok(postman) => postman.greet().await.map_err(|error| error.to_string()),
         Err(error) => Err(error.to_string()),
@@ -223,7 +223,7 @@ async fn mail_server(settings: &SmtpSettings) -> Finding {
     }
 }
 
-fn backups(settings: &BackupSettings) -> Finding {
+fn check_backups(settings: &BackupSettings) -> Finding {
     let folder = settings.folder.display();
     let written = std::fs::read_dir(&settings.folder).into_iter().flatten().flatten();
     let written = written.filter(|entry| entry.path().extension().is_some_and(|ending| ending == "backup"));

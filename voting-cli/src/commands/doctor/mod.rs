@@ -18,7 +18,7 @@ use voting_gateway::api::{Network, User};
 
 use self::configured::Settings;
 use self::network::Processes;
-use crate::client::{Answer, Auth, Body, CallError, Client};
+use crate::client::{Auth, Body, CallError, Client, Response};
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
 use crate::output::table;
@@ -82,7 +82,7 @@ impl Finding {
 }
 
 /// The results of all checks, and the data behind them.
-struct Examined {
+struct Diagnosis {
     findings: Vec<Finding>,
     settings: Option<Settings>,
     processes: Processes,
@@ -92,20 +92,20 @@ struct Examined {
     unreachable: Option<String>,
 }
 
-impl Examined {
+impl Diagnosis {
     async fn of(config: Option<&Path>, context: &Context) -> Result<Self> {
         let root = state::root()?;
-        let findings = std::iter::once(writable(&root)).chain(private(&root)).collect();
-        let mut examined = Self { findings, settings: None, processes: Processes::new(), client: None, unreachable: None };
+        let findings = std::iter::once(check_writable(&root)).chain(check_permissions(&root)).collect();
+        let mut diagnosis = Self { findings, settings: None, processes: Processes::new(), client: None, unreachable: None };
         if let Some(path) = config {
-            examined.configuration(path).await;
+            diagnosis.configuration(path).await;
         }
         // An authority has no HTTP address.
-        if let Some(url) = examined.settings.as_ref().map_or_else(|| Some(context.url.clone()), Settings::url) {
-            examined.server(url, context).await;
+        if let Some(url) = diagnosis.settings.as_ref().map_or_else(|| Some(context.url.clone()), Settings::url) {
+            diagnosis.server(url, context).await;
         }
-        examined.findings.extend(examined.processes.findings());
-        Ok(examined)
+        diagnosis.findings.extend(diagnosis.processes.findings());
+        Ok(diagnosis)
     }
 
     async fn configuration(&mut self, path: &Path) {
@@ -117,12 +117,12 @@ impl Examined {
             }
         };
         self.findings.push(Finding::good("settings", format!("{} can be used", path.display())));
-        self.findings.extend(settings.look().await);
+        self.findings.extend(settings.check_all().await);
         if settings.redis().is_some() {
-            let is_told = self.findings.iter().any(|finding| finding.check == "redis" && !finding.ok);
+            let is_reported = self.findings.iter().any(|finding| finding.check == "redis" && !finding.ok);
             match self.processes.ask_redis(path).await {
                 Ok(found) => self.findings.push(found),
-                Err(error) if is_told && error.exit == Exit::Unreachable => {}
+                Err(error) if is_reported && error.exit == Exit::Unreachable => {}
                 Err(error) => self.findings.push(Finding::bad("authorities", error.what, error.next)),
             }
         }
@@ -130,7 +130,7 @@ impl Examined {
 
     async fn server(&mut self, url: String, context: &Context) {
         match Client::new(&url, context.out) {
-            Ok(client) if look_at_server(&client, &mut self.findings).await => {
+            Ok(client) if check_server(&client, &mut self.findings).await => {
                 self.processes.ask_gateway(&client, self.settings.as_ref()).await;
                 self.client = Some(client);
             }
@@ -152,9 +152,9 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     if let Some(path) = args.report.as_deref().filter(|path| path.exists()) {
         return Err(report_exists(path));
     }
-    let examined = Examined::of(args.config.as_deref(), context).await?;
-    let findings = &examined.findings;
-    context.out.answer(findings, || {
+    let diagnosis = Diagnosis::of(args.config.as_deref(), context).await?;
+    let findings = &diagnosis.findings;
+    context.out.result(findings, || {
         let rows = findings.iter().map(|finding| {
             let ok = if finding.ok { "ok" } else { "WRONG" };
             let fix = finding.fix.as_ref().map_or_else(String::new, |fix| format!("\nfix: {fix}"));
@@ -163,12 +163,12 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         table(["check", "", "found"], rows)
     })?;
     if let Some(path) = &args.report {
-        let lacking = report::write(path, &examined, args.config.as_deref(), &args.log).await?;
+        let lacking = report::write(path, &diagnosis, args.config.as_deref(), &args.log).await?;
         context.out.note(format!("the report is in {}; secrets are taken out, but read it before you send it", path.display()));
         lacking.iter().for_each(|what| context.out.warn(what));
     }
     let wrong = findings.iter().filter(|finding| !finding.ok).count();
-    match (wrong, &examined.unreachable) {
+    match (wrong, &diagnosis.unreachable) {
         (0, _) => Ok(()),
         (_, None) => {
             Err(CliError::failure(format!("{wrong} of {} checks found something wrong", findings.len()), "apply the fixes above"))
@@ -181,7 +181,7 @@ fn report_exists(path: &Path) -> CliError {
     CliError::usage(format!("{} is there already", path.display()), "give --report the name of a new file")
 }
 
-fn writable(root: &Path) -> Finding {
+fn check_writable(root: &Path) -> Finding {
     let probe = root.join("doctor.probe");
     let written = state::write(&probe, b"probe").and_then(|()| state::remove(&probe));
     Finding::of("state directory", written.map(|()| format!("{} can be written", root.display())))
@@ -189,7 +189,7 @@ fn writable(root: &Path) -> Finding {
 
 /// Checks that other users cannot read the state directory.
 #[cfg(unix)]
-fn private(root: &Path) -> Option<Finding> {
+fn check_permissions(root: &Path) -> Option<Finding> {
     use std::os::unix::fs::PermissionsExt as _;
     /// Finds a file that others can read. A private directory protects everything in it.
     fn first_open(path: &Path) -> Option<std::path::PathBuf> {
@@ -213,29 +213,29 @@ fn private(root: &Path) -> Option<Finding> {
 }
 
 #[cfg(not(unix))]
-fn private(_: &Path) -> Option<Finding> {
+fn check_permissions(_: &Path) -> Option<Finding> {
     None
 }
 
 /// Runs the checks that need the server. Returns whether it is reachable.
-async fn look_at_server(client: &Client, findings: &mut Vec<Finding>) -> bool {
-    let answer = client.call(Method::GET, "/version", Body::Empty, Auth::None).await;
-    let answer = match answer {
-        Ok(answer) => answer,
+async fn check_server(client: &Client, findings: &mut Vec<Finding>) -> bool {
+    let response = client.call(Method::GET, "/version", Body::Empty, Auth::None).await;
+    let response = match response {
+        Ok(response) => response,
         Err(error) => {
             let reachable = !matches!(error, CallError::Unreachable(_) | CallError::Lost(_));
             let error = client.explain(error);
             findings.push(Finding::bad("server", error.what, error.next));
-            findings.push(genesis_offline(client));
+            findings.push(check_pinned_genesis(client));
             return reachable;
         }
     };
-    findings.push(version(&answer));
-    findings.extend(clock(&answer));
-    findings.push(readiness(client).await);
-    findings.push(deciding(client).await);
+    findings.push(check_version(&response));
+    findings.extend(check_clock(&response));
+    findings.push(check_readiness(client).await);
+    findings.push(check_progress(client).await);
     findings.push(genesis(client).await);
-    findings.push(session(client).await);
+    findings.push(check_session(client).await);
     true
 }
 
@@ -247,9 +247,9 @@ struct Version {
     version: String,
 }
 
-fn version(answer: &Answer) -> Finding {
+fn check_version(response: &Response) -> Finding {
     let ours = env!("CARGO_PKG_VERSION");
-    match answer.json::<Version>() {
+    match response.json::<Version>() {
         Ok(Version { name, version }) if compatible(ours, &version) => Finding::good("server", format!("{name} {version} answers")),
         Ok(Version { version, .. }) => Finding::bad(
             "server",
@@ -266,8 +266,8 @@ fn compatible(ours: &str, theirs: &str) -> bool {
     line(ours) == line(theirs)
 }
 
-fn clock(answer: &Answer) -> Option<Finding> {
-    let date = answer.date.as_deref()?;
+fn check_clock(response: &Response) -> Option<Finding> {
+    let date = response.date.as_deref()?;
     let server = time::PrimitiveDateTime::parse(date, HTTP_DATE).ok()?.assume_utc();
     let here = OffsetDateTime::from_unix_timestamp_nanos(i128::from(now().as_millis()) * 1_000_000).ok()?;
     let ahead = (here - server).whole_seconds();
@@ -299,9 +299,9 @@ struct ReadinessCheck {
     detail: String,
 }
 
-async fn readiness(client: &Client) -> Finding {
+async fn check_readiness(client: &Client) -> Finding {
     match client.call(Method::GET, "/readyz", Body::Empty, Auth::None).await {
-        Ok(answer) => match answer.json::<Readiness>() {
+        Ok(response) => match response.json::<Readiness>() {
             Ok(Readiness { ready: true, checks }) => {
                 Finding::good("ready", format!("{} of {} parts are well", checks.len(), checks.len()))
             }
@@ -320,19 +320,19 @@ async fn readiness(client: &Client) -> Finding {
 
 /// The part of `GET /network/status` that shows progress.
 #[derive(Debug, Deserialize)]
-struct Decisions {
+struct Progress {
     height: u64,
     /// Omitted by healthy servers and by older versions.
     undecided_since: Option<String>,
 }
 
 /// Checks that pending entries become final. Consensus can stall even if all servers are healthy and connected.
-async fn deciding(client: &Client) -> Finding {
-    match client.get::<Decisions>("/network/status", Auth::None).await {
-        Ok(Decisions { height, undecided_since: None }) => {
+async fn check_progress(client: &Client) -> Finding {
+    match client.get::<Progress>("/network/status", Auth::None).await {
+        Ok(Progress { height, undecided_since: None }) => {
             Finding::good("deciding", format!("nothing waits for long; block {height} is the last"))
         }
-        Ok(Decisions { height, undecided_since: Some(since) }) => Finding::bad(
+        Ok(Progress { height, undecided_since: Some(since) }) => Finding::bad(
             "deciding",
             format!("ballots or other entries wait, and nothing has been decided since {since}; block {height} is the last"),
             "tell the operator to look whether a quorum of the authorities runs and reaches each other; ballots are not lost, they wait",
@@ -341,7 +341,7 @@ async fn deciding(client: &Client) -> Finding {
     }
 }
 
-fn genesis_offline(client: &Client) -> Finding {
+fn check_pinned_genesis(client: &Client) -> Finding {
     Finding::of(
         "genesis",
         pinned::load(client.dir()).map(|genesis| match genesis {
@@ -358,7 +358,7 @@ async fn genesis(client: &Client) -> Finding {
         Ok(match pinned::load(client.dir())? {
             None => format!("nothing is pinned yet; the server's is {}", network.genesis),
             Some(pinned) => {
-                pinned::same(&pinned, digest)?;
+                pinned::check_digest(&pinned, digest)?;
                 format!("network `{}` is the pinned one, {}", network.network, network.genesis)
             }
         })
@@ -366,7 +366,7 @@ async fn genesis(client: &Client) -> Finding {
     Finding::of("genesis", look.await)
 }
 
-async fn session(client: &Client) -> Finding {
+async fn check_session(client: &Client) -> Finding {
     match Session::load(client.dir()) {
         Ok(None) => Finding::good("session", "nobody is signed in"),
         Ok(Some(session)) => {
@@ -383,10 +383,10 @@ mod tests {
 
     #[test]
     fn the_date_of_http_is_understood() {
-        let answer = |date: &str| Answer { status: reqwest::StatusCode::OK, bytes: Vec::new(), date: Some(date.to_owned()) };
-        let old = clock(&answer("Sun, 06 Nov 1994 08:49:37 GMT")).unwrap();
+        let response = |date: &str| Response { status: reqwest::StatusCode::OK, bytes: Vec::new(), date: Some(date.to_owned()) };
+        let old = check_clock(&response("Sun, 06 Nov 1994 08:49:37 GMT")).unwrap();
         assert!(!old.ok && old.detail.contains("ahead of"), "{old:?}");
-        assert!(clock(&answer("yesterday")).is_none());
+        assert!(check_clock(&response("yesterday")).is_none());
     }
 
     #[test]
@@ -399,16 +399,16 @@ mod tests {
     fn files_that_others_can_read_are_found() {
         use std::os::unix::fs::PermissionsExt as _;
         let root = tempfile::tempdir().unwrap();
-        assert!(writable(root.path()).ok);
+        assert!(check_writable(root.path()).ok);
         state::write(&root.path().join("a/key"), b"x").unwrap();
-        assert!(private(root.path()).unwrap().ok);
+        assert!(check_permissions(root.path()).unwrap().ok);
         let open = |name: &str, mode| {
             std::fs::set_permissions(root.path().join(name), std::fs::Permissions::from_mode(mode)).unwrap();
         };
         open("a/key", 0o644);
-        assert!(private(root.path()).unwrap().ok, "nobody gets as far as the file");
+        assert!(check_permissions(root.path()).unwrap().ok, "nobody gets as far as the file");
         open("a", 0o755);
-        let finding = private(root.path()).unwrap();
+        let finding = check_permissions(root.path()).unwrap();
         assert!(!finding.ok && finding.detail.contains("a/key") && finding.fix.unwrap().starts_with("chmod"));
     }
 }

@@ -12,7 +12,7 @@ use super::configured::Settings;
 use super::versions::Versions;
 use crate::client::{Auth, Client};
 use crate::exit::Result;
-use crate::heartbeats::{OfNetwork, hear};
+use crate::heartbeats::{NetworkArgs, read_heartbeats};
 use crate::version::build;
 
 /// The status of each process, by name.
@@ -44,12 +44,12 @@ impl Processes {
 
     /// Reads heartbeats and versions from Redis, and checks that all authorities are present.
     pub(super) async fn ask_redis(&mut self, config: &Path) -> Result<Finding> {
-        let heard = hear(&OfNetwork::at(config)).await?;
-        for told in heard.announcements().await? {
-            self.versions.note(&told.name, Some(told.build));
+        let network = read_heartbeats(&NetworkArgs::at(config)).await?;
+        for announcement in network.announcements().await? {
+            self.versions.note(&announcement.name, Some(announcement.build));
         }
         let mut absent = Vec::new();
-        for listed in heard.heartbeats {
+        for listed in network.heartbeats {
             let Some(heartbeat) = listed.heartbeat else {
                 absent.push(listed.name);
                 continue;
@@ -58,7 +58,8 @@ impl Processes {
             self.clocks.insert(listed.name.clone(), Clock { state: heartbeat.clock.state, machine_us: heartbeat.clock.machine_us });
             self.heartbeats.insert(listed.name, heartbeat);
         }
-        let found = format!("{} of {} are heard of, a quorum is {}", self.heartbeats.len(), heard.epoch.len(), heard.epoch.quorum);
+        let found =
+            format!("{} of {} are heard of, a quorum is {}", self.heartbeats.len(), network.epoch.len(), network.epoch.quorum);
         if absent.is_empty() {
             return Ok(Finding::good("authorities", found));
         }

@@ -105,7 +105,7 @@ pub(super) struct Args {
     /// Which of a voter's ballots counts
     #[arg(long, value_enum, default_value_t = RevoteChoice::FirstCounts)]
     revote: RevoteChoice,
-    /// Who may see results before they are published
+    /// The people who may see results before they are published
     #[arg(long, value_enum, default_value_t = ResultsChoice::AfterClose)]
     results: ResultsChoice,
     /// Do not seal the ballots: the office can see each voter's choice, and everyone can see each pseudonym's
@@ -118,7 +118,7 @@ pub(super) struct Args {
 pub(super) async fn run(client: &Client, context: &Context, args: Args) -> Result<()> {
     client.signed_in().await?;
     let election: ParsedElection = client.post("/elections", &new_election(args)?).await?;
-    context.out.answer(&election, || {
+    context.out.result(&election, || {
         let id = election.id;
         format!(
             "{}\nNext:\n  voting voters add {id} FILE\n  voting elections publish {id}\n  voting elections open {id}\n",
@@ -129,7 +129,7 @@ pub(super) async fn run(client: &Client, context: &Context, args: Args) -> Resul
 
 fn new_election(args: Args) -> Result<NewElection> {
     if let Some(path) = &args.file {
-        let bytes = std::fs::read(path).map_err(|error| state::cannot("read", path, &error))?;
+        let bytes = std::fs::read(path).map_err(|error| state::io_error("read", path, &error))?;
         return serde_json::from_slice(&bytes).map_err(|error| {
             CliError::usage(
                 format!("{} is no election: {error}", path.display()),
@@ -170,7 +170,7 @@ fn new_election(args: Args) -> Result<NewElection> {
         revote: Some(RevoteRule::from(args.revote).into()),
         results: Some(ResultVisibility::from(args.results).into()),
         secrecy: args.open.then_some(SecrecyRule::Open),
-        sealing: args.sealing.chosen(),
+        sealing: args.sealing.to_model(),
         ..NewElection::default()
     })
 }

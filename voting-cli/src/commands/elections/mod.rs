@@ -15,11 +15,11 @@ use self::steps::{Step, StepArgs};
 use crate::client::{Auth, Client};
 use crate::context::Context;
 use crate::exit::Result;
+use crate::local_time::{format_compact, format_relative};
 use crate::output::{Output, table};
-use crate::when::{noted, spoken};
 
 /// Length of the id prefix that a terminal shows. It is enough to name an election.
-const ID_AT_TERMINALS: usize = 8;
+const SHORT_ID_LEN: usize = 8;
 
 /// List, show, create and run elections.
 #[derive(Debug, clap::Args)]
@@ -35,7 +35,7 @@ enum Command {
     List,
     /// Show an election: its questions, options and state
     #[command(after_long_help = "Examples:\n  voting elections show \"Board 2026\"\n  voting elections show 3f9a")]
-    Show(Which),
+    Show(ElectionArg),
     Create(Box<create::Args>),
     /// Announce an election: its text and its roll are fixed from then on (organisers)
     #[command(after_long_help = "Examples:\n  voting elections publish \"Board 2026\"")]
@@ -84,11 +84,11 @@ Examples:
     #[command(
         after_long_help = "Examples:\n  voting elections results \"Board 2026\"\n  voting elections results 3f9a --output json"
     )]
-    Results(Which),
+    Results(ElectionArg),
 }
 
 #[derive(Debug, clap::Args)]
-struct Which {
+struct ElectionArg {
     /// The election: its title, its id, or a prefix of either
     election: String,
 }
@@ -140,12 +140,12 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
 
 async fn list(client: &Client, context: &Context) -> Result<()> {
     let elections: Vec<ParsedListItem> = client.get("/elections", Auth::IfSignedIn).await?;
-    context.out.answer(&elections, || {
+    context.out.result(&elections, || {
         if elections.is_empty() {
             return "no elections that you may see".to_owned();
         }
         // A narrow terminal would wrap in the middle of full ids and times.
-        let is_read_here = context.out.is_read_here();
+        let is_for_terminal = context.out.is_for_terminal();
         let rows = elections.iter().map(|election| {
             let voting = match (election.model.has_voted, election.model.eligible) {
                 (true, _) => "voted",
@@ -157,9 +157,9 @@ async fn list(client: &Client, context: &Context) -> Result<()> {
                 _ => format!("{} of {}", election.model.voted, election.model.roll_size),
             };
             let mut id = election.id.to_string();
-            let closes = if is_read_here { noted(election.closes_at) } else { short(election.closes_at) };
-            if is_read_here {
-                id.truncate(ID_AT_TERMINALS);
+            let closes = if is_for_terminal { format_compact(election.closes_at) } else { format_rfc3339(election.closes_at) };
+            if is_for_terminal {
+                id.truncate(SHORT_ID_LEN);
             }
             [id, election.model.title.clone(), election.phase.to_string(), closes, turnout, voting.to_owned()]
         });
@@ -168,11 +168,11 @@ async fn list(client: &Client, context: &Context) -> Result<()> {
 }
 
 /// Formats a time: local time for a terminal, and RFC 3339 for scripts, which rely on it.
-fn at(moment: Timestamp, out: &Output) -> String {
-    if out.is_read_here() { spoken(moment) } else { short(moment) }
+fn format_time(moment: Timestamp, out: &Output) -> String {
+    if out.is_for_terminal() { format_relative(moment) } else { format_rfc3339(moment) }
 }
 
 /// Formats a time as RFC 3339, in whole seconds.
-fn short(moment: Timestamp) -> String {
+fn format_rfc3339(moment: Timestamp) -> String {
     Timestamp::from_millis(moment.as_millis() / 1_000 * 1_000).unwrap_or(moment).to_string()
 }

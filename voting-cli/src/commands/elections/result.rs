@@ -3,21 +3,21 @@
 use voting_core::election::{BallotForm, Contest, CountMethodId, Phase};
 use voting_gateway::api::{CandidateResult, ContestResult, Decision, ElectionResult, WithdrawalModel};
 
-use super::Which;
+use super::ElectionArg;
 use crate::client::{Auth, Client};
 use crate::context::Context;
-use crate::decision::Counted;
+use crate::decision::ContestSummary;
 use crate::election::fetch;
 use crate::exit::Result;
 use crate::naming::resolve;
 use crate::output::{Format, clean, table};
 
-pub(super) async fn run(client: &Client, context: &Context, which: &Which) -> Result<()> {
+pub(super) async fn run(client: &Client, context: &Context, which: &ElectionArg) -> Result<()> {
     let id = resolve(client, &which.election).await?;
     let result: ElectionResult = client.get(&format!("/elections/{id}/results"), Auth::IfSignedIn).await?;
     // Only the text form needs the election's rules.
     let rules = if context.out.format() == Format::Json { Vec::new() } else { fetch(client, id).await?.current_contests() };
-    context.out.answer(&result, || result_text(&result, &rules))
+    context.out.result(&result, || result_text(&result, &rules))
 }
 
 /// Formats a result as text.
@@ -31,7 +31,7 @@ fn result_text(result: &ElectionResult, rules: &[Contest]) -> String {
         if contest.rounds.len() > 1 {
             text.push_str(&format!("{}\n", rounds_table(contest)));
         }
-        text.push_str(&counted(contest, rules).lines());
+        text.push_str(&summarize(contest, rules).lines());
         // Do not mention a lot that only ordered options which all failed.
         if !contest.decided_by_lot.is_empty() && matches!(contest.decision, None | Some(Decision::Elected)) {
             text.push_str(&format!("a tie was decided by lot between {}\n", names(contest, &contest.decided_by_lot).join(", ")));
@@ -50,8 +50,8 @@ fn result_text(result: &ElectionResult, rules: &[Contest]) -> String {
 }
 
 /// A contest's figures together with its rules.
-fn counted<'a>(contest: &'a ContestResult, rules: &'a Contest) -> Counted<'a> {
-    Counted {
+fn summarize<'a>(contest: &'a ContestResult, rules: &'a Contest) -> ContestSummary<'a> {
+    ContestSummary {
         rules,
         roll: contest.roll.into(),
         ballots: contest.ballots,
@@ -60,12 +60,12 @@ fn counted<'a>(contest: &'a ContestResult, rules: &'a Contest) -> Counted<'a> {
         share_of: contest.share_of.map(u128::from),
         verdict: contest.verdict(),
         decision: contest.decision.map(Into::into),
-        level: level(contest),
+        tied: tied(contest),
     }
 }
 
 /// Returns the names of the options in an unresolved tie.
-fn level(contest: &ContestResult) -> Vec<&str> {
+fn tied(contest: &ContestResult) -> Vec<&str> {
     let is_ranked = CountMethodId::from(contest.method).form() == BallotForm::Ranking;
     let failed = contest.ties.iter().find(|tie| tie.by == "fails");
     if let Some(tie) = failed.or_else(|| contest.ties.last().filter(|_| is_ranked)) {
@@ -178,11 +178,11 @@ mod tests {
             }))
             .unwrap()
         };
-        assert_eq!(level(&contest("plurality", json!([]))), ["Cem", "Ada"]);
+        assert_eq!(tied(&contest("plurality", json!([]))), ["Cem", "Ada"]);
         let failed = json!([{"by": "lot", "options": [0, 2]}, {"by": "fails", "options": [0, 1]}]);
-        assert_eq!(level(&contest("schulze", failed)), ["Ada", "Bob"]);
-        assert_eq!(level(&contest("schulze", json!([{"by": "lot", "options": [1, 2]}]))), ["Bob", "Cem"]);
+        assert_eq!(tied(&contest("schulze", failed)), ["Ada", "Bob"]);
+        assert_eq!(tied(&contest("schulze", json!([{"by": "lot", "options": [1, 2]}]))), ["Bob", "Cem"]);
         let (contest, rules) = (contest("plurality", json!([])), definition(1, &["Ada", "Bob", "Cem"]).contests);
-        assert_eq!(counted(&contest, &rules[0]).verdict, Some(Verdict { needed: Some(1), quorum: 2, ballots: 4 }));
+        assert_eq!(summarize(&contest, &rules[0]).verdict, Some(Verdict { needed: Some(1), quorum: 2, ballots: 4 }));
     }
 }

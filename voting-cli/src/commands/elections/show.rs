@@ -3,18 +3,18 @@
 use voting_core::election::{BallotForm, Order, Phase};
 use voting_gateway::api::{ParsedElection, RollExtensionModel, WithdrawalModel};
 
-use super::{Which, at};
+use super::{ElectionArg, format_time};
 use crate::client::Client;
 use crate::context::Context;
 use crate::decision::rules;
-use crate::election::{fetch, how, why_not};
+use crate::election::{explain_reason, fetch, vote_option};
 use crate::exit::Result;
 use crate::naming::resolve;
-use crate::output::{Output, clean, count, fields};
+use crate::output::{Output, clean, fields, plural};
 
-pub(super) async fn run(client: &Client, context: &Context, which: &Which) -> Result<()> {
+pub(super) async fn run(client: &Client, context: &Context, which: &ElectionArg) -> Result<()> {
     let election = fetch(client, resolve(client, &which.election).await?).await?;
-    context.out.answer(&election, || format!("{}\n{}\n", describe(&election, &context.out), your_standing(&election)))
+    context.out.result(&election, || format!("{}\n{}\n", describe(&election, &context.out), describe_eligibility(&election)))
 }
 
 /// Formats an election as text.
@@ -23,8 +23,8 @@ pub(super) fn describe(election: &ParsedElection, out: &Output) -> String {
         ("id", election.id.to_string()),
         ("title", election.model.title.clone()),
         ("phase", election.phase.to_string()),
-        ("opens", at(election.opens_at, out)),
-        ("closes", at(election.closes_at, out)),
+        ("opens", format_time(election.opens_at, out)),
+        ("closes", format_time(election.closes_at, out)),
     ];
     if election.phase != Phase::Cancelled {
         rows.push(("turnout", format!("{} of {} voters", election.model.voted, election.model.roll_size)));
@@ -36,11 +36,11 @@ pub(super) fn describe(election: &ParsedElection, out: &Output) -> String {
             .filter(|weight| *weight != election.model.roll_size)
             .map(|weight| ("roll weighs", weight.to_string())),
     );
-    rows.extend([("set up by", election.model.created_by.clone()), ("ballots", kept(election))]);
+    rows.extend([("set up by", election.model.created_by.clone()), ("ballots", describe_secrecy(election))]);
     let mut text = fields(&rows);
-    let time = |text: &str| text.parse().map_or_else(|_| text.to_owned(), |moment| at(moment, out));
+    let time = |text: &str| text.parse().map_or_else(|_| text.to_owned(), |moment| format_time(moment, out));
     for RollExtensionModel { voters, reason, at: added, .. } in &election.model.roll_extensions {
-        text.push_str(&format!("{} added at {}: {}\n", count(*voters, "voter was", "voters were"), time(added), clean(reason)));
+        text.push_str(&format!("{} added at {}: {}\n", plural(*voters, "voter was", "voters were"), time(added), clean(reason)));
     }
     for WithdrawalModel { name, reason, at: since, .. } in &election.model.withdrawals {
         text.push_str(&format!("{} was left out of the count at {}: {}\n", clean(name), time(since), clean(reason)));
@@ -81,20 +81,20 @@ pub(super) fn describe(election: &ParsedElection, out: &Output) -> String {
 }
 
 /// Describes whether ballots are sealed, and who decrypts the sums.
-fn kept(election: &ParsedElection) -> String {
+fn describe_secrecy(election: &ParsedElection) -> String {
     let Some(sealing) = &election.model.sealing else { return "open".to_owned() };
     let names: Vec<_> = sealing.trustees.iter().map(|trustee| trustee.name.as_str()).collect();
     format!("sealed; {} of {} trustees decrypt the sums: {}", sealing.threshold, names.len(), names.join(", "))
 }
 
 /// Describes whether and how the caller can vote.
-fn your_standing(election: &ParsedElection) -> String {
+fn describe_eligibility(election: &ParsedElection) -> String {
     match (election.model.has_voted, election.model.reason.as_deref()) {
         (true, _) => "You have voted.".to_owned(),
-        (false, Some(reason)) => format!("You cannot vote: {}.", why_not(reason)),
+        (false, Some(reason)) => format!("You cannot vote: {}.", explain_reason(reason)),
         (false, None) => {
             let how = match election.contests.as_slice() {
-                [contest] => how(contest.method.form()),
+                [contest] => vote_option(contest.method.form()),
                 _ => "--contest 1:NAME --contest 2:NAME",
             };
             let weight =

@@ -6,20 +6,20 @@ use voting_core::Timestamp;
 use voting_core::election::Phase;
 use voting_gateway::api::{Cancel, Close, DisclosureModel, ParsedElection, Prolong, VoterPage};
 
-use super::Which;
+use super::ElectionArg;
 use crate::client::{Auth, Client, json_body};
 use crate::consent::Consent;
 use crate::context::Context;
 use crate::election::fetch;
 use crate::exit::Result;
+use crate::local_time::format_relative;
 use crate::naming::resolve;
-use crate::when::spoken;
 
 /// The arguments that all steps share.
 #[derive(Debug, clap::Args)]
 pub(super) struct StepArgs {
     #[command(flatten)]
-    which: Which,
+    which: ElectionArg,
     #[command(flatten)]
     consent: Consent,
 }
@@ -35,7 +35,7 @@ pub(super) enum Step {
 }
 
 /// The confirmation prompt for a step.
-struct Question {
+struct Prompt {
     /// The consequence that cannot be undone.
     warning: &'static str,
     ask: &'static str,
@@ -64,7 +64,7 @@ impl Step {
     }
 
     /// Returns the prompt, or `None` if the server would refuse or ignore the step in this phase.
-    const fn question(&self, phase: Phase, voters: u64) -> Option<Question> {
+    const fn question(&self, phase: Phase, voters: u64) -> Option<Prompt> {
         let (warning, ask, ends_now) = match (self, phase) {
             (Self::Publish, Phase::Draft | Phase::Ready) if voters > 0 => {
                 ("Once it is published, its text and its roll cannot be changed any more.", "Publish it", false)
@@ -81,7 +81,7 @@ impl Step {
             (Self::Cancel { .. }, _) => ("Once it is cancelled, it cannot go on and has no result.", "Cancel it", true),
             _ => return None,
         };
-        Some(Question { warning, ask, ends_now })
+        Some(Prompt { warning, ask, ends_now })
     }
 }
 
@@ -89,12 +89,12 @@ impl Step {
 pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, step: Step) -> Result<()> {
     client.signed_in().await?;
     let id = resolve(client, &args.which.election).await?;
-    if args.consent.is_asked(&context.out) {
+    if args.consent.needs_prompt(&context.out) {
         let election = fetch(client, id).await?;
-        let voters = voters(client, &election).await?;
-        if let Some(Question { warning, ask, ends_now }) = step.question(election.phase, voters) {
-            let facts = facts(&election, voters, ends_now) + &disclosure(&election);
-            args.consent.get(
+        let voters = roll_size(client, &election).await?;
+        if let Some(Prompt { warning, ask, ends_now }) = step.question(election.phase, voters) {
+            let facts = describe_turnout(&election, voters, ends_now) + &disclosure(&election);
+            args.consent.confirm(
                 &context.out,
                 &format!("{facts} {warning}\n{ask} at {}?", client.address()),
                 "the election stays as it is",
@@ -102,30 +102,30 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
         }
     }
     let election: ParsedElection = client.post(&format!("/elections/{id}/{}", step.name()), &step.body()?).await?;
-    context.out.answer(&election, || format!("{} ({id}) is {}", election.model.title, election.phase))
+    context.out.result(&election, || format!("{} ({id}) is {}", election.model.title, election.phase))
 }
 
 /// Deletes an election that was never published.
 pub(super) async fn delete(client: &Client, context: &Context, args: &StepArgs) -> Result<()> {
     client.signed_in().await?;
     let id = resolve(client, &args.which.election).await?;
-    if args.consent.is_asked(&context.out) {
+    if args.consent.needs_prompt(&context.out) {
         let title = fetch(client, id).await?.model.title;
         let question =
             format!("Nobody will see `{title}` any more, and it cannot be brought back.\nDelete it at {}?", client.address());
-        args.consent.get(&context.out, &question, "the draft stays as it is")?;
+        args.consent.confirm(&context.out, &question, "the draft stays as it is")?;
     }
     client.send_json(Method::DELETE, &format!("/elections/{id}"), &json!({}), Auth::Required).await?;
-    context.out.answer(&json!({ "deleted": id }), || format!("{id} is deleted"))
+    context.out.result(&json!({ "deleted": id }), || format!("{id} is deleted"))
 }
 
 /// Ends the current phase of the key ceremony without the missing trustees.
 pub(super) async fn leave_out(client: &Client, context: &Context, args: &StepArgs) -> Result<()> {
     client.signed_in().await?;
     let id = resolve(client, &args.which.election).await?;
-    if args.consent.is_asked(&context.out) {
+    if args.consent.needs_prompt(&context.out) {
         let election = fetch(client, id).await?;
-        let missing = missing(&election);
+        let missing = missing_trustees(&election);
         if !missing.is_empty() {
             let question = format!(
                 "The key ceremony of `{}` waits for {}. Who is left out takes no part in this election any more.\nGo on without them at {}?",
@@ -133,26 +133,26 @@ pub(super) async fn leave_out(client: &Client, context: &Context, args: &StepArg
                 missing.join(", "),
                 client.address()
             );
-            args.consent.get(&context.out, &question, "the ceremony goes on waiting")?;
+            args.consent.confirm(&context.out, &question, "the ceremony goes on waiting")?;
         }
     }
     let _: serde_json::Value = client.post(&format!("/elections/{id}/ceremony/close"), &json!({})).await?;
     let election = fetch(client, id).await?;
-    context.out.answer(&election, || {
+    context.out.result(&election, || {
         let step = election.ceremony.map(|step| step.to_string()).unwrap_or_default();
         format!("the ceremony of {} ({id}) goes on without them: its step is `{step}`", election.model.title)
     })
 }
 
 /// Names of the trustees that a ceremony waits for.
-fn missing(election: &ParsedElection) -> Vec<&str> {
+fn missing_trustees(election: &ParsedElection) -> Vec<&str> {
     let Some(sealing) = &election.model.sealing else { return Vec::new() };
     let awaited = sealing.trustees.iter().filter(|trustee| sealing.waits_for.contains(&trustee.number));
     awaited.map(|trustee| trustee.name.as_str()).collect()
 }
 
 /// Returns the size of the roll. Before publication only the gateway knows it, not the ledger.
-async fn voters(client: &Client, election: &ParsedElection) -> Result<u64> {
+async fn roll_size(client: &Client, election: &ParsedElection) -> Result<u64> {
     if !matches!(election.phase, Phase::Draft | Phase::Ready) {
         return Ok(election.model.roll_size);
     }
@@ -161,13 +161,13 @@ async fn voters(client: &Client, election: &ParsedElection) -> Result<u64> {
 }
 
 /// Describes the election's title, turnout and closing time.
-fn facts(election: &ParsedElection, voters: u64, ends_now: bool) -> String {
+fn describe_turnout(election: &ParsedElection, voters: u64, ends_now: bool) -> String {
     let (have, was) = (if election.model.voted == 1 { "has" } else { "have" }, if ends_now { "was" } else { "is" });
     format!(
         "In `{}`, {} of {voters} voters {have} voted; it {was} to end at {}.",
         election.model.title,
         election.model.voted,
-        spoken(election.closes_at)
+        format_relative(election.closes_at)
     )
 }
 

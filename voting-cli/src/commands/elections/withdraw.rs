@@ -3,20 +3,20 @@
 use serde_json::json;
 use voting_gateway::api::{NewWithdrawal, WithdrawalRequest, WithdrawalRequests};
 
-use super::Which;
+use super::ElectionArg;
 use crate::client::{Auth, Client};
 use crate::consent::Consent;
 use crate::context::Context;
 use crate::election::fetch;
 use crate::exit::{CliError, Result};
-use crate::naming::{option_of, resolve};
+use crate::naming::{find_listed_option, resolve};
 use crate::output::{clean, table};
 
 /// The option to withdraw, or the request to answer.
 #[derive(Debug, clap::Args)]
 pub(super) struct WithdrawArgs {
     #[command(flatten)]
-    which: Which,
+    which: ElectionArg,
     /// The option to withdraw, by name or number
     #[arg(long, value_name = "NAME", requires = "reason")]
     option: Option<String>,
@@ -42,10 +42,10 @@ pub(super) async fn run(client: &Client, context: &Context, args: &WithdrawArgs)
     let path = format!("/elections/{id}/withdrawals");
     if let Some(number) = args.decline {
         let request: WithdrawalRequest = client.post(&format!("{path}/{number}/decline"), &json!({})).await?;
-        return context.out.answer(&request, || format!("{} still stands.\n", clean(&request.name)));
+        return context.out.result(&request, || format!("{} still stands.\n", clean(&request.name)));
     }
     if let Some(number) = args.agree {
-        if args.consent.is_asked(&context.out) {
+        if args.consent.needs_prompt(&context.out) {
             let requests: WithdrawalRequests = client.get(&path, Auth::Required).await?;
             if let Some(request) = requests.requests.iter().find(|request| request.number == number && request.may_agree) {
                 let question = format!(
@@ -55,15 +55,15 @@ pub(super) async fn run(client: &Client, context: &Context, args: &WithdrawArgs)
                     clean(&request.reason),
                     client.address()
                 );
-                args.consent.get(&context.out, &question, "the election stays as it is")?;
+                args.consent.confirm(&context.out, &question, "the election stays as it is")?;
             }
         }
         let request: WithdrawalRequest = client.post(&format!("{path}/{number}/agree"), &json!({})).await?;
-        return context.out.answer(&request, || format!("{} is left out of the count.\n", clean(&request.name)));
+        return context.out.result(&request, || format!("{} is left out of the count.\n", clean(&request.name)));
     }
     let Some((name, reason)) = args.option.as_ref().zip(args.reason.as_ref()) else {
         let requests: WithdrawalRequests = client.get(&path, Auth::Required).await?;
-        return context.out.answer(&requests, || shown(&requests.requests));
+        return context.out.result(&requests, || describe(&requests.requests));
     };
     let election = fetch(client, id).await?;
     let contest = match (args.question, election.contests.len()) {
@@ -76,10 +76,10 @@ pub(super) async fn run(client: &Client, context: &Context, args: &WithdrawArgs)
             ));
         }
     };
-    let option = option_of(&election.contests[contest], name)?;
+    let option = find_listed_option(&election.contests[contest], name)?;
     let request: WithdrawalRequest =
         client.post(&path, &NewWithdrawal { contest: contest as u16, option, reason: reason.clone() }).await?;
-    context.out.answer(&request, || {
+    context.out.result(&request, || {
         format!(
             "Asked to leave {} out of the count.\nIt is done when somebody else who runs the election agrees: voting elections withdraw {id} --agree {}\n",
             clean(&request.name),
@@ -88,7 +88,7 @@ pub(super) async fn run(client: &Client, context: &Context, args: &WithdrawArgs)
     })
 }
 
-fn shown(requests: &[WithdrawalRequest]) -> String {
+fn describe(requests: &[WithdrawalRequest]) -> String {
     if requests.is_empty() {
         return "Nobody has asked to leave anybody out of the count.\n".to_owned();
     }

@@ -13,18 +13,18 @@ use voting_core::report::command_for;
 use voting_core::verify::Options;
 
 use super::{Args, Contents};
-use crate::bundle::{check, download};
+use crate::bundle::{download, verify};
 use crate::client::Client;
 use crate::context::Context;
 use crate::exit::{CliError, Result};
-use crate::output::{count, fields};
+use crate::output::{fields, plural};
 use crate::{files, state};
 
 pub(super) async fn save(args: &Args, client: &Client, id: ElectionId, context: &Context) -> Result<()> {
-    let folder = tempfile::tempdir().map_err(|error| state::cannot("make a folder in", &std::env::temp_dir(), &error))?;
+    let folder = tempfile::tempdir().map_err(|error| state::io_error("make a folder in", &std::env::temp_dir(), &error))?;
     let bundle = folder.path().join("election.bundle");
     download(client, id, &bundle, context).await?;
-    let (report, election) = check(&bundle, Options::default(), context)?;
+    let (report, election) = verify(&bundle, Options::default(), context)?;
     if let Some(failure) = &report.failure {
         let next = "export it again, from another gateway too, and tell whoever runs it";
         return Err(CliError::verification(format!("the election does not verify: {failure}"), next));
@@ -33,7 +33,7 @@ pub(super) async fn save(args: &Args, client: &Client, id: ElectionId, context: 
     let contests = &election.rules().contests;
     let at = question(contests, args.question.as_deref())?;
     let mut chosen: Vec<(Selection, u64)> = Vec::new();
-    let file = File::open(&bundle).map_err(|error| state::cannot("read", &bundle, &error))?;
+    let file = File::open(&bundle).map_err(|error| state::io_error("read", &bundle, &error))?;
     let broken = |error: voting_core::bundle::ReadBundleError| {
         CliError::failure(format!("the bundle cannot be read again: {error}"), "try again")
     };
@@ -52,8 +52,8 @@ pub(super) async fn save(args: &Args, client: &Client, id: ElectionId, context: 
     let counting = command_for(&args.out.display().to_string(), &contests[at], roll, is_weighted);
     let answer =
         json!({ "election": id, "file": args.out, "question": contests[at].title, "ballots": chosen.len(), "command": counting });
-    context.out.answer(&answer, || {
-        let rows = [("file", args.out.display().to_string()), ("ballots", count(chosen.len() as u64, "ballot", "ballots"))];
+    context.out.result(&answer, || {
+        let rows = [("file", args.out.display().to_string()), ("ballots", plural(chosen.len() as u64, "ballot", "ballots"))];
         format!("{}Count them with: {counting}\n", fields(&rows))
     })
 }

@@ -12,7 +12,7 @@ use voting_core::ballot::{Ballot, Selection, SignedBallot};
 use voting_gateway::api::ParsedElection;
 
 use super::journal::{Journal, Line};
-use crate::cast::{Cast, CastError, Caster};
+use crate::cast::{CastError, Caster, RecordedBallot};
 use crate::client::CallError;
 use crate::exit::{CliError, Exit, Result};
 use crate::output::Output;
@@ -20,7 +20,7 @@ use crate::sealing::BallotSealer;
 use crate::state;
 
 /// The number of ballots that this run cast, and the time it took.
-pub(super) struct Casting {
+pub(super) struct CastStats {
     pub(super) ballots: u64,
     pub(super) time: Duration,
 }
@@ -33,29 +33,29 @@ pub(super) async fn cast_all(
     journal: &mut Journal,
     in_flight: usize,
     out: &Output,
-) -> Result<Casting> {
+) -> Result<CastStats> {
     let missing: Vec<u64> = (0..selections.len() as u64).filter(|ballot| !journal.has(*ballot)).collect();
     let bar = out.progress(selections.len() as u64, "casting {bar:40} {pos} of {len}  {per_sec}  {msg}");
     bar.set_position(journal.recorded());
     bar.reset_eta();
     let started = Instant::now();
     let ballots = missing.len() as u64;
-    let trouble = Cell::new(0u64);
+    let retries = Cell::new(0u64);
     let journal = RefCell::new(journal);
     let sent = stream::iter(missing).map(|number| {
         let ballot = sign(&journal.borrow(), (election, sealer), number, selections);
-        let (trouble, bar) = (&trouble, &bar);
+        let (retries, bar) = (&retries, &bar);
         async move {
             let ballot = ballot?;
-            let heard = |reason: &str| {
-                trouble.set(trouble.get() + 1);
-                bar.set_message(format!("sent again {} times: {reason}", trouble.get()));
+            let on_retry = |reason: &str| {
+                retries.set(retries.get() + 1);
+                bar.set_message(format!("sent again {} times: {reason}", retries.get()));
             };
-            let done = caster.cast(&ballot, heard).await;
+            let done = caster.cast(&ballot, on_retry).await;
             done.map(|done| (number, ballot, done)).map_err(|error| explain(caster, number, error))
         }
     });
-    let recorded = sent.buffer_unordered(in_flight).try_for_each(|(number, ballot, Cast { recorded, .. })| {
+    let recorded = sent.buffer_unordered(in_flight).try_for_each(|(number, ballot, RecordedBallot { recorded, .. })| {
         let line = Line { ballot: number, hash: ballot.hash(), height: recorded.height.0, index: recorded.index };
         bar.inc(1);
         std::future::ready(journal.borrow_mut().add(line))
@@ -63,10 +63,10 @@ pub(super) async fn cast_all(
     let outcome = recorded.await;
     bar.finish_and_clear();
     journal.borrow().sync()?;
-    if trouble.get() > 0 {
-        out.note(format!("{} sendings had to be repeated; the same bytes count once", trouble.get()));
+    if retries.get() > 0 {
+        out.note(format!("{} sendings had to be repeated; the same bytes count once", retries.get()));
     }
-    outcome.map(|()| Casting { ballots, time: started.elapsed() })
+    outcome.map(|()| CastStats { ballots, time: started.elapsed() })
 }
 
 /// Signs a ballot. Every run produces the same bytes, so resending is safe.
@@ -80,7 +80,7 @@ fn sign(
     let selection = usize::try_from(number).ok().and_then(|at| selections.get(at)).cloned();
     let selections = vec![selection.unwrap_or(Selection::Blank)];
     if let Some(sealer) = sealer {
-        return Ok(sealer.seal_again(&key, 1, &selections)?.cast(&key));
+        return Ok(sealer.seal_deterministically(&key, 1, &selections)?.cast(&key));
     }
     Ok(Ballot { election: election.id, context: election.context, voter: key.public(), sequence: 1, selections }.sign(&key))
 }

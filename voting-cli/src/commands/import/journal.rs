@@ -45,18 +45,18 @@ pub(super) struct Line {
 }
 
 #[derive(Serialize, Deserialize)]
-struct Known {
+struct ImportFile {
     election: ElectionId,
 }
 
 impl Journal {
-    /// Opens the latest import with this identity. Starts a new one if there is none or `anew` is set.
-    pub(super) fn open(server: &ServerDir, identity: Digest, anew: bool) -> Result<Self> {
+    /// Opens the latest import with this identity. Starts a new one if there is none or `start_new` is set.
+    pub(super) fn open(server: &ServerDir, identity: Digest, start_new: bool) -> Result<Self> {
         let imports = server.join("imports");
         let prefix = format!("{}-", identity.to_string().get(..32).unwrap_or_default());
         let number = |name: &String| name.strip_prefix(&prefix)?.parse::<u32>().ok();
         let last = state::list(&imports)?.iter().filter_map(number).max();
-        let number = last.map_or(1, |last| if anew { last.saturating_add(1) } else { last });
+        let number = last.map_or(1, |last| if start_new { last.saturating_add(1) } else { last });
         let dir = imports.join(format!("{prefix}{number}"));
         let lock = state::try_lock(&dir.join("lock"))?.ok_or_else(|| {
             CliError::failure("another `voting import` of this file is running", "wait for it, or start a separate one with --new")
@@ -81,14 +81,14 @@ impl Journal {
     pub(super) fn election(&self) -> Result<Option<ElectionId>> {
         let path = self.dir.join("import.json");
         let Some(bytes) = state::read(&path)? else { return Ok(None) };
-        let known: Known = serde_json::from_slice(&bytes).map_err(|error| state::damaged(&path, error))?;
+        let known: ImportFile = serde_json::from_slice(&bytes).map_err(|error| state::damaged(&path, error))?;
         Ok(Some(known.election))
     }
 
     /// Stores the election's id.
     pub(super) fn set_election(&self, election: ElectionId) -> Result<()> {
         let path = self.dir.join("import.json");
-        let bytes = serde_json::to_vec(&Known { election }).map_err(|error| state::damaged(&path, error))?;
+        let bytes = serde_json::to_vec(&ImportFile { election }).map_err(|error| state::damaged(&path, error))?;
         state::write(&path, &bytes)
     }
 
@@ -111,14 +111,14 @@ impl Journal {
     pub(super) fn add(&mut self, line: Line) -> Result<()> {
         let mut text = serde_json::to_vec(&line).map_err(|error| state::damaged(&self.path(), error))?;
         text.push(b'\n');
-        self.file.write_all(&text).map_err(|error| state::cannot("write", &self.path(), &error))?;
+        self.file.write_all(&text).map_err(|error| state::io_error("write", &self.path(), &error))?;
         self.lines.insert(line.ballot, line);
         Ok(())
     }
 
     /// Syncs the list to disk.
     pub(super) fn sync(&self) -> Result<()> {
-        self.file.sync_all().map_err(|error| state::cannot("write", &self.path(), &error))
+        self.file.sync_all().map_err(|error| state::io_error("write", &self.path(), &error))
     }
 
     /// Two ballots that claim the same place in the ledger, if there are any.
@@ -160,7 +160,7 @@ fn append(path: &Path) -> Result<File> {
     options.create(true).append(true).read(true);
     #[cfg(unix)]
     std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
-    options.open(path).map_err(|error| state::cannot("open", path, &error))
+    options.open(path).map_err(|error| state::io_error("open", path, &error))
 }
 
 #[cfg(test)]
@@ -178,7 +178,7 @@ mod tests {
     #[test]
     fn an_import_goes_on_with_the_same_keys_and_what_was_recorded() {
         let root = tempfile::tempdir().unwrap();
-        let open = |anew| Journal::open(&server(&root), Digest::ZERO, anew).unwrap();
+        let open = |start_new| Journal::open(&server(&root), Digest::ZERO, start_new).unwrap();
         let mut first = open(false);
         let (key, id) = (first.key(3).public(), first.id());
         assert_ne!(key, first.key(4).public());
@@ -193,9 +193,9 @@ mod tests {
         assert_eq!(second.election().unwrap(), Some(ElectionId([9; 16])));
         drop(second);
 
-        let anew = open(true);
-        assert!(anew.key(3).public() != key && !anew.has(3));
-        drop(anew);
+        let start_new = open(true);
+        assert!(start_new.key(3).public() != key && !start_new.has(3));
+        drop(start_new);
         assert_ne!(open(false).key(3).public(), key, "the latest is the one that goes on");
     }
 

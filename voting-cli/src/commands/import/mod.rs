@@ -30,15 +30,15 @@ use voting_gateway::api::{
     SecrecyRule, TimingRule, Visibility,
 };
 
-use self::casting::{Casting, cast_all};
+use self::casting::{CastStats, cast_all};
 use self::journal::Journal;
 use self::source::Source;
 use crate::ballots::Columns;
 use crate::cast::Caster;
-use crate::client::{Answer, Auth, Body, CallError, Client, json_body};
+use crate::client::{Auth, Body, CallError, Client, Response, json_body};
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
-use crate::output::{Output, count, fields, table};
+use crate::output::{Output, fields, plural, table};
 use crate::pinned;
 use crate::rules::{PaperArgs, SealingArgs, SettingArgs, methods};
 use crate::sealing::BallotSealer;
@@ -47,7 +47,7 @@ use crate::session::now;
 /// Keys registered in one request: as many as one certification holds.
 const KEYS_PER_REQUEST: usize = 800;
 /// Delay before retrying a step after a temporary failure.
-const STEP_PAUSE: Duration = Duration::from_secs(1);
+const RETRY_DELAY: Duration = Duration::from_secs(1);
 /// Give up after this many steps without a change of phase.
 const STEPS_MAX: u32 = 20;
 
@@ -105,7 +105,7 @@ pub(crate) struct Args {
 
 /// The output of the command.
 #[derive(Debug, Serialize)]
-struct Imported {
+struct ImportSummary {
     election: ElectionId,
     title: String,
     ballots: u64,
@@ -115,15 +115,15 @@ struct Imported {
     cast: u64,
     seconds: f64,
     ballots_per_second: f64,
-    options: Vec<Compared>,
-    blank: Compared,
+    options: Vec<Comparison>,
+    blank: Comparison,
     agrees: bool,
     receipts: PathBuf,
 }
 
 /// One option's figures from the file and from the server.
 #[derive(Debug, Serialize)]
-struct Compared {
+struct Comparison {
     name: String,
     /// Votes, or first preferences.
     file: u64,
@@ -149,7 +149,7 @@ struct Import<'a> {
     source: &'a Source,
     title: String,
     sealing: Option<NewSealing>,
-    patience: Duration,
+    timeout: Duration,
     concurrency: usize,
 }
 
@@ -160,7 +160,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     let client = context.client()?;
     client.signed_in().await?;
     let title = args.title.clone().unwrap_or_else(|| source.title.clone());
-    let sealing = args.sealing.chosen();
+    let sealing = args.sealing.to_model();
     let trustees =
         sealing.iter().flat_map(|sealing| &sealing.trustees).filter_map(|trustee| Some(format!(" {}", trustee.key.as_ref()?)));
     let identity = source.identity(&format!("{title}{}", trustees.collect::<String>()), args.limit);
@@ -171,14 +171,14 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         source: &source,
         title,
         sealing,
-        patience: Duration::from_secs(args.wait),
+        timeout: Duration::from_secs(args.wait),
         concurrency: usize::from(args.concurrency),
     };
-    import.introduce();
-    let (election, casting) = import.carry_out(&mut journal).await?;
+    import.warn_about_file();
+    let (election, casting) = import.run_to_result(&mut journal).await?;
     let result = import.result(election.id).await?;
     let answer = import.compare(&election, &result, &casting, &journal)?;
-    context.out.answer(&answer, || describe(&answer))?;
+    context.out.result(&answer, || describe(&answer))?;
     if let Some((one, other)) = journal.collision() {
         return Err(CliError::verification(
             format!("ballots {} and {} have receipts for the same place in the ledger", one.ballot, other.ballot),
@@ -206,12 +206,12 @@ fn waits_for_trustees(election: &ParsedElection) -> bool {
 
 impl Import<'_> {
     /// Warns about contents of the file that an election cannot represent.
-    fn introduce(&self) {
+    fn warn_about_file(&self) {
         let Source { overvotes, withdrawn, .. } = self.source;
         if *overvotes > 0 {
             self.out.warn(format!(
                 "{} without a clear first preference: left out, no voter can cast such a ballot",
-                count(*overvotes, "ballot", "ballots")
+                plural(*overvotes, "ballot", "ballots")
             ));
         }
         if !withdrawn.is_empty() && self.source.contest.withdrawn.is_empty() {
@@ -221,21 +221,21 @@ impl Import<'_> {
     }
 
     /// Advances the election phase by phase until its result is published.
-    async fn carry_out(&self, journal: &mut Journal) -> Result<(ParsedElection, Casting)> {
+    async fn run_to_result(&self, journal: &mut Journal) -> Result<(ParsedElection, CastStats)> {
         let genesis = pinned::ensure(self.client, &self.out).await?;
         let id = self.find_or_create(journal).await?;
-        let mut casting = Casting { ballots: 0, time: Duration::ZERO };
+        let mut casting = CastStats { ballots: 0, time: Duration::ZERO };
         let mut stuck = (Phase::Draft, 0);
         let mut trustees_since = None;
         loop {
             let election = self.election(id).await?;
             // Waiting for trustees is limited by the timeout, not by the number of steps.
             if waits_for_trustees(&election) {
-                if trustees_since.get_or_insert_with(Instant::now).elapsed() > self.patience {
+                if trustees_since.get_or_insert_with(Instant::now).elapsed() > self.timeout {
                     let next = "run the same command again when they have done their part";
                     return Err(CliError::new(Exit::Unknown, "the election's trustees have not done their part in time", next));
                 }
-                tokio::time::sleep(STEP_PAUSE).await;
+                tokio::time::sleep(RETRY_DELAY).await;
                 continue;
             }
             stuck = if stuck.0 == election.phase { (stuck.0, stuck.1 + 1) } else { (election.phase, 0) };
@@ -254,13 +254,13 @@ impl Import<'_> {
                 Phase::Open => {
                     let partition = pinned::partition(&genesis, election.chain)?;
                     self.check_options(&election)?;
-                    let trusted = pinned::Trusted::new(self.client, genesis.clone(), partition).await?;
-                    let caster = Caster { client: self.client, trusted: &trusted, patience: self.patience };
+                    let trusted = pinned::ProofVerifier::new(self.client, genesis.clone(), partition).await?;
+                    let caster = Caster { client: self.client, trusted: &trusted, timeout: self.timeout };
                     let selections = &self.source.selections;
-                    let sealer = BallotSealer::of(self.client, &trusted, &election).await?;
+                    let sealer = BallotSealer::fetch(self.client, &trusted, &election).await?;
                     let done =
                         cast_all(&caster, (&election, sealer.as_ref()), selections, journal, self.concurrency, &self.out).await?;
-                    casting = Casting { ballots: casting.ballots + done.ballots, time: casting.time + done.time };
+                    casting = CastStats { ballots: casting.ballots + done.ballots, time: casting.time + done.time };
                     "close"
                 }
                 Phase::Closed | Phase::Tallied => "close",
@@ -292,10 +292,14 @@ impl Import<'_> {
     /// the phase again.
     async fn step(&self, id: ElectionId, step: &str) -> Result<()> {
         self.out.note(format!("{step} {id}"));
-        match self.client.patient(Method::POST, &format!("/elections/{id}/{step}"), Body::Json(&json!({})), Auth::Required).await {
+        match self
+            .client
+            .call_with_retries(Method::POST, &format!("/elections/{id}/{step}"), Body::Json(&json!({})), Auth::Required)
+            .await
+        {
             Ok(_) => Ok(()),
-            Err(error) if passes(&error) || matches!(&error, CallError::Refused(problem) if problem.status == 409) => {
-                tokio::time::sleep(STEP_PAUSE).await;
+            Err(error) if is_transient(&error) || matches!(&error, CallError::Refused(problem) if problem.status == 409) => {
+                tokio::time::sleep(RETRY_DELAY).await;
                 Ok(())
             }
             Err(error) => Err(self.client.explain(error)),
@@ -310,7 +314,7 @@ impl Import<'_> {
             return Ok(id);
         }
         let mark = format!("(import {})", journal.id());
-        let deadline = Instant::now() + self.patience;
+        let deadline = Instant::now() + self.timeout;
         let id = loop {
             let listed = self.request(Method::GET, "/elections", Body::Empty).await?;
             let listed: Vec<ParsedListItem> = listed.json().map_err(|error| self.client.explain(error))?;
@@ -318,9 +322,9 @@ impl Import<'_> {
                 break found.id;
             }
             let new = json_body(&self.new_election(&mark))?;
-            match self.client.patient(Method::POST, "/elections", Body::Json(&new), Auth::Required).await {
+            match self.client.call_with_retries(Method::POST, "/elections", Body::Json(&new), Auth::Required).await {
                 Ok(answer) => break answer.json::<ParsedElection>().map_err(|error| self.client.explain(error))?.id,
-                Err(error) if passes(&error) && Instant::now() < deadline => tokio::time::sleep(STEP_PAUSE).await,
+                Err(error) if is_transient(&error) && Instant::now() < deadline => tokio::time::sleep(RETRY_DELAY).await,
                 Err(error) => return Err(self.client.explain(error)),
             }
         };
@@ -387,13 +391,13 @@ impl Import<'_> {
     }
 
     /// Sends an idempotent request, and retries temporary failures until the timeout.
-    async fn request(&self, method: Method, path: &str, body: Body<'_>) -> Result<Answer> {
-        let deadline = Instant::now() + self.patience;
+    async fn request(&self, method: Method, path: &str, body: Body<'_>) -> Result<Response> {
+        let deadline = Instant::now() + self.timeout;
         loop {
-            match self.client.patient(method.clone(), path, body, Auth::Required).await {
-                Err(error) if passes(&error) && Instant::now() < deadline => {
+            match self.client.call_with_retries(method.clone(), path, body, Auth::Required).await {
+                Err(error) if is_transient(&error) && Instant::now() < deadline => {
                     self.out.detail(self.client.explain(error).what);
-                    tokio::time::sleep(STEP_PAUSE).await;
+                    tokio::time::sleep(RETRY_DELAY).await;
                 }
                 other => return other.map_err(|error| self.client.explain(error)),
             }
@@ -405,9 +409,9 @@ impl Import<'_> {
         &self,
         election: &ParsedElection,
         result: &ElectionResult,
-        casting: &Casting,
+        casting: &CastStats,
         journal: &Journal,
-    ) -> Result<Imported> {
+    ) -> Result<ImportSummary> {
         let odd = |what: &str| CliError::verification(format!("the result {what}"), "compare it with the exported bundle");
         let [contest] = result.contests.as_slice() else { return Err(odd("has not exactly one question")) };
         // The file has no rules for ties and majorities, so use the election's.
@@ -422,7 +426,7 @@ impl Import<'_> {
             let file = expected.options.iter().find(|line| Some(line.option) == option.index());
             let file = file.ok_or_else(|| odd("names options that the file does not have"))?;
             let (counted, server) = (file.total.to_string(), option.total.clone().unwrap_or_default());
-            options.push(Compared {
+            options.push(Comparison {
                 name: option.name.clone(),
                 file: file.votes,
                 server: option.votes,
@@ -431,12 +435,13 @@ impl Import<'_> {
             });
         }
         let nothing = Totals { same: true, file: String::new(), server: String::new() };
-        let blank = Compared { name: "blank".to_owned(), file: count.blank, server: contest.blank, total: nothing, elected: false };
-        let same = |compared: &Compared| compared.file == compared.server && compared.total.same;
+        let blank =
+            Comparison { name: "blank".to_owned(), file: count.blank, server: contest.blank, total: nothing, elected: false };
+        let same = |compared: &Comparison| compared.file == compared.server && compared.total.same;
         let all_there =
             options.len() == expected.options.len() && contest.ballots == self.source.selections.len() as u64 && result.is_final;
         let seconds = casting.time.as_secs_f64();
-        Ok(Imported {
+        Ok(ImportSummary {
             election: election.id,
             title: election.model.title.clone(),
             ballots: self.source.selections.len() as u64,
@@ -453,7 +458,7 @@ impl Import<'_> {
 }
 
 /// Whether a retry may succeed: the server is unreachable, busy or failing.
-fn passes(error: &CallError) -> bool {
+fn is_transient(error: &CallError) -> bool {
     match error {
         CallError::Unreachable(_) | CallError::Lost(_) => true,
         CallError::Refused(problem) => problem.is_busy() || problem.status >= 500,
@@ -461,8 +466,8 @@ fn passes(error: &CallError) -> bool {
     }
 }
 
-fn describe(answer: &Imported) -> String {
-    let row = |compared: &Compared| {
+fn describe(answer: &ImportSummary) -> String {
+    let row = |compared: &Comparison| {
         let word = match (compared.file == compared.server && compared.total.same, compared.elected) {
             (false, _) => "DIFFERS",
             (true, true) => "elected",

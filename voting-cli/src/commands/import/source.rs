@@ -53,7 +53,7 @@ impl Source {
         // Keep this digest instead of the plain SHA-256, so that imports from older versions can resume. A pipe cannot be read
         // twice, so it uses the plain one.
         let digest = if path.is_file() {
-            let bytes = std::fs::read(path).map_err(|error| state::cannot("read", path, &error))?;
+            let bytes = std::fs::read(path).map_err(|error| state::io_error("read", path, &error))?;
             Digest::of_parts("voting/import-file/v1", &[&bytes])
         } else {
             read.digest
@@ -70,7 +70,7 @@ impl Source {
         let on_paper = contest(&file, rules)?;
         let contest =
             on_paper.clone().with_settings(&settings).map_err(|error| CliError::usage(error, "choose another --method"))?;
-        let places = Places::of(&settings.tie_order, file.candidates.len());
+        let places = IndexMap::of(&settings.tie_order, file.candidates.len());
         let mut count = ContestTally::new(&contest);
         let (mut selections, mut total) = (Vec::new(), 0_u64);
         let mut cast = |number: u64, selection: Option<Selection>| {
@@ -151,9 +151,9 @@ fn contest(file: &BallotFile, rules: &Rules) -> Result<Contest> {
 }
 
 /// Maps the file's candidate indexes to the election's. They differ if a tie order reorders the options.
-struct Places(Vec<Option<u16>>);
+struct IndexMap(Vec<Option<u16>>);
 
-impl Places {
+impl IndexMap {
     fn of(tie_order: &[u16], candidates: usize) -> Self {
         let mut listed: Vec<u16> = (0..).take(candidates).collect();
         listed.sort_by_key(|candidate| tie_order.iter().position(|other| other == candidate).unwrap_or(usize::MAX));

@@ -18,10 +18,10 @@ use voting_core::epoch::QuorumRule;
 
 use crate::context::Context;
 use crate::exit::{CliError, Result};
-use crate::output::{count, fields, table};
+use crate::output::{fields, plural, table};
 
 /// The default number of seeds, which takes a few seconds.
-const SEEDS: u64 = 100;
+const DEFAULT_SEEDS: u64 = 100;
 /// This many seeds take years, so a larger number is a typo.
 const SEEDS_MAX: u64 = 10_000_000_000;
 /// Fewer authorities tolerate no fault.
@@ -31,7 +31,7 @@ const AUTHORITIES_MAX: usize = 32;
 /// The smallest network that a seed draws without `--authorities`.
 const AUTHORITIES_DRAWN_MIN: usize = 4;
 /// Number of violations to list. The first ones are enough for a diagnosis.
-const LISTED: usize = 10;
+const LISTED_MAX: usize = 10;
 /// The rule that is reported when the engine panics.
 const NO_PANIC: &str = "no assertion of the engine fails";
 
@@ -111,7 +111,7 @@ struct Run {
     faults: BTreeMap<&'static str, u64>,
     /// Hash of all messages in order. It is the same wherever this seed runs with these options.
     trace: String,
-    violation: Option<Broken>,
+    violation: Option<Violation>,
     /// With --shrink: the fewest acts that break the same rule.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     shortest: Vec<String>,
@@ -128,7 +128,7 @@ struct Liar {
 
 /// A rule that was broken.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-struct Broken {
+struct Violation {
     seed: u64,
     rule: String,
     detail: String,
@@ -150,7 +150,7 @@ struct Summary {
     trace: String,
     violations: u64,
     /// The violations with the smallest seeds, in order.
-    first_violations: Vec<Broken>,
+    first_violations: Vec<Violation>,
     /// Elapsed real time.
     seconds: f64,
 }
@@ -166,14 +166,14 @@ struct Sum {
     faults: BTreeMap<&'static str, u64>,
     trace: u64,
     violations: u64,
-    first: BTreeMap<u64, Broken>,
+    first: BTreeMap<u64, Violation>,
 }
 
 /// The simulator's options, and the command-line flags that reproduce them.
 #[derive(Debug)]
 struct Plan {
     options: Options,
-    said: String,
+    flags: String,
 }
 
 /// The outcome of one seed.
@@ -189,17 +189,19 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         CliError::failure(format!("threads cannot be started: {error}"), "ask for fewer with --jobs, or look at ulimit -u")
     })?;
     match (args.seed, args.seeds) {
-        (Some(seed), None) => one(&plan, seed, &args, context),
-        (first, seeds) => tokio::task::block_in_place(|| many(&plan, &pool, first.unwrap_or(0), seeds.unwrap_or(SEEDS), context)),
+        (Some(seed), None) => run_one(&plan, seed, &args, context),
+        (first, seeds) => {
+            tokio::task::block_in_place(|| run_many(&plan, &pool, first.unwrap_or(0), seeds.unwrap_or(DEFAULT_SEEDS), context))
+        }
     }
 }
 
-fn one(plan: &Plan, seed: u64, args: &Args, context: &Context) -> Result<()> {
+fn run_one(plan: &Plan, seed: u64, args: &Args, context: &Context) -> Result<()> {
     let report = match plan.run(seed) {
         Outcome::Reported(report) => report,
         Outcome::Panicked(reason) => return Err(broken_rules(&plan.broken(seed, NO_PANIC, &reason), 1)),
     };
-    let told = story::tell(&Script::draw(seed, &plan.options), args)?;
+    let details = story::details(&Script::draw(seed, &plan.options), args)?;
     let run = Run {
         seed,
         authorities: report.authorities,
@@ -211,14 +213,14 @@ fn one(plan: &Plan, seed: u64, args: &Args, context: &Context) -> Result<()> {
         faults: report.faults.clone(),
         trace: format!("{:016x}", report.trace_hash),
         violation: plan.violation(&report),
-        shortest: told.shortest,
-        story: told.story,
+        shortest: details.shortest,
+        story: details.story,
     };
-    context.out.answer(&run, || describe_run(&run))?;
+    context.out.result(&run, || describe_run(&run))?;
     run.violation.as_ref().map_or(Ok(()), |broken| Err(broken_rules(broken, 1)))
 }
 
-fn many(plan: &Plan, pool: &rayon::ThreadPool, first: u64, seeds: u64, context: &Context) -> Result<()> {
+fn run_many(plan: &Plan, pool: &rayon::ThreadPool, first: u64, seeds: u64, context: &Context) -> Result<()> {
     let end = first.checked_add(seeds).ok_or_else(|| {
         CliError::usage(format!("there are no {seeds} seeds from {first} on"), "choose a smaller --seed; the largest is 2^64 - 1")
     })?;
@@ -237,7 +239,7 @@ fn many(plan: &Plan, pool: &rayon::ThreadPool, first: u64, seeds: u64, context: 
     });
     bar.finish_and_clear();
     let summary = sum.summary(started.elapsed());
-    context.out.answer(&summary, || describe(&summary))?;
+    context.out.result(&summary, || describe(&summary))?;
     summary.first_violations.first().map_or(Ok(()), |broken| Err(broken_rules(broken, summary.violations)))
 }
 
@@ -272,21 +274,21 @@ impl Plan {
             return Err(CliError::usage(format!("{k} of {n} authorities cannot be {}", actor.word()), next));
         }
         let options = Options { authorities, quorum, liars, ..Options::default() };
-        let mut said = String::new();
-        let mut say = |option: &str, value: Option<String>| {
+        let mut flags = String::new();
+        let mut add_flag = |option: &str, value: Option<String>| {
             if let Some(value) = value {
-                said.push_str(&format!(" --{option} {value}"));
+                flags.push_str(&format!(" --{option} {value}"));
             }
         };
-        say("authorities", authorities.map(|n| n.to_string()));
-        say("quorum", quorum.map(rule_word));
+        add_flag("authorities", authorities.map(|n| n.to_string()));
+        add_flag("quorum", quorum.map(rule_word));
         if let Some((actor, k)) = liars {
             match actor {
-                Actor::Twins | Actor::Silent => say(actor.word(), Some(k.to_string())),
-                _ => say("liars", Some(format!("{}={k}", actor.word()))),
+                Actor::Twins | Actor::Silent => add_flag(actor.word(), Some(k.to_string())),
+                _ => add_flag("liars", Some(format!("{}={k}", actor.word()))),
             }
         }
-        Ok(Self { options, said })
+        Ok(Self { options, flags })
     }
 
     /// Runs one seed. Catches a panic, so that it ends only this run and is reported with its seed.
@@ -300,12 +302,12 @@ impl Plan {
         }
     }
 
-    fn broken(&self, seed: u64, rule: &str, detail: &str) -> Broken {
-        let reproduce = format!("voting simulate --seed {seed}{}", self.said);
-        Broken { seed, rule: rule.to_owned(), detail: detail.to_owned(), reproduce }
+    fn broken(&self, seed: u64, rule: &str, detail: &str) -> Violation {
+        let reproduce = format!("voting simulate --seed {seed}{}", self.flags);
+        Violation { seed, rule: rule.to_owned(), detail: detail.to_owned(), reproduce }
     }
 
-    fn violation(&self, report: &Report) -> Option<Broken> {
+    fn violation(&self, report: &Report) -> Option<Violation> {
         report.violation.as_ref().map(|violation| self.broken(report.seed, violation.invariant, &violation.detail))
     }
 
@@ -339,7 +341,7 @@ impl Sum {
             *self.faults.entry(fault).or_default() += times;
         }
         self.first.extend(other.first);
-        while self.first.len() > LISTED {
+        while self.first.len() > LISTED_MAX {
             self.first.pop_last();
         }
         Self {
@@ -383,9 +385,9 @@ fn quorum_advice(n: usize) -> String {
 }
 
 /// The error at the end of a run in which rules were broken.
-fn broken_rules(first: &Broken, violations: u64) -> CliError {
+fn broken_rules(first: &Violation, violations: u64) -> CliError {
     CliError::failure(
-        format!("{}: {}: {}", count(violations, "seed broke a rule", "seeds broke a rule; the first"), first.rule, first.detail),
+        format!("{}: {}: {}", plural(violations, "seed broke a rule", "seeds broke a rule; the first"), first.rule, first.detail),
         format!(
             "see it again with: {}, or what it takes at least with --shrink; with no more liars than the quorum tolerates it is a defect to report",
             first.reproduce
@@ -404,7 +406,7 @@ fn describe_run(run: &Run) -> String {
         ("authorities", format!("{}, a quorum is {}", run.authorities, run.quorum)),
         ("liars", if liars.is_empty() { "none".to_owned() } else { liars.join(", ") }),
         ("simulated", format!("{:.1} s", run.simulated_seconds)),
-        ("final", format!("{} with {}", count(run.blocks as u64, "block", "blocks"), entries(run.entries as u64))),
+        ("final", format!("{} with {}", plural(run.blocks as u64, "block", "blocks"), entries(run.entries as u64))),
         ("trace", run.trace.clone()),
     ];
     let verdict = match &run.violation {
@@ -426,7 +428,7 @@ fn describe(summary: &Summary) -> String {
     let rows = [
         ("seeds", summary.seeds.to_string()),
         ("simulated", format!("{:.1} hours", summary.simulated_hours)),
-        ("final", format!("{} with {}", count(summary.blocks, "block", "blocks"), entries(summary.entries))),
+        ("final", format!("{} with {}", plural(summary.blocks, "block", "blocks"), entries(summary.entries))),
         ("liars", summary.liars.to_string()),
         ("trace", summary.trace.clone()),
         (
@@ -438,7 +440,7 @@ fn describe(summary: &Summary) -> String {
     if summary.violations == 0 {
         return text + "No rule was broken.";
     }
-    text += &format!("{}:\n", count(summary.violations, "seed broke a rule", "seeds broke a rule"));
+    text += &format!("{}:\n", plural(summary.violations, "seed broke a rule", "seeds broke a rule"));
     for broken in &summary.first_violations {
         text += &format!("  {}\n    {}: {}\n", broken.reproduce, broken.rule, broken.detail);
     }
@@ -450,7 +452,7 @@ fn describe(summary: &Summary) -> String {
 }
 
 fn entries(number: u64) -> String {
-    count(number, "entry", "entries")
+    plural(number, "entry", "entries")
 }
 
 #[cfg(test)]
@@ -507,7 +509,7 @@ mod tests {
         let down = (0..30).rev().map(sum).fold(Sum::default(), Sum::and);
         assert_eq!(up, down);
         assert_eq!((up.seeds, up.violations, up.faults["message lost"]), (30, 30, 435));
-        assert!(up.first.keys().copied().eq(0..LISTED as u64));
+        assert!(up.first.keys().copied().eq(0..LISTED_MAX as u64));
     }
 
     #[test]

@@ -16,22 +16,22 @@ const SCRIPT: &str = include_str!("page.js");
 #[derive(Debug, Default, Serialize)]
 struct Run<'a> {
     /// The events that have a description, in order.
-    events: Vec<Told<'a>>,
+    events: Vec<DescribedEvent<'a>>,
     /// The message kinds that occur.
     kinds: Vec<&'static str>,
-    messages: Vec<Way>,
+    messages: Vec<MessagePath>,
 }
 
 /// An event with its description.
 #[derive(Debug, Serialize)]
-struct Told<'a> {
+struct DescribedEvent<'a> {
     #[serde(flatten)]
     event: &'a TraceEvent,
     line: String,
 }
 
 /// A message's send time, sender, receiver, kind and latency. A lost message has no latency.
-type Way = (u64, usize, usize, usize, Option<u64>);
+type MessagePath = (u64, usize, usize, usize, Option<u64>);
 
 /// Renders the page.
 pub(super) fn of(events: &[TraceEvent]) -> String {
@@ -63,7 +63,7 @@ impl<'a> Run<'a> {
                     if let Happening::Run { nodes: all, .. } = what {
                         nodes = all;
                     }
-                    run.events.extend(what.line().map(|line| Told { event, line }));
+                    run.events.extend(what.line().map(|line| DescribedEvent { event, line }));
                 }
             }
         }

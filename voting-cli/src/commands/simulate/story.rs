@@ -12,22 +12,22 @@ use crate::{files, state};
 
 /// The details to print with the report.
 #[derive(Debug, Default)]
-pub(super) struct Told {
+pub(super) struct Details {
     pub(super) shortest: Vec<String>,
     pub(super) story: Vec<String>,
 }
 
 /// Produces the details that the options request.
-pub(super) fn tell(script: &Script, args: &Args) -> Result<Told> {
-    let mut told = Told::default();
+pub(super) fn details(script: &Script, args: &Args) -> Result<Details> {
+    let mut details = Details::default();
     let shortest = if args.shrink { sim::shrink(script) } else { None };
     if let Some((short, _)) = &shortest {
-        told.shortest = short.to_string().lines().map(str::to_owned).collect();
+        details.shortest = short.to_string().lines().map(str::to_owned).collect();
     }
     if args.trace || args.events.is_some() || args.page.is_some() {
         let (_, events) = sim::trace(shortest.as_ref().map_or(script, |(short, _)| short));
         if args.trace {
-            told.story = events.iter().filter_map(TraceEvent::line).collect();
+            details.story = events.iter().filter_map(TraceEvent::line).collect();
         }
         if let Some(path) = &args.events {
             write(path, &events)?;
@@ -36,7 +36,7 @@ pub(super) fn tell(script: &Script, args: &Args) -> Result<Told> {
             files::write(path, &page::of(&events), args.force)?;
         }
     }
-    Ok(told)
+    Ok(details)
 }
 
 fn write(path: &Path, events: &[TraceEvent]) -> Result<()> {
@@ -48,7 +48,7 @@ fn write(path: &Path, events: &[TraceEvent]) -> Result<()> {
         }
         file.flush()
     };
-    write().map_err(|error| state::cannot("write", path, &error))
+    write().map_err(|error| state::io_error("write", path, &error))
 }
 
 /// Parses `KIND=K`.

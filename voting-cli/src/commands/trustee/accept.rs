@@ -52,13 +52,13 @@ pub(super) async fn run(args: &Args, context: &Context) -> Result<()> {
     let public = read_key(&args.key).map_err(key_file_error)?.public();
     let client = Client::new(link.server, context.out)?;
     let body = TrusteeAnswer { code: link.code.to_owned(), key: public.to_string() };
-    let answer = client.send_json(Method::PUT, &format!("/elections/{}/trustees/key", link.election), &body, Auth::None).await?;
-    let TrusteeInvitation { name, title, trustees, threshold, .. } = answer.json().map_err(|error| client.explain(error))?;
-    let told = json!({
+    let response = client.send_json(Method::PUT, &format!("/elections/{}/trustees/key", link.election), &body, Auth::None).await?;
+    let TrusteeInvitation { name, title, trustees, threshold, .. } = response.json().map_err(|error| client.explain(error))?;
+    let summary = json!({
         "election": link.election, "title": title, "name": name, "trustees": trustees, "threshold": threshold,
         "public_key": public, "fingerprint": public.fingerprint(),
     });
-    context.out.answer(&told, || {
+    context.out.result(&summary, || {
         format!(
             "{name} is a trustee of `{title}`, with {}: {threshold} of {} decrypt.\n\
              Your fingerprint, for the others: {}\n\

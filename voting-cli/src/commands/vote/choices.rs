@@ -7,12 +7,12 @@ use voting_core::election::{BallotForm, Contest};
 use voting_core::ranking::Ranking;
 
 use super::Args;
-use crate::election::how;
+use crate::election::vote_option;
 use crate::exit::{CliError, Result};
-use crate::naming::{option_by, shown};
+use crate::naming::{find_option, options_in_order};
 
-/// Parses the selections, or returns `None` if none is given. `draws` seeds this voter's order of the options.
-pub(super) fn choices(args: &Args, contests: &[Contest], draws: Digest) -> Result<Option<Vec<Selection>>> {
+/// Parses the selections, or returns `None` if none is given. `order_seed` seeds this voter's order of the options.
+pub(super) fn choices(args: &Args, contests: &[Contest], order_seed: Digest) -> Result<Option<Vec<Selection>>> {
     let single = [(BallotForm::Marks, &args.choice), (BallotForm::Ranking, &args.rank), (BallotForm::Scores, &args.score)];
     let single = single.into_iter().find(|(_, given)| !given.is_empty());
     if single.is_none() && args.contest.is_empty() && !args.blank {
@@ -22,12 +22,12 @@ pub(super) fn choices(args: &Args, contests: &[Contest], draws: Digest) -> Resul
         (Some((form, _)), [contest]) if form != contest.method.form() => {
             return Err(CliError::usage(
                 format!("`{}` asks for {}", contest.title, contest.method.form()),
-                format!("give it with {}", how(contest.method.form())),
+                format!("give it with {}", vote_option(contest.method.form())),
             ));
         }
         (Some((form, _)), [_, _, ..]) => {
             return Err(CliError::usage(
-                format!("the election has {} questions, so {} is not clear", contests.len(), how(form)),
+                format!("the election has {} questions, so {} is not clear", contests.len(), vote_option(form)),
                 "say which question: --contest 1:NAME --contest 2:NAME, and --blank for the rest",
             ));
         }
@@ -43,7 +43,7 @@ pub(super) fn choices(args: &Args, contests: &[Contest], draws: Digest) -> Resul
         let numbered = args.contest.iter().filter(|(number, _)| *number == at + 1).map(|(_, choice)| choice.as_str());
         numbered.chain(single.iter().flat_map(|(_, given)| given.iter()).map(String::as_str)).collect()
     };
-    let selections = contests.iter().zip(lots(draws)).enumerate().map(|(at, (contest, lot))| {
+    let selections = contests.iter().zip(lots(order_seed)).enumerate().map(|(at, (contest, lot))| {
         let given = given(at);
         if given.is_empty() && !args.blank {
             return Err(CliError::usage(
@@ -66,7 +66,7 @@ fn selection(contest: &Contest, lot: Lot, given: &[&str]) -> Result<Selection> {
     let selection = match contest.method.form() {
         _ if given.is_empty() => Selection::Blank,
         BallotForm::Marks => {
-            let mut marks = given.iter().map(|choice| option_by(contest, lot, choice)).collect::<Result<Vec<u16>>>()?;
+            let mut marks = given.iter().map(|choice| find_option(contest, lot, choice)).collect::<Result<Vec<u16>>>()?;
             marks.sort_unstable();
             Selection::Marks(marks)
         }
@@ -82,7 +82,7 @@ fn selection(contest: &Contest, lot: Lot, given: &[&str]) -> Result<Selection> {
     };
     selection.check(contest).map_err(|error| {
         CliError::usage(
-            format!("{}: {}", contest.title, named(contest, error)),
+            format!("{}: {}", contest.title, describe_error(contest, error)),
             "`voting elections show` says what a ballot may say",
         )
     })?;
@@ -90,7 +90,7 @@ fn selection(contest: &Contest, lot: Lot, given: &[&str]) -> Result<Selection> {
 }
 
 /// Describes an error with option names instead of indexes.
-fn named(contest: &Contest, error: SelectionError) -> String {
+fn describe_error(contest: &Contest, error: SelectionError) -> String {
     let name = |option: u16| contest.options.get(usize::from(option)).map_or("?", |option| option.name.as_str());
     match error {
         SelectionError::RankedTwice { option } => format!("`{}` is ranked twice", name(option)),
@@ -111,23 +111,23 @@ fn score_of(contest: &Contest, lot: Lot, text: &str) -> Result<(u16, u16)> {
             format!("give a score between 0 and {}, as in --score {}=3", contest.max_score, contest.options[0].name),
         )
     })?;
-    Ok((option_by(contest, lot, name)?, score))
+    Ok((find_option(contest, lot, name)?, score))
 }
 
 /// Parses one rank: a name, or several joined by `=`.
 fn tier_of(contest: &Contest, lot: Lot, text: &str) -> Result<Vec<u16>> {
-    match option_by(contest, lot, text) {
+    match find_option(contest, lot, text) {
         Ok(option) => Ok(vec![option]),
-        Err(_) if text.contains('=') => text.split('=').map(|name| option_by(contest, lot, name.trim())).collect(),
+        Err(_) if text.contains('=') => text.split('=').map(|name| find_option(contest, lot, name.trim())).collect(),
         Err(error) => Err(error),
     }
 }
 
-pub(super) fn no_choice(contests: &[Contest], draws: Digest) -> CliError {
+pub(super) fn no_choice(contests: &[Contest], order_seed: Digest) -> CliError {
     let how = match contests {
         [contest] => {
-            let names: Vec<_> = shown(contest, Lot { seed: draws, contest: 0 }).map(|(_, name)| name).collect();
-            format!("{}, of: {}", how(contest.method.form()), names.join(", "))
+            let names: Vec<_> = options_in_order(contest, Lot { seed: order_seed, contest: 0 }).map(|(_, name)| name).collect();
+            format!("{}, of: {}", vote_option(contest.method.form()), names.join(", "))
         }
         _ => "--contest N:NAME for each question".to_owned(),
     };
@@ -138,7 +138,7 @@ pub(super) fn no_choice(contests: &[Contest], draws: Digest) -> CliError {
 pub(super) fn read_back<'a>(contests: &'a [Contest], selections: &'a [Selection]) -> impl Iterator<Item = String> + 'a {
     contests.iter().zip(selections).map(|(contest, selection)| {
         let name = |option: u16| contest.options.get(usize::from(option)).map_or("?", |option| option.name.as_str());
-        let said: Vec<String> = match selection {
+        let choices: Vec<String> = match selection {
             Selection::Blank => vec!["blank".to_owned()],
             Selection::Sealed(_) => vec!["sealed".to_owned()],
             Selection::Marks(marks) => marks.iter().map(|mark| name(*mark).to_owned()).collect(),
@@ -148,7 +148,7 @@ pub(super) fn read_back<'a>(contests: &'a [Contest], selections: &'a [Selection]
                 (1..).zip(tiers).map(|(rank, names)| format!("{rank}. {names}")).collect()
             }
         };
-        format!("{}: {}", contest.title, said.join(", "))
+        format!("{}: {}", contest.title, choices.join(", "))
     })
 }
 

@@ -23,11 +23,11 @@ use voting_gateway::api::{AccessCodeModel, CertifiedKey, NewKey, ParsedElection,
 use voting_gateway::proofs::proof;
 
 use self::choices::{choices, no_choice, parse_contest_choice, read_back};
-use crate::cast::{self, Cast, CastError, Caster};
+use crate::cast::{self, CastError, Caster, RecordedBallot};
 use crate::client::{Auth, Client};
 use crate::consent::{Consent, declined};
 use crate::context::Context;
-use crate::election::{fetch, why_not};
+use crate::election::{explain_reason, fetch};
 use crate::exit::{CliError, Exit, Result};
 use crate::keys::key_file_error;
 use crate::links::{Link, Secret};
@@ -36,7 +36,7 @@ use crate::output::fields;
 use crate::pinned;
 use crate::sealing::BallotSealer;
 use crate::session::now;
-use crate::wallet::{Held, Refusal, Wallet, invalid_receipt};
+use crate::wallet::{Refusal, StoredBallot, Wallet, invalid_receipt};
 
 /// The advice while an outcome is unknown.
 const RUN_AGAIN: &str = "run the same command again: it sends the same signed bytes, which count at most once";
@@ -104,7 +104,7 @@ pub(crate) struct Args {
 
 /// The output for a recorded ballot. It omits the choice, because others may see the screen.
 #[derive(Debug, Serialize)]
-struct Answer {
+struct VoteSummary {
     election: ElectionId,
     title: String,
     ballot_hash: BallotHash,
@@ -122,31 +122,31 @@ struct Answer {
 struct Voting<'a> {
     context: &'a Context,
     client: &'a Client,
-    trusted: pinned::Trusted,
+    trusted: pinned::ProofVerifier,
     election: ParsedElection,
     wallet: Wallet,
     /// The voter's key, if it was registered beforehand.
     credential: Option<SigningKey>,
     /// The seed for this voter's order of the options.
-    draws: Digest,
+    order_seed: Digest,
 }
 
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
-    let Entered { client, genesis, election, account, credential } = enter(&args, context).await?;
+    let Voter { client, genesis, election, account, credential } = identify_voter(&args, context).await?;
     let election = fetch(&client, election).await?;
     let partition = check_identity(&genesis, &election)?;
     let wallet = Wallet::of(client.dir(), election.id, &account);
     let _lock = wallet.lock().await?;
-    let trusted = pinned::Trusted::new(&client, genesis, partition).await?;
-    let draws = draws(&election, &wallet, credential.as_ref())?;
-    let voting = Voting { context, client: &client, trusted, election, wallet, credential, draws };
+    let trusted = pinned::ProofVerifier::new(&client, genesis, partition).await?;
+    let order_seed = order_seed(&election, &wallet, credential.as_ref())?;
+    let voting = Voting { context, client: &client, trusted, election, wallet, credential, order_seed };
 
-    let wanted = choices(&args, &voting.election.current_contests(), draws)?;
-    let (ballot, earlier) = match voting.settle(wanted)? {
-        Plan::Recorded(held, recorded) => return voting.answer(&held.ballot, &recorded, false),
-        Plan::Resend(held) => {
+    let wanted = choices(&args, &voting.election.current_contests(), order_seed)?;
+    let (ballot, earlier) = match voting.plan(wanted)? {
+        Plan::Recorded(stored, recorded) => return voting.print_summary(&stored.ballot, &recorded, false),
+        Plan::Resend(stored) => {
             context.out.note("sending the ballot signed earlier again, byte for byte");
-            (held.ballot, true)
+            (stored.ballot, true)
         }
         Plan::Sign { selections, sequence } => (voting.sign(&args, selections, sequence).await?, false),
     };
@@ -161,7 +161,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
 
 /// Derives the seed for the order of the options from the voter's secret key. So the order is the same in every run, no server
 /// can influence it, and it does not identify the voter.
-fn draws(election: &ParsedElection, wallet: &Wallet, credential: Option<&SigningKey>) -> Result<Digest> {
+fn order_seed(election: &ParsedElection, wallet: &Wallet, credential: Option<&SigningKey>) -> Result<Digest> {
     if election.contests.iter().all(|contest| contest.order() == Order::Listed) {
         return Ok(Digest::ZERO);
     }
@@ -170,7 +170,7 @@ fn draws(election: &ParsedElection, wallet: &Wallet, credential: Option<&Signing
 }
 
 /// An authenticated voter and their election.
-struct Entered {
+struct Voter {
     client: Client,
     genesis: Genesis,
     election: ElectionId,
@@ -181,7 +181,7 @@ struct Entered {
 }
 
 /// Identifies the voter. A link or a pre-registered key needs no account.
-async fn enter(args: &Args, context: &Context) -> Result<Entered> {
+async fn identify_voter(args: &Args, context: &Context) -> Result<Voter> {
     let of_key = |key: &SigningKey| format!("credential-{}", key.public().fingerprint());
     if let Some(link) = Link::parse(&args.election)? {
         if args.credential.is_some() {
@@ -197,7 +197,7 @@ async fn enter(args: &Args, context: &Context) -> Result<Entered> {
         let answer = client.send_json(Method::POST, "/auth/link", &body, Auth::None).await?;
         let Session { access_token, user, .. } = answer.json().map_err(|error| client.explain(error))?;
         let account = credential.as_ref().map_or(user.id, of_key);
-        return Ok(Entered { client: client.with_own_token(access_token), genesis, election, account, credential });
+        return Ok(Voter { client: client.with_own_token(access_token), genesis, election, account, credential });
     }
     let client = context.client()?;
     let credential = args.credential.as_deref().map(read_key).transpose().map_err(key_file_error)?;
@@ -217,7 +217,7 @@ async fn enter(args: &Args, context: &Context) -> Result<Entered> {
         None => None,
     };
     let client = shown.unwrap_or(client);
-    Ok(Entered { client, genesis, election, account, credential })
+    Ok(Voter { client, genesis, election, account, credential })
 }
 
 /// The error code for a key and its ballots after the voter has switched to another device.
@@ -225,63 +225,63 @@ const KEY_REPLACED: &str = "key_replaced";
 
 /// The action to take, given the stored ballots and the requested choices.
 enum Plan {
-    Recorded(Box<Held>, Recorded),
-    Resend(Box<Held>),
+    Recorded(Box<StoredBallot>, Recorded),
+    Resend(Box<StoredBallot>),
     Sign { selections: Vec<Selection>, sequence: u32 },
 }
 
 impl Voting<'_> {
-    fn settle(&self, wanted: Option<Vec<Selection>>) -> Result<Plan> {
+    fn plan(&self, wanted: Option<Vec<Selection>>) -> Result<Plan> {
         let last = self.wallet.ballots()?.pop();
-        let Some(held) = last else {
-            let selections = wanted.ok_or_else(|| no_choice(&self.election.contests, self.draws))?;
+        let Some(stored) = last else {
+            let selections = wanted.ok_or_else(|| no_choice(&self.election.contests, self.order_seed))?;
             return Ok(Plan::Sign { selections, sequence: self.next_sequence(0) });
         };
         // The voter switched devices after signing this ballot. Nothing signed with that key counts.
-        if held.refused.as_ref().is_some_and(|refusal| refusal.code == KEY_REPLACED) {
-            let selections = wanted.ok_or_else(|| no_choice(&self.election.contests, self.draws))?;
-            return Ok(Plan::Sign { selections, sequence: self.next_sequence(held.ballot.ballot.sequence) });
+        if stored.refused.as_ref().is_some_and(|refusal| refusal.code == KEY_REPLACED) {
+            let selections = wanted.ok_or_else(|| no_choice(&self.election.contests, self.order_seed))?;
+            return Ok(Plan::Sign { selections, sequence: self.next_sequence(stored.ballot.ballot.sequence) });
         }
         // A sealed ballot cannot be compared with the choices. Treat it as equal if it is in doubt or if the first ballot
         // counts.
         let sealed = self.election.model.sealing.is_some();
         let same = match &wanted {
-            _ if sealed && (held.in_doubt() || self.election.revote == RevoteRule::FirstCounts) => true,
-            Some(wanted) => !sealed && *wanted == held.ballot.ballot.selections,
+            _ if sealed && (stored.in_doubt() || self.election.revote == RevoteRule::FirstCounts) => true,
+            Some(wanted) => !sealed && *wanted == stored.ballot.ballot.selections,
             None => true,
         };
-        if held.in_doubt() && !same {
+        if stored.in_doubt() && !same {
             return Err(CliError::new(
                 Exit::Unknown,
                 "a ballot with other choices was signed earlier, and whether it is recorded is not known yet",
                 format!("settle that one first: voting vote {}", self.election.id),
             ));
         }
-        if let Some(proof) = &held.receipt {
+        if let Some(proof) = &stored.receipt {
             let recorded = proof
-                .verify(&self.trusted.epochs(), Some(&held.ballot))
+                .verify(&self.trusted.epochs(), Some(&stored.ballot))
                 .map_err(|error| invalid_receipt(&error, &self.wallet.path().display()))?;
             if same {
-                return Ok(Plan::Recorded(Box::new(held), recorded));
+                return Ok(Plan::Recorded(Box::new(stored), recorded));
             }
             if self.election.revote == RevoteRule::FirstCounts {
                 return Err(CliError::new(
                     Exit::Refused,
                     format!("you voted at {}, and in this election the first ballot counts", recorded.timestamp),
-                    format!("nothing to do; its receipt: voting receipt show {}", held.ballot.hash()),
+                    format!("nothing to do; its receipt: voting receipt show {}", stored.ballot.hash()),
                 )
                 .with_code("already_voted"));
             }
         }
         match wanted {
-            Some(selections) if !same => Ok(Plan::Sign { selections, sequence: self.next_sequence(held.ballot.ballot.sequence) }),
-            _ => Ok(Plan::Resend(Box::new(held))),
+            Some(selections) if !same => Ok(Plan::Sign { selections, sequence: self.next_sequence(stored.ballot.ballot.sequence) }),
+            _ => Ok(Plan::Resend(Box::new(stored))),
         }
     }
 
     /// Returns a sequence number above that of the stored ballot and of the one that counts on the server.
-    fn next_sequence(&self, held: u32) -> u32 {
-        held.max(self.election.model.my_sequence.unwrap_or(0)).saturating_add(1)
+    fn next_sequence(&self, stored: u32) -> u32 {
+        stored.max(self.election.model.my_sequence.unwrap_or(0)).saturating_add(1)
     }
 
     /// Signs and stores a new ballot, which is then safe to send.
@@ -303,9 +303,9 @@ impl Voting<'_> {
             return Err(CliError::usage("this election's ballots are open: there is no seal to test", "vote without --test-seal"));
         }
         if !is_sealed {
-            args.consent.get(out, "Cast this ballot?", NOTHING_CAST)?;
+            args.consent.confirm(out, "Cast this ballot?", NOTHING_CAST)?;
         }
-        let sealer = BallotSealer::of(self.client, &self.trusted, &self.election).await?;
+        let sealer = BallotSealer::fetch(self.client, &self.trusted, &self.election).await?;
         let key = match &self.credential {
             Some(key) => key.clone(),
             None => self.certified_key().await?,
@@ -317,7 +317,7 @@ impl Voting<'_> {
                 Ballot { election, context, voter: key.public(), sequence, selections }.sign(&key)
             }
         };
-        self.wallet.keep_election(&self.election)?;
+        self.wallet.store_election(&self.election)?;
         self.wallet.add(&signed)?;
         Ok(signed)
     }
@@ -336,7 +336,7 @@ impl Voting<'_> {
         loop {
             let prepared = sealer.seal(key.public(), sequence, selections)?;
             out.note(format!("sealed; the code of this ballot is {}", prepared.hash().code()));
-            let asks = args.consent.is_asked(out);
+            let asks = args.consent.needs_prompt(out);
             let answer = match tests {
                 0 if asks => out.ask("Cast it (y), test its seal first (t), or stop (n)? ").unwrap_or_default(),
                 0 => "y".to_owned(),
@@ -355,14 +355,14 @@ impl Voting<'_> {
     async fn test(&self, sealer: &BallotSealer, prepared: PreparedBallot, key: &SigningKey) -> Result<()> {
         let code = prepared.hash().code();
         let (ballot, opening) = prepared.challenge();
-        let held = sealer.open(&ballot, &opening)?;
+        let stored = sealer.open(&ballot, &opening)?;
         let entry = Entry::challenge(Challenge { ballot, opening }, key);
         let body = SignedEntry::from(&entry);
         let path = format!("/elections/{}/challenges", self.election.id);
         self.client.send_json(Method::POST, &path, &body, Auth::IfSignedIn).await?;
         let out = &self.context.out;
         out.note(format!("the ballot {code} was opened, recomputed by the authorities, and is void; it held:"));
-        for line in read_back(&self.election.contests, &held) {
+        for line in read_back(&self.election.contests, &stored) {
             out.note(format!("  {line}"));
         }
         Ok(())
@@ -373,7 +373,7 @@ impl Voting<'_> {
         let key = self.wallet.key()?;
         match self.certify(&key).await {
             Err(error) if error.code.as_deref() == Some(KEY_REPLACED) => {
-                let key = self.wallet.another_key()?;
+                let key = self.wallet.replace_key()?;
                 self.certify(&key).await?;
                 Ok(key)
             }
@@ -398,13 +398,13 @@ impl Voting<'_> {
         Ok(())
     }
 
-    async fn send(&self, ballot: &SignedBallot, patience: Duration, earlier: bool) -> Result<()> {
-        let caster = Caster { client: self.client, trusted: &self.trusted, patience };
-        let trouble = |reason: &str| self.context.out.note(format!("not recorded yet ({reason}); sending the same bytes again"));
-        match caster.cast(ballot, trouble).await {
-            Ok(Cast { receipt, recorded }) => {
+    async fn send(&self, ballot: &SignedBallot, timeout: Duration, earlier: bool) -> Result<()> {
+        let caster = Caster { client: self.client, trusted: &self.trusted, timeout };
+        let on_retry = |reason: &str| self.context.out.note(format!("not recorded yet ({reason}); sending the same bytes again"));
+        match caster.cast(ballot, on_retry).await {
+            Ok(RecordedBallot { receipt, recorded }) => {
                 self.wallet.record(ballot, &receipt)?;
-                self.answer(ballot, &recorded, true)
+                self.print_summary(ballot, &recorded, true)
             }
             Err(error) => Err(self.not_recorded(ballot, error, earlier)?),
         }
@@ -422,7 +422,7 @@ impl Voting<'_> {
                 CliError::new(Exit::Unreachable, format!("the ballot is signed, but {url} did not take it: {reason}"), RUN_AGAIN)
             }
             CastError::BadReceipt { reason, bytes } => {
-                let path = self.wallet.keep_evidence(ballot, &bytes)?;
+                let path = self.wallet.store_evidence(ballot, &bytes)?;
                 CliError::verification(
                     format!("{url} says the ballot is recorded, but its receipt does not prove it: {reason}"),
                     format!("keep {} as evidence, tell whoever runs the election, and run the command again", path.display()),
@@ -436,8 +436,8 @@ impl Voting<'_> {
         })
     }
 
-    fn answer(&self, ballot: &SignedBallot, recorded: &Recorded, new: bool) -> Result<()> {
-        let answer = Answer {
+    fn print_summary(&self, ballot: &SignedBallot, recorded: &Recorded, new: bool) -> Result<()> {
+        let answer = VoteSummary {
             election: self.election.id,
             title: self.election.model.title.clone(),
             ballot_hash: ballot.hash(),
@@ -449,7 +449,7 @@ impl Voting<'_> {
             sequence: ballot.ballot.sequence,
             new,
         };
-        self.context.out.answer(&answer, || {
+        self.context.out.result(&answer, || {
             let heading = if new { "Your vote is recorded." } else { "Your vote was recorded already." };
             format!(
                 "{heading}\n{}",
@@ -468,7 +468,7 @@ impl Voting<'_> {
 /// The error for somebody whose ballot would be refused.
 fn cannot_vote(election: &ParsedElection, reason: &str) -> CliError {
     let ParsedElection { id, opens_at, model, .. } = election;
-    let mut what = format!("you cannot vote in `{}`: {}", model.title, why_not(reason));
+    let mut what = format!("you cannot vote in `{}`: {}", model.title, explain_reason(reason));
     let next = match reason {
         "not_open_yet" if *opens_at > now() => {
             what.push_str(&format!("; it is to open at {opens_at}"));

@@ -6,17 +6,17 @@ use futures_util::future::{Either, select};
 use reqwest::Method;
 use voting_gateway::api::{FactCorrection, ImportProgress, ListPreview, VotersAdded};
 
-use super::{added, read_file};
+use super::{print_added, read_file};
 use crate::client::{Auth, Body, Client};
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
 use crate::naming::resolve;
-use crate::output::{clean, count, fields, table};
+use crate::output::{clean, fields, plural, table};
 
 /// Maximum number of problems, and of corrections, to print.
-const SHOWN: usize = 20;
+const LISTED_MAX: usize = 20;
 /// Interval for polling the import's progress.
-const PROGRESS: std::time::Duration = std::time::Duration::from_millis(400);
+const POLL_INTERVAL: std::time::Duration = std::time::Duration::from_millis(400);
 
 /// Add a membership list to an election's roll (organisers).
 ///
@@ -60,25 +60,25 @@ pub(super) async fn run(args: AddArgs, context: &Context) -> Result<()> {
     let path = format!("/elections/{id}/voters");
     let explain = |error| client.explain(error);
     if args.dry_run {
-        let answer = client.patient(Method::POST, &format!("{path}/preview{query}"), body, Auth::Required).await;
-        let preview: ListPreview = answer.and_then(|answer| answer.json()).map_err(explain)?;
-        context.out.answer(&preview, || shown(&preview))?;
+        let response = client.call_with_retries(Method::POST, &format!("{path}/preview{query}"), body, Auth::Required).await;
+        let preview: ListPreview = response.and_then(|response| response.json()).map_err(explain)?;
+        context.out.result(&preview, || describe(&preview))?;
         return match preview.problems {
             0 => Ok(()),
             problems => {
-                let what = format!("{} not acceptable", count(problems, "line is", "lines are"));
+                let what = format!("{} not acceptable", plural(problems, "line is", "lines are"));
                 Err(CliError::new(Exit::Refused, what, "correct the list, or say what its columns mean with --columns"))
             }
         };
     }
     let (list, progress) = (format!("{path}{query}"), format!("{path}/progress"));
-    let sending = client.patient(Method::POST, &list, body, Auth::Required);
+    let sending = client.call_with_retries(Method::POST, &list, body, Auth::Required);
     let watched = watch(&client, &progress, context);
-    let answer = match select(std::pin::pin!(sending), std::pin::pin!(watched)).await {
-        Either::Left((answer, _)) => answer,
+    let response = match select(std::pin::pin!(sending), std::pin::pin!(watched)).await {
+        Either::Left((response, _)) => response,
         Either::Right(((), sending)) => sending.await,
     };
-    let answer: VotersAdded = answer.and_then(|answer| answer.json()).map_err(|error| {
+    let response: VotersAdded = response.and_then(|response| response.json()).map_err(|error| {
         let error = explain(error);
         match error.code.as_deref() {
             Some("wrong_phase") => {
@@ -87,14 +87,14 @@ pub(super) async fn run(args: AddArgs, context: &Context) -> Result<()> {
             _ => error,
         }
     })?;
-    added(&answer, context)
+    print_added(&response, context)
 }
 
 /// Shows the import's progress until the future is dropped.
 async fn watch(client: &Client, path: &str, context: &Context) {
     let bar = context.out.progress(1, "taking the list {bar:40} {percent} %");
     loop {
-        tokio::time::sleep(PROGRESS).await;
+        tokio::time::sleep(POLL_INTERVAL).await;
         let response = client.call(Method::GET, path, Body::Empty, Auth::Required).await;
         let Ok(ImportProgress { done, of }) = response.and_then(|response| response.json()) else { return };
         bar.set_length(of.max(1));
@@ -102,7 +102,7 @@ async fn watch(client: &Client, path: &str, context: &Context) {
     }
 }
 
-fn shown(preview: &ListPreview) -> String {
+fn describe(preview: &ListPreview) -> String {
     let mut text = String::new();
     if !preview.columns.is_empty() {
         let rows = (1..).zip(&preview.columns).map(|(number, column)| {
@@ -112,7 +112,7 @@ fn shown(preview: &ListPreview) -> String {
         });
         text = table(["column", "taken for", "for example"], rows) + "\n\n";
     }
-    let voters = |number| count(number, "voter", "voters");
+    let voters = |number| plural(number, "voter", "voters");
     text += &fields(&[
         ("new", voters(preview.added)),
         ("corrected", voters(preview.corrected)),
@@ -129,17 +129,18 @@ fn shown(preview: &ListPreview) -> String {
     };
     let notes = preview.notes.iter().map(|note| format!("  {}", clean(&note.message))).collect();
     list("notes", notes, preview.notes.len() as u64);
-    let fact = |fact: &FactCorrection| format!("{} {} → {}", fact.fact, some(&fact.old), some(&fact.new));
-    let corrections = preview.corrections.iter().take(SHOWN).map(|voter| {
+    let fact = |fact: &FactCorrection| format!("{} {} → {}", fact.fact, quote(&fact.old), quote(&fact.new));
+    let corrections = preview.corrections.iter().take(LISTED_MAX).map(|voter| {
         let facts: Vec<String> = voter.facts.iter().map(fact).collect();
         format!("  {}: {}", clean(&voter.label), facts.join("; "))
     });
     list("corrected", corrections.collect(), preview.corrected);
-    let problems = preview.errors.iter().take(SHOWN).map(|problem| format!("  line {}: {}", problem.line, clean(&problem.message)));
+    let problems =
+        preview.errors.iter().take(LISTED_MAX).map(|problem| format!("  line {}: {}", problem.line, clean(&problem.message)));
     list("not acceptable", problems.collect(), preview.problems);
     text
 }
 
-fn some(value: &str) -> String {
+fn quote(value: &str) -> String {
     if value.is_empty() { "nothing".to_owned() } else { format!("`{}`", clean(value)) }
 }

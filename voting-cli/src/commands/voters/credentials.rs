@@ -21,7 +21,7 @@ use super::read_file;
 use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::keys::key_file_error;
-use crate::output::{count, fields};
+use crate::output::{fields, plural};
 use crate::state;
 
 /// The contents of `public.json`.
@@ -40,11 +40,11 @@ pub(super) struct Credential {
 }
 
 /// The file with the public keys.
-pub(super) const PUBLIC: &str = "public.json";
+pub(super) const PUBLIC_FILE: &str = "public.json";
 /// The file that maps labels to people.
-pub(super) const VOTERS: &str = "voters.csv";
+pub(super) const VOTERS_FILE: &str = "voters.csv";
 /// Maximum number of invalid lines to print.
-const NAMED: usize = 20;
+const LISTED_MAX: usize = 20;
 
 /// Generate voters' keys offline: one file per voter, and a list of the public keys (credential authority).
 ///
@@ -86,10 +86,10 @@ pub(super) fn run(args: &CredentialsArgs, context: &Context) -> Result<()> {
         let what = format!("`{label}` cannot be a label: there must be some, each once, and none an e-mail address");
         return Err(CliError::usage(what, "number the voters, and keep who has which number elsewhere"));
     }
-    std::fs::create_dir(&args.out).map_err(|error| state::cannot("make", &args.out, &error))?;
+    std::fs::create_dir(&args.out).map_err(|error| state::io_error("make", &args.out, &error))?;
     let has_addresses = voters.iter().any(|voter| voter.address.is_some());
     if has_addresses {
-        state::write(&args.out.join(VOTERS), list_of(&voters).as_bytes())?;
+        state::write(&args.out.join(VOTERS_FILE), list_of(&voters).as_bytes())?;
     }
     let mut list = PublicList { credentials: Vec::with_capacity(voters.len()) };
     for (number, voter) in (1..).zip(voters) {
@@ -97,17 +97,17 @@ pub(super) fn run(args: &CredentialsArgs, context: &Context) -> Result<()> {
         write_key(&key_file(&args.out, number), &key).map_err(key_file_error)?;
         list.credentials.push(Credential { label: voter.label, key: key.public() });
     }
-    let path = args.out.join(PUBLIC);
+    let path = args.out.join(PUBLIC_FILE);
     let text = serde_json::to_vec_pretty(&list).map_err(|error| state::damaged(&path, error.to_string()))?;
     state::write(&path, &text)?;
     let made = list.credentials.len() as u64;
-    context.out.answer(&json!({ "credentials": made, "list": path, "keys": args.out }), || {
+    context.out.result(&json!({ "credentials": made, "list": path, "keys": args.out }), || {
         let next = if has_addresses {
             "Give the list to whoever sets up the election. Once it is announced, send the keys: voting voters send"
         } else {
             "Hand out the key files, each to its voter alone, and keep none. Give the list to whoever sets up the election."
         };
-        format!("{}{next}\n", fields(&[("made", count(made, "key", "keys")), ("list", path.display().to_string())]))
+        format!("{}{next}\n", fields(&[("made", plural(made, "key", "keys")), ("list", path.display().to_string())]))
     })
 }
 
@@ -139,7 +139,7 @@ fn read_voters(path: &Path) -> Result<Vec<Recipient>> {
 /// Reads a list with mail addresses.
 pub(super) fn read_list(path: &Path, bytes: &[u8]) -> Result<Vec<Recipient>> {
     Recipient::read_list(bytes).map_err(|errors| {
-        let lines = errors.iter().take(NAMED).map(|error| format!("\n  line {}: {}", error.line, error.message));
+        let lines = errors.iter().take(LISTED_MAX).map(|error| format!("\n  line {}: {}", error.line, error.message));
         let what = format!("{} is not acceptable:{}", path.display(), lines.collect::<String>());
         CliError::usage(what, "correct that in the list, and run the command again")
     })

@@ -11,7 +11,7 @@ use crate::client::{Auth, Body};
 use crate::context::Context;
 use crate::exit::Result;
 use crate::naming::resolve;
-use crate::output::{clean, count, table};
+use crate::output::{clean, plural, table};
 
 /// Add forgotten voters after the election was published.
 ///
@@ -53,25 +53,25 @@ pub(super) async fn run(args: LateArgs, context: &Context) -> Result<()> {
     };
     if let Some((number, word)) = answer {
         let request: LateRequest = client.post(&format!("{path}/{number}/{word}"), &json!({})).await?;
-        return context.out.answer(&request, || match request.state.as_str() {
+        return context.out.result(&request, || match request.state.as_str() {
             "declined" => "Nobody was added.\n".to_owned(),
             _ => format!("On the roll now: {}.\n", names(&request)),
         });
     }
     let Some(bytes) = list else {
         let requests: LateRequests = client.get(&path, Auth::Required).await?;
-        return context.out.answer(&requests, || shown(&requests.requests));
+        return context.out.result(&requests, || describe(&requests.requests));
     };
     let written = Url::parse_with_params("http://localhost/", [("reason", args.reason.unwrap_or_default())]);
     let query = written.ok().and_then(|url| url.query().map(str::to_owned)).unwrap_or_default();
     let body = Body::File { bytes: &bytes, kind: "application/octet-stream" };
-    let answer = client.patient(Method::POST, &format!("{path}?{query}"), body, Auth::Required).await;
+    let answer = client.call_with_retries(Method::POST, &format!("{path}?{query}"), body, Auth::Required).await;
     let request: LateRequest = answer.and_then(|answer| answer.json()).map_err(|error| client.explain(error))?;
-    context.out.answer(&request, || {
+    context.out.result(&request, || {
         let number = request.number;
         format!(
             "Asked for {}: {}.\nThey can vote when somebody else who runs the election agrees: voting voters late {id} --agree {number}\n",
-            count(request.voters.len() as u64, "voter", "voters"),
+            plural(request.voters.len() as u64, "voter", "voters"),
             names(&request),
         )
     })
@@ -82,7 +82,7 @@ fn names(request: &LateRequest) -> String {
     request.voters.iter().map(name).collect::<Vec<_>>().join(", ")
 }
 
-fn shown(requests: &[LateRequest]) -> String {
+fn describe(requests: &[LateRequest]) -> String {
     if requests.is_empty() {
         return "Nobody has asked to add voters.\n".to_owned();
     }

@@ -23,9 +23,9 @@ use voting_gateway::api::ParsedElection;
 use voting_gateway::mail::{Invitation, OwnWords, Post, PostError, Recipient};
 use voting_gateway::proofs::proof;
 
-use super::credentials::{self, PUBLIC, PublicList, VOTERS, key_file, read_list};
+use super::credentials::{self, PUBLIC_FILE, PublicList, VOTERS_FILE, key_file, read_list};
 use super::read_file;
-use super::sent::{Note, Notes};
+use super::sent::{LogEntry, SentLog};
 use crate::client::{Auth, Body, CallError, Client};
 use crate::consent::Consent;
 use crate::context::Context;
@@ -34,16 +34,16 @@ use crate::exit::{CliError, Exit, Result};
 use crate::keys::key_file_error;
 use crate::links::{Link, Secret};
 use crate::naming::resolve;
-use crate::output::{count, fields, table};
-use crate::server::{self, config_wrong};
+use crate::output::{fields, plural, table};
+use crate::server::{self, invalid_config};
 use crate::session::now;
-use crate::signals::told_to_stop;
+use crate::signals::stop_requested;
 use crate::state;
 
 /// Number of attempts for an e-mail that the mail server defers.
-const TRIES: u32 = 8;
+const MAX_ATTEMPTS: u32 = 8;
 /// Longest time between two tries.
-const LONGEST_WAIT: Duration = Duration::from_secs(12 * 3_600);
+const MAX_RETRY_DELAY: Duration = Duration::from_secs(12 * 3_600);
 
 /// E-mail each voter a link that contains their key (credential authority).
 ///
@@ -129,7 +129,7 @@ impl Outcome {
 }
 
 /// The data that all e-mails of a run share.
-struct Sending<'a> {
+struct Mailer<'a> {
     folder: &'a Path,
     client: Client,
     election: ParsedElection,
@@ -141,7 +141,7 @@ struct Sending<'a> {
 }
 
 /// The outcome for one voter.
-enum Became {
+enum Delivery {
     Sent,
     Voted,
     Later(String),
@@ -149,8 +149,8 @@ enum Became {
 }
 
 pub(super) async fn run(args: SendArgs, context: &Context) -> Result<()> {
-    let overrides = Overrides::parse(&args.set).map_err(config_wrong)?;
-    let MailingSettings { public_url, mail } = MailingSettings::load(&args.mail, &overrides).map_err(config_wrong)?;
+    let overrides = Overrides::parse(&args.set).map_err(invalid_config)?;
+    let MailingSettings { public_url, mail } = MailingSettings::load(&args.mail, &overrides).map_err(invalid_config)?;
     let post = server::post(Some(&public_url), Some(&mail))?;
     let keys = read_keys(&args.folder)?;
     let recipients = read_recipients(&args, &keys)?;
@@ -163,7 +163,7 @@ pub(super) async fn run(args: SendArgs, context: &Context) -> Result<()> {
     let words = args.text.as_deref().map(read_words).transpose()?;
     let busy = || CliError::failure("another `voting voters send` is at work on this folder", "wait until it is done, or stop it");
     let _lock = state::try_lock(&args.folder.join("lock"))?.ok_or_else(busy)?;
-    let mut notes = Notes::read(&args.folder, id)?;
+    let mut notes = SentLog::read(&args.folder, id)?;
     let reminder = if args.reminder { notes.next_reminder() } else { 0 };
 
     let mut outcome = Outcome::default();
@@ -181,7 +181,7 @@ pub(super) async fn run(args: SendArgs, context: &Context) -> Result<()> {
         reminds: args.reminder,
         words,
     };
-    let sending = Sending { folder: &args.folder, client, election, post, server, keys, invitation };
+    let sending = Mailer { folder: &args.folder, client, election, post, server, keys, invitation };
     for to in &without {
         let place = sending.keys.get(&to.label).map_or(0, |(place, _)| *place);
         let instead = match &args.letters {
@@ -196,35 +196,35 @@ pub(super) async fn run(args: SendArgs, context: &Context) -> Result<()> {
     if let Some(path) = args.letters.as_ref().filter(|_| !without.is_empty()) {
         sending.write_letters(path, &without)?;
     }
-    if !waiting.is_empty() && args.consent.is_asked(&context.out) {
+    if !waiting.is_empty() && args.consent.needs_prompt(&context.out) {
         let who = if args.reminder { "those who have not voted of " } else { "" };
-        let voters = count(waiting.len() as u64, "voter", "voters");
+        let voters = plural(waiting.len() as u64, "voter", "voters");
         let question = format!("Send a mail about `{}`, as {}, to {who}{voters}?", sending.election.model.title, mail.sender);
-        args.consent.get(&context.out, &question, "nothing was sent")?;
+        args.consent.confirm(&context.out, &question, "nothing was sent")?;
     }
     let sent = sending.send_all(waiting, reminder, &mut notes, &mut outcome, context).await;
     if sent.is_ok() && args.reminder && !outcome.stopped {
-        notes.add(Note::Reminded(reminder))?;
+        notes.add(LogEntry::Reminded(reminder))?;
     }
     if sent.is_ok() || outcome.sent > 0 {
-        context.out.answer(&outcome, || shown(&outcome))?;
+        context.out.result(&outcome, || describe(&outcome))?;
     }
     sent
 }
 
-impl Sending<'_> {
+impl Mailer<'_> {
     async fn send_all(
         &self,
         mut waiting: Vec<Recipient>,
         reminder: u32,
-        notes: &mut Notes,
+        notes: &mut SentLog,
         outcome: &mut Outcome,
         context: &Context,
     ) -> Result<()> {
         let bar = context.out.progress(waiting.len() as u64, "sending mails {bar:40} {pos} of {len}");
         let pause = Duration::from_secs(60) / self.post.per_minute.max(1);
-        let (mut stop, mut next) = (pin!(told_to_stop()), Instant::now());
-        for tries in 1..=TRIES {
+        let (mut stop, mut next) = (pin!(stop_requested()), Instant::now());
+        for tries in 1..=MAX_ATTEMPTS {
             let mut later = Vec::new();
             for to in waiting {
                 tokio::select! {
@@ -237,15 +237,15 @@ impl Sending<'_> {
                 }
                 next = Instant::now() + pause;
                 match self.send(&to).await? {
-                    Became::Sent => {
+                    Delivery::Sent => {
                         let address = to.address.clone().unwrap_or_default();
-                        notes.add(Note::Sent { label: to.label, address, reminder, at: now() })?;
+                        notes.add(LogEntry::Sent { label: to.label, address, reminder, at: now() })?;
                         outcome.sent += 1;
                     }
-                    Became::Voted => outcome.voted += 1,
-                    Became::Unreached(reason) => outcome.miss(&to, reason),
-                    Became::Later(reason) if tries == TRIES => outcome.miss(&to, reason),
-                    Became::Later(reason) => {
+                    Delivery::Voted => outcome.voted += 1,
+                    Delivery::Unreached(reason) => outcome.miss(&to, reason),
+                    Delivery::Later(reason) if tries == MAX_ATTEMPTS => outcome.miss(&to, reason),
+                    Delivery::Later(reason) => {
                         context.out.detail(format!("{} is put off: {reason}", to.label));
                         later.push(to);
                         continue;
@@ -256,8 +256,8 @@ impl Sending<'_> {
             if later.is_empty() {
                 break;
             }
-            let wait = self.post.retry_after.saturating_mul(3u32.saturating_pow(tries - 1)).min(LONGEST_WAIT);
-            let mails = count(later.len() as u64, "mail", "mails");
+            let wait = self.post.retry_after.saturating_mul(3u32.saturating_pow(tries - 1)).min(MAX_RETRY_DELAY);
+            let mails = plural(later.len() as u64, "mail", "mails");
             context.out.note(format!(
                 "the mail server has put off {mails}, to be tried again in {} s; Ctrl-C ends this, and the same command goes on with it",
                 wait.as_secs()
@@ -274,8 +274,8 @@ impl Sending<'_> {
         let first = waiting.first().map(|to| self.invitation.to(to, link, &self.post));
         let mail = first.as_ref().map(|mail| json!({ "to": mail.address, "subject": mail.subject, "text": mail.text }));
         let answer = json!({ "would_send": waiting.len(), "before": outcome.before, "unreached": outcome.unreached, "mail": mail });
-        context.out.answer(&answer, || {
-            let mut text = format!("would be sent to {}; nothing was sent\n", count(waiting.len() as u64, "voter", "voters"));
+        context.out.result(&answer, || {
+            let mut text = format!("would be sent to {}; nothing was sent\n", plural(waiting.len() as u64, "voter", "voters"));
             text.push_str(&unreached(&outcome.unreached));
             if let Some(mail) = &first {
                 text.push_str(&format!("\nTo: {}\nSubject: {}\n\n{}\n", mail.address, mail.subject, mail.text));
@@ -296,12 +296,12 @@ impl Sending<'_> {
 
     /// Loads the key for a label.
     fn key(&self, label: &str) -> Result<SigningKey> {
-        let unknown = || state::damaged(&self.folder.join(PUBLIC), format!("there is no key with the label `{label}`"));
+        let unknown = || state::damaged(&self.folder.join(PUBLIC_FILE), format!("there is no key with the label `{label}`"));
         let (place, public) = self.keys.get(label).ok_or_else(unknown)?;
         let path = key_file(self.folder, *place);
         let key = read_key(&path).map_err(key_file_error)?;
         if key.public() != *public {
-            return Err(state::damaged(&path, format!("it is not the key of `{label}` in {PUBLIC}")));
+            return Err(state::damaged(&path, format!("it is not the key of `{label}` in {PUBLIC_FILE}")));
         }
         Ok(key)
     }
@@ -311,10 +311,10 @@ impl Sending<'_> {
     }
 
     /// Sends one e-mail, if the key is registered and has not voted.
-    async fn send(&self, to: &Recipient) -> Result<Became> {
+    async fn send(&self, to: &Recipient) -> Result<Delivery> {
         let (id, key) = (self.election.id, self.key(&to.label)?);
         let voter = self.client.with_own_token(proof(id, &key));
-        let seen = voter.patient(Method::GET, &format!("/elections/{id}"), Body::Empty, Auth::Required).await;
+        let seen = voter.call_with_retries(Method::GET, &format!("/elections/{id}"), Body::Empty, Auth::Required).await;
         let seen: ParsedElection = match seen.and_then(|answer| answer.json()) {
             Err(CallError::Refused(problem)) if problem.status == 401 => {
                 let what = format!(
@@ -326,19 +326,19 @@ impl Sending<'_> {
             seen => seen.map_err(|error| self.client.explain(error))?,
         };
         if seen.model.has_voted {
-            return Ok(Became::Voted);
+            return Ok(Delivery::Voted);
         }
         let letter = self.invitation.to(to, self.link(key).to_string(), &self.post);
-        let Some(postman) = &self.post.postman else { return Err(config_wrong("mail: there is no mail server")) };
+        let Some(postman) = &self.post.postman else { return Err(invalid_config("mail: there is no mail server")) };
         match postman.send(&letter).await {
-            Ok(()) => Ok(Became::Sent),
-            Err(PostError::Later(reason)) => Ok(Became::Later(reason)),
+            Ok(()) => Ok(Delivery::Sent),
+            Err(PostError::Later(reason)) => Ok(Delivery::Later(reason)),
             Err(PostError::Closed(reason)) => Err(CliError::new(
                 Exit::Unreachable,
                 format!("no mail goes out: {reason}"),
                 "mend that, and run the same command again: nobody gets a second mail",
             )),
-            Err(error) => Ok(Became::Unreached(error.to_string())),
+            Err(error) => Ok(Delivery::Unreached(error.to_string())),
         }
     }
 }
@@ -357,9 +357,9 @@ fn check(election: &ParsedElection, context: &Context) -> Result<()> {
 }
 
 fn read_keys(folder: &Path) -> Result<HashMap<String, (usize, PublicKey)>> {
-    let path = folder.join(PUBLIC);
+    let path = folder.join(PUBLIC_FILE);
     let bytes = state::read(&path)?.ok_or_else(|| {
-        let what = format!("{} has no {PUBLIC}", folder.display());
+        let what = format!("{} has no {PUBLIC_FILE}", folder.display());
         CliError::usage(what, "give the folder that `voting voters credentials` made")
     })?;
     let list: PublicList = serde_json::from_slice(&bytes).map_err(|error| state::damaged(&path, error))?;
@@ -367,21 +367,21 @@ fn read_keys(folder: &Path) -> Result<HashMap<String, (usize, PublicKey)>> {
 }
 
 fn read_recipients(args: &SendArgs, keys: &HashMap<String, (usize, PublicKey)>) -> Result<Vec<Recipient>> {
-    let path = args.to.clone().unwrap_or_else(|| args.folder.join(VOTERS));
+    let path = args.to.clone().unwrap_or_else(|| args.folder.join(VOTERS_FILE));
     if args.to.is_none() && !path.exists() {
-        let what = format!("{} has no {VOTERS}, because these keys were made without mail addresses", args.folder.display());
+        let what = format!("{} has no {VOTERS_FILE}, because these keys were made without mail addresses", args.folder.display());
         return Err(CliError::usage(what, "give a list with the columns `label` and `email`: --to LIST"));
     }
     let recipients = read_list(&path, &read_file(&path)?)?;
     if let Some(stranger) = recipients.iter().find(|to| !keys.contains_key(&to.label)) {
         let what = format!("{}: line {}: there is no key with the label `{}`", path.display(), stranger.line, stranger.label);
-        return Err(CliError::usage(what, format!("give voters the labels that they have in {PUBLIC}")));
+        return Err(CliError::usage(what, format!("give voters the labels that they have in {PUBLIC_FILE}")));
     }
     Ok(recipients)
 }
 
 fn read_words(path: &Path) -> Result<OwnWords> {
-    let text = std::fs::read_to_string(path).map_err(|error| state::cannot("read", path, &error))?;
+    let text = std::fs::read_to_string(path).map_err(|error| state::io_error("read", path, &error))?;
     OwnWords::read(&text).map_err(|reason| {
         let next = "write the subject on the first line, and the text with {link} below it";
         CliError::usage(format!("{}: {reason}", path.display()), next)
@@ -396,8 +396,8 @@ fn unreached(all: &[Unreached]) -> String {
     format!("{}\n", table(["label", "name", "email", "why"], all.iter().map(row)))
 }
 
-fn shown(outcome: &Outcome) -> String {
-    let voters = |number| count(number, "voter", "voters");
+fn describe(outcome: &Outcome) -> String {
+    let voters = |number| plural(number, "voter", "voters");
     let mut rows = vec![("sent to", voters(outcome.sent))];
     rows.extend((outcome.before > 0).then(|| ("had it before", voters(outcome.before))));
     rows.extend((outcome.voted > 0).then(|| ("have voted", voters(outcome.voted))));

@@ -14,7 +14,7 @@ use crate::state;
 /// A line of the file.
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub(super) enum Note {
+pub(super) enum LogEntry {
     Sent {
         label: String,
         address: String,
@@ -27,15 +27,15 @@ pub(super) enum Note {
 }
 
 /// The log's entries and its file.
-pub(super) struct Notes {
+pub(super) struct SentLog {
     path: PathBuf,
-    notes: Vec<Note>,
+    notes: Vec<LogEntry>,
     /// Whether the last line is complete. A crash may have truncated it.
     is_whole: bool,
     file: Option<File>,
 }
 
-impl Notes {
+impl SentLog {
     pub(super) fn read(folder: &Path, election: ElectionId) -> Result<Self> {
         let path = folder.join(format!("sent-{election}.jsonl"));
         let text = state::read(&path)?.unwrap_or_default();
@@ -44,11 +44,11 @@ impl Notes {
         Ok(Self { path, notes, is_whole: text.last().is_none_or(|last| *last == b'\n'), file: None })
     }
 
-    pub(super) fn add(&mut self, note: Note) -> Result<()> {
+    pub(super) fn add(&mut self, note: LogEntry) -> Result<()> {
         let mut line = if self.is_whole { Vec::new() } else { vec![b'\n'] };
         line.extend(serde_json::to_vec(&note).map_err(|error| state::damaged(&self.path, error))?);
         line.push(b'\n');
-        let cannot = |error| state::cannot("write", &self.path, &error);
+        let cannot = |error| state::io_error("write", &self.path, &error);
         let file = match &mut self.file {
             Some(file) => file,
             none => none.insert(open(&self.path).map_err(cannot)?),
@@ -61,13 +61,13 @@ impl Notes {
 
     /// Returns the number of the first reminder that is not complete.
     pub(super) fn next_reminder(&self) -> u32 {
-        1 + self.notes.iter().map(|note| if let Note::Reminded(number) = note { *number } else { 0 }).max().unwrap_or(0)
+        1 + self.notes.iter().map(|note| if let LogEntry::Reminded(number) = note { *number } else { 0 }).max().unwrap_or(0)
     }
 
     /// Returns the labels and addresses that reminder `wanted` was sent to.
     pub(super) fn sent(&self, wanted: u32) -> HashSet<(&str, &str)> {
         let sent = self.notes.iter().filter_map(|note| match note {
-            Note::Sent { label, address, reminder, .. } if *reminder == wanted => Some((label.as_str(), address.as_str())),
+            LogEntry::Sent { label, address, reminder, .. } if *reminder == wanted => Some((label.as_str(), address.as_str())),
             _ => None,
         });
         sent.collect()
@@ -90,22 +90,22 @@ mod tests {
     fn a_line_that_was_cut_off_costs_one_mail_and_no_other() {
         let folder = tempfile::tempdir().unwrap();
         let election = ElectionId([3; 16]);
-        let sent = |label: &str| Note::Sent {
+        let sent = |label: &str| LogEntry::Sent {
             label: label.to_owned(),
             address: "a@example.org".to_owned(),
             reminder: 0,
             at: Timestamp::default(),
         };
-        let mut notes = Notes::read(folder.path(), election).unwrap();
+        let mut notes = SentLog::read(folder.path(), election).unwrap();
         notes.add(sent("1")).unwrap();
         notes.add(sent("2")).unwrap();
         let text = std::fs::read(&notes.path).unwrap();
         std::fs::write(&notes.path, &text[..text.len() - 5]).unwrap();
-        let mut notes = Notes::read(folder.path(), election).unwrap();
+        let mut notes = SentLog::read(folder.path(), election).unwrap();
         assert_eq!(notes.sent(0), HashSet::from([("1", "a@example.org")]));
         notes.add(sent("3")).unwrap();
-        notes.add(Note::Reminded(1)).unwrap();
-        let notes = Notes::read(folder.path(), election).unwrap();
+        notes.add(LogEntry::Reminded(1)).unwrap();
+        let notes = SentLog::read(folder.path(), election).unwrap();
         assert_eq!(notes.sent(0), HashSet::from([("1", "a@example.org"), ("3", "a@example.org")]));
         assert_eq!(notes.next_reminder(), 2);
     }

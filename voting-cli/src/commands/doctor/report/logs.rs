@@ -28,27 +28,27 @@ pub(super) struct Log {
 pub(super) fn gather(files: &[PathBuf], config: Option<&Path>) -> Result<(Vec<Log>, Vec<String>)> {
     let lacking = match (files, config) {
         ([], None) => "it has no settings and no log: on the machine of the server, add --config FILE",
-        ([], Some(_)) => match of_journal() {
+        ([], Some(_)) => match read_journal() {
             Some(log) => return Ok((vec![log], Vec::new())),
             None => "it has no log, as journalctl shows you none of the service: run this as root, or add --log FILE",
         },
         _ => {
             let unread = |path: &Path, error| CliError::usage(format!("the log {}: {error}", path.display()), "check --log");
-            let logs = files.iter().map(|path| of_file(path).map_err(|error| unread(path, error)));
+            let logs = files.iter().map(|path| read_file(path).map_err(|error| unread(path, error)));
             return Ok((logs.collect::<Result<_>>()?, Vec::new()));
         }
     };
     Ok((Vec::new(), vec![lacking.to_owned()]))
 }
 
-fn of_journal() -> Option<Log> {
+fn read_journal() -> Option<Log> {
     let mut journalctl = Command::new("journalctl");
     journalctl.args(UNITS).args(["--quiet", "--no-pager", "--no-hostname", "--output=short-iso", &format!("--lines={MAX_LINES}")]);
     let lines = last_lines(journalctl.output().ok()?.stdout.as_slice()).ok()?;
     (!lines.is_empty()).then(|| Log { from: "journalctl".to_owned(), lines })
 }
 
-fn of_file(path: &Path) -> io::Result<Log> {
+fn read_file(path: &Path) -> io::Result<Log> {
     let mut file = BufReader::new(File::open(path)?);
     if let Some(start) = file.get_ref().metadata()?.len().checked_sub(MAX_BYTES) {
         file.seek(SeekFrom::Start(start))?;
@@ -76,8 +76,8 @@ mod tests {
     fn of_a_long_log_the_last_whole_lines_are_taken() {
         let file = tempfile::NamedTempFile::new().unwrap();
         std::fs::write(&file, [&vec![b'x'; MAX_BYTES as usize][..], b"\nnot UTF-8: \xff\nlast"].concat()).unwrap();
-        assert_eq!(of_file(file.path()).unwrap().lines, ["not UTF-8: \u{fffd}", "last"]);
+        assert_eq!(read_file(file.path()).unwrap().lines, ["not UTF-8: \u{fffd}", "last"]);
         std::fs::write(&file, format!("first\n{}", "line\n".repeat(MAX_LINES))).unwrap();
-        assert_eq!(of_file(file.path()).unwrap().lines, ["line"; MAX_LINES]);
+        assert_eq!(read_file(file.path()).unwrap().lines, ["line"; MAX_LINES]);
     }
 }

@@ -13,15 +13,15 @@ use reqwest::Method;
 use serde_json::{Value, json};
 
 use self::redact::Redactor;
-use super::Examined;
+use super::Diagnosis;
 use crate::client::{Auth, Body, Client};
 use crate::exit::Result;
 use crate::session::now;
 use crate::state;
 
 /// Writes the report to a new file. Returns warnings about missing data.
-pub(super) async fn write(to: &Path, examined: &Examined, config: Option<&Path>, log_files: &[PathBuf]) -> Result<Vec<String>> {
-    let Examined { findings, settings, client, processes, .. } = examined;
+pub(super) async fn write(to: &Path, diagnosis: &Diagnosis, config: Option<&Path>, log_files: &[PathBuf]) -> Result<Vec<String>> {
+    let Diagnosis { findings, settings, client, processes, .. } = diagnosis;
     let (logs, lacking) = logs::gather(log_files, config)?;
     let mut report = json!({
         "format": "voting-report/1",
@@ -36,9 +36,9 @@ pub(super) async fn write(to: &Path, examined: &Examined, config: Option<&Path>,
         "settings": settings.as_ref().map(settings::allowed),
         "files": settings.as_ref().map(|settings| files::sizes(settings.data())),
         "heartbeats": processes.heartbeats,
-        "server": ask(client.as_ref(), "/version").await,
-        "status": ask(client.as_ref(), "/network/status").await,
-        "metrics": ask(client.as_ref(), "/metrics").await,
+        "server": fetch(client.as_ref(), "/version").await,
+        "status": fetch(client.as_ref(), "/network/status").await,
+        "metrics": fetch(client.as_ref(), "/metrics").await,
         "logs": logs,
     });
     Redactor::new(settings.as_ref().map(settings::secrets).unwrap_or_default()).value(&mut report);
@@ -46,11 +46,11 @@ pub(super) async fn write(to: &Path, examined: &Examined, config: Option<&Path>,
 }
 
 /// Fetches a public endpoint, and returns its JSON, its lines, or the error.
-async fn ask(client: Option<&Client>, path: &str) -> Value {
+async fn fetch(client: Option<&Client>, path: &str) -> Value {
     let Some(client) = client else { return Value::Null };
     match client.call(Method::GET, path, Body::Empty, Auth::None).await {
-        Ok(answer) => answer.json().unwrap_or_else(|_| {
-            String::from_utf8_lossy(&answer.bytes).lines().filter(|line| !line.is_empty() && !line.starts_with('#')).collect()
+        Ok(response) => response.json().unwrap_or_else(|_| {
+            String::from_utf8_lossy(&response.bytes).lines().filter(|line| !line.is_empty() && !line.starts_with('#')).collect()
         }),
         Err(error) => json!({ "error": client.explain(error).what }),
     }

@@ -12,7 +12,7 @@ use serde_json::Value;
 
 /// The replacement for a match.
 #[derive(Clone, Copy)]
-enum Becomes {
+enum Replacement {
     /// A text, which may refer to capture groups.
     Text(&'static str),
     /// A label and a number, if the predicate accepts the match.
@@ -20,35 +20,35 @@ enum Becomes {
 }
 
 /// Applied in order, each to the output of the previous one.
-const RULES: [(&str, Becomes); 13] = [
+const RULES: [(&str, Replacement); 13] = [
     // Terminal colour codes, which could separate a name from its value.
-    (r"\x1b\[[0-9;]*m", Becomes::Text("")),
+    (r"\x1b\[[0-9;]*m", Replacement::Text("")),
     // An error in a configuration quotes its line.
-    (r"(?m)((?:^|\s)[0-9]+ \| ).*", Becomes::Text("${1}[left out]")),
-    (r#"(invalid (?:type|value): string )".*""#, Becomes::Text("${1}[left out]")),
-    (r"://\S*@", Becomes::Text("://[secret]")),
+    (r"(?m)((?:^|\s)[0-9]+ \| ).*", Replacement::Text("${1}[left out]")),
+    (r#"(invalid (?:type|value): string )".*""#, Replacement::Text("${1}[left out]")),
+    (r"://\S*@", Replacement::Text("://[secret]")),
     // A link's fragment holds its secret, and a query may hold a person's name.
-    (r"(/[^\s#?]*[#?])\S+", Becomes::Text("${1}[secret]")),
-    (r#"(?i)((?:pass(?:word|wd)?|secret|token|authorization|cookie)[\\"']*\s*[=:]|bearer ).*"#, Becomes::Text("${1}[secret]")),
-    (r#"(?:"[^"]*"|\S+)(?:@|%40)[^\s>,;"]+"#, Becomes::Numbered("mail", |_| true)),
-    (r"(?:[0-9]{1,3}\.){3}[0-9]{1,3}", Becomes::Numbered("address", is_elsewhere)),
+    (r"(/[^\s#?]*[#?])\S+", Replacement::Text("${1}[secret]")),
+    (r#"(?i)((?:pass(?:word|wd)?|secret|token|authorization|cookie)[\\"']*\s*[=:]|bearer ).*"#, Replacement::Text("${1}[secret]")),
+    (r#"(?:"[^"]*"|\S+)(?:@|%40)[^\s>,;"]+"#, Replacement::Numbered("mail", |_| true)),
+    (r"(?:[0-9]{1,3}\.){3}[0-9]{1,3}", Replacement::Numbered("address", is_remote)),
     // A client's IPv6 address has four digits in its first group.
-    (r"[0-9A-Fa-f]{4}:[0-9A-Fa-f:]*:[0-9A-Fa-f]*", Becomes::Numbered("address", is_ipv6)),
-    (r"(?-u:\b)[0-9A-Fa-f]{32,}(?-u:\b)", Becomes::Numbered("hex", |_| true)),
+    (r"[0-9A-Fa-f]{4}:[0-9A-Fa-f:]*:[0-9A-Fa-f]*", Replacement::Numbered("address", is_ipv6)),
+    (r"(?-u:\b)[0-9A-Fa-f]{32,}(?-u:\b)", Replacement::Numbered("hex", |_| true)),
     // Tokens, whose parts are separated by dots.
-    (r"[0-9A-Za-z_+/.-]{20,}=*", Becomes::Numbered("code", looks_drawn)),
+    (r"[0-9A-Za-z_+/.-]{20,}=*", Replacement::Numbered("code", looks_random)),
     // Access codes and ballot codes, as they are printed.
-    (r"[0-9A-Za-z]{4}(?:-[0-9A-Za-z]{4}){4,}", Becomes::Numbered("code", |_| true)),
-    (r"[0-9A-Z]{4,5}(?:[ -][0-9A-Z]{4,5}){3,}", Becomes::Numbered("code", |_| true)),
+    (r"[0-9A-Za-z]{4}(?:-[0-9A-Za-z]{4}){4,}", Replacement::Numbered("code", |_| true)),
+    (r"[0-9A-Z]{4,5}(?:[ -][0-9A-Z]{4,5}){3,}", Replacement::Numbered("code", |_| true)),
 ];
 
 /// The length of an access code, the shortest generated secret. Words are shorter.
-const SHORTEST_DRAWN: usize = 20;
+const MIN_SECRET_LEN: usize = 20;
 
 /// Redacts the texts of one report.
 pub(super) struct Redactor {
     secrets: Vec<String>,
-    rules: Vec<(Regex, Becomes)>,
+    rules: Vec<(Regex, Replacement)>,
     numbers: HashMap<String, usize>,
 }
 
@@ -57,7 +57,7 @@ impl Redactor {
     pub(super) fn new(mut secrets: Vec<String>) -> Self {
         secrets.retain(|secret| !secret.is_empty());
         secrets.sort_by_key(|secret| Reverse(secret.len())); // one may be a part of another
-        let rules = RULES.map(|(pattern, becomes)| (Regex::new(pattern).expect("the patterns are our own"), becomes));
+        let rules = RULES.map(|(pattern, replacement)| (Regex::new(pattern).expect("the patterns are our own"), replacement));
         Self { secrets, rules: rules.into(), numbers: HashMap::new() }
     }
 
@@ -73,10 +73,10 @@ impl Redactor {
 
     fn text(&mut self, text: &str) -> String {
         let mut text = self.secrets.iter().fold(text.to_owned(), |text, secret| text.replace(secret, "[secret]"));
-        for (shape, becomes) in &self.rules {
-            let replaced = match *becomes {
-                Becomes::Text(with) => shape.replace_all(&text, with),
-                Becomes::Numbered(kind, holds) => shape.replace_all(&text, |found: &Captures<'_>| {
+        for (shape, replacement) in &self.rules {
+            let replaced = match *replacement {
+                Replacement::Text(with) => shape.replace_all(&text, with),
+                Replacement::Numbered(kind, holds) => shape.replace_all(&text, |found: &Captures<'_>| {
                     let (found, next) = (found[0].to_owned(), self.numbers.len() + 1);
                     if holds(&found) { format!("[{kind} {}]", self.numbers.entry(found).or_insert(next)) } else { found }
                 }),
@@ -87,7 +87,7 @@ impl Redactor {
     }
 }
 
-fn is_elsewhere(address: &str) -> bool {
+fn is_remote(address: &str) -> bool {
     !address.parse::<Ipv4Addr>().is_ok_and(|address| address.is_loopback() || address.is_unspecified())
 }
 
@@ -97,13 +97,13 @@ fn is_ipv6(text: &str) -> bool {
 }
 
 /// Paths and names of metrics are long too, but made of words and numbers.
-fn looks_drawn(text: &str) -> bool {
+fn looks_random(text: &str) -> bool {
     let is_word = |piece: &str| {
         let letters = piece.trim_end_matches(|letter: char| letter.is_ascii_digit());
-        letters.is_empty() || (piece.len() < SHORTEST_DRAWN && letters.bytes().skip(1).all(|letter| letter.is_ascii_lowercase()))
+        letters.is_empty() || (piece.len() < MIN_SECRET_LEN && letters.bytes().skip(1).all(|letter| letter.is_ascii_lowercase()))
     };
-    let is_drawn = |part: &str| part.len() >= SHORTEST_DRAWN && !part.split(['_', '+', '/', '-', '=']).all(is_word);
-    text.split('.').any(is_drawn)
+    let is_random = |part: &str| part.len() >= MIN_SECRET_LEN && !part.split(['_', '+', '/', '-', '=']).all(is_word);
+    text.split('.').any(is_random)
 }
 
 #[cfg(test)]

@@ -36,7 +36,7 @@ pub(super) fn secrets(settings: &Settings) -> Vec<String> {
     let servers = settings.redis().into_iter().flat_map(|redis| &redis.servers);
     let mut secrets: Vec<_> =
         servers.filter_map(|url| password_in(url)).flat_map(|text| [text.to_owned(), decoded(text)]).collect();
-    let (_, mail, _) = settings.reached();
+    let (_, mail, _) = settings.web_settings();
     let of_mail = mail.and_then(|mail| std::fs::read_to_string(mail.password_file.as_ref()?).ok());
     secrets.extend(of_mail.map(|password| password.trim().to_owned()));
     secrets

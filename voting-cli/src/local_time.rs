@@ -6,42 +6,42 @@ use voting_core::Timestamp;
 use crate::session::now;
 
 /// Times closer than this are shown with seconds.
-const SOON: TimeDelta = TimeDelta::hours(1);
+const SHOW_SECONDS_WITHIN: TimeDelta = TimeDelta::hours(1);
 
 /// Formats a time for use after "at", "until" or "before", such as "18:00 tomorrow".
-pub(crate) fn spoken(moment: Timestamp) -> String {
+pub(crate) fn format_relative(moment: Timestamp) -> String {
     match (in_zone(moment, &Local), in_zone(now(), &Local)) {
-        (Some(moment), Some(now)) => say(&moment, &now),
+        (Some(moment), Some(now)) => phrase(&moment, &now),
         _ => moment.to_string(),
     }
 }
 
 /// Formats a time for a table.
-pub(crate) fn noted(moment: Timestamp) -> String {
+pub(crate) fn format_compact(moment: Timestamp) -> String {
     in_zone(moment, &Local).map_or_else(|| moment.to_string(), |moment| moment.format("%Y-%m-%d %H:%M").to_string())
 }
 
 /// Replaces every timestamp in a text with its local time.
-pub(crate) fn told(text: &str) -> String {
-    let say = |word: &str| {
+pub(crate) fn localize_times(text: &str) -> String {
+    let phrase = |word: &str| {
         let time = word.trim_matches(|c: char| !c.is_ascii_alphanumeric());
         match time.parse::<Timestamp>() {
-            Ok(moment) => word.replace(time, &spoken(moment)),
+            Ok(moment) => word.replace(time, &format_relative(moment)),
             Err(_) => word.to_owned(),
         }
     };
-    text.split_inclusive(char::is_whitespace).map(say).collect()
+    text.split_inclusive(char::is_whitespace).map(phrase).collect()
 }
 
 fn in_zone<Z: TimeZone>(moment: Timestamp, zone: &Z) -> Option<DateTime<Z>> {
     zone.timestamp_millis_opt(i64::try_from(moment.as_millis()).ok()?).single()
 }
 
-fn say<Z: TimeZone>(moment: &DateTime<Z>, now: &DateTime<Z>) -> String
+fn phrase<Z: TimeZone>(moment: &DateTime<Z>, now: &DateTime<Z>) -> String
 where
     Z::Offset: std::fmt::Display,
 {
-    let is_soon = moment.clone().signed_duration_since(now).abs() < SOON;
+    let is_soon = moment.clone().signed_duration_since(now).abs() < SHOW_SECONDS_WITHIN;
     let clock = moment.format(if is_soon && moment.second() > 0 { "%H:%M:%S" } else { "%H:%M" });
     // A machine without a configured zone uses UTC, which may not be the user's zone.
     let zone = if moment.format("%z").to_string() == "+0000" { " UTC" } else { "" };
@@ -73,15 +73,15 @@ mod tests {
             ("2026-05-06T10:00:00Z", "12:00 yesterday"),
             ("2026-12-24T10:05:00Z", "12:05 on Thursday 24 December 2026"),
         ] {
-            assert_eq!(say(&at(moment), &now), expected);
+            assert_eq!(phrase(&at(moment), &now), expected);
         }
         let utc = in_zone("2026-05-08T16:00:00Z".parse().unwrap(), &Utc).unwrap();
-        assert_eq!(say(&utc, &utc), "16:00 UTC today");
+        assert_eq!(phrase(&utc, &utc), "16:00 UTC today");
     }
 
     #[test]
     fn times_within_a_text_are_found() {
-        let text = told("`Board` opens at 2026-05-01T12:00:00Z, not before (2026-05-01T12:00:00.5Z).\n  line 2: 2026");
+        let text = localize_times("`Board` opens at 2026-05-01T12:00:00Z, not before (2026-05-01T12:00:00.5Z).\n  line 2: 2026");
         assert!(!text.contains("T12") && text.starts_with("`Board` opens at ") && text.ends_with("line 2: 2026"), "{text}");
         assert_eq!(text.matches("on Friday 1 May 2026").count(), 2, "{text}");
         assert!(text.contains("2026, not before ("), "{text}");
