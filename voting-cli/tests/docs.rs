@@ -16,18 +16,23 @@ const END: &str = "\u{1}end of command\u{1}";
 
 #[test]
 fn the_lines_of_the_api_document_work() {
-    types("docs/api.md");
+    check_document("docs/api.md");
+}
+
+#[test]
+fn the_lines_of_the_readme_work() {
+    check_document("voting-cli/README.md");
 }
 
 /// One command, and the lines of the document that it and its output take.
 #[derive(Debug, PartialEq)]
-struct Typed {
+struct Example {
     line: usize,
     command: String,
     output: Vec<String>,
 }
 
-fn types(document: &str) {
+fn check_document(document: &str) {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(document);
     let text = std::fs::read_to_string(&path).unwrap();
     let typed = parse(&text);
@@ -39,20 +44,20 @@ fn types(document: &str) {
         return;
     }
     for (typed, actual) in typed.iter().zip(&actual) {
-        let Typed { line, command, output } = typed;
+        let Example { line, command, output } = typed;
         let shapes = |lines: &[String]| lines.iter().map(|line| shape(line)).collect::<Vec<_>>();
         assert_eq!(shapes(output), shapes(actual), "{document}:{line}: `{command}`; {REGENERATE}=1 writes down what comes back");
     }
 }
 
 /// The commands of a document, with what it says that they print.
-fn parse(text: &str) -> Vec<Typed> {
-    let (mut typed, mut inside) = (Vec::<Typed>::new(), false);
+fn parse(text: &str) -> Vec<Example> {
+    let (mut typed, mut inside) = (Vec::<Example>::new(), false);
     for (at, line) in text.lines().enumerate() {
         match (inside, line.strip_prefix("$ "), typed.last_mut()) {
             (false, ..) => inside = line == "```console",
             (true, ..) if line == "```" => inside = false,
-            (true, Some(command), _) => typed.push(Typed { line: at + 1, command: command.to_owned(), output: Vec::new() }),
+            (true, Some(command), _) => typed.push(Example { line: at + 1, command: command.to_owned(), output: Vec::new() }),
             (true, None, Some(last)) => last.output.push(line.to_owned()),
             (true, None, None) => panic!("line {}: output without a command", at + 1),
         }
@@ -61,13 +66,13 @@ fn parse(text: &str) -> Vec<Typed> {
 }
 
 /// Types every command into one shell. Blank lines at the end of an output are not part of it.
-fn run(typed: &[Typed], network: &Network) -> Vec<Vec<String>> {
+fn run(typed: &[Example], network: &Network) -> Vec<Vec<String>> {
     let home = tempfile::tempdir().unwrap();
     let address = network.url.strip_prefix("http://").unwrap();
     let binary = assert_cmd::cargo::cargo_bin!("voting");
     let path = format!("{}:{}", binary.parent().unwrap().display(), std::env::var("PATH").unwrap());
     let mut script = String::new();
-    for Typed { command, .. } in typed {
+    for Example { command, .. } in typed {
         script.push_str(&format!("{}\nprintf '%s%s\\n' '{END}' $?\n", command.replace(DOCUMENTED, address)));
     }
     let mut shell = Command::new("bash");
@@ -95,7 +100,7 @@ fn run(typed: &[Typed], network: &Network) -> Vec<Vec<String>> {
 }
 
 /// The document with the outputs that came.
-fn rewrite(text: &str, typed: &[Typed], actual: &[Vec<String>]) -> String {
+fn rewrite(text: &str, typed: &[Example], actual: &[Vec<String>]) -> String {
     let mut lines: Vec<String> = text.lines().map(str::to_owned).collect();
     for (typed, actual) in typed.iter().zip(actual).rev() {
         let old = typed.line..typed.line + typed.output.len();
