@@ -2,16 +2,16 @@ import react from '@vitejs/plugin-react';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 
-/** Where the development server finds a gateway. */
+/** The gateway behind the development server. */
 const gateway = process.env.VOTING_URL ?? 'http://localhost:8100';
 
-/** The program that shows pages. */
+/** The name of the chunk that renders pages. */
 const APPLICATION = 'application';
 
 /** Paths of the API; everything else belongs to the application. */
 const API = ['/auth', '/ballots', '/board', '/elections', '/genesis', '/network', '/openapi.json', '/user', '/version', '/votes'];
 
-/** Has the page ask for the application together with the program that begins, which would ask for it half a second later. */
+/** Preloads the application chunk from index.html. The entry script would request it one round trip later. */
 const preloadApplication: Plugin = {
   name: 'preload-application',
   transformIndexHtml: {
@@ -25,7 +25,7 @@ const preloadApplication: Plugin = {
 
 export default defineConfig({
   plugins: [react(), preloadApplication],
-  // Wherever a gateway is reached: programs find each other by where they are, and the gateway completes the addresses in the page.
+  // Relative URLs work below any base path. The gateway rewrites those in index.html.
   base: './',
   build: {
     target: 'es2022',
@@ -35,7 +35,7 @@ export default defineConfig({
     reportCompressedSize: false,
     rolldownOptions: {
       output: {
-        // Browsers ask for six files at a time, and for each of them it takes a round trip: few files, by who needs them.
+        // Browsers fetch six files at a time, and each batch costs a round trip, so group the code into few chunks.
         codeSplitting: {
           groups: [
             { name: 'begin', tags: ['$initial'], priority: 3 },
@@ -46,7 +46,7 @@ export default defineConfig({
       },
     },
   },
-  // A worker is a program of its own, and loads what it needs as the page does.
+  // Workers are separate bundles that use dynamic imports.
   worker: { format: 'es' },
   server: {
     proxy: {
@@ -56,9 +56,9 @@ export default defineConfig({
   },
   test: {
     environment: 'happy-dom',
-    // Only what hangs: a machine may be busy with other things.
+    // Generous, so that only a hang fails on a busy machine.
     testTimeout: 120_000,
-    // They compute; a processor left free would only wait for them.
+    // The tests are CPU-bound.
     maxWorkers: '100%',
     include: ['src/**/*.test.{ts,tsx}', 'tests/unit/**/*.test.ts'],
   },

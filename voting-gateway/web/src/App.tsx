@@ -1,4 +1,4 @@
-/** The application: languages, queries, the session's dialog, and the page that the address names. */
+/** The root component: providers, the sign-in dialog and the router. */
 import { QueryClientProvider } from '@tanstack/react-query';
 import { Suspense, useEffect, useRef } from 'react';
 import { Redirect, Route, Router, Switch, useLocation } from 'wouter';
@@ -17,7 +17,7 @@ import { forgetDrafts } from './services/drafts';
 import { useSession } from './session';
 import { Skeleton } from './ui/Skeleton';
 
-/** What one person saw is not shown to the next; what somebody missed while signed out is asked anew. */
+/** Clears cached queries when the user changes, and refetches them after a sign-in. */
 function useQueriesFollowSession(): void {
   const state = useSession();
   const { status } = state;
@@ -26,7 +26,7 @@ function useQueriesFollowSession(): void {
   useEffect(() => {
     const earlier = before.current;
     before.current = { who, status };
-    // Until it was known who is here, nothing was asked.
+    // No query runs while the session is starting.
     if (earlier.status === 'starting' || (earlier.who === who && earlier.status === status)) return;
     if (earlier.who !== who) {
       queries.clear();

@@ -1,4 +1,4 @@
-/** The first program that runs: small, so that what takes round trips is begun while the application itself is still on its way. */
+/** The entry point. It is small, so that prefetching starts while the application bundle is still loading. */
 import './styles/fonts.css';
 import './styles/tokens.css';
 import './styles/base.css';
@@ -10,7 +10,7 @@ import { askAhead } from './app/ahead';
 import { reloadWhenBack } from './app/comeBack';
 import { BASE } from './place';
 
-// The gateway itself answers at the root, too: whoever asks it directly goes on as its proxy has it.
+// A gateway below a base path also serves its root. Add the base path for visitors who bypass the proxy.
 if (!`${location.pathname}/`.startsWith(`${BASE}/`)) history.replaceState(history.state, '', BASE + location.pathname + location.search + location.hash);
 
 const begun = askAhead(location.pathname.slice(BASE.length), location.hash);

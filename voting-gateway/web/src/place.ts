@@ -1,22 +1,19 @@
-/**
- * Where the gateway is reached: at the root of its host, or below a path of it. Whoever runs it decides that, and the built programs
- * find it out by where they were loaded from.
- */
+/** The base path of the gateway. The operator chooses it, and the built scripts derive it from their own URL. */
 
-/** The path above the folder `assets/`, in which all programs of the built application lie. */
+/** Returns the path above `assets/`, the folder of all built scripts. */
 export const pathAbove = (program: string): string => new URL(program).pathname.replace(/\/assets\/[^/]*$/, '');
 
-/** Nothing at the root of the host, otherwise as `/voting`: no slash at the end. */
+/** Empty at the root of the host, otherwise like `/voting`, without a trailing slash. */
 export const BASE = import.meta.env.PROD ? pathAbove(import.meta.url) : '';
 
-/** The same with the host, for addresses that leave this page. */
+/** The origin and base path, for absolute URLs. */
 export const HOME = location.origin + BASE;
 
 /**
- * What something of this gateway's is called among what all pages of a host share: storage, channels, locks. Without it, who signs out
- * at one gateway would be signed out at its neighbour. What is filed by election needs none, as no two gateways have the same.
+ * Scopes a storage key, channel or lock to this gateway, so that gateways on one host keep separate sessions. Keys that contain
+ * an election id are already unique.
  */
 export const nameHere = (name: string): string => name + BASE;
 
-/** The whole address of a link from the gateway. One that does not know where it is reached leaves that to whoever asks. */
+/** Makes a link absolute. A gateway that does not know its public URL returns only a path. */
 export const addressOf = (link: string): string => (link.startsWith('/') ? HOME + link : link);

@@ -1,4 +1,4 @@
-/** Theme and language, kept in this browser. */
+/** Theme and language, stored in this browser. */
 import { useSyncExternalStore } from 'react';
 
 export const THEMES = ['system', 'light', 'dark', 'contrast'] as const;
@@ -26,7 +26,7 @@ const keep = (name: string, value: string): void => {
 const oneOf = <T extends string>(values: readonly T[], value: string | null): T | undefined =>
   values.find((candidate) => candidate === value);
 
-/** The language kept, or the first of the browser's that there is a catalogue for. */
+/** Returns the stored language, or else the browser's first supported one. */
 export function preferredLocale(languages: readonly string[]): Locale {
   const matches = languages.map((language) => oneOf(LOCALES, language.slice(0, 2).toLowerCase()));
   return oneOf(LOCALES, kept('locale')) ?? matches.find((match) => match !== undefined) ?? 'en';

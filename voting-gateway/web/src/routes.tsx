@@ -1,8 +1,7 @@
 /**
- * Every page: its address, who may open it, and whether the navigation names it.
+ * The route table: each page's path, access rule and navigation entry.
  *
- * A new page is one entry here and one file that exports it as default; its code is loaded when it is first opened, and so
- * are the words of its section, where it has one.
+ * A new page is one entry here and one file with a default export. Its code and its section of texts load on the first visit.
  */
 import { lazy, type ComponentType, type LazyExoticComponent } from 'react';
 import type { MessageKeys, NestedKeyOf } from 'use-intl';
@@ -10,7 +9,7 @@ import { readyOr } from './app/ready';
 import type { Messages } from './i18n';
 import { withWords } from './i18n/sections';
 
-/** `public`: everyone. `member`: whoever is signed in. Otherwise who has the role, and administrators. */
+/** `public`: everyone. `member`: any signed-in user. A role: its holders and administrators. */
 export type Access = 'public' | 'member' | 'auditor' | 'organiser' | 'admin';
 
 export type MessageKey = MessageKeys<Messages, NestedKeyOf<Messages>>;
@@ -19,9 +18,9 @@ export interface AppRoute {
   path: string;
   access: Access;
   page: LazyExoticComponent<ComponentType>;
-  /** Words of its entry in the navigation, which those see whom the page is for. */
+  /** The label of its navigation entry, if it has one. */
   nav?: MessageKey;
-  /** Whose navigation names it, where others may open it too. */
+  /** Restricts the navigation entry more than `access` does. */
   navFor?: Access;
 }
 

@@ -1,4 +1,4 @@
-/** The typed client of whoever is signed in: sends the access token, and refreshes it once when it has ended. */
+/** The authenticated API client. It sends the access token, and refreshes it once if it has expired. */
 import { HOME } from '../place';
 import { session } from '../session';
 import { createApi, send } from './http';
@@ -28,7 +28,7 @@ async function sendSigned(request: Request): Promise<Response> {
 
 export const api = createApi(sendSigned);
 
-/** The bytes at a path that is not one of typed answers; null where the caller may not see them. Throws `Problem`. */
+/** Fetches raw bytes. Returns null on 403, and throws `Problem` on other errors. */
 export async function bytesAt(path: string): Promise<Uint8Array<ArrayBuffer> | null> {
   try {
     const response = await sendSigned(new Request(HOME + path));

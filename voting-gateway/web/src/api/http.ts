@@ -1,10 +1,10 @@
-/** The typed client without a session, and how its answers become values or problems. */
+/** The unauthenticated API client, and helpers that turn a response into a value or a `Problem`. */
 import createClient, { type Client } from 'openapi-fetch';
 import { problemFrom, problemOf } from './problem';
 import type { paths } from './schema';
 import { HOME } from '../place';
 
-/** Longest wait for an answer. The gateway gives up after 30 s. */
+/** Slightly above the gateway's own timeout of 30 s. */
 const ANSWER_MS = 31_000;
 
 export type Fetch = (request: Request) => Promise<Response>;
@@ -14,7 +14,7 @@ export function createApi(fetcher: Fetch): Api {
   return createClient<paths>({ baseUrl: HOME, fetch: fetcher });
 }
 
-/** Sends a request, giving up when no answer comes. */
+/** Sends a request with a timeout. */
 export function send(request: Request): Promise<Response> {
   return fetch(request, { signal: AbortSignal.any([request.signal, AbortSignal.timeout(ANSWER_MS)]) });
 }
@@ -28,11 +28,7 @@ interface Answer<T> {
   response: Response;
 }
 
-/**
- * The value that a call answers.
- *
- * Throws `Problem` where it answers an error or not at all.
- */
+/** Returns the response body. Throws `Problem` on an error response or a network failure. */
 export async function answered<T>(call: Promise<Answer<T>>): Promise<NonNullable<T>> {
   const answer = await call.catch((error: unknown) => {
     throw problemFrom(error);
@@ -41,7 +37,7 @@ export async function answered<T>(call: Promise<Answer<T>>): Promise<NonNullable
   return answer.data;
 }
 
-/** The same for calls that answer nothing. */
+/** Waits for a call that has no response body. Throws `Problem` if it fails. */
 export async function done(call: Promise<Answer<unknown>>): Promise<void> {
   const answer = await call.catch((error: unknown) => {
     throw problemFrom(error);

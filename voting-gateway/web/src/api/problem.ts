@@ -1,7 +1,7 @@
-/** Everything that can go wrong with a request, under one stable `code`. */
+/** The error type of all requests, identified by a stable `code`. */
 import type { LineError } from './types';
 
-/** Codes of this application beside those of the API. */
+/** Codes that the client adds to those of the API. */
 export type LocalCode = 'network' | 'timed_out' | 'not_understood';
 
 interface ProblemFields {
@@ -19,7 +19,7 @@ interface ProblemFields {
 
 export class Problem extends Error {
   readonly code: string;
-  /** HTTP status; 0 where no answer came. */
+  /** HTTP status; 0 if no response arrived. */
   readonly status: number;
   readonly title: string;
   readonly detail: string;
@@ -43,7 +43,7 @@ export class Problem extends Error {
     this.ballotHash = fields.ballotHash;
   }
 
-  /** Whether no answer came, so that nobody knows what became of the request. */
+  /** Whether no response arrived, so the outcome of the request is unknown. */
   get isUnanswered(): boolean {
     return this.status === 0;
   }
@@ -64,7 +64,7 @@ export function retrySeconds(header: string | null, now: number = Date.now()): n
   return Number.isNaN(at) ? undefined : Math.max(0, Math.ceil((at - now) / 1000));
 }
 
-/** The problem that an answer tells, whatever its body is: a proxy between may answer with anything. */
+/** Converts an error response. The body may be anything, because a proxy may have sent it. */
 export function problemOf(response: Response, body: unknown): Problem {
   const fields = typeof body === 'object' && body !== null ? (body as Record<string, unknown>) : {};
   return new Problem({
@@ -80,7 +80,7 @@ export function problemOf(response: Response, body: unknown): Problem {
   });
 }
 
-/** The problem behind anything thrown while asking. */
+/** Converts any error that a request throws. */
 export function problemFrom(error: unknown): Problem {
   if (error instanceof Problem) return error;
   const name = error instanceof Error ? error.name : '';

@@ -8,10 +8,10 @@ interface State {
   failed: 'fault' | 'unloaded' | null;
 }
 
-/** What browsers, and the loader of the application, say of a program or style that did not come. */
+/** Matches the errors that browsers and Vite throw when a script or stylesheet fails to load. */
 const UNLOADED = /dynamically imported module|module script failed|unable to preload/i;
 
-/** Catches faults of a page, which leave the rest of the application in order, and pages that could not be loaded. */
+/** Catches a page's render and load errors, so that the rest of the application keeps working. */
 export class ErrorBoundary extends Component<{ children: ReactNode }, State> {
   override state: State = { failed: null };
 

@@ -9,7 +9,7 @@ import { shortHash } from '../ui/format';
 
 export function Footer() {
   const t = useTranslations('footer');
-  // The first page does not wait for what few open: whatever is pressed here begins it.
+  // Few people open the details, so fetch them on the first click in the footer.
   const [isOpened, setOpened] = useState(false);
   const { data: network } = useQuery({ ...networkQuery, enabled: isOpened });
   return (

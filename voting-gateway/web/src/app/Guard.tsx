@@ -4,7 +4,7 @@ import { Forbidden } from '../pages/Forbidden';
 import type { Access } from '../routes';
 import { useAccount } from '../session';
 
-/** The address to go back to after signing in; only paths of this application are followed. */
+/** Returns the path of the sign-in page, which redirects to `back` afterwards. */
 export const loginPath = (back: string): string => `/app/login?back=${encodeURIComponent(back)}`;
 
 export function mayOpen(access: Access, roles: readonly string[] | null): boolean {
@@ -12,11 +12,11 @@ export function mayOpen(access: Access, roles: readonly string[] | null): boolea
   return roles !== null && (access === 'member' || roles.includes(access) || roles.includes('admin'));
 }
 
-/** Whether the navigation names a page: administrators may open those of all roles, and find them in the administration. */
+/** Whether the navigation lists a page. Administrators reach the auditors' pages through the administration instead. */
 export const isFor = (access: Access, roles: readonly string[] | null): boolean =>
   mayOpen(access, roles) && (access !== 'auditor' || roles?.includes('auditor') === true);
 
-/** Lets in who may see a page, and asks the others to sign in or tells them no. */
+/** Renders its children if the user has access. Otherwise redirects to the sign-in page or shows `Forbidden`. */
 export function Guard({ access, children }: { access: Access; children: ReactNode }) {
   const account = useAccount();
   const [location] = useLocation();

@@ -57,7 +57,7 @@ function SignOut() {
   );
 }
 
-/** Closes a menu when the page changes, at Esc, and when something else is pressed. */
+/** Closes the menu on navigation, on Esc and on a click outside it. */
 function useMenu() {
   const menu = useRef<HTMLDetailsElement>(null);
   const [location] = useLocation();

@@ -2,7 +2,7 @@ import { useTranslations } from 'use-intl';
 import { formatClock } from '../ui/format';
 import { useRegion } from '../ui/hooks';
 
-/** Says of when the figures are while the live connection is down. */
+/** Shows the time of the last update while the live connection is down. */
 export function LiveNote({ stale, since }: { stale: boolean; since: number }) {
   const t = useTranslations('live');
   const locale = useRegion();

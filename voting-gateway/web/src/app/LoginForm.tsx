@@ -9,7 +9,7 @@ import { Notice } from '../ui/Notice';
 import { useProblemText } from '../ui/problems';
 
 interface LoginFormProps {
-  /** Whom to take up the session again as; without it, anybody. */
+  /** Fixes the address, to resume an expired session. */
   email?: string;
   /** An account to fill in. */
   filled?: { email: string; password: string } | null;

@@ -2,7 +2,7 @@ import { useId } from 'react';
 import { useTranslations } from 'use-intl';
 import { LOCALES, setLocale, setTheme, THEMES, useChosenLocale, useTheme } from '../preferences';
 
-/** Every language by its own name. */
+/** The native name of each language. */
 const NAMES = { en: 'English', de: 'Deutsch' } as const;
 
 interface SegmentsProps<T extends string> {

@@ -4,7 +4,7 @@ import { Button } from '../ui/Button';
 import { Dialog } from '../ui/Dialog';
 import { LoginForm } from './LoginForm';
 
-/** Takes the session up again over the page, which keeps its step. */
+/** A sign-in dialog for an expired session. The page behind it keeps its state. */
 export function ReLogin() {
   const t = useTranslations('login');
   const state = useSession();

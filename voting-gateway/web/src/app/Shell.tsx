@@ -1,4 +1,4 @@
-/** What stands around every page. */
+/** The layout around every page. */
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Announcer } from '../ui/announcer';

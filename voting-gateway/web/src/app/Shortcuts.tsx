@@ -1,4 +1,4 @@
-/** Keyboard shortcuts: `?` shows them, `g` and a letter goes somewhere. None works while one types. */
+/** Keyboard shortcuts: `?` lists them, `g` and a letter navigates. They are off in input fields. */
 import { useEffect, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { useLocation } from 'wouter';

@@ -1,6 +1,6 @@
 /**
- * Asks for what the first page will need, before there is a page. Most people begin with the list of elections, or with a ballot that they open
- * from a link: on a slow connection each question that waits for another answer would cost them half a second and more.
+ * Prefetches the code and data of the first page, usually the election list or the ballot of a voting link. On a slow
+ * connection, each request that waits for another costs half a second or more.
  */
 import { catalogueOf } from '../i18n/catalogues';
 import { chosenLocale } from '../preferences';
@@ -11,11 +11,11 @@ import { reloadWhenBack } from './comeBack';
 import { queries } from './queries';
 import { keepReady } from './ready';
 
-/** Takes up the session of earlier, which decides what the gateway shows. */
+/** Restores the previous session, which determines the data that the gateway returns. */
 async function takeUpSession(): Promise<void> {
   const { isCutOff } = await session.start();
   if (!isCutOff) return;
-  // Whoever signs in meanwhile keeps the page.
+  // Cancel the reload if the user signs in meanwhile.
   const stop = reloadWhenBack(true);
   session.subscribe(stop);
 }
@@ -25,7 +25,7 @@ async function askForBallot(electionId: string, code: string): Promise<void> {
     await session.enterAhead({ electionId, code });
     await queries.prefetchQuery(electionQuery(electionId));
   } catch {
-    // The page of the link says why.
+    // The `Enter` page shows the error.
     await takeUpSession();
   }
 }
@@ -35,7 +35,7 @@ async function askForList(): Promise<void> {
   await queries.prefetchQuery(electionsQuery);
 }
 
-/** Asks the gateway, and loads the page's program; returns what is under way of that. */
+/** Starts fetching the page's data and code. Returns the promises for the code. */
 function begin(path: string, hash: string): Promise<void>[] {
   const [, electionId] = /^\/vote\/([0-9a-f]+)$/.exec(path) ?? [];
   const code = codeOfLink(hash);
@@ -52,8 +52,8 @@ function begin(path: string, hash: string): Promise<void>[] {
 }
 
 /**
- * `path` is the page's, below where the gateway is reached; `hash` is what stands behind it. Done when there are words and programs to begin with,
- * or cannot be had: whoever needs them asks again, and says so.
+ * Starts prefetching for `path`, which is relative to the base path. Resolves when the texts and code have loaded or failed. The
+ * component that needs them retries and reports a failure.
  */
 export async function askAhead(path: string, hash: string): Promise<void> {
   await Promise.allSettled([...begin(path, hash), catalogueOf(chosenLocale())]);

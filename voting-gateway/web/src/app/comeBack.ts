@@ -1,13 +1,13 @@
 import { BASE } from '../place';
 
-/** How often to look whether the network is back, where the browser does not tell. */
+/** Poll interval, for outages that end without an `online` event. */
 const LOOK_MS = 3_000;
-/** A page that fails as soon as it is loaded is not loaded over and over. */
+/** A page that fails right after loading polls less often, to avoid a reload loop. */
 const [YOUNG_MS, LOOK_LATER_MS] = [10_000, 60_000];
 
 /**
- * Loads the application anew once the network is back; returns what stops that. Some browsers remember as long as a page is open that a
- * part of its program did not come, and never ask for it again.
+ * Reloads the application once the gateway is reachable, and returns a function that cancels this. A reload is needed because
+ * some browsers cache a failed module import for the lifetime of the page.
  */
 export function reloadWhenBack(isSoon = performance.now() > YOUNG_MS): () => void {
   const reload = (): void => location.reload();

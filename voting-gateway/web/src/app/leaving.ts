@@ -1,17 +1,16 @@
 /**
- * Whoever would lose something is asked before the page is left: by a link, a shortcut, the browser's Back, or signing out.
+ * Asks for confirmation before a link, a shortcut, the Back button or signing out discards unsaved changes.
  *
- * Steps of one page leave nothing, and redirections are decisions of the application. Closing the window is the browser's to
- * ask about.
+ * Steps within a page and redirects are not guarded. The browser itself asks before the window closes.
  */
 import type { AroundNavHandler } from 'wouter';
 
-/** Puts the question; `go` leaves. */
+/** Asks the user, and calls `go` if they confirm. */
 type Asked = (go: () => void) => void;
 
 let asked: Asked | null = null;
 
-/** From now on `ask` is asked, until the returned function is called. */
+/** Installs a prompt, and returns a function that removes it. */
 export function askBeforeLeaving(ask: Asked): () => void {
   asked = ask;
   return () => {
@@ -19,7 +18,7 @@ export function askBeforeLeaving(ask: Asked): () => void {
   };
 }
 
-/** Leaves at once, or once whoever is asked says so. */
+/** Calls `go`, after confirmation if a prompt is installed. */
 export function leave(go: () => void): void {
   if (asked === null) go();
   else
@@ -36,19 +35,19 @@ export const aroundNav: AroundNavHandler = (navigate, to, options) => {
   else go();
 };
 
-/** Where the page is, also while the browser shows another address already. */
+/** The location of the rendered page. During `popstate` the browser already shows the next one. */
 let [path, address] = ['', ''];
 const note = (): void => {
   path = location.pathname;
   address = path + location.search;
 };
 
-/** Follows the browser's own movements; before the router does, because it is told at once. */
+/** Guards Back and Forward. Install it before the router, which reacts to `popstate` immediately. */
 export function watchHistory(): () => void {
   const moved = (event: Event): void => {
     if (asked === null || location.pathname === path) return note();
     event.stopImmediatePropagation();
-    // What was wanted is then one step back, wherever it was.
+    // Restore the address. The destination is then exactly one step back.
     history.pushState(null, '', address);
     leave(() => history.back());
   };

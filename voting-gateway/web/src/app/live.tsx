@@ -1,4 +1,4 @@
-/** The live connection of this tab; it begins anew with whoever signs in, so that nobody sees what another may. */
+/** The live connection of this tab. It restarts when the user changes, so that no data leaks between users. */
 import { useEffect, useRef, type ReactNode } from 'react';
 import { createLive } from '../live';
 import { LiveProvider as Provider } from '../live/react';
@@ -13,7 +13,7 @@ const live = createLive({
   onSessionEnded: (token) => void renew(token),
 });
 
-/** Asking for a new token tells whether the session is really over; then the page says so and waits. */
+/** Reconnects with a new token. If the session has really ended, the page asks the user to sign in. */
 async function renew(spent: string | null): Promise<void> {
   const token = await session.refresh(spent).catch(() => null);
   if (token !== null) live.restart();

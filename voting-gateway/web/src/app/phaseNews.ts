@@ -10,7 +10,7 @@ const isLater = (now: string | undefined, shown: string): boolean => now !== und
 const hasFewer = ({ withdrawals }: Status, shown: Shown): boolean => withdrawals !== undefined && withdrawals > shown.withdrawals.length;
 const hasMovedOn = (news: Status, shown: Shown): boolean => isLater(news.phase, shown.phase) || isLater(news.closes_at, shown.closes_at) || hasFewer(news, shown);
 
-/** Asks for an election anew when there is news of a kind; a draft has no live channel. */
+/** Refetches an election when its live status meets a condition. A draft has no live channel. */
 function useNews(election: Shown, isNews: (news: Status, shown: Shown) => boolean): void {
   const { id, phase } = election;
   const queries = useQueryClient();
@@ -21,8 +21,8 @@ function useNews(election: Shown, isNews: (news: Status, shown: Shown) => boolea
   }, [news, isOld, id, queries]);
 }
 
-/** For whoever looks at an election: it has moved on, ends later, or somebody is left out of it. */
+/** Refetches an election when its phase or end changes, or an option is withdrawn. */
 export const usePhaseNews = (election: Shown): void => useNews(election, hasMovedOn);
 
-/** For whoever is choosing: an option is gone. Otherwise they are left in peace. */
+/** Refetches an election only when an option is withdrawn, so that other changes do not interrupt a voter. */
 export const useWithdrawalNews = (election: Shown): void => useNews(election, hasFewer);

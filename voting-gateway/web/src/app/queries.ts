@@ -1,4 +1,4 @@
-/** What was asked of the gateway, and its answers as long as they are good. */
+/** The cache of API responses. */
 import { QueryClient } from '@tanstack/react-query';
 import { problemFrom } from '../api/problem';
 
@@ -7,7 +7,7 @@ const RETRIES = 2;
 export const queries = new QueryClient({
   defaultOptions: {
     queries: {
-      // An offline machine gets an error to show at once; coming online asks again.
+      // Fail at once when offline, and refetch on reconnection.
       networkMode: 'always',
       refetchOnReconnect: true,
       staleTime: 5_000,

@@ -1,15 +1,15 @@
 /**
- * Pages whose programs were loaded ahead are shown at once. React would put a stand-in in their place and keep it for a third of a second,
- * because to it whatever is a promise is not there yet.
+ * Renders preloaded pages immediately. `React.lazy` suspends even on a resolved promise, and then shows the fallback for a third
+ * of a second.
  */
 const programs = new Map<string, unknown>();
 
-/** Keeps the program of a page until it is shown. */
+/** Stores a page's module once it has loaded. */
 export async function keepReady(page: string, program: Promise<unknown>): Promise<void> {
   programs.set(page, await program);
 }
 
-/** What `lazy` asks for a page's program: it is told at once where that is there, without the turn that a promise takes. */
+/** Returns a loader for `lazy` that resolves synchronously if the module is preloaded. */
 export const readyOr =
   <T>(page: string, load: () => Promise<T>) =>
   (): Promise<T> => {

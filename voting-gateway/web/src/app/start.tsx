@@ -1,4 +1,4 @@
-/** Shows the application. */
+/** Mounts the application. */
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { App } from '../App';

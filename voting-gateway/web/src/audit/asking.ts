@@ -1,12 +1,13 @@
 /**
- * A worker verifies and its page fetches: the page has the session, and its answers are believed as little as the gateway's.
+ * Messages between a verifying worker and its page. The page fetches for the worker, because it has the session. The worker
+ * trusts none of the fetched data.
  */
 import { Problem, problemFrom } from '../api/problem';
 import type { Ask } from './board';
 import { type Check, Fault } from './fault';
 import type { Progress } from './everything';
 
-/** What a worker says to its page besides its own answers. */
+/** A message from the worker to the page. */
 export type FromWorker<Answer> =
   | { say: 'ask'; number: number; path: string }
   | { say: 'progress'; progress: Progress }
@@ -14,7 +15,7 @@ export type FromWorker<Answer> =
   | { say: 'fault'; check: Check; code: string; details: Fault['details']; ballots: string[] }
   | { say: 'problem'; problem: { code: string; status: number; detail: string } };
 
-/** What the page answers to a question. */
+/** The page's reply to a fetch request. */
 export type Answered = { number: number; bytes: Uint8Array<ArrayBuffer> | null } | { number: number; problem: { code: string; status: number; detail: string } };
 
 export type Fetch = (path: string) => Promise<Uint8Array<ArrayBuffer> | null>;
@@ -24,7 +25,7 @@ const plain = (error: unknown) => {
   return { code, status, detail };
 };
 
-/** The worker's side. */
+/** Lets a worker fetch through its page. */
 export class Asking {
   private waiting = new Map<number, { resolve: (bytes: Uint8Array | null) => void; reject: (problem: Problem) => void }>();
   private number = 0;
@@ -44,7 +45,7 @@ export class Asking {
   }
 }
 
-/** Does a task of a worker, and says what came of it. */
+/** Runs a task in the worker, and posts its result or error. */
 export async function perform<Answer>(task: () => Promise<Answer>): Promise<void> {
   const say = (said: FromWorker<Answer>): void => postMessage(said);
   try {
@@ -57,7 +58,7 @@ export async function perform<Answer>(task: () => Promise<Answer>): Promise<void
   }
 }
 
-/** The page's side: what a worker answers to a task. */
+/** Sends a task to a worker, serves its fetch requests, and returns its result. */
 export function answerOf<Answer>(worker: Worker, task: object, fetched: Fetch, onProgress: (progress: Progress) => void): Promise<Answer> {
   return new Promise((resolve, reject) => {
     worker.onerror = (event) => {

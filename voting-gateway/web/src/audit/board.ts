@@ -1,7 +1,4 @@
-/**
- * The public board (docs/board.md): a checkpoint that a quorum has signed, tiles of hashes that lead to its root, and the entries under
- * them.
- */
+/** Reads the public board (docs/board.md): the signed checkpoint, the hash tiles and the entries. */
 import { sha256 } from '@noble/hashes/sha2.js';
 
 import { fromBase64, toBase64 } from '../ballot/base64';
@@ -21,13 +18,13 @@ const MAX_LOG = 1 << 24;
 
 export interface Checkpoint {
   size: number;
-  /** In base64, as it stands there. */
+  /** In base64. */
   root: string;
   /** Names of the authorities that have signed. */
   signers: string[];
 }
 
-/** Bytes at an address of the gateway; null where this reader may not see them. */
+/** Fetches a path from the gateway. Returns null if access is denied. */
 export type Ask = (path: string) => Promise<Uint8Array | null>;
 
 /** The id of an authority's key for a log. */
@@ -57,7 +54,7 @@ export function readCheckpoint(note: string, origin: string, { authorities, quor
   return { size: Number(digits), root, signers: signers.map(({ name }) => name) };
 }
 
-/** Null for signatures of another kind. */
+/** Decodes a signature. Returns null for other signature types. */
 function signatureIn(content: string): Uint8Array | null {
   try {
     const bytes = fromBase64(content, 256);
@@ -76,7 +73,7 @@ function tilePath(level: string, index: number, width: number): string {
   return `tile/${level}/${name}${width === TILE_WIDTH ? '' : `.p/${width}`}`;
 }
 
-/** Tiles of a log of a size: index and width. */
+/** Returns the index and width of each tile of a log with `size` entries. */
 const tilesOf = (size: number): [number, number][] =>
   Array.from({ length: Math.ceil(size / TILE_WIDTH) }, (_, index) => [index, Math.min(TILE_WIDTH, size - index * TILE_WIDTH)]);
 
@@ -92,13 +89,13 @@ export async function readHashes(ask: Ask, board: string, { size, root }: Checkp
 }
 
 export interface Entries {
-  /** Those that are as signed, from the first on. */
+  /** The longest prefix of entries that match their hashes. */
   entries: Uint8Array[];
-  /** Place, from 0, of the first that is not the one signed. */
+  /** Index of the first entry that does not match. */
   wrong: number | null;
 }
 
-/** The entries, each compared with its hash; null if this reader may not see them. */
+/** Fetches the entries and compares each with its hash. Returns null if access is denied. */
 export async function readEntries(ask: Ask, board: string, hashes: readonly Uint8Array[], onRead: (done: number) => Promise<void>): Promise<Entries | null> {
   const entries: Uint8Array[] = [];
   for (const [index, width] of tilesOf(hashes.length)) {
@@ -116,7 +113,7 @@ export async function readEntries(ask: Ask, board: string, hashes: readonly Uint
   return { entries, wrong: null };
 }
 
-/** Entries of a tile, each after its length in two bytes, the higher first; what is cut off is left out. */
+/** Splits a tile into entries, each prefixed with a big-endian u16 length. Drops a truncated last entry. */
 function split(bytes: Uint8Array): Uint8Array[] {
   const entries: Uint8Array[] = [];
   for (let at = 0; at + 2 <= bytes.length; ) {

@@ -1,6 +1,6 @@
 /**
- * Who is elected by sums, and by what a contest demands beyond the most votes (docs/SPEC.md, section 15). Rankings and lists are counted by
- * `voting verify`.
+ * Recomputes the winners of contests that are decided by sums and thresholds (docs/SPEC.md, section 15). Only `voting verify`
+ * recounts rankings and party lists.
  */
 import { encode, u16, unhex } from '../ballot/codec';
 import type { DefinedContest } from '../ballot/definition';
@@ -10,7 +10,7 @@ import type { Sums } from './selection';
 
 export interface Roll {
   voters: bigint;
-  /** What the votes of all of them weigh together, if that was stated. */
+  /** Total weight, if the ledger states it. */
   weight: bigint | null;
 }
 
@@ -22,16 +22,16 @@ export interface Decided {
 
 export const isDecidedBySums = (method: string): boolean => ['plurality', 'approval', 'score'].includes(method);
 
-/** Rounded up. */
+/** Returns `whole * of / parts`, rounded up. */
 const part = (whole: bigint, of: bigint, parts: bigint): bigint => (whole * of + parts - 1n) / parts;
 
-/** The sums without the votes for who has withdrawn. A ballot that had one vote, for them, is a blank one then. */
+/** Removes the votes for withdrawn options. In a single-mark contest, those ballots become blank. */
 function struck({ method, max, withdrawn }: DefinedContest, sums: Sums): Sums {
   const emptied = method !== 'score' && max === 1 ? withdrawn.reduce((sum, option) => sum + (sums.options[option] ?? 0n), 0n) : 0n;
   return { ...sums, options: sums.options.map((votes, option) => (withdrawn.includes(option) ? 0n : votes)), blank: sums.blank + emptied };
 }
 
-/** `seed` draws the lots, `place` is that of the contest. */
+/** Decides a contest. `seed` is for drawing lots; `place` is the contest's index. */
 export function decide(contest: DefinedContest, all: Sums, roll: Roll, seed: string, place: number): Decided {
   const sums = struck(contest, all);
   const { elected, decidedByLot } = mostVotes(contest, sums, seed, place);
@@ -61,7 +61,7 @@ function mostVotes({ seats, withdrawn, thresholds, tie_order: order }: DefinedCo
 function judge({ thresholds, max_score }: DefinedContest, { ballots, weight, blank }: Sums, roll: Roll): Decided['verdict'] {
   const { majority, quorum_percent: percent, quorum_of: of } = thresholds;
   if (majority === 'most-votes' && percent === 0) return null;
-  // A roll of which only the size was stated weighs as much, unless the ballots show that weights differ.
+  // Without a stated weight, assume weight 1 per voter, unless the ballots contradict that.
   const rollWeight = roll.weight ?? (weight === ballots ? roll.voters : null);
   const score = BigInt(Math.max(max_score, 1));
   const attainable = (weight - blank) * score;

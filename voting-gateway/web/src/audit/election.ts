@@ -1,6 +1,6 @@
 /**
- * One election of the ledger, replayed (docs/SPEC.md, section 13): what gives its entries their meaning, from the definition to the parts of
- * the trustees. What authorities ask of texts and numbers of a definition is not asked again here: nothing of it changes a count.
+ * Replays one election's ledger entries through the state machine (docs/SPEC.md, section 13). It skips the limits on a
+ * definition's texts and numbers, which do not affect the count.
  */
 import type { BallotContent, Selection } from '../ballot/ballot';
 import { codeOfHash } from '../ballot/code';
@@ -30,19 +30,19 @@ const SEEN_DIGITS = 32;
 export interface Voter {
   pseudonym: string;
   weight: bigint;
-  /** How many keys more can take the place of this one. */
+  /** How many more times the key can be replaced. */
   replaceable: number;
   /** The ballot that counts. */
   counted: { hash: string; ballot: BallotContent } | null;
 }
 
-/** The key of a sealed election, and what parts of the decryption are verified with. */
+/** The key of a sealed election, and the trustees' keys that verify partial decryptions. */
 export interface Seal {
   sealing: Sealing;
   trustees: TrusteeKey[];
 }
 
-/** Where the replay stands in the ledger. */
+/** The block being replayed. */
 interface Place {
   height: bigint;
   time: bigint;
@@ -53,31 +53,31 @@ const FOLLOWING: Partial<Record<Phase, Phase>> = { draft: 'ready', ready: 'sched
 
 export class ElectionReplay {
   definition: Definition | null = null;
-  /** The definition, in which everybody is withdrawn who has withdrawn since: what ballots may say, and what the count goes by. */
+  /** The definition with later withdrawals applied. Ballot validation and the count use it. */
   rules: Definition | null = null;
   phase: Phase = 'draft';
   voters = new Map<string, Voter>();
   /** All ballots by hash, in the order of the ledger. */
   ballots = new Map<string, BallotContent>();
   rollSize = 0n;
-  /** What the votes of the whole roll weigh together; null where only its size was stated. */
+  /** Total weight of the roll; null if only its size was stated. */
   rollWeight: bigint | null = null;
   acts = 0;
   certifications = 0;
   /** Digest of the report that the authorities have certified. */
   report: string | null = null;
-  /** What draws lots: the hash of the block that closed the election. */
+  /** The seed for lots: the hash of the block that closed the election. */
   seed: string | null = null;
   seal: Seal | null = null;
   ceremony: Ceremony | null = null;
-  /** What opened ballots held, by hash. */
+  /** The selections of challenged ballots, by ballot hash. */
   challenged = new Map<string, Selection[]>();
   parts: PartialDecryption[] = [];
-  /** When voting closes: as defined, or later. */
+  /** The end of voting, including extensions. */
   private closes = '';
   private context = '';
   private pseudonyms = new Set<string>();
-  /** Keys that gave way to others. */
+  /** Keys that were replaced. */
   private replaced = new Set<string>();
   private log = '00'.repeat(32);
   private frozen = false;
@@ -126,7 +126,7 @@ export class ElectionReplay {
     return [...this.voters.values()].filter(({ counted }) => counted !== null);
   }
 
-  /** What ballots are bound to. */
+  /** The context that ballots must be bound to. */
   get ballotContext(): string {
     return this.seal ? ballotContext(this.seal.sealing.electionHash) : this.context;
   }
@@ -239,7 +239,7 @@ export class ElectionReplay {
     this.rules = { ...rules, contests: rules.contests.map((own, at) => (at === contest ? { ...own, withdrawn } : own)) };
   }
 
-  /** Whether the voters, with a vote for each who is not certified yet, weigh more than was stated. */
+  /** Whether the total weight exceeds the stated one, assuming weight 1 for each uncertified voter. */
   private isOutweighed(): boolean {
     return this.rollWeight !== null && this.weights() + this.rollSize - BigInt(this.voters.size) > this.rollWeight;
   }
@@ -279,7 +279,7 @@ export class ElectionReplay {
     this.phase = to;
   }
 
-  /** Its attempt is the sequence number of the act that begins it. */
+  /** Starts a ceremony. Its attempt number is the sequence number of the current act. */
   private begunCeremony(): Ceremony {
     const { threshold = 0, trustees = [] } = this.defined.sealing ?? {};
     const setup = { parameters: { trustees: trustees.length, threshold }, context: this.context, attempt: this.acts + 1, trustees: trustees.map(({ key }) => key) };
@@ -303,7 +303,7 @@ export class ElectionReplay {
 
   private weights = (): bigint => [...this.voters.values()].reduce((sum, { weight }) => sum + weight, 0n);
 
-  /** Weights times scores must not be more than what is found again when it is decrypted. */
+  /** Returns the largest total weight whose sums can still be decrypted, given the highest score. */
   private mostWeight(): bigint {
     return MAX_TOTAL / this.defined.contests.reduce((most, { max_score: score }) => (BigInt(score) > most ? BigInt(score) : most), 1n);
   }
@@ -343,7 +343,7 @@ export class ElectionReplay {
     this.voters.set(to, { ...voter, replaceable: voter.replaceable - 1 });
   }
 
-  /** The voter whose ballots a key signs now. */
+  /** Returns the voter who currently holds a key. */
   private voterOf(key: string, about?: { ballot: string }): Voter {
     require(!this.replaced.has(key), 'voters', 'key_replaced', about);
     const voter = this.voters.get(key);
@@ -351,7 +351,7 @@ export class ElectionReplay {
     return voter;
   }
 
-  /** All but the proofs of a sealed ballot, which are verified many at a time. */
+  /** Validates and records a ballot. The proofs of sealed ballots are verified later, in batches. */
   private cast(ballot: BallotContent): void {
     const hash = ballotHash(ballot);
     const about = { ballot: codeOfHash(hash) };
@@ -380,7 +380,7 @@ export class ElectionReplay {
     this.ballots.set(hash, ballot);
   }
 
-  /** Ciphertexts come once, on whatever ballot. */
+  /** Records a ballot's ciphertexts, and refuses any that appeared before. */
   private see(ballot: BallotContent, about: { ballot: string }): void {
     const sealed = sealedSelections(ballot);
     require(Array.isArray(sealed), 'seals', 'sealed_open', about);
@@ -411,7 +411,7 @@ export class ElectionReplay {
     this.challenges.set(ballot.voter, made);
   }
 
-  /** A step of the ceremony, or a part of the decryption, which is verified when the sums are known. */
+  /** Applies a ceremony step, or stores a partial decryption to verify once the sums are known. */
   private trusteeActs({ trustee: key, step }: TrusteeAct): void {
     const { sealing } = this.defined;
     const number = (sealing?.trustees.findIndex((known) => known.key === key) ?? -1) + 1;
@@ -429,7 +429,7 @@ export class ElectionReplay {
   }
 }
 
-/** What the ceremony accepts, or why it does not. */
+/** Runs a ceremony operation, and converts its refusal to a `Fault`. */
 function accepted<T>(act: () => T): T {
   try {
     return act();

@@ -1,4 +1,4 @@
-/** Entries of the ledger (docs/SPEC.md, section 9), as far as an election has them. */
+/** Codecs for the ledger entries that belong to an election (docs/SPEC.md, section 9). */
 import { ballotContent, type BallotContent } from '../ballot/ballot';
 import { type Codec, constant, decode, enumeration, fixed, Malformed, names, struct, text, u16, u32, u64, vec } from '../ballot/codec';
 import { type Definition, definition, time } from '../ballot/definition';
@@ -24,14 +24,14 @@ export type Act =
   | { do: 'prolong'; until: string }
   | { do: 'withdraw'; gone: Gone };
 
-/** Voters who were forgotten, and added after the election was published. */
+/** An addition to the roll after the election was published. */
 export interface Extension {
   voters: bigint;
   weight: bigint;
   reason: string;
 }
 
-/** Who was left out of the count after the election was published, by places from 0. */
+/** An option withdrawn after the election was published. Indices start at 0. */
 export interface Gone {
   contest: number;
   option: number;
@@ -59,7 +59,7 @@ export interface Certification {
   registrar: string;
 }
 
-/** A voter goes on on another device. */
+/** Replaces a voter's key when the voter changes devices. */
 export interface KeyReplacement {
   chain: string;
   election: string;
@@ -90,7 +90,7 @@ export type Entry =
   | ({ kind: 'challenge' } & Signed<Challenge>)
   | ({ kind: 'replace' } & Signed<KeyReplacement>);
 
-/** A variant with its name beside its one field. */
+/** Returns the codec of an act with one field. */
 function act<D extends Act['do'], F extends string, T>(does: D, field: F, codec: Codec<T>): Codec<Act> {
   return {
     read: (from) => ({ do: does, [field]: codec.read(from) }) as unknown as Act,
@@ -140,7 +140,7 @@ function signed<K extends Entry['kind'], T>(kind: K, content: Codec<T>): Codec<E
   };
 }
 
-/** Of the network, and of no election: it cannot stand among an election's own entries. */
+/** Refuses a network-level entry, which cannot belong to an election. */
 const ofNone: Codec<Entry> = {
   read: () => {
     throw new Malformed('an entry of no election');
@@ -150,7 +150,7 @@ const ofNone: Codec<Entry> = {
   },
 };
 
-/** The number of the ledger's entries that trustees make. */
+/** The variant number of a trustee's entry. */
 const TRUSTEE = 6;
 const KINDS: Record<Entry['kind'], number> = { act: 0, certify: 1, cast: 2, trustee: TRUSTEE, challenge: 7, replace: 8 };
 export const entryCodec: Codec<Entry> = enumeration<Entry>(
@@ -172,10 +172,10 @@ export const MAX_ENTRY_BYTES = 65_535;
 
 export const decodeEntry = (bytes: Uint8Array): Entry => decode(entryCodec, bytes, MAX_ENTRY_BYTES);
 
-/** What a trustee signs of an act. */
+/** Returns the bytes that a trustee signs. */
 export const trusteeActBytes = (content: TrusteeAct): Uint8Array<ArrayBuffer> => tagged('voting/trustee-act/v1', trusteeAct, content);
 
-/** Whose signature an entry bears, over what, and what it is for. */
+/** Returns an entry's signing key, signed bytes, chain and election. */
 export function signatureOf(entry: Entry): { key: string; bytes: Uint8Array; chain: string | null; election: string } {
   switch (entry.kind) {
     case 'act': {

@@ -1,5 +1,5 @@
 // @vitest-environment node
-/** Everything that is verified of an election, and everything that a gateway may change about it. */
+/** Full verification of an election, and each way that a gateway could tamper with it. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -232,7 +232,7 @@ describe('what is shown beside', () => {
   });
 });
 
-/** What authorities that lie together could put on the ledger, and a verifier must not accept. */
+/** Entries that colluding authorities could record, and that a verifier must refuse. */
 describe('a ledger that breaks the rules', () => {
   const opened = async () => new World().open();
   /** Everything else is in order: this entry alone is looked at. */

@@ -1,6 +1,6 @@
 /**
- * Everything that a browser can verify of an election without believing the gateway: the board as a quorum has signed it, the ledger that the
- * bundle shows, every entry by the rules, every proof of every sealed ballot, the sums, their decryption, and the result that is published.
+ * Verifies a whole election without trusting the gateway: the board, the bundle's ledger, every entry, the proofs of sealed
+ * ballots, the sums, their decryption and the published result.
  */
 import { hex, Malformed } from '../ballot/codec';
 import { definition as definitionCodec, type Definition } from '../ballot/definition';
@@ -19,18 +19,18 @@ import { comparePublished, compareReport, type Published } from './result';
 import { addUpSealed, decryptionOf, sumsOf } from './seals';
 import { addUp, type Sums } from './selection';
 
-/** A height that is of whoever is in office now. */
+/** The largest height, which selects the current epoch. */
 const NOW = (1n << 64n) - 1n;
-/** Ballots come in while the board is read: it is read again, so often. */
+/** Ballots can arrive while the board is read, so it may take several reads. */
 const TRIES = 3;
 
-/** What is verified. */
+/** The election to verify. */
 export interface Asked {
   id: string;
   chain: string;
-  /** The election as the reader was shown it: the one verified must be this one. */
+  /** The definition shown to the user. The ledger must have the same one. */
   definition: Definition;
-  /** Where it stands, as the reader was shown it. */
+  /** The phase shown to the user. */
   phase: string;
   trusted: Trusted;
 }
@@ -41,18 +41,18 @@ export interface Progress {
   of: number;
 }
 
-/** Tells how far it is, and lets others work meanwhile. */
+/** Reports progress and yields to other tasks. */
 export type Tell = (progress: Progress) => Promise<void>;
 
-/** What was found to hold. */
+/** The summary of a successful verification. */
 export interface Verified {
-  /** Digest of the genesis that it was judged by. */
+  /** Digest of the trusted genesis. */
   genesis: string;
-  /** Who has signed the board, of how many. */
+  /** The authorities that signed the checkpoint. */
   signers: string[];
   authorities: number;
   onBoard: number;
-  /** What only those see who may see the ballots. */
+  /** Null if the user may not see the ballots. */
   ledger: VerifiedLedger | null;
 }
 
@@ -64,7 +64,7 @@ export interface VerifiedLedger {
   counted: number;
   sealed: boolean;
   tests: number;
-  /** Trustees whose parts hold. */
+  /** Number of valid partial decryptions. */
   parts: number;
   /** Sums by contest and option, in the order of the definition; none before the authorities have certified the count. */
   totals: { options: number[]; blank: number }[] | null;
@@ -72,7 +72,7 @@ export interface VerifiedLedger {
   compared: boolean;
 }
 
-/** What was verified, and what a trustee decrypts. */
+/** The summary, and the state that a trustee needs for decrypting. */
 export interface Outcome {
   verified: Verified;
   replay: ElectionReplay | null;
@@ -88,7 +88,7 @@ export async function verifyEverything(asked: Asked, ask: Ask, tell: Tell): Prom
   const said = { genesis, authorities: epoch.authorities.length };
   const verified = (ledger: VerifiedLedger | null): Verified => ({ ...said, signers: board.checkpoint.signers, onBoard: board.checkpoint.size, ledger });
   const hashesOnly: Outcome = { verified: verified(null), replay: null, sums: null };
-  // Sealed ballots are shown to everyone, so that nothing is hidden behind this.
+  // Sealed ballots are public, so a gateway has no excuse to withhold them.
   const isSealed = asked.definition.sealing !== undefined;
   if (board.entries === null) {
     require(!isSealed, 'board', 'wrong_tile');
@@ -104,7 +104,7 @@ export async function verifyEverything(asked: Asked, ask: Ask, tell: Tell): Prom
   for (let tries = 1; tries < TRIES && board.fault === null && board.checkpoint.size < shown.length; tries += 1) board = await readBoard(asked, ask, epoch, step);
   if (board.fault) throw named(board.fault, wrongOn(board, shown));
 
-  // Where the two differ, what a quorum has certified tells which of them lies.
+  // If board and bundle differ, the certificates show which one is wrong.
   const replay = await replayLedger(bundle, { id: asked.id, chain: asked.chain, genesis }, (done, of) => step('ledger', done, of)).catch((error: unknown) => {
     throw error instanceof Fault ? named(error, missingIn(shown, board)) : error;
   });
@@ -145,7 +145,7 @@ interface Board {
   /** Hashes of the entries as the tiles have them. */
   hashes: string[];
   entries: Entries | null;
-  /** What is wrong with it; thrown once it can be named. */
+  /** Thrown later, once the bundle identifies the affected ballots. */
   fault: Fault | null;
 }
 
@@ -162,7 +162,7 @@ async function readBoard({ id, chain }: Asked, ask: Ask, epoch: Epoch, step: (ch
   return { checkpoint, hashes: hashes.map(hex), entries, fault };
 }
 
-/** The bundle that the gateway shows, before anything of it is believed. */
+/** Parses a bundle without verifying it. */
 export function parsed(bytes: Uint8Array): Bundle {
   try {
     return readBundle(bytes);
@@ -174,13 +174,13 @@ export function parsed(bytes: Uint8Array): Bundle {
 
 type Shown = { leaf: string; code: string }[];
 
-/** The code of the first ballot that is wrong on a board, as the bundle has it. */
+/** Returns the code of the bundle's ballot at the first position where the board is wrong. */
 function wrongOn({ hashes, entries }: Board, shown: Shown): string[] {
   const at = entries?.wrong ?? hashes.findIndex((hash, place) => hash !== shown[place]?.leaf);
   return shown[at] ? [shown[at].code] : [];
 }
 
-/** The board has the ballots of a certified ledger, in their order; newer ones may have come since. Says which it has not. */
+/** Checks that the board starts with the ledger's ballots, in order. Newer ballots may follow. */
 function compareBoard(board: Board, shown: Shown): void {
   const { hashes } = board;
   const known = new Set(hashes);
@@ -192,7 +192,7 @@ function compareBoard(board: Board, shown: Shown): void {
   throw named(new Fault('complete', 'not_in_ledger'), extra.length > 0 ? extra : [shown[at]?.code ?? '']);
 }
 
-/** Codes of ballots that stand on the board and not in the bundle. */
+/** Returns the codes of ballots that are on the board but not in the bundle. */
 function missingIn(shown: Shown, { entries, hashes }: Board): string[] {
   const known = new Set(shown.map(({ leaf }) => leaf));
   return (entries?.entries ?? []).flatMap((entry, at) => (known.has(hashes[at] ?? '') ? [] : [codeIn(entry)]));
@@ -216,7 +216,7 @@ function sameDefinition(one: Definition, other: Definition): boolean {
 
 interface Counted {
   sums: Aggregate | null;
-  /** In clear, where that can be known. */
+  /** The plaintext sums; null until they are decrypted. */
   tally: Sums[] | null;
   parts: number;
 }

@@ -1,17 +1,17 @@
-/** What does not hold, and where. */
+/** The error of a failed verification. */
 
-/** What is verified, in the order in which it is told. */
+/** The stages of a verification, in order. */
 export const CHECKS = ['board', 'ledger', 'complete', 'life', 'voters', 'ballots', 'seals', 'tests', 'sums', 'decryption', 'result'] as const;
 export type Check = (typeof CHECKS)[number];
 
 export class Fault extends Error {
   override readonly name = 'Fault';
-  /** Codes of the ballots that it is about. */
+  /** Codes of the affected ballots. */
   ballots: string[];
 
   constructor(
     readonly check: Check,
-    /** What is wrong, by name: see the words of the page. */
+    /** Selects the text in `verify.faults`. */
     readonly code: string,
     readonly details: { detail?: string; ballot?: string; height?: bigint; trustee?: number } = {},
   ) {
@@ -20,7 +20,7 @@ export class Fault extends Error {
   }
 }
 
-/** Goes on, or says what does not hold. */
+/** Throws a `Fault` unless the condition holds. */
 export function require(holds: boolean, check: Check, code: string, details?: Fault['details']): asserts holds {
   if (!holds) throw new Fault(check, code, details);
 }

@@ -1,4 +1,4 @@
-/** SHA-256 at once rather than when the browser gets round to it: thousands of small inputs are hashed here. */
+/** Synchronous SHA-256. An audit hashes thousands of small inputs, for which WebCrypto's promises are too slow. */
 import { sha256 } from '@noble/hashes/sha2.js';
 
 import { type Codec, concat, hex } from '../ballot/codec';

@@ -1,4 +1,4 @@
-/** The ledger that a bundle shows (docs/SPEC.md, section 18): blocks that a quorum has certified, and the election that their entries make. */
+/** Verifies the blocks of a bundle and replays their entries (docs/SPEC.md, section 18). */
 import { codeOfHash } from '../ballot/code';
 import { hex, Malformed, unhex } from '../ballot/codec';
 import { stateRoot } from '../ballot/election';
@@ -13,17 +13,17 @@ import { decodeEntry, type Entry, signatureOf } from './entries';
 import { Fault, require } from './fault';
 import { digestOf, leafOf, partsOf, rootOf } from './hashing';
 
-/** Told after each block. */
+/** Called after each block. */
 export type OnBlock = (done: number, of: number) => Promise<void>;
 
-/** The network and election that the bundle must be of. */
+/** The network and election that the bundle must belong to. */
 export interface Expected {
   id: string;
   chain: string;
   genesis: string;
 }
 
-/** Replays the election of a bundle; throws a {@link Fault} at the first thing that does not hold. */
+/** Replays the election of a bundle. Throws a {@link Fault} at the first failed check. */
 export async function replayLedger({ opening, blocks, closing }: Bundle, expected: Expected, onBlock: OnBlock): Promise<ElectionReplay> {
   const genesis = digestOf('voting/genesis/v1', genesisCodec, opening.genesis);
   require(genesis === expected.genesis, 'ledger', 'other_network');
@@ -36,7 +36,7 @@ export async function replayLedger({ opening, blocks, closing }: Bundle, expecte
     last = await link(block, last, expected.chain, epochs);
     const { header, certificate } = block;
     if (at === blocks.length - 1) require(certificate !== null, 'ledger', 'no_certificate', { height: header.height });
-    // The chain of hashes binds every block below to the last one of its epoch: those are the certificates that matter.
+    // Parent hashes bind each block to the last one of its epoch, so only that certificate needs verifying.
     if (certificate && (header.successor !== null || at === blocks.length - 1)) {
       const fault = await signatureFault(certificate, expected.chain, epochs.at(header.height));
       require(fault === null, 'ledger', 'no_quorum', { height: header.height, detail: fault ?? '' });
@@ -64,7 +64,7 @@ async function provedEpochs({ genesis, handovers }: Bundle['opening'], digest: s
   }
 }
 
-/** That a block stands where it says, on the one before, and holds the entries that it shows. */
+/** Checks that a block follows its parent, and that its header commits to its entries. */
 async function link({ header, certificate, tail, items }: BundleBlock, before: Linked | null, chain: string, epochs: Epochs): Promise<Linked> {
   const at = { height: header.height };
   require(header.chain === chain && header.epoch === epochs.at(header.height).number, 'ledger', 'other_chain', at);
@@ -101,7 +101,7 @@ function read(bytes: Uint8Array, height: bigint): Entry {
   }
 }
 
-/** That no entry is missing, hidden or in another order: the state that a quorum has certified says how it ends. */
+/** Checks the replayed state against the certified root, which proves that no entry is missing or reordered. */
 async function complete(replay: ElectionReplay, path: Bundle['closing']['path'], last: Header | undefined): Promise<void> {
   require((await stateRoot(replay.summary(), path)) === last?.stateRoot, 'complete', 'other_state');
 }
@@ -119,7 +119,7 @@ function counted(replay: ElectionReplay, manifest: Bundle['closing']['manifest']
   require(same && voted <= BigInt(replay.voters.size) && BigInt(replay.voters.size) <= replay.rollSize, 'complete', 'other_counts');
 }
 
-/** The ballots of a bundle with the hashes that the board has of them, in order; before anything of it is believed. */
+/** Returns the board leaf and code of each ballot in a bundle, in order, without verifying anything. */
 export function ballotsIn({ blocks }: Bundle): { leaf: string; code: string }[] {
   const CAST = 2;
   return blocks.flatMap(ownEntries).flatMap((bytes) => (bytes[0] === CAST ? [{ leaf: hex(leafOf(bytes)), code: codeIn(bytes) }] : []));

@@ -1,4 +1,4 @@
-/** A ballot that was opened to test its seal, found on the ledger by its code and computed anew from what opens it. */
+/** Finds a challenged ballot on the ledger by its code, and recomputes its selections from the opening. */
 import type { Selection } from '../ballot/ballot';
 import { codeOfHash } from '../ballot/code';
 import type { DefinedContest } from '../ballot/definition';
@@ -21,7 +21,7 @@ export interface OpenedBallot {
   genesis: string;
   title: string;
   contests: DefinedContest[];
-  /** What it held; where it was not opened, whether it is cast or unknown. */
+  /** The selections; or, if the ballot was not challenged, whether it was cast or is unknown. */
   held: Selection[] | 'cast' | 'unknown';
 }
 
@@ -31,7 +31,7 @@ export async function openedBallot({ id, code, trusted }: OpenedAsked, ask: Ask,
   const bytes = await ask(`/elections/${id}/bundle?short=true`);
   require(bytes !== null, 'ledger', 'no_bundle');
   const bundle = parsed(bytes);
-  // Every challenge on the ledger is recomputed on the way, and one that opens something else is a fault.
+  // The replay recomputes every challenge, and fails on a wrong opening.
   const expected = { id, genesis, chain: chainOf(genesis, bundle.opening.partition) };
   const { challenged, ballots, definition } = await replayLedger(bundle, expected, (done, of) => tell({ check: 'ledger', done, of }));
   const [, found] = [...challenged].find(([hash]) => codeOfHash(hash) === code) ?? [];

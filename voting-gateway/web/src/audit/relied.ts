@@ -1,9 +1,9 @@
-/** Whom a verification relies on. */
+/** The root of trust of an audit. */
 import type { Epochs } from '../ballot/epochs';
 import { Refused, relyOn, type Trusted } from '../ballot/finality';
 import { type Check, Fault } from './fault';
 
-/** Who was in office when, by the genesis that this browser relies on, and the genesis' digest. */
+/** Returns the genesis digest and the verified epochs. Throws a `Fault` if they are invalid. */
 export async function relied(trusted: Trusted, check: Check): Promise<{ genesis: string; epochs: Epochs }> {
   let genesis = '';
   try {

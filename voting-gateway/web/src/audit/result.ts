@@ -1,4 +1,4 @@
-/** What was added up here, compared with what the authorities have certified and with what the gateway publishes. */
+/** Compares the locally computed sums with the certified report and the published result. */
 import type { Definition } from '../ballot/definition';
 import { decide, type Decided, isDecidedBySums } from './decide';
 import type { ContestReport, Report } from './report';
@@ -13,7 +13,7 @@ export interface Published {
   contests: { ballots: number; weight: number; blank: number; options: { id: string; votes: number }[] }[];
 }
 
-/** The certified report is of this election, and its sums are those added up here. */
+/** Checks that the certified report belongs to this election and has the locally computed sums. */
 export function compareReport(report: Report, replay: ElectionReplay, definition: Definition, sums: readonly Sums[]): void {
   require(reportDigest(report) === replay.report, 'result', 'other_report');
   const sameElection = report.election === definition.id && report.seed === replay.seed && report.contests.length === definition.contests.length;
@@ -33,7 +33,7 @@ export function compareReport(report: Report, replay: ElectionReplay, definition
   }
 }
 
-/** Those are elected who are by the rules of the contest. */
+/** Checks the reported winners, lots and thresholds against the local decision. */
 export function compareDecision(said: ContestReport, own: Decided): void {
   for (const { option, name, seats } of said.options) require(seats === (own.elected.has(option) ? 1 : 0), 'result', 'other_winner', { detail: name });
   const { verdict, decidedByLot: lots } = said;
@@ -42,7 +42,7 @@ export function compareDecision(said: ContestReport, own: Decided): void {
   require(sameLots && sameVerdict, 'result', 'other_verdict');
 }
 
-/** The figures that the gateway shows are these as well. */
+/** Checks that the gateway publishes the locally computed sums. */
 export function comparePublished(published: Published, replay: ElectionReplay, definition: Definition, sums: readonly Sums[]): void {
   require(published.report === replay.report && published.contests.length === sums.length, 'result', 'shown_report');
   for (const [contest, own] of sums.entries()) {

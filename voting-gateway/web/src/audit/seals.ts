@@ -1,4 +1,4 @@
-/** The proofs of sealed ballots, their sums, and what the trustees have made of them. */
+/** Verifies the proofs of sealed ballots, adds them up, and verifies the decryption. */
 import { codeOfHash } from '../ballot/code';
 import type { Definition } from '../ballot/definition';
 import { BallotRefusal, verifyBatch } from '../sealing';
@@ -8,10 +8,10 @@ import type { ElectionReplay, Seal } from './election';
 import { Fault } from './fault';
 import type { Sums } from './selection';
 
-/** Ballots whose proofs are verified together: more are hardly faster, and progress is told in between. */
+/** Ballots per batch. Larger batches are hardly faster, and progress is reported between them. */
 const BATCH = 16;
 
-/** Verifies every ballot, also of those replaced, and adds up the ones that count. */
+/** Verifies every ballot, including replaced ones, and adds up those that count. */
 export async function addUpSealed(replay: ElectionReplay, { sealing }: Seal, onDone: (done: number, of: number) => Promise<void>): Promise<Aggregate> {
   const aggregate = new Aggregate(sealing.electionHash, sealing.contests);
   const weights = new Map(replay.voted.map(({ counted, weight }) => [counted?.hash, weight]));
@@ -30,7 +30,7 @@ export async function addUpSealed(replay: ElectionReplay, { sealing }: Seal, onD
   return aggregate;
 }
 
-/** Verifies the parts of the trustees; what they make together, once there are enough. */
+/** Verifies and combines the partial decryptions. Returns null below the threshold. */
 export function decryptionOf(replay: ElectionReplay, { trustees, sealing }: Seal, { threshold, min_ballots: least }: NonNullable<Definition['sealing']>, aggregate: Aggregate): Decryption | null {
   try {
     const { good, refused } = judgeParts(trustees, aggregate, replay.parts);
@@ -43,7 +43,7 @@ export function decryptionOf(replay: ElectionReplay, { trustees, sealing }: Seal
   }
 }
 
-/** The sums in clear, as a count of open ballots would state them. */
+/** Converts decrypted totals to the form that open ballots give. */
 export function sumsOf({ contests }: Definition, { ballots, weight }: Aggregate, { totals }: Decryption): Sums[] {
   return contests.map(({ options }, at) => {
     const all = totals[at] ?? [];

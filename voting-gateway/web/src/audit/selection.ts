@@ -1,9 +1,9 @@
-/** Whether a contest of an open election accepts a selection, and what it adds to the sums (docs/SPEC.md, sections 10 and 15). */
+/** Validates and adds up the selections of an open election (docs/SPEC.md, sections 10 and 15). */
 import type { Said } from '../ballot/ballot';
 import type { DefinedContest } from '../ballot/definition';
 import { formOf, mayShareRanks } from '../ballot/form';
 
-/** Null if it is accepted, otherwise the first of the specification's codes. */
+/** Returns the specification's first refusal code that applies, or null if the selection is valid. */
 export function checkSelection(said: Said, contest: DefinedContest): string | null {
   if (said === 'blank') return contest.allow_blank ? null : 'blank_not_allowed';
   if ('sealed' in said) return 'sealed_ballot';
@@ -14,7 +14,7 @@ export function checkSelection(said: Said, contest: DefinedContest): string | nu
     named = said.scores.map(([option]) => option);
   } else if ('marks' in said) named = said.marks;
   else {
-    // The order within a rank, and that none stands empty at the end, is what the encoding allows at all.
+    // Canonical decoding already ensures sorted ranks and no empty rank at the end.
     if (said.ranking.some((tier) => tier.length === 0)) return 'rank_skipped';
     if (said.ranking.some((tier) => tier.length > 1) && !mayShareRanks(contest.method)) return 'ranks_shared';
     named = said.ranking.flat().sort((one, other) => one - other);

@@ -1,4 +1,4 @@
-/** For tests: a small network made up on the spot, with a sealed election from its definition to its result, and the gateway that shows it. */
+/** Test support: an in-memory network and gateway that run a sealed election from definition to result. */
 import { toBase64 } from '../ballot/base64';
 import { concat, encode, hex, unhex } from '../ballot/codec';
 import type { Definition } from '../ballot/definition';
@@ -113,7 +113,7 @@ export class World {
     return this.signed({ kind: 'certify', content: { chain: this.chain, election: ID, voters, registrar: hex(publicKey(REGISTRAR)) } } as Entry, REGISTRAR);
   }
 
-  /** Gives whoever has the key of one number that of another. */
+  /** Returns an entry that replaces voter key `from` with voter key `to`. */
   replacementEntry(from: number, to: number): Entry {
     const [old, next] = [from, to].map((number) => hex(publicKey(voterSeed(number))));
     const content = { chain: this.chain, election: ID, from: old, to: next, registrar: hex(publicKey(REGISTRAR)) };
@@ -189,7 +189,7 @@ export class World {
     }
   }
 
-  /** States the count, as the authorities would. */
+  /** Certifies the report, as the authorities would. */
   async tally(): Promise<void> {
     const { seal } = this.replay;
     const { sealing } = this.definition;
@@ -264,7 +264,7 @@ export class World {
     };
   }
 
-  /** The gateway; some of its answers may be exchanged. */
+  /** Returns a fake gateway. `exchanged` overrides its responses by path. */
   ask(exchanged: Record<string, Uint8Array | null> = {}): Ask {
     const width = this.ballots.length;
     const tile = (level: string) => `/board/${ID}/tile/${level}/000.p/${width}`;

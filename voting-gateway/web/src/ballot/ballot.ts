@@ -1,7 +1,6 @@
 /**
- * Ballots (section 10 of the specification): what a voter says, bound to one election, one key and one sequence number, and
- * signed. Everything known about a ballot follows from its bytes. In a sealed election what is said was sealed before, by
- * `../sealing`; the ballot around it is the same.
+ * Builds, signs and parses ballots (docs/SPEC.md, section 10). A ballot binds selections to one election, key and sequence
+ * number. Sealed elections use the same format, with selections that `../sealing` has encrypted.
  */
 import { toBase64 } from './base64';
 import { codeOfHash } from './code';
@@ -24,13 +23,13 @@ import { digest, parts, tagged } from './hash';
 import type { VoterKey } from './key';
 import { type SealedSelection, sealedSelection } from './sealed';
 
-/** What a voter says in one contest, as the API writes it; options by place, from 0, rankings best first. */
+/** A voter's choice in one contest, in the API's form. Options are indices from 0; rankings are best first. */
 export type Selection = 'blank' | { marks: number[] } | { scores: [number, number][] } | { ranking: number[][] };
 
-/** What stands for it on a ballot: the same, or what nobody can read. */
+/** A selection on a ballot: plain or encrypted. */
 export type Said = Selection | { sealed: SealedSelection };
 
-/** What a ballot is bound to. */
+/** The election and sequence number that a ballot is bound to. */
 export interface BallotContext {
   electionId: string;
   /** `context` of the election, in hexadecimal. */
@@ -39,29 +38,29 @@ export interface BallotContext {
   chain: string;
   /** 1 for the first ballot; higher for each that replaces an earlier one. */
   sequence: number;
-  /** What the voter was shown. If given, the context must be that of this very definition in this chain. */
+  /** The definition shown to the voter. If given, `context` must match it. */
   definition?: Definition;
 }
 
-/** The content of a ballot: what is signed. */
+/** The signed part of a ballot. */
 export interface BallotContent {
   election: string;
-  /** What it is bound to: one definition in one chain; in a sealed election also its key and everything behind that. */
+  /** Binds the ballot to one definition in one chain, and in a sealed election also to H_E. */
   context: string;
   voter: string;
   sequence: number;
   selections: Said[];
 }
 
-/** A ballot that is signed and may be sent, as often as need be: the same bytes count once. */
+/** A signed ballot. Resending it is safe: the same bytes count once. */
 export interface SealedBallot {
   electionId: string;
-  /** What is sent: content and signature. */
+  /** The encoded content, followed by the signature. */
   bytes: Uint8Array;
   base64: string;
-  /** Identity of the content. */
+  /** Digest of the content, which identifies the ballot. */
   hash: string;
-  /** The same for people. */
+  /** The short form of the hash that voters note down. */
   code: string;
   selections: Said[];
   /** The key that signed it. */
@@ -166,10 +165,10 @@ export async function makeBallot(
   );
 }
 
-/** What the voter signs of a ballot. */
+/** Returns the bytes that the voter signs. */
 export const signedBytes = (content: BallotContent): Uint8Array<ArrayBuffer> => tagged(TAG, ballotContent, content);
 
-/** Signs a ballot with the key that it names, to be sent. */
+/** Signs a ballot. `key` must be the key that the content names. */
 export async function signBallot(content: BallotContent, key: VoterKey): Promise<SealedBallot> {
   if (content.voter !== key.publicKey)
     throw new BallotError('invalid_context', 'the ballot is made for another key than the one that signs it');
@@ -180,7 +179,7 @@ export async function signBallot(content: BallotContent, key: VoterKey): Promise
   return openBallot(concat(bytes, signature), new Date().toISOString());
 }
 
-/** Reads a signed ballot from its bytes; throws `Malformed` on any others. */
+/** Parses a signed ballot without verifying the signature. Throws `Malformed`. */
 export async function openBallot(bytes: Uint8Array, madeAt: string): Promise<SealedBallot> {
   const said = decode(ballotContent, bytes.subarray(0, Math.max(0, bytes.length - SIGNATURE_BYTES)), MAX_BALLOT_BYTES);
   const hash = await digest(TAG, ballotContent, said);
@@ -217,7 +216,7 @@ async function checkContext({ electionId, context, chain, sequence, definition }
   }
 }
 
-/** The one form of what was said. */
+/** Returns the canonical form of a selection. */
 function canonical(said: Selection): Selection {
   if (said === 'blank') return said;
   if ('marks' in said) return { marks: options(said.marks) };
@@ -232,7 +231,7 @@ function canonical(said: Selection): Selection {
   return { ranking: said.ranking.map(options) };
 }
 
-/** Options ascending, each a place and named once. */
+/** Sorts option indices, and checks that they are valid and distinct. */
 function options(named: number[]): number[] {
   const ascending = [...named].sort((one, other) => one - other);
   if (ascending.length === 0)

@@ -19,7 +19,7 @@ export function codeOfHash(hash: string): string {
   return grouped(digits);
 }
 
-/** The code that somebody typed, or null: case, dashes and blanks do not matter, and letters that look like digits are taken as such. */
+/** Normalizes a typed code, or returns null. Ignores case, dashes and spaces, and reads O, I and L as digits. */
 export function normalizeCode(text: string): string | null {
   if (text.length > 200) return null;
   const typed = text

@@ -1,14 +1,11 @@
-/**
- * The primitive encodings of the specification (section 1): a reader that never trusts a length it has merely read, a
- * writer, and codecs that say the form of a structure once for both directions.
- */
+/** The primitive encodings (docs/SPEC.md, section 1). A codec describes a structure once, for both reading and writing. */
 
 /** Bytes that are not the canonical encoding of anything. */
 export class Malformed extends Error {
   override readonly name = 'Malformed';
 }
 
-/** Takes bytes from the front; what is claimed must have arrived. */
+/** Reads bytes from the front, and checks every length against the remaining input. */
 export class Reader {
   private at = 0;
 
@@ -61,7 +58,7 @@ export class Writer {
   }
 }
 
-/** How values of one type stand in bytes. */
+/** The binary encoding of one type. */
 export interface Codec<T> {
   read(from: Reader): T;
   write(to: Writer, value: T): void;
@@ -113,7 +110,7 @@ export const text: Codec<string> = {
   },
 };
 
-/** Exactly so many bytes; in memory their lower-case hexadecimal, which compares by `===`. */
+/** A fixed number of bytes, held as lower-case hexadecimal so that `===` compares them. */
 export function fixed(length: number): Codec<string> {
   return {
     read: (from) => hex(from.take(length)),
@@ -124,7 +121,7 @@ export function fixed(length: number): Codec<string> {
   };
 }
 
-/** A count and that many items. Every item takes at least a byte, so a false count ends with the input. */
+/** A length-prefixed list. Every item takes at least one byte, so the remaining input bounds the length. */
 export function vec<T>(item: Codec<T>): Codec<T[]> {
   return {
     read(from) {
@@ -149,7 +146,7 @@ export function opt<T>(item: Codec<T>): Codec<T | null> {
   };
 }
 
-/** Fields in the order in which they are named. */
+/** Fields in declaration order. */
 export function struct<T extends object>(fields: { [K in keyof T]: Codec<T[K]> }): Codec<T> {
   const names = Object.keys(fields) as (keyof T)[];
   return {
@@ -165,7 +162,7 @@ export function constant<T>(value: T): Codec<T> {
   return { read: () => value, write: () => undefined };
 }
 
-/** The number of the variant in one byte, then what the variant has. `which` tells the variant of a value. */
+/** A one-byte variant number, then the variant's fields. `which` returns the number for a value. */
 export function enumeration<T>(variants: readonly Codec<T>[], which: (value: T) => number): Codec<T> {
   return {
     read(from) {
@@ -184,7 +181,7 @@ export function enumeration<T>(variants: readonly Codec<T>[], which: (value: T) 
   };
 }
 
-/** An enumeration of mere names. */
+/** An enumeration without fields. */
 export function names<T extends string>(...all: readonly T[]): Codec<T> {
   return enumeration<T>(all.map(constant), (name) => all.indexOf(name));
 }
@@ -195,7 +192,7 @@ export function encode<T>(codec: Codec<T>, value: T): Uint8Array<ArrayBuffer> {
   return writer.finish();
 }
 
-/** Canonical decoding: not longer than the type's bound, nothing behind the value, and the same bytes when encoded again. */
+/** Decodes canonical bytes: at most `limit`, with no trailing bytes, and identical when encoded again. */
 export function decode<T>(codec: Codec<T>, bytes: Uint8Array, limit: number): T {
   if (bytes.length > limit) throw new Malformed(`${bytes.length} bytes, at most ${limit} are allowed`);
   const reader = new Reader(bytes);

@@ -1,6 +1,6 @@
 /**
- * The definition of an election (section 8 of the specification) and the context that follows from it. A page computes the
- * context from what it shows: a gateway that shows one thing and has another signed is found out before the ballot is sealed.
+ * Encodes an election's definition (docs/SPEC.md, section 8) and computes its context. A page computes the context from the
+ * definition that it shows, so a gateway cannot get a ballot signed for a different one.
  */
 import { bool, type Codec, constant, enumeration, fixed, names, struct, text, u16, u64, u8, unhex, vec } from './codec';
 import { METHODS } from '../api/counting';
@@ -64,7 +64,7 @@ export interface Definition {
   created_by: string;
 }
 
-/** RFC 3339 in people's form, milliseconds in bytes. */
+/** A time: RFC 3339 in memory, Unix milliseconds in bytes. */
 export const time: Codec<string> = {
   read: (from) => new Date(Number(u64.read(from))).toISOString(),
   write: (to, value) => u64.write(to, BigInt(Date.parse(value))),
@@ -79,7 +79,7 @@ const option: Codec<{ name: string; description?: string }> = {
 };
 
 const MAJORITIES = ['most-votes', 'simple', 'two-thirds', 'absolute'];
-/** The rules beside a majority, each with a bit of its own from the third on: what is usual, and what holds where the bit is set. */
+/** The rules stored as flags, from bit 2 upwards: the name, the default, and the value when the bit is set. */
 const BESIDE = [
   ['unranked', 'last', 'no-opinion'],
   ['earlier_stages', 'decide', 'ignore'],
@@ -89,11 +89,11 @@ const BESIDE = [
   ['ties_by', 'lot', 'list'],
 ] as const;
 
-/** In bytes further rules of a contest stand among those for winners, in the API beside them. */
+/** Rules that are encoded with the thresholds, although the API has them on the contest. */
 type Beside = Pick<DefinedContest, 'order' | 'unranked' | 'earlier_stages'> & { ties_by?: string };
 type Rules = Thresholds & Beside;
 
-/** A majority in two bits, then the rules beside it, then the quorum. What is usual is not said of a definition that was read. */
+/** The majority in two bits, six flags, then the turnout quorum. Decoding omits flags that have their default. */
 const thresholds: Codec<Rules> = {
   read(from) {
     const rules = u8.read(from);
@@ -104,7 +104,7 @@ const thresholds: Codec<Rules> = {
   write(to, rules) {
     const bits = BESIDE.map(([rule, ...words]) => (words as string[]).indexOf(rules[rule] ?? words[0]));
     const places = [MAJORITIES.indexOf(rules.majority), ...bits];
-    // What this version does not know is no number, and so refused.
+    // An unknown value becomes NaN, which `u8` refuses.
     u8.write(to, places.includes(-1) ? NaN : places.reduce((byte, place, at) => byte + (place << (at === 0 ? 0 : at + 1))));
     u8.write(to, rules.quorum_percent);
   },
@@ -136,7 +136,7 @@ const contest: Codec<DefinedContest> = {
   },
 };
 
-/** A number of 64 bits that people count to. */
+/** A u64 that is small enough for a JavaScript number. */
 const count: Codec<number> = {
   read: (from) => Number(u64.read(from)),
   write: (to, value) => u64.write(to, BigInt(value)),
@@ -171,7 +171,7 @@ const written: Codec<Written> = struct<Written>({
   created_by: text,
 });
 
-/** In bytes the trustees are part of the rule, in the API they stand beside it. */
+/** The encoding nests the trustees in `secrecy`; the API has them in `sealing`. */
 export const definition: Codec<Definition> = {
   read(from) {
     const { secrecy, ...defined } = written.read(from);
@@ -183,7 +183,7 @@ export const definition: Codec<Definition> = {
   },
 };
 
-/** What ballots under a definition in a chain are bound to; null if the definition says what this version cannot write. */
+/** Returns the context that ballots are bound to, or null if this version cannot encode the definition. */
 export async function contextOf(defined: Definition, chain: string): Promise<string | null> {
   try {
     const definitionDigest = await digest('voting/election/v1', definition, defined);

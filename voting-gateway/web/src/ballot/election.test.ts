@@ -1,5 +1,5 @@
 // @vitest-environment node
-/** Proofs of elections: what holds, and every lie that a gateway might try. */
+/** Valid and forged election proofs. */
 import { beforeAll, describe, expect, it } from 'vitest';
 
 import { toBase64 } from './base64';

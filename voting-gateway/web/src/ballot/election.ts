@@ -1,5 +1,5 @@
 /**
- * What a quorum has certified of an election (section 16 of the specification), above all what its ballots are bound to:
+ * Verifies the proof that a quorum has certified an election and its ballot context (docs/SPEC.md, section 16).
  *
  *   summary ─path─▶ state root ─parent hashes─▶ certified header ◀─ quorum
  */
@@ -10,10 +10,10 @@ import { digest } from './hash';
 import { type Certificate, certificate, type Header, header } from './ledger';
 import { leafHash, nodeHash } from './merkle';
 
-/** What an election contributes to the state of the ledger. */
+/** An election's leaf in the ledger's state tree. */
 export interface Summary {
   id: string;
-  /** What its ballots are bound to. */
+  /** The context that its ballots are bound to. */
   context: string;
   phase: string;
   acts: number;
@@ -36,7 +36,7 @@ export const summary: Codec<Summary> = struct<Summary>({
   log: fixed(32),
 });
 
-/** A sibling on the way to the root, and the side on which it stands. */
+/** One step of a Merkle path: a sibling hash and its side. */
 export interface PathStep {
   side: 'left' | 'right';
   sibling: string;
@@ -69,20 +69,20 @@ export type ElectionReason = FinalityReason | 'malformed_proof';
 export interface ElectionCheck {
   verdict: 'certified' | 'invalid';
   reason?: ElectionReason;
-  /** The reason in words, for experts. */
+  /** A technical explanation of `reason`. */
   detail?: string;
-  /** What is certified. */
+  /** This and the following fields are empty if the proof is invalid. */
   electionId: string;
   context: string;
   phase: string;
   chain: string;
   signers: string[];
   authorities: string[];
-  /** Digest of the genesis that it was judged by. */
+  /** Digest of the trusted genesis. */
   genesis: string;
 }
 
-/** Judges a proof by the authorities that the caller relies on. Of an invalid one nothing is told but why. */
+/** Verifies an election proof against the trusted authorities. */
 export async function checkElection(proofBase64: string, relied: Trusted): Promise<ElectionCheck> {
   const nothing = { electionId: '', context: '', phase: '', chain: '', signers: [], authorities: [], genesis: '' };
   try {
@@ -93,7 +93,7 @@ export async function checkElection(proofBase64: string, relied: Trusted): Promi
   }
 }
 
-/** Judges a proof by what is held, and if that fails by what is asked for anew: the authorities may have changed since. */
+/** Verifies a proof with the cached authorities, and on failure with freshly fetched ones: they may have changed. */
 export async function checkCurrent(proofBase64: string, trusted: TrustedSource): Promise<ElectionCheck> {
   const check = await checkElection(proofBase64, await trusted(Infinity));
   return check.verdict === 'certified' ? check : checkElection(proofBase64, await trusted(0));
@@ -115,7 +115,7 @@ async function judged(proofBase64: string, relied: Trusted): Promise<Omit<Electi
   return { electionId, context, phase, chain: first.chain, signers, authorities: epoch.authorities.map(({ name }) => name), genesis };
 }
 
-/** The root of the state that a path leads to from an election. */
+/** Computes the state root from an election's summary and Merkle path. */
 export async function stateRoot(election: Summary, path: PathStep[]): Promise<string> {
   let root = await leafHash(concat(unhex(election.id), unhex(await digest('voting/election-summary/v1', summary, election))));
   for (const { side, sibling } of path) root = await (side === 'left' ? nodeHash(sibling, root) : nodeHash(root, sibling));

@@ -1,7 +1,4 @@
-/**
- * Authorities that hand over to others (section 12 of the specification): from a genesis and the proofs of each change, who
- * was in office at which height.
- */
+/** Verifies handovers (docs/SPEC.md, section 12), to determine the authorities at each height from the genesis. */
 import { type Codec, decode, struct, unhex, vec } from './codec';
 import { chainId, epoch as epochCodec, epochDigest, type Epoch, type Genesis, isUsableEpoch } from './genesis';
 import { blockHash, type Certificate, certificate, follows, type Header, header, isTailOf, voteBytes } from './ledger';
@@ -22,24 +19,24 @@ export function decodeHandover(bytes: Uint8Array): Handover {
   return decode(handover, bytes, MAX_BYTES);
 }
 
-/** The authorities of a chain from a first height on. */
+/** An epoch and its first height. */
 interface Term {
   first: bigint;
   epoch: Epoch;
 }
 
-/** Why a list of handovers proves nothing. */
+/** A handover is invalid. */
 export class NotProved extends Error {}
 
-/** The epochs of a chain as far as they are proved. */
+/** The verified epochs of a chain. */
 export class Epochs {
   private constructor(
-    /** The chain, or those of a network that nobody has handed over in. */
+    /** The chain of the handovers, or all chains of the network if there are no handovers. */
     readonly chains: string[],
     private readonly terms: Term[],
   ) {}
 
-  /** From a usable genesis, with its digest. */
+  /** Verifies handovers, starting from a genesis that the caller has validated. */
   static async proved(genesis: Genesis, genesisDigest: string, handovers: Handover[]): Promise<Epochs> {
     const all: string[] = [];
     for (let partition = 0; partition < genesis.partitions; partition += 1) {
@@ -80,7 +77,7 @@ function never(): never {
   throw new Error('no epoch');
 }
 
-/** Whether a certificate speaks of this block, or of the end of its tail. */
+/** Whether a certificate finalizes this block, or the last block of its tail. */
 export async function finalizes({ statement }: Certificate, header: Header, tail: Header[]): Promise<boolean> {
   if (tail.length > MAX_TAIL || (tail.length > 0 && header.successor === null)) return false;
   let parent = { header, hash: await blockHash(header) };
@@ -91,7 +88,7 @@ export async function finalizes({ statement }: Certificate, header: Header, tail
   return statement.kind === 'finalize' && statement.view === parent.header.view && statement.block === parent.hash;
 }
 
-/** What is wrong with the signatures of a certificate: a quorum of distinct authorities, each signature valid. */
+/** Checks for valid signatures from a quorum of distinct authorities. Returns the error, or null. */
 export async function signatureFault(
   { statement, signatures }: Certificate,
   chain: string,

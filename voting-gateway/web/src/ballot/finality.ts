@@ -1,6 +1,6 @@
 /**
- * What receipts and proofs of elections have in common (section 16 of the specification): headers that lead from a block to a
- * certified one, and a quorum of those who were in office then.
+ * Checks shared by receipts and election proofs (docs/SPEC.md, section 16): the headers link a block to a certified one, and a
+ * quorum of that epoch signed the certificate.
  */
 import { fromBase64 } from './base64';
 import { Malformed } from './codec';
@@ -11,10 +11,10 @@ import { blockHash, type Certificate, follows, type Header } from './ledger';
 /** Longest receipt or proof, in bytes. */
 export const MAX_PROOF_BYTES = 76_296;
 const MAX_HEADERS = 256;
-/** Longest proof of a change, in bytes. */
+/** Longest handover, in bytes. */
 const MAX_HANDOVER_BYTES = 53_356;
 
-/** Why something proves nothing: the specification's reasons, but for the genesis. */
+/** Why a proof is invalid. All reasons except `invalid_genesis` come from the specification. */
 export type FinalityReason =
   | 'invalid_genesis'
   | 'header_count'
@@ -33,16 +33,16 @@ export class Refused<Reason extends string = FinalityReason> extends Error {
   }
 }
 
-/** What a receipt is judged by: the genesis, and the proofs of every change of the authorities since, in order. */
+/** The root of trust: the genesis, and all later handovers in order. */
 export interface Trusted {
   genesis: Uint8Array;
   handovers: string[];
 }
 
-/** Where it comes from: what is held already if it is at most so many milliseconds old, else asked for anew. */
+/** Returns the root of trust, from the cache if it is at most `staleTime` milliseconds old. */
 export type TrustedSource = (staleTime: number) => Promise<Trusted>;
 
-/** What an attempt reads, or the reason why it cannot be read. */
+/** Runs a decoder, and converts `Malformed` to an invalid proof with this reason. */
 export function read<T, Reason extends string>(attempt: () => T, reason: Reason | FinalityReason): T {
   try {
     return attempt();
@@ -52,7 +52,7 @@ export function read<T, Reason extends string>(attempt: () => T, reason: Reason 
   }
 }
 
-/** Who was in office when, and the digest of the genesis; `told` gets the digest as soon as it is known. */
+/** Verifies the genesis and the handovers. Reports the genesis digest early, even if a handover then fails. */
 export async function relyOn({ genesis: bytes, handovers }: Trusted, told: (digest: string) => void): Promise<Epochs> {
   const genesis = read(() => decodeGenesis(bytes), 'invalid_genesis');
   if (!(await isUsableGenesis(genesis))) throw new Refused('invalid_genesis', 'the genesis breaks its own rules');
@@ -70,7 +70,7 @@ export async function relyOn({ genesis: bytes, handovers }: Trusted, told: (dige
   }
 }
 
-/** The first and the last of the headers, of which there are neither none nor too many. */
+/** Checks the number of headers, and returns the first and the last. */
 export function ends(headers: Header[]): [first: Header, last: Header] {
   const [first] = headers;
   const last = headers.at(-1);
@@ -80,7 +80,7 @@ export function ends(headers: Header[]): [first: Header, last: Header] {
   return [first, last];
 }
 
-/** The hash of the last header: all belong to one chain and epoch, and each follows the one before. */
+/** Checks that the headers form a sequence within one chain and epoch. Returns the hash of the last. */
 export async function linked(headers: Header[], epochs: Epochs, epoch: Epoch): Promise<string> {
   const [{ chain }] = ends(headers);
   if (!headers.every((header) => header.chain === chain && header.epoch === epoch.number)) {
@@ -101,7 +101,7 @@ export async function linked(headers: Header[], epochs: Epochs, epoch: Epoch): P
   return hash;
 }
 
-/** Names of those whose certificate finalizes a header with this hash: a quorum. */
+/** Checks that the certificate finalizes `last` with a quorum. Returns the signers' names. */
 export async function signersOf(certificate: Certificate, last: Header, hash: string, epoch: Epoch): Promise<string[]> {
   const { statement, signatures } = certificate;
   if (statement.kind !== 'finalize' || statement.view !== last.view || statement.block !== hash) {

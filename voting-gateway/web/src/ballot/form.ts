@@ -1,4 +1,4 @@
-/** How a ballot names options, by the method of its contest (docs/SPEC.md, section 10). */
+/** The properties of each count method, such as its ballot form (docs/SPEC.md, section 10). */
 import { FACTS } from '../api/counting';
 
 export type Form = 'marks' | 'scores' | 'ranking';
@@ -13,7 +13,7 @@ interface Facts {
 }
 
 const KNOWN: Readonly<Record<string, Facts>> = FACTS;
-/** A method of a later version is shown as marks, and no ballot is cast by it: nobody can write its definition. */
+/** A method from a later version is shown as marks. No ballot is cast with it, because its definition cannot be encoded. */
 const UNKNOWN: Facts = { form: 'marks', lists: false, equalRanks: false, oneSeat: false };
 
 export const factsOf = (method: string): Facts => KNOWN[method] ?? UNKNOWN;

@@ -1,7 +1,4 @@
-/**
- * The genesis of a network (section 7 of the specification): who the authorities are and how many make a quorum. It is what a
- * receipt is judged by.
- */
+/** The genesis of a network (docs/SPEC.md, section 7). It names the first authorities and the quorum, and is the root of trust. */
 import {
   type Codec,
   constant,
@@ -103,7 +100,7 @@ async function areNamedKeys(list: NamedKey[]): Promise<boolean> {
   return list.every(({ name, key }) => isLine(name, MAX_NAME_BYTES) && isUsableKey(unhex(key)));
 }
 
-/** Whether everything holds that the specification asks of an epoch. */
+/** Whether an epoch satisfies the specification. */
 export async function isUsableEpoch({ authorities, quorum, leader, timers }: Epoch): Promise<boolean> {
   return (
     authorities.length >= 1 &&
@@ -121,7 +118,7 @@ export async function isUsableEpoch({ authorities, quorum, leader, timers }: Epo
   );
 }
 
-/** Whether everything holds that the specification asks of a genesis. */
+/** Whether a genesis satisfies the specification. */
 export async function isUsableGenesis({ network, epoch, officers, partitions }: Genesis): Promise<boolean> {
   return (
     isLine(network, MAX_NAME_BYTES) &&

@@ -1,6 +1,6 @@
 /**
- * Voters' keys that were made apart from the servers and come in a link: 32 bytes in Crockford's base 32, and three that find
- * mistakes. `voting voters send` writes them. No server is told the key: it gets a signature that shows whose it is.
+ * Voter keys that `voting voters send` generates offline and puts in a link: 32 bytes and a 3-byte checksum in Crockford's base
+ * 32. The server never receives the key, only a signature that proves possession.
  */
 import { Problem } from '../api/problem';
 import { concat, equal, hex, unhex } from './codec';
@@ -14,13 +14,13 @@ const KEY_DIGITS = ((32 + SUM_BYTES) * 8) / 5;
 export { isKey };
 
 export interface GivenKey {
-  /** Stands in the place of an access code. */
+  /** Sent instead of an access code. */
   proof: string;
-  /** Keeps the key where ballots of this voter are signed from. */
+  /** Stores the key as this voter's signing key. */
   keep(accountId: string): Promise<void>;
 }
 
-/** The key in a link. Throws `Problem` where the link is not as it was sent. */
+/** Parses the key in a link. Throws `Problem` if the link is damaged. */
 export async function givenKey(code: string, electionId: string | undefined): Promise<GivenKey> {
   const seed = await seedIn(typed(code));
   if (seed === null || !/^[0-9a-f]{32}$/.test(electionId ?? '')) throw new Problem({ code: 'invalid_voter_key', status: 422 });

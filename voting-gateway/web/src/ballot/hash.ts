@@ -1,7 +1,4 @@
-/**
- * SHA-256 under the domain tags of the specification (section 2). The browser's own where it offers one: only pages from
- * https or from this machine have `crypto.subtle`; elsewhere a library is loaded.
- */
+/** SHA-256 with domain tags (docs/SPEC.md, section 2). Uses `crypto.subtle` in secure contexts, and loads a library elsewhere. */
 import { type Codec, concat, encode, hex } from './codec';
 
 export async function sha256(bytes: Uint8Array<ArrayBuffer>): Promise<Uint8Array> {
@@ -11,12 +8,12 @@ export async function sha256(bytes: Uint8Array<ArrayBuffer>): Promise<Uint8Array
   return digestOf(bytes);
 }
 
-/** What stands before everything that is hashed or signed: length and letters of its tag. */
+/** Returns the length-prefixed tag that precedes all hashed or signed data. */
 export function prefix(tag: string): Uint8Array {
   return Uint8Array.from([tag.length, ...new TextEncoder().encode(tag)]);
 }
 
-/** What is signed: the tag, then the encoding. */
+/** Returns the bytes to sign: the tag, then the encoded value. */
 export function tagged<T>(tag: string, codec: Codec<T>, value: T): Uint8Array<ArrayBuffer> {
   return concat(prefix(tag), encode(codec, value));
 }

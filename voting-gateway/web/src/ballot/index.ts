@@ -1,6 +1,6 @@
 /**
- * What a voter does that nobody can do for them: hold a key, seal a ballot, judge a receipt. Everything here follows
- * docs/SPEC.md byte for byte and runs without asking a server.
+ * The voter's cryptography: holds keys, signs ballots and verifies receipts. It follows docs/SPEC.md byte for byte and makes no
+ * requests.
  */
 export {
   type BallotContent,

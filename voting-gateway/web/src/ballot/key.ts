@@ -1,6 +1,6 @@
 /**
- * The voter's key of one election, kept in this browser until the voter goes on on another device. Where the browser
- * has Ed25519 of its own, no script can ever read the secret; elsewhere a seed is kept beside it.
+ * A voter's signing key for one election, stored in this browser. It is a non-extractable WebCrypto key if the browser supports
+ * Ed25519, and a plain seed otherwise.
  */
 import { concat, hex, unhex } from './codec';
 import { readOrAdd, read, removeIf, StoreError, type StoreKey, write } from './store';
@@ -9,33 +9,33 @@ export interface VoterKey {
   /** 64 hexadecimal digits. */
   publicKey: string;
   sign(message: Uint8Array): Promise<Uint8Array>;
-  /** Who holds the secret: the browser, out of reach of scripts, or this program. */
+  /** Scripts cannot read a `webcrypto` secret. */
   storage: 'webcrypto' | 'software';
 }
 
-/** What is kept. */
+/** The record in IndexedDB. */
 type Kept =
   | { storage: 'webcrypto'; publicKey: string; secret: CryptoKey }
   | { storage: 'software'; publicKey: string; seed: Uint8Array };
 
 const ALGORITHM = 'Ed25519';
 
-/** The key of an account in an election: the one kept, or a new one. */
+/** Returns an account's key for an election, and creates it if there is none. */
 export async function voterKey(accountId: string, electionId: string): Promise<VoterKey> {
   const place: StoreKey = [accountId, electionId];
   const there = (await read('keys', place)) as Kept | undefined;
   return usable(there ?? (await keepNew(place)));
 }
 
-/** What stands before a secret of this algorithm where browsers take one (RFC 8410). */
+/** The PKCS #8 prefix of an Ed25519 private key (RFC 8410). */
 const PKCS8 = '302e020100300506032b657004220420';
 
-/** Keeps a key that was made elsewhere, in the place of another one. */
+/** Stores an imported key, replacing any existing one. */
 export async function keepKey(place: StoreKey, seed: Uint8Array<ArrayBuffer>, publicKey: string): Promise<void> {
   const software: Kept = { storage: 'software', publicKey, seed };
   const kept = await importKey(seed).then((secret): Kept => ({ storage: 'webcrypto', publicKey, secret }), () => software);
   await write('keys', place, kept).catch((error: unknown) => {
-    // Some browsers take such keys and cannot keep them.
+    // Some browsers can import such a key but not store it.
     if (!(error instanceof StoreError && error.code === 'unstorable')) throw error;
     return write('keys', place, software);
   });
@@ -44,7 +44,7 @@ export async function keepKey(place: StoreKey, seed: Uint8Array<ArrayBuffer>, pu
 const importKey = async (seed: Uint8Array<ArrayBuffer>): Promise<CryptoKey> =>
   crypto.subtle.importKey('pkcs8', concat(unhex(PKCS8), seed), ALGORITHM, false, ['sign']);
 
-/** Another key in the place of one that signs nothing any more. Of several tabs, all get the same. */
+/** Replaces a revoked key. Concurrent tabs all get the same new key. */
 export async function anotherKey(accountId: string, electionId: string, publicKey: string): Promise<VoterKey> {
   await removeIf('keys', [accountId, electionId], (kept) => (kept as Kept).publicKey === publicKey);
   return voterKey(accountId, electionId);
@@ -56,13 +56,13 @@ async function keepNew(place: StoreKey): Promise<Kept> {
   try {
     return (await readOrAdd('keys', place, own)) as Kept;
   } catch (error) {
-    // Some browsers make such keys and cannot keep them.
+    // Some browsers can generate such a key but not store it.
     if (!(error instanceof StoreError && error.code === 'unstorable')) throw error;
     return (await readOrAdd('keys', place, await newSoftwareKey())) as Kept;
   }
 }
 
-/** Null where the browser does not know the algorithm, or offers none to this page. */
+/** Returns null if WebCrypto or its Ed25519 is unavailable. */
 async function newBrowserKey(): Promise<Kept | null> {
   const subtle = globalThis.crypto?.subtle as SubtleCrypto | undefined;
   if (!subtle) return null;

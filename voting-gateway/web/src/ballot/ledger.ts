@@ -24,7 +24,7 @@ export interface Header {
   stateRoot: string;
   timestamp: bigint;
   preference: Preference | null;
-  /** Digest of the epoch that follows: this block is the last of its own, or one above that. */
+  /** Digest of the next epoch. Set in the last block of an epoch and in its tail. */
   successor: string | null;
 }
 
@@ -54,7 +54,7 @@ export const header: Codec<Header> = struct<Header>({
   successor: opt(hash),
 });
 
-/** The kind itself is told by the number of the variant. */
+/** The variant number encodes `kind`, so this codec does not. */
 function said<K extends 'notarize' | 'finalize'>(kind: K): Codec<{ kind: K; view: bigint; block: string }> {
   return {
     read: (from) => ({ kind, view: u64.read(from), block: hash.read(from) }),
@@ -92,12 +92,12 @@ interface SignedStatement {
 
 const signedStatement: Codec<SignedStatement> = struct<SignedStatement>({ chain: hash, epoch: u32, statement });
 
-/** What an authority signs. */
+/** Returns the bytes that an authority signs. */
 export function voteBytes(chain: string, epoch: number, what: Statement): Uint8Array {
   return tagged('voting/vote/v1', signedStatement, { chain, epoch, statement: what });
 }
 
-/** Whether a header may stand directly above another whose hash is given (section 11). */
+/** Whether `child` may directly follow `parent` (section 11). */
 export function follows(child: Header, parent: Header, parentHash: string): boolean {
   return (
     child.parent.view === parent.view &&
@@ -110,13 +110,13 @@ export function follows(child: Header, parent: Header, parentHash: string): bool
   );
 }
 
-/** The epoch goes on; or it has ended, and the next begins, or nothing happens any more. */
+/** Whether the child continues the epoch or, after its last block, starts the next one or extends the tail. */
 function epochFollows(child: Header, parent: Header): boolean {
   if (parent.successor === null) return child.epoch === parent.epoch;
   return (child.epoch === parent.epoch + 1 && parent.entries > 0) || isTailOf(child, parent);
 }
 
-/** Whether a block above the last one of an epoch changes nothing: it only makes that one final. */
+/** Whether `child` is a tail block: an empty block that only finalizes the last block of an epoch. */
 export function isTailOf(child: Header, parent: Header): boolean {
   return (
     child.epoch === parent.epoch &&
@@ -127,7 +127,7 @@ export function isTailOf(child: Header, parent: Header): boolean {
   );
 }
 
-/** The same preference goes on, or one begins that names this header's own place and the term after. */
+/** Whether the leader preference is unchanged, or starts the next term at this header. */
 function preferenceFollows({ preference, view, height, timestamp }: Header, before: Preference | null): boolean {
   if (samePreference(preference, before)) return true;
   return (

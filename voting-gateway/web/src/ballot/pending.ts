@@ -1,7 +1,4 @@
-/**
- * Sealed ballots whose fate is not known yet. Only the bytes are kept: everything else follows from them, and sending the very
- * same bytes again is always safe.
- */
+/** Stores signed ballots until their outcome is known. The bytes are enough, and resending them is always safe. */
 import { openBallot, type SealedBallot } from './ballot';
 import { Malformed } from './codec';
 import { read, remove, write } from './store';
@@ -17,7 +14,7 @@ export const pending = {
     return write('pending', [accountId, electionId], kept);
   },
 
-  /** Null if there is none, or what is there is no ballot of this election. */
+  /** Returns null unless a well-formed ballot of this election is stored. */
   async load(accountId: string, electionId: string): Promise<SealedBallot | null> {
     const kept = (await read('pending', [accountId, electionId])) as Kept | undefined;
     if (!kept) return null;

@@ -1,7 +1,5 @@
 // @vitest-environment node
-/**
- * The tests of a receipt one by one, on receipts of a network made up here.
- */
+/** Each check of a receipt, on a generated network. */
 import { beforeAll, describe, expect, it } from 'vitest';
 
 import type { Header } from './ledger';

@@ -1,12 +1,11 @@
 /**
- * Receipts (section 16 of the specification), judged in this browser: an entry stands in a block, headers lead from that block
- * to a certified one, and a quorum of those who were in office then signed the certificate: the authorities of the genesis, or
- * whom they have handed over to.
+ * Verifies receipts (docs/SPEC.md, section 16): the entry is in a block, headers link that block to a certified one, and a
+ * quorum of that epoch signed the certificate.
  *
  *   ballot ─▶ entry hash ─inclusion proof─▶ payload root ─parent hashes─▶ certified header ◀─ quorum
  *
- * Entry and place are proved. That the entry is the ballot can only be proved to whoever holds the ballot's bytes: without
- * them, election and ballot hash are the issuer's word, and `ballotChecked` says so.
+ * This proves the entry and its position. Linking the entry to a ballot needs the ballot's bytes. Without them, the election and
+ * ballot hash are unverified claims, and `ballotChecked` is false.
  */
 import { entryHash, openBallot } from './ballot';
 import { fromBase64 } from './base64';
@@ -19,10 +18,10 @@ import { type InclusionProof, inclusionProof, leafHash, proofRoot } from './merk
 
 export type { Trusted } from './finality';
 
-/** The largest time that people write. */
+/** The end of the year 9999, in Unix milliseconds. */
 const MAX_TIME = 253_402_300_799_999n;
 
-/** Why a receipt proves nothing. All but the first, the last and that of the genesis are the specification's. */
+/** Why a receipt is invalid. `malformed_receipt`, `out_of_range` and `invalid_genesis` are not in the specification. */
 export type ReceiptReason = FinalityReason | 'malformed_receipt' | 'wrong_position' | 'other_ballot' | 'out_of_range';
 
 const refused = (reason: ReceiptReason, detail: string) => new Refused<ReceiptReason>(reason, detail);
@@ -30,14 +29,14 @@ const refused = (reason: ReceiptReason, detail: string) => new Refused<ReceiptRe
 export interface ReceiptCheck {
   verdict: 'recorded' | 'invalid';
   reason?: ReceiptReason;
-  /** The reason in words, for experts. */
+  /** A technical explanation of `reason`. */
   detail?: string;
-  /** Whether the entry was compared with the ballot's bytes; if not, election, hash and code are the issuer's word. */
+  /** Whether the entry was compared with the ballot's bytes. If not, election, hash and code are unverified. */
   ballotChecked: boolean;
   electionId: string;
   ballotHash: string;
   code: string;
-  /** Hash of the entry whose place is proved. */
+  /** Hash of the entry whose position is proved. */
   entryHash: string;
   height: number;
   index: number;
@@ -45,7 +44,7 @@ export interface ReceiptCheck {
   signers: string[];
   authorities: string[];
   quorum: number;
-  /** Digest of the genesis that the receipt was judged by. */
+  /** Digest of the trusted genesis. */
   genesis: string;
 }
 
@@ -70,8 +69,8 @@ export const receipt: Codec<Receipt> = struct<Receipt>({
 });
 
 /**
- * Judges a receipt. `signedBallot` are the bytes that were cast, where they are at hand. Of an invalid receipt, what it claims
- * is told as far as it could be read, and proves nothing.
+ * Verifies a receipt, and compares it with `signedBallot` if given. For an invalid receipt, the result holds the unverified
+ * fields that could be parsed.
  */
 export async function checkReceipt(
   proofBase64: string,
@@ -114,7 +113,7 @@ function claims(proofBase64: string, check: ReceiptCheck): Receipt {
   return claimed;
 }
 
-/** The tests in the order of the specification. */
+/** Runs the checks in the order of the specification. */
 async function judge(
   { entry, position, proof, headers, certificate }: Receipt,
   epochs: Epochs,

@@ -1,10 +1,10 @@
 /**
- * What a ballot says in a contest of a sealed election, in bytes (section 20.2 of the specification). Nothing is computed here: the
- * curve comes with `../sealing`, which only pages of sealed elections load.
+ * The encoding of a sealed selection (docs/SPEC.md, 20.2). The arithmetic is in `../sealing`, so that only the pages of sealed
+ * elections load the curve.
  */
 import { type Codec, fixed, hex, Malformed, opt, struct, vec } from './codec';
 
-/** ℓ: how many elements the group has. */
+/** ℓ: the order of the group. */
 export const ORDER = (1n << 252n) + 27_742_317_777_372_353_535_851_937_790_883_648_493n;
 
 export interface Ciphertext {
@@ -12,7 +12,7 @@ export interface Ciphertext {
   beta: string;
 }
 
-/** That the plaintext is one value: a = vG + cα and b = vK + c(β − jG). */
+/** The branch of a range proof for the value j: a = vG + cα and b = vK + c(β − jG). */
 export interface Branch {
   a: string;
   b: string;

@@ -1,18 +1,18 @@
 /**
- * The browser's database: keys of voters, and sealed ballots until it is known what became of them. Opened for each use and
- * closed again, so that no tab stands in another's way. Where there is no database or it does not answer, that is said.
+ * IndexedDB storage for voter keys and pending ballots. Each operation opens and closes the database, so that tabs do not block
+ * each other. Failures throw `StoreError`.
  */
 
 const DATABASE = 'voting-ballots';
 const VERSION = 1;
-/** Some browsers never answer in some modes; an open takes milliseconds. */
+/** Opening takes milliseconds, but hangs forever in some browser modes. */
 const OPEN_MS_MAX = 5_000;
 
 export type StoreName = 'keys' | 'pending';
 /** Account and election. */
 export type StoreKey = readonly [accountId: string, electionId: string];
 
-/** Why something could not be kept in or read from the browser. */
+/** A storage operation failed. */
 export class StoreError extends Error {
   override readonly name = 'StoreError';
 
@@ -36,7 +36,7 @@ export async function remove(store: StoreName, key: StoreKey): Promise<void> {
   await inTransaction(store, 'readwrite', (objects) => objects.delete([...key]));
 }
 
-/** Removes a value if it is still the one that is meant. */
+/** Atomically removes a value if it matches the predicate. */
 export async function removeIf(store: StoreName, key: StoreKey, isMeant: (value: unknown) => boolean): Promise<void> {
   await inTransaction(store, 'readwrite', (objects) => {
     const there = objects.get([...key]);
@@ -47,7 +47,7 @@ export async function removeIf(store: StoreName, key: StoreKey, isMeant: (value:
   });
 }
 
-/** Keeps a value unless there is one, in one step: of several tabs, one is first, and all get what it kept. */
+/** Atomically stores a value unless one exists, and returns the stored one. Concurrent tabs get the same value. */
 export async function readOrAdd(store: StoreName, key: StoreKey, value: unknown): Promise<unknown> {
   let kept = value;
   let refused: unknown;
@@ -111,7 +111,7 @@ function open(): Promise<IDBDatabase> {
   });
 }
 
-/** Runs requests in one transaction; resolves with the result of the one returned once all of it is on disk. */
+/** Runs requests in one transaction. Resolves with the result of the returned request after the commit. */
 async function inTransaction<T>(
   store: StoreName,
   mode: IDBTransactionMode,

@@ -1,7 +1,7 @@
 /**
- * Ed25519 under the specification's strict rule (section 3), and signing where the browser offers none. Browsers differ about
- * odd keys and signatures, and the library's own `verify` uses the equation with cofactor, so the rule is spelled out here on
- * its points. Loaded on demand: it brings the curve with it.
+ * Strict Ed25519 verification (docs/SPEC.md, section 3), and signing for browsers without Ed25519. Browsers disagree on edge
+ * cases, and the library's `verify` uses the cofactored equation, so this file implements the check on curve points. It is
+ * loaded on demand, because the curve is large.
  */
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { sha512 } from '@noble/hashes/sha2.js';
@@ -11,7 +11,7 @@ import { concat, equal } from './codec';
 const { Point } = ed25519;
 type CurvePoint = InstanceType<typeof Point>;
 
-/** A point in its one encoding that is not of small order, or null. */
+/** Decodes a point. Returns null if it is non-canonical or of small order. */
 function decodePoint(bytes: Uint8Array): CurvePoint | null {
   try {
     const point = Point.fromBytes(bytes);
@@ -25,7 +25,7 @@ function littleEndian(bytes: Uint8Array): bigint {
   return bytes.reduceRight((value, byte) => (value << 8n) | BigInt(byte), 0n);
 }
 
-/** Whether a key may stand for anybody. */
+/** Whether a public key is canonical and not of small order. */
 export function isUsableKey(key: Uint8Array): boolean {
   return key.length === 32 && decodePoint(key) !== null;
 }

@@ -1,6 +1,4 @@
-/**
- * For tests: the vectors that pin the bytes of version 1, and receipts of a network made up on the spot.
- */
+/** Test support: the version 1 test vectors, and receipts from a generated network. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -14,7 +12,7 @@ import { publicKey, sign } from './strict';
 
 const VECTORS = join(import.meta.dirname, '../../../../voting-core/tests/vectors');
 
-/** One vector: whatever fields its file gives it. */
+/** One vector. Its other fields depend on the file. */
 export type Vector = Record<string, unknown> & { name: string; hex: string; type?: string; digest: string };
 
 export function vectors<T = Vector[]>(file: string): T {
@@ -31,7 +29,7 @@ export function genesisBytes(): Uint8Array {
   return unhex(first?.hex ?? '');
 }
 
-/** Numbers that look random and are the same every time. */
+/** Returns a seeded pseudo-random generator. */
 export function numbers(seed: number): () => number {
   let state = seed;
   return () => {
@@ -59,7 +57,7 @@ export function network(authorities: number, quorum: number): Genesis {
   };
 }
 
-/** A receipt that holds: one entry in the first of so many blocks, the last of them certified by these authorities. */
+/** Builds a valid receipt for one entry in the first of `blocks` blocks. `signers` certify the last block. */
 export async function receiptOf(
   genesis: Genesis,
   signers: number[],
@@ -107,7 +105,7 @@ export function certify(chain: string, statement: Certificate['statement'], sign
   };
 }
 
-/** A genesis, and authorities that never changed. */
+/** Returns a root of trust without handovers. */
 export const reliedOn = (genesis: Uint8Array): Trusted => ({ genesis, handovers: [] });
 export const encodedGenesis = (genesis: Genesis): Trusted => reliedOn(encode(genesisCodec, genesis));
 export const encodedReceipt = (receipt: Receipt): string => toBase64(encode(receiptCodec, receipt));

@@ -1,6 +1,6 @@
 /**
- * Rules for text that people read (section 4 of the specification): two names that look the same are the same bytes, and a
- * name does not change how its surroundings are read.
+ * Rules for displayed text (docs/SPEC.md, section 4): names that look the same have the same bytes, and a name cannot affect the
+ * text around it.
  */
 
 const EDGE_SPACE =
@@ -16,10 +16,10 @@ const HIDDEN =
 const JOINED =
   /((?:(?=[\u0600-\u0dff\u1000-\u109f\u1780-\u18af])[\p{L}\p{M}]|[\u2600-\u27bf\u{1f000}-\u{1faff}])\ufe0f?)[\u200c\u200d]/gu;
 
-/** What tells a name from others: joiners do not. */
+/** Removes joiners, which do not make two names distinct. */
 export const distinctPart = (name: string): string => name.replace(/[\u200c\u200d]/g, '');
 
-/** Whether a text is a line of at most so many bytes. */
+/** Whether a text is a valid single line of at most `maxBytes` bytes. */
 export function isLine(text: string, maxBytes: number): boolean {
   return (
     text !== '' &&

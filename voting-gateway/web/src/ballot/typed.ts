@@ -1,6 +1,6 @@
-/** Access codes and voters' keys as people type them: in groups, in small letters, and with letters that look like digits. */
+/** Normalizes typed access codes and voter keys: separators, lower case, and letters that look like digits. */
 
-/** Access codes have twenty digits: what has more than this is a key, or a part of one. */
+/** An access code has 20 digits. Input longer than this is a key, possibly truncated. */
 const CODE_MAX = 24;
 
 export const typed = (code: string): string =>

@@ -1,4 +1,4 @@
-/** Wörter der Verwaltung auf Deutsch. */
+/** German texts for the administration. */
 import type { Messages } from '.';
 import { trusteesDe } from './trustees.de';
 

@@ -1,4 +1,4 @@
-/** Words of the administration, in English. */
+/** English texts for the administration. */
 import { trusteesEn } from './trustees.en';
 
 export const adminEn = {

@@ -1,4 +1,4 @@
-/** The words of the application by language, each loaded when it is first needed. */
+/** Loads the base catalogue of a language on demand. */
 import type { Locale } from '../preferences';
 import type { Catalogue } from '.';
 

@@ -1,4 +1,4 @@
-/** Words of counting a file, in German. */
+/** German texts for counting a file. */
 import type { Messages } from '.';
 
 export const countDe: Messages['count'] = {

@@ -1,4 +1,4 @@
-/** Words of counting a file, in English. */
+/** English texts for counting a file. */
 export const countEn = {
   title: 'Count a file of ballots',
   lead: 'Votes from a form, a spreadsheet or another voting program, counted by the method you choose. The file stays on this device: it is read and counted in your browser, and sent to nobody.',

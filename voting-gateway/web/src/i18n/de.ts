@@ -1,4 +1,4 @@
-/** Der deutsche Katalog. */
+/** The German base catalogue. */
 import type { Catalogue } from '.';
 
 export const de: Catalogue = {

@@ -1,4 +1,4 @@
-/** The English catalogue; its keys are those of every other. */
+/** The English base catalogue. It defines the keys for all languages. */
 export const en = {
   common: {
     product: 'Voting',

@@ -1,4 +1,4 @@
-/** The catalogue of the chosen language, loaded when it is first needed. Switching keeps the page as it is. */
+/** Provides the texts of the chosen language. Switching languages keeps the page's state. */
 import { useEffect, useState, type ReactNode } from 'react';
 import { IntlProvider } from 'use-intl';
 import { reloadWhenBack } from '../app/comeBack';
@@ -56,7 +56,7 @@ export function Languages({ children }: { children: ReactNode }) {
       document.documentElement.lang = chosen;
       setLoaded({ locale: chosen, messages });
     }, () => {
-      // Without words there is no page to say so.
+      // Without texts, not even an error page can be shown.
       if (current) stop = reloadWhenBack();
     });
     return () => {

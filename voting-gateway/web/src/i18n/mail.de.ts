@@ -1,4 +1,4 @@
-/** Worte der Seiten über Mail. */
+/** German texts for the mail pages. */
 import type { Messages } from '.';
 
 export const mailDe: Messages['mail'] = {

@@ -1,4 +1,4 @@
-/** Words of the pages about mail. */
+/** English texts for the mail pages. */
 export const mailEn = {
   title: 'Mail to the voters',
   back: 'The election',

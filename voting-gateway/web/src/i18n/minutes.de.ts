@@ -1,4 +1,4 @@
-/** Worte der Niederschrift einer Wahl. */
+/** German texts for an election's minutes. */
 import type { Messages } from '.';
 
 export const minutesDe: Messages['minutes'] = {

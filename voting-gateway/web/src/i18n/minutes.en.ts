@@ -1,4 +1,4 @@
-/** Words of the minutes of an election. */
+/** English texts for an election's minutes. */
 export const minutesEn = {
   title: 'Minutes: {title}',
   back: 'The result',

@@ -1,4 +1,4 @@
-/** Die Worte der Netzseite. */
+/** German texts for the network dashboard. */
 import type { Messages } from '.';
 
 export const network: Messages['network'] = {

@@ -1,4 +1,4 @@
-/** Words of the network page. */
+/** English texts for the network dashboard. */
 export const network = {
   title: 'Network',
   live: 'Live · figures from {time}',

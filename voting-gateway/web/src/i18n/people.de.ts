@@ -1,4 +1,4 @@
-/** Words about accounts and those who have them, in German. */
+/** German texts for accounts and roles. */
 import type { peopleEn } from './people.en';
 
 export const peopleDe: typeof peopleEn = {

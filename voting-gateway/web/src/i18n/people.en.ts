@@ -1,4 +1,4 @@
-/** Words about accounts and those who have them, in English. */
+/** English texts for accounts and roles. */
 export const peopleEn = {
   title: 'People',
   lead: 'Who has an account, and what they may do. Voters need none: each gets a link to their ballot.',

@@ -1,4 +1,4 @@
-/** Wörter zu versiegelten Stimmzetteln auf Deutsch. */
+/** German texts for sealed ballots. */
 import type { Messages } from '.';
 
 export const sealedDe: Messages['sealed'] = {

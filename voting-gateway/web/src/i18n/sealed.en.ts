@@ -1,4 +1,4 @@
-/** Words about sealed ballots, in English. */
+/** English texts for sealed ballots. */
 export const sealedEn = {
   title: 'Sealed ballots',
   secret: 'Before the close nobody can know how the election stands, not even its administrators, unless {threshold, plural, one {a trustee breaks the rules} other {# trustees conspire}}.',

@@ -1,7 +1,7 @@
 /**
- * Words of parts of the application that few visit: loaded beside the code of a page of theirs, so that nobody else waits for them.
+ * Sections: texts that load with the pages that need them, and extend the base catalogue.
  *
- * They stand beside those of the catalogue. When the language changes, the page stays, in the old one until the new words are there.
+ * After a language switch, a page stays in the old language until the new texts have loaded.
  */
 import { useEffect, useState, type ComponentType, type ReactNode } from 'react';
 import { IntlProvider, useLocale, useMessages } from 'use-intl';
@@ -76,7 +76,7 @@ export function Section({ name, children }: { name: SectionName; children: React
   useEffect(() => {
     if (isShown) return;
     let current = true;
-    // Words that cannot be had now are asked for again at the next change; the page stays readable in those it has.
+    // On failure, keep the current texts. The next language switch retries.
     void loadWords(name, locale).then((words) => current && setShown({ locale, messages: { ...base, ...words } }), () => undefined);
     return () => {
       current = false;
@@ -95,7 +95,7 @@ interface PageModule<P> {
   default: ComponentType<P>;
 }
 
-/** A page, or a part of one, that speaks the words of a section; both are fetched at once. */
+/** Loads a component and a section's texts in parallel, and provides the texts to the component. */
 export async function withWords<P extends object = object>(name: SectionName, load: () => Promise<PageModule<P>>): Promise<PageModule<P>> {
   const [{ default: Page }] = await Promise.all([load(), loadWords(name, chosenLocale())]);
   return {

@@ -1,4 +1,4 @@
-/** Words of the trustees of sealed elections, in German. */
+/** German texts for the trustees' pages. */
 import type { Messages } from '.';
 
 export const trusteeDe: Messages['trustee'] = {

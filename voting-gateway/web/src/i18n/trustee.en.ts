@@ -1,4 +1,4 @@
-/** Words of the trustees of sealed elections, in English. */
+/** English texts for the trustees' pages. */
 export const trusteeEn = {
   keyTitle: 'A trustee’s key',
   keyLead: 'Trustees of a sealed election make its key together, and decrypt the sums of its ballots after the close. All that you keep for it is one file.',

@@ -1,4 +1,4 @@
-/** Wörter zum Benennen der Treuhänder einer Wahl auf Deutsch. */
+/** German texts for choosing trustees in the wizard. */
 import type { Messages } from '.';
 
 export const trusteesDe: Messages['admin']['trustees'] = {

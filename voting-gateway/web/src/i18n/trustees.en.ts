@@ -1,4 +1,4 @@
-/** Words for naming the trustees of an election, in English. */
+/** English texts for choosing trustees in the wizard. */
 export const trusteesEn = {
   title: 'Who opens the result',
   hint: 'Nobody can read a single ballot. After the end these people open the totals together, each with a key of their own. Choose people who do not plot with each other.',

@@ -1,4 +1,4 @@
-/** Words of verifying a whole election in the browser, in German. */
+/** German texts for verifying an election. */
 import type { Messages } from '.';
 
 export const verifyDe: Messages['verify'] = {

@@ -1,4 +1,4 @@
-/** Words of verifying a whole election in the browser, in English. */
+/** English texts for verifying an election. */
 export const verifyEn = {
   title: 'Verify everything',
   lead: 'This browser fetches the list and the ledger behind it and computes all of it anew: signatures, keys, {sealed, select, true {the proofs of every sealed ballot, the encrypted sums} other {every ballot, the sums}}. Nothing is believed because the gateway says so.',

@@ -1,7 +1,4 @@
-/**
- * How long to wait before connecting again: full jitter, so that the clients of a gateway that went away do not come back at
- * the same moment.
- */
+/** Exponential backoff with full jitter, so that the clients of a failed gateway do not all reconnect at once. */
 
 const MS_MIN = 500;
 const MS_MAX = 30_000;
@@ -16,7 +13,7 @@ export class Backoff {
     return this.failures === 0;
   }
 
-  /** The next wait; its bound doubles each time. */
+  /** Returns the next delay. Its upper bound doubles each time. */
   next(): number {
     const bound = Math.min(MS_MAX, MS_MIN * 2 ** this.failures);
     this.failures += 1;

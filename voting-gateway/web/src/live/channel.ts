@@ -1,11 +1,11 @@
 /**
- * One channel: who listens, and how far they have come. It decides what to ask of the gateway; it sends nothing.
+ * The state of one channel: its listeners and position. It decides when to subscribe, but sends nothing itself.
  *
- * Several listeners share one subscription. One who joins later needs the state as it is, so the channel is then asked for
- * anew, and all listeners get the snapshot: it replaces what they have and changes nothing for those who were up to date.
+ * Listeners share one subscription. A late listener needs a snapshot, so the channel subscribes again and all listeners receive
+ * it.
  *
- * A snapshot is taken wherever it stands, also below the last position: the gateway that a client comes to may be behind the
- * one it left, or the network may have been founded anew. Only events have to be above the last position.
+ * A snapshot is accepted even below the last position: the new gateway may lag, or the network may have been recreated. Only
+ * events must be above the last position.
  */
 import type { ChannelFrame } from './frames';
 import { isAfter, type Position } from './position';
@@ -16,16 +16,16 @@ export interface Listener {
   error?(code: string, detail: string): void;
 }
 
-/** Whether positions of a channel mean something on one connection only. */
+/** Whether a channel's positions are valid only within one connection. */
 const hasLocalPositions = (name: string): boolean => name === 'network' || name.startsWith('ballot:');
-/** Frames sent before a gap was noticed may still arrive for so long; a gap that lasts longer is not going to close. */
+/** Frames sent before a gap was noticed may arrive for this long. After that, request a snapshot. */
 const GAP_MS_MAX = 5_000;
 
-/** The longest `id` that a gateway takes. */
+/** The longest `id` that a gateway accepts. */
 const MAX_ID = 64;
 
 export class Channel {
-  /** Whether each has had a snapshot to build on. */
+  /** A listener is `ready` once it has received a snapshot. */
   private readonly listeners = new Map<Listener, { ready: boolean }>();
   private last: Position | null = null;
   private subscribed = false;
@@ -34,7 +34,7 @@ export class Channel {
 
   constructor(readonly name: string) {}
 
-  /** What a request for it is called by. A ballot's channel has a longer name, and its hash tells it apart. */
+  /** The request id. A ballot channel's name is too long, but its end, the hash, is unique. */
   get id(): string {
     return this.name.slice(-MAX_ID);
   }
@@ -55,12 +55,12 @@ export class Channel {
     this.listeners.delete(listener);
   }
 
-  /** Whether the gateway has to be asked for something. */
+  /** Whether a `subscribe` frame must be sent. */
   get needsAsking(): boolean {
     return !this.subscribed || (!this.snapshotComing && !this.allReady);
   }
 
-  /** What to ask for: all after a position, or without one a snapshot. To be called when it is asked. */
+  /** Marks the channel as subscribed. Returns the position to resume from, or null to request a snapshot. */
   ask(): Position | null {
     const after = this.resumePosition;
     this.subscribed = true;
@@ -68,12 +68,12 @@ export class Channel {
     return after;
   }
 
-  /** The position to go on from, if everybody who listens has come that far. */
+  /** The position to resume from; null if any listener needs a snapshot. */
   get resumePosition(): Position | null {
     return this.allReady ? this.last : null;
   }
 
-  /** Takes a frame; says whether the channel has to be asked for again. */
+  /** Handles a frame. Returns whether to subscribe again. */
   take(frame: Exclude<ChannelFrame, { t: 'error' }>, now: number): boolean {
     if (frame.t === 'reset') {
       this.last = null;
@@ -86,14 +86,14 @@ export class Channel {
       this.advance(frame.pos, (listener) => listener.snapshot(frame.data, frame.pos.text));
       return false;
     }
-    // Without a position, a snapshot is on its way that has all of this; what is not above the last is known.
+    // Skip duplicates, and events that the pending snapshot will cover.
     if (!this.last || !isAfter(frame.pos, this.last)) return false;
     if (isAfter(frame.prev, this.last)) return this.gap(now);
     this.advance(frame.pos, (listener) => listener.event(frame.type, frame.data, frame.pos.text));
     return false;
   }
 
-  /** The gateway does not send this channel. Says whether to ask again at once, for the state instead of what followed it. */
+  /** Handles a refused subscription. Returns whether to retry at once with a snapshot. */
   refused(code: string, detail: string): boolean {
     this.subscribed = false;
     this.snapshotComing = false;
@@ -113,7 +113,7 @@ export class Channel {
     if (hasLocalPositions(this.name)) this.last = null;
   }
 
-  /** What is known may be another account's. */
+  /** Drops the position, because the data may belong to another account. */
   forget(): void {
     this.disconnected();
     this.last = null;
@@ -133,7 +133,7 @@ export class Channel {
     );
   }
 
-  /** Something was missed: all after the last position has to be asked for, and if that does not help, the state. */
+  /** Handles missed events: resume from the last position, and request a snapshot if the gap persists. */
   private gap(now: number): boolean {
     if (this.gapSince !== null && now - this.gapSince < GAP_MS_MAX) return false;
     if (this.gapSince !== null) this.last = null;
@@ -143,7 +143,7 @@ export class Channel {
   }
 }
 
-/** Tells all of them, and only then of the first that failed. */
+/** Notifies every listener, then rethrows the first error. */
 function each(listeners: Iterable<Listener>, tell: (listener: Listener) => void): void {
   const failures: unknown[] = [];
   for (const listener of [...listeners]) {

@@ -1,6 +1,4 @@
-/**
- * The socket: when it opens, what it says, when it closes.
- */
+/** The socket's opening, handshake and closing. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 
 import { listener, lively, settle, setUp } from './testing';

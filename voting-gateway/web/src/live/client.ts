@@ -1,10 +1,10 @@
 /**
- * The live client of a tab: one socket for all channels, opened when the first is wanted and closed when none is.
+ * The live client of a tab: one socket for all channels, open while any channel has a listener.
  *
  *   stopped ──▶ connecting ──▶ live
  *      ▲            ▲  │        │
  *      │            │  ▼        │
- *      └────────── waiting ◀────┘     full jitter, 0.5 s to 30 s; at once when the machine comes online or the page is seen
+ *      └────────── waiting ◀────┘     0.5 s to 30 s; ends when the device comes online or the page becomes visible
  */
 import { Backoff } from './backoff';
 import { Channel, type Listener } from './channel';
@@ -13,11 +13,11 @@ import type { ChannelFrame } from './frames';
 import { helloFrame } from './hello';
 import type { LiveClient, LiveOptions, LiveStatus } from './types';
 
-/** A connection that lived so long was a good one: the next wait is short again. */
+/** A connection that lasts this long resets the backoff. */
 const STABLE_MS = 5_000;
-/** From one page to the next, the last channel goes and the first comes. */
+/** An unused socket stays open this long, so that it survives navigation between pages. */
 const IDLE_MS = 5_000;
-/** A channel that may be had later is asked for again. */
+/** Delay before retrying a subscription that was refused temporarily. */
 const REFUSED_MS = 5_000;
 
 const GOING_AWAY = 1001;
@@ -31,11 +31,11 @@ class Live {
   private readonly openSocket: (url: string) => WebSocket;
   private current: LiveStatus;
   private connection: Connection | null = null;
-  /** Counts connections, so that the answer to an earlier one's question is not taken for this one's. */
+  /** Numbers the connection attempts, so that a token fetched for an earlier one is ignored. */
   private attempt = 0;
   private retryTimer: unknown;
   private idleTimer: unknown;
-  /** Of channels that are asked for again. */
+  /** Timers of subscription retries. */
   private readonly retries = new Set<unknown>();
   private over: 'no' | 'session' | 'stopped' = 'no';
 
@@ -58,7 +58,7 @@ class Live {
     if (this.over === 'stopped') return () => undefined;
     const channel = this.channels.get(name) ?? new Channel(name);
     this.channels.set(name, channel);
-    // A listener of its own: the same object may be given twice.
+    // Wrapped, so that one object may subscribe twice.
     const listener: Listener = {
       snapshot: (data, pos) => on.snapshot(data, pos),
       event: (type, data, pos) => on.event(type, data, pos),
@@ -178,7 +178,7 @@ class Live {
     }
   }
 
-  /** The channel that an answer without its name is about. */
+  /** Finds a channel by its request id. */
   private asked(id: string | undefined): Channel | undefined {
     return [...this.channels.values()].find((channel) => channel.id === id);
   }
@@ -240,8 +240,8 @@ class Live {
 }
 
 /**
- * `restart` begins anew as whoever `token` now speaks for, with new snapshots: to be called when somebody signed in or out, and
- * after `onSessionEnded` once that is settled. `stop` ends everything for good.
+ * Creates a client. Call `restart` after a sign-in, a sign-out or `onSessionEnded`: it reconnects with the current token and
+ * requests new snapshots. `stop` is permanent.
  */
 export function createLive(options: LiveOptions): LiveClient & { restart(): void; stop(): void } {
   return new Live(options);

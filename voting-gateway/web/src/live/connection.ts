@@ -1,6 +1,6 @@
 /**
- * One socket from its opening to its end: says hello, keeps the pace that the gateway allows, renews the token, and notices
- * when nobody is there any more. A browser shows no WebSocket pings, so the protocol's own are used.
+ * One socket: sends `hello`, respects the rate limit, renews the token and detects a dead peer. Browsers do not expose WebSocket
+ * pings, so it uses the protocol's `ping` frame.
  */
 import { type ChannelFrame, type ClientFrame, parseFrame, writeFrame } from './frames';
 
@@ -21,23 +21,23 @@ export interface ConnectionSeams {
 }
 
 export interface ConnectionEvents {
-  /** The first frame, made when it is sent. */
+  /** Builds the first frame when the socket opens. */
   hello(): ClientFrame;
   welcome(): void;
   frame(frame: ChannelFrame): void;
-  /** Once, unless this side closed. `lastKnown` is when the gateway was certainly there, `token` what it last got. */
+  /** Called once, unless the client closed. `lastKnown` is the time of the last contact, `token` the last token sent. */
   ended(code: number, lastKnown: number, token: string | null): void;
 }
 
 /** The gateway answers hello within milliseconds, and gives up on a silent client after 5 s. */
 const WELCOME_MS_MAX = 10_000;
-/** Silence after which the gateway is asked whether it is there. */
+/** Send a ping after this much silence. */
 const QUIET_MS_MAX = 20_000;
-/** Time for its answer. */
+/** Timeout for the pong. */
 const PONG_MS_MAX = 10_000;
-/** A fresh token that could not be had is asked for again. */
+/** Delay before retrying a failed token renewal. */
 const TOKEN_RETRY_MS = 5_000;
-/** A gateway hangs up at more than 20 frames a second. */
+/** A gateway disconnects at more than 20 frames a second. */
 const FRAMES_A_SECOND = 15;
 const SECOND_MS = 1_000;
 
@@ -79,7 +79,7 @@ export class Connection {
     else this.ask();
   }
 
-  /** Closes without a word to the owner. */
+  /** Closes the socket without calling `ended`. */
   close(): void {
     this.over = true;
     const { timers } = this.seams;
@@ -121,7 +121,7 @@ export class Connection {
     this.watch = this.seams.timers.setTimeout(then, ms);
   }
 
-  /** Until there is another token than the one in use; without one the gateway ends the connection when the old one does. */
+  /** Retries until there is a new token, and sends it. Otherwise the gateway disconnects when the old one expires. */
   private renew(): void {
     const again = () => {
       if (!this.over) this.renewal = this.seams.timers.setTimeout(() => this.renew(), TOKEN_RETRY_MS);

@@ -1,7 +1,4 @@
-/**
- * Frames of the live protocol (docs/websocket.md). What comes in is read field by field: a frame of an unknown kind, or one
- * that lacks something, is none.
- */
+/** Frames of the live protocol (docs/websocket.md). Unknown and incomplete frames are ignored. */
 import { parsePosition, type Position } from './position';
 
 export type ClientFrame =
@@ -20,11 +17,11 @@ export type ServerFrame =
   | { t: 'token_expiring' }
   | { t: 'pong' };
 
-/** Those that are about a channel. */
+/** The frames that concern a channel. */
 export type ChannelFrame = Extract<ServerFrame, { ch?: string }>;
 
 const VERSION = 1;
-/** Far above what a gateway sends; a text beyond it is not worth parsing. */
+/** Far above any real frame. Longer messages are not parsed. */
 const MAX_CHARACTERS = 16 << 20;
 
 export function writeFrame(frame: ClientFrame): string {

@@ -1,13 +1,11 @@
-/**
- * The first frame: who asks, and from where the channels go on.
- */
+/** Builds the first frame, with the token and the positions to resume from. */
 import type { Channel } from './channel';
 import { type ClientFrame, writeFrame } from './frames';
 
-/** The largest frame that a gateway takes. */
+/** The largest frame that a gateway accepts. */
 const MAX_BYTES = 4_096;
 
-/** Marks as asked for what it resumes; what does not fit is left to be asked for after it. */
+/** Resumes as many channels as fit, and marks them as subscribed. The others subscribe after `welcome`. */
 export function helloFrame(token: string | null, channels: Iterable<Channel>): ClientFrame {
   let frame: Extract<ClientFrame, { t: 'hello' }> = { t: 'hello', ...(token !== null && { token }) };
   for (const channel of channels) {

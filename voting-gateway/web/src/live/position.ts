@@ -1,9 +1,7 @@
-/**
- * Positions in the ledger, `HEIGHT.INDEX`: two numbers, not a text, and heights may need 64 bits.
- */
+/** Ledger positions, `HEIGHT.INDEX`. They compare as two numbers, and the height may need 64 bits. */
 
 export interface Position {
-  /** As the gateway wrote it, to be given back. */
+  /** The gateway's original text, used to resume. */
   text: string;
   height: bigint;
   index: number;
@@ -15,7 +13,7 @@ export function parsePosition(text: unknown): Position | null {
   return parts ? { text, height: BigInt(parts[1] ?? ''), index: Number(parts[2]) } : null;
 }
 
-/** Whether one is behind another in the ledger. */
+/** Whether `one` is later in the ledger than `other`. */
 export function isAfter(one: Position, other: Position): boolean {
   return one.height === other.height ? one.index > other.index : one.height > other.height;
 }

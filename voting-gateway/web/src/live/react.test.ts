@@ -1,6 +1,4 @@
-/**
- * What components see: the state of their channel, nothing of another's, and how old it is.
- */
+/** The React hooks: channel state, isolation between channels, and staleness. */
 import { act, createElement, StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';

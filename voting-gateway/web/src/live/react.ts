@@ -15,9 +15,9 @@ import {
 
 import type { LiveClient, LiveStatus } from './types';
 
-/** Shorter interruptions are not worth a word. */
+/** Shorter interruptions are not shown. */
 const STALE_MS = 3_000;
-/** After this long, pages ask over HTTP. */
+/** After this long, pages poll over HTTP. */
 const LOST_MS = 30_000;
 
 export type LiveMessage = { kind: 'snapshot'; data: unknown } | { kind: 'event'; type: string; data: unknown };
@@ -28,11 +28,11 @@ export interface LiveError {
 }
 
 interface Staleness {
-  /** Not live for 3 s: say so, with the time of the figures. */
+  /** Disconnected for 3 s: show the age of the data. */
   stale: boolean;
-  /** Not live for 30 s: ask over HTTP. */
+  /** Disconnected for 30 s: poll over HTTP. */
   lost: boolean;
-  /** When the figures were last known to be current, in milliseconds; undefined while they are. */
+  /** When the data was last current, in Unix milliseconds; undefined while connected. */
   since: number | undefined;
 }
 
@@ -55,7 +55,7 @@ export function useLiveStatus(): LiveStatus {
   return useSyncExternalStore(watch, () => client?.status() ?? NONE);
 }
 
-/** How old what the connection brought is; of no interest where nothing is wanted. */
+/** Returns how stale the live data is. It is never stale if `wanted` is false. */
 function useStaleness(wanted: boolean): Staleness {
   const { state, since } = useLiveStatus();
   const [now, setNow] = useState(since);
@@ -72,13 +72,13 @@ function useStaleness(wanted: boolean): Staleness {
 }
 
 interface Held<T> {
-  /** The subscription that it came from: what another channel brought is never shown. */
+  /** The source subscription, so that data from a previous channel is never shown. */
   of: object;
   data: T | undefined;
   error?: LiveError;
 }
 
-/** What a channel says, put together by `reduce`; null for no channel. */
+/** Subscribes to a channel, unless it is null, and folds its messages with `reduce`. */
 export function useLive<T>(
   channel: string | null,
   reduce: (state: T | undefined, message: LiveMessage) => T,

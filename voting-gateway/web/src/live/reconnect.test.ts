@@ -1,6 +1,4 @@
-/**
- * Lost connections: when they are made again, and with what.
- */
+/** Reconnection: its timing, and the positions that it resumes. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 
 import { comesOnline, isSeen, listener, liveOn, settle, setUp } from './testing';

@@ -1,6 +1,4 @@
-/**
- * Silence, tokens, sessions, and who watches them.
- */
+/** Timeouts, token renewal, ended sessions and status listeners. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 
 import { comesOnline, isSeen, listener, liveOn, settle, setUp } from './testing';

@@ -1,6 +1,4 @@
-/**
- * For tests: a gateway that does what it is told, and a client that talks to it.
- */
+/** Test support: a scripted gateway, and a client connected to it. */
 import { onTestFinished, vi } from 'vitest';
 
 import { createLive } from './client';
@@ -35,7 +33,7 @@ export class FakeSocket {
     this.closed = true;
   }
 
-  /** Of one kind, in the order in which they came. */
+  /** Returns the client's frames of one kind, in order. */
   frames(t: string): Sent[] {
     return this.sent.filter((frame) => frame.t === t);
   }
@@ -85,7 +83,7 @@ export function setUp(options: Partial<LiveOptions> = {}) {
     if (!newest) throw new Error('no socket was opened');
     return newest;
   };
-  /** Lets the token arrive and the gateway say welcome. */
+  /** Resolves the token and completes the handshake. */
   const welcomed = async (): Promise<FakeSocket> => {
     await settle();
     socket().welcomes();
@@ -106,7 +104,7 @@ export async function liveOn(channel: string, options: Partial<LiveOptions> = {}
 
 export const settle = (ms = 0): Promise<unknown> => vi.advanceTimersByTimeAsync(ms);
 
-/** A listener that notes what it hears. */
+/** Returns a listener that records its calls. */
 export function listener() {
   const heard: unknown[][] = [];
   return {

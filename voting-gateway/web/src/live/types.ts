@@ -1,14 +1,12 @@
-/**
- * What the rest of the application knows of the live client.
- */
+/** The interface of the live client. */
 import type { Listener } from './channel';
 import type { Timers } from './connection';
 
-/** `since`: when it became live; otherwise when it was last live, or first wanted. All times in milliseconds. */
+/** `since` is when it became live; in other states, when it was last live or first needed. Times are Unix milliseconds. */
 export type LiveStatus = { state: 'connecting' | 'live' | 'waiting' | 'stopped'; since: number; retryAt?: number };
 
 export interface LiveClient {
-  /** Wants a channel until the returned function is called. */
+  /** Subscribes to a channel, and returns a function that unsubscribes. */
   subscribe(channel: string, on: Listener): () => void;
   status(): LiveStatus;
   onStatus(fn: (status: LiveStatus) => void): () => void;
@@ -16,9 +14,9 @@ export interface LiveClient {
 
 export interface LiveOptions {
   url: string;
-  /** A fresh access token; null for nobody. Rejects if it cannot be had now. */
+  /** Returns a fresh access token, or null if signed out. Rejects if the refresh fails. */
   token(): Promise<string | null>;
-  /** The gateway says that the session of this token is over. Nothing is tried again before `restart`. */
+  /** Called when the gateway rejects this token's session. The client stays stopped until `restart`. */
   onSessionEnded(token: string | null): void;
   socket?: (url: string) => WebSocket;
   now?: () => number;

@@ -46,7 +46,7 @@ export default function Board() {
   );
 }
 
-/** Live ballots after those of the pages, without repeating any. */
+/** Appends the live ballots to the fetched ones, without duplicates. */
 function merged(pages: ListedBallot[], live: ListedBallot[]): ListedBallot[] {
   const known = new Set(pages.map((ballot) => ballot.ballot_hash));
   return [...pages, ...live.filter((ballot) => !known.has(ballot.ballot_hash))];
@@ -54,7 +54,7 @@ function merged(pages: ListedBallot[], live: ListedBallot[]): ListedBallot[] {
 
 const plain = (text: string): string => text.toUpperCase().replace(/[^0-9A-Z]/g, '');
 
-/** Everything that verifies the election, for those who may see it: where ballots are open, who may see the result. */
+/** The bundle download. In an open election it requires access to the result. */
 function Bundle({ election: { id, sealing, phase, results, hasVoted } }: { election: Election }) {
   const t = useTranslations('board');
   if (sealing || phase === 'published' || results === 'public') {
@@ -77,7 +77,7 @@ function Bundle({ election: { id, sealing, phase, results, hasVoted } }: { elect
 
 interface ListProps {
   id: string;
-  /** None where no ballot counts. */
+  /** Null for a cancelled election. */
   total: number | null;
 }
 

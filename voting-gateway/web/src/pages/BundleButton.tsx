@@ -6,7 +6,7 @@ import { Icon } from '../ui/Icon';
 import { ProblemNotice } from '../ui/problems';
 import { saveFile } from '../ui/saveFile';
 
-/** Downloads what verifies the election offline, for those who may see the result before everyone does: a link cannot say who asks. */
+/** Downloads a bundle that is not public yet. A plain link could not send the access token. */
 export function BundleButton({ id }: { id: string }) {
   const t = useTranslations('board');
   const loading = useMutation({ mutationFn: () => getBundle(id), onSuccess: (bundle) => saveFile(bundle, `election-${id}.bundle`) });

@@ -1,4 +1,4 @@
-/** One election: what is voted on, until when, and the way to the ballot. All else is folded away. */
+/** The page of one election: its contests, its end and the link to the ballot. */
 import { useQuery } from '@tanstack/react-query';
 import { useTranslations } from 'use-intl';
 import { Link, useParams } from 'wouter';
@@ -70,7 +70,7 @@ function About({ election }: { election: ElectionModel }) {
   );
 }
 
-/** A question; who or what stands for it, and how it is decided, for whoever wants to know before the ballot shows it. */
+/** A collapsed preview of a contest's options and rules. */
 function Question({ contest, isNamed }: { contest: Contest; isNamed: boolean }) {
   const t = useTranslations();
   return (

@@ -73,7 +73,7 @@ function Item({ election, group }: { election: ElectionListItem; group: Group })
               {election.title}
             </Link>
           </h3>
-          {/* Of the others the heading above them tells. */}
+          {/* In the other groups, the heading implies the phase. */}
           {(group === 'others' || group === 'closed') && <PhaseChip phase={election.phase} />}
         </div>
         {election.description && <p className="election-text">{election.description}</p>}
@@ -91,7 +91,7 @@ function Item({ election, group }: { election: ElectionListItem; group: Group })
   );
 }
 
-/** The date that matters now. */
+/** The opening or closing date, depending on the phase. */
 function When({ election, group }: { election: ElectionListItem; group: Group }) {
   const t = useTranslations('elections');
   if (isCancelled(election.phase)) return <>{t('cancelled')}</>;
@@ -112,7 +112,7 @@ function When({ election, group }: { election: ElectionListItem; group: Group })
   );
 }
 
-/** What there is to do now; the title leads to all else. */
+/** The main button of a list item. */
 function Action({ election, group, path }: { election: ElectionListItem; group: Group; path: string }) {
   const t = useTranslations('elections');
   if (group === 'toVote') {

@@ -1,4 +1,4 @@
-/** The way in with a voting link: its access code or key stands behind the `#`, or somebody types the code from a letter. */
+/** Signs in with the access code or key in a voting link's fragment, or with a typed code. */
 import { useEffect, useRef, useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
 import { useLocation, useParams } from 'wouter';
@@ -12,7 +12,7 @@ import { Page } from '../ui/Page';
 import { ProblemNotice, useProblemText } from '../ui/problems';
 import { Skeleton } from '../ui/Skeleton';
 
-/** Whether another code helps: what is wrong is said beside the field then. */
+/** Whether the code caused the problem. The error is then shown beside the field. */
 const isOfTheCode = ({ status }: Problem): boolean => status >= 400 && status < 500 && status !== 429;
 
 export default function Enter() {
@@ -33,7 +33,7 @@ export default function Enter() {
       const key = isKey(code) ? await givenKey(code, electionId) : null;
       const voter = await session.enter({ electionId, code: key?.proof ?? code });
       await key?.keep(voter.id);
-      // Where nobody can vote now the ballot's page gives way to the one that says why.
+      // If the voter cannot vote now, the ballot page redirects to the election page, which explains why.
       navigate(`/app/elections/${voter.election_id}/vote`, { replace: true });
     } catch (error) {
       setProblem(problemFrom(error));
@@ -50,16 +50,16 @@ export default function Enter() {
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     if (busy) return;
-    // Some paste the whole link.
+    // Accept a pasted link, too.
     const [, election, secret] = /\/vote\/([0-9a-f]+)(#.+)$/.exec(code.trim()) ?? [];
-    // Who types may hold a letter of another election than the address says.
+    // A typed code may belong to a different election than the URL.
     void enter(election ?? (isKey(code) ? id : undefined), secret === undefined ? code : secretOfLink(secret));
   };
   return (
     <Page title={t('title')} lead={t('lead')} narrow>
       <form className="stack" onSubmit={submit}>
         {problem && !isOfTheCode(problem) && <ProblemNotice error={problem} urgent />}
-        {/* The error is said when it appears, wherever the focus is. */}
+        {/* Announces the error, wherever the focus is. */}
         <div aria-live="polite">
           <Field
             label={t('code')}

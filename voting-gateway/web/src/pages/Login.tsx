@@ -10,7 +10,7 @@ import { useAccount } from '../session';
 import { Button } from '../ui/Button';
 import { Page } from '../ui/Page';
 
-/** Where to go after signing in: a path of this application, and nothing that another page could smuggle in. */
+/** Returns the path to open after signing in. Only paths below `/app/` are accepted, to prevent open redirects. */
 export function backPath(search: string): string {
   const back = new URLSearchParams(search).get('back') ?? '';
   return /^\/app\/[\w/?=&.-]*$/.test(back) ? back : '/app/elections';

@@ -14,7 +14,7 @@ import { Page } from '../ui/Page';
 import { TimeText } from '../ui/TimeText';
 import { Stub } from './check/Stub';
 
-/** That one has voted, and what proves it. */
+/** The confirmation page, with the voter's receipt. */
 export default function Receipt() {
   const { id = '' } = useParams();
   const t = useTranslations('receipt');

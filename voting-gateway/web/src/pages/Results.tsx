@@ -9,7 +9,7 @@ import { Page } from '../ui/Page';
 import { TimeText } from '../ui/TimeText';
 import { PhaseChip } from './elections/PhaseChip';
 
-/** Elections that the caller has voted in: those whose results are theirs to see. */
+/** Lists the elections that the user has voted in, with links to their results. */
 export default function Results() {
   const t = useTranslations('results');
   const query = useQuery(votedQuery);

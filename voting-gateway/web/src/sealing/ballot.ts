@@ -1,4 +1,4 @@
-/** Sealed ballots (docs/SPEC.md, 20.2): ordinary ballots whose context is made of H_E and whose selections nobody can read. */
+/** Sealed ballots (docs/SPEC.md, 20.2): ordinary ballots with encrypted selections and a context derived from H_E. */
 import { sha256 } from '@noble/hashes/sha2.js';
 
 import { ballotContent, type BallotContent, signedBytes } from '../ballot/ballot';
@@ -6,15 +6,15 @@ import { type Codec, hex, struct, u16, vec } from '../ballot/codec';
 import { tagged } from '../ballot/hash';
 import { scalar, type SealedSelection } from '../ballot/sealed';
 
-/** Longest sealed ballot in bytes: with what opens it, it must fit an entry of the ledger. */
+/** Longest sealed ballot in bytes. Together with its opening it must fit in a ledger entry. */
 export const MAX_SEALED_BALLOT_BYTES = 54 * 1024;
 
-/** What opens a challenged ballot: m and r by contest and ciphertext. */
+/** The opening of a challenged ballot: m and r, by contest and ciphertext. */
 export type Opening = { value: number; randomness: string }[][];
 
 export const openingCodec: Codec<Opening> = vec(vec(struct<Opening[0][0]>({ value: u16, randomness: scalar })));
 
-/** A voter's test of the seal: the ballot, void from then on, and what it holds. */
+/** A voter's test of the encryption: the ballot, which becomes void, and its opening. */
 export interface Challenge {
   ballot: BallotContent;
   opening: Opening;
@@ -22,14 +22,14 @@ export interface Challenge {
 
 export const challengeCodec: Codec<Challenge> = struct<Challenge>({ ballot: ballotContent, opening: openingCodec });
 
-/** What the voter signs of a challenge. */
+/** Returns the bytes that the voter signs. */
 export const challengeBytes = (challenge: Challenge): Uint8Array<ArrayBuffer> =>
   tagged('voting/challenge/v1', challengeCodec, challenge);
 
-/** Identity of a ballot; its code is what the voter notes down. */
+/** Returns the hash that identifies a ballot. */
 export const ballotHash = (ballot: BallotContent): string => hex(sha256(signedBytes(ballot)));
 
-/** The sealed selections of a ballot by contest, or the first contest that is answered in clear. */
+/** Returns the sealed selections by contest, or the index of the first unencrypted one. */
 export function sealedSelections({ selections }: BallotContent): SealedSelection[] | { open: number } {
   const open = selections.findIndex((said) => said === 'blank' || !('sealed' in said));
   if (open >= 0) return { open };

@@ -1,4 +1,4 @@
-/** Testing the seal (docs/SPEC.md, 20.2): what a challenged ballot held, computed again from what opens it. */
+/** Recomputes the selections of a challenged ballot from its opening (docs/SPEC.md, 20.2). */
 import type { BallotContent, Selection } from '../ballot/ballot';
 import { type Opening, sealedSelections } from './ballot';
 import { ciphertexts, selectionOf, valuesOf } from './contest';
@@ -21,7 +21,7 @@ export class OpeningError extends Error {
   }
 }
 
-/** What the ballot would have said. Throws an {@link OpeningError} if the opening does not open it. */
+/** Returns the ballot's selections. Throws an {@link OpeningError} if the opening does not match. */
 export function open(election: Sealing, ballot: BallotContent, opening: Opening): Selection[] {
   const { contests } = election;
   const element = keyOf(election);

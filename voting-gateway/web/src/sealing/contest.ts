@@ -1,4 +1,4 @@
-/** What is encrypted in a contest, and what is proved about it (docs/SPEC.md, 20.2). */
+/** The values that a sealed contest encrypts, and the ranges that its proofs cover (docs/SPEC.md, 20.2). */
 import type { Selection } from '../ballot/ballot';
 import type { DefinedContest } from '../ballot/definition';
 
@@ -15,11 +15,11 @@ export interface SealedContest {
   /** L: for scores, options times R. */
   max: number;
   allow_blank: boolean;
-  /** Places of options that can no longer be elected. */
+  /** Indices of withdrawn options. */
   withdrawn: number[];
 }
 
-/** How a contest of a definition is sealed; null if it cannot be. */
+/** Returns the sealing rules of a contest, or null if it cannot be sealed. */
 export function contestOf({ method, options, min, max, max_score, allow_blank, withdrawn }: DefinedContest): SealedContest | null {
   const shared = { options: options.length, allow_blank, withdrawn };
   if (MARKED.has(method)) return { form: 'marks', max_value: 1, min, max, ...shared };
@@ -27,28 +27,28 @@ export function contestOf({ method, options, min, max, max_score, allow_blank, w
   return { form: 'scores', max_value: max_score, min: 0, max: options.length * max_score, ...shared };
 }
 
-/** Consecutive values that one is proved to be among. */
+/** The inclusive bounds of a range proof. */
 export interface Range {
   low: number;
   high: number;
 }
 
-/** Ciphertexts of a ballot: one per option, then blank. */
+/** Returns the number of ciphertexts: one per option, and one for blank if allowed. */
 export const ciphertexts = ({ options, allow_blank }: SealedContest): number => options + (allow_blank ? 1 : 0);
 
 const isBlank = (contest: SealedContest, place: number): boolean => contest.allow_blank && place === contest.options;
 
-/** Highest value of the ciphertext at a place. */
+/** Returns the highest plaintext allowed at an index. */
 export function maxValue(contest: SealedContest, place: number): number {
   if (isBlank(contest, place)) return 1;
   return contest.withdrawn.includes(place) ? 0 : contest.max_value;
 }
 
-/** What the ciphertext at a place counts for in the limit. */
+/** Returns the weight of a ciphertext in the limit proof. */
 export const limitWeight = (contest: SealedContest, place: number): number =>
   isBlank(contest, place) ? contest.max : 1;
 
-/** What the weighted sum is proved to be in; null where the options' ranges imply it. */
+/** Returns the range of the weighted sum, or null if the options' ranges imply it. */
 export function limitOf({ options, max_value, min, max, allow_blank }: SealedContest): Range | null {
   return allow_blank || min > 0 || max < options * max_value ? { low: min, high: max } : null;
 }
@@ -78,7 +78,7 @@ export function valuesOf(contest: SealedContest, selection: Selection): number[]
   return values;
 }
 
-/** The selection that values stand for. */
+/** Converts plaintext values back to a selection. */
 export function selectionOf(contest: SealedContest, values: readonly number[]): Selection {
   if (contest.allow_blank && values[contest.options] === 1) return 'blank';
   const named = values.slice(0, contest.options).flatMap((value, option) => (value > 0 ? [[option, value] as const] : []));

@@ -1,4 +1,4 @@
-/** Decrypting the sums of a closed election, and nothing else (docs/SPEC.md, 20.4). */
+/** Threshold decryption of a closed election's sums (docs/SPEC.md, 20.4). */
 import { type Codec, decode, encode, fixed, struct, u16, vec } from '../ballot/codec';
 import { littleEndian, ORDER, point, scalar } from '../ballot/sealed';
 import type { ShareOfKey, TrusteeKey } from './ceremony';
@@ -19,7 +19,7 @@ export interface DecryptionShare {
 
 /** One trustee's part in the decryption. */
 export interface PartialDecryption {
-  /** What is decrypted. */
+  /** Hash of the encrypted sums. */
   aggregate: string;
   /** l, from 1. */
   trustee: number;
@@ -71,7 +71,7 @@ function challengeOf(aggregate: Aggregate, [contest, option]: readonly [number, 
   return challenge('voting/sealed-decryption-proof/v1', aggregate.electionHash, ...place, trustee.public, ...sum, said.share, said.a, said.b);
 }
 
-/** A trustee's part in the decryption of sums that were computed here. Draws u for each sum. */
+/** Computes a trustee's partial decryption of locally computed sums, with a random u for each sum. */
 export function decrypt(key: ShareOfKey, aggregate: Aggregate, least: number, random = browserRandom): PartialDecryption {
   checkGroupSize(aggregate, least);
   const contests = aggregate.sums.map((sums, contest) =>
@@ -85,7 +85,7 @@ export function decrypt(key: ShareOfKey, aggregate: Aggregate, least: number, ra
   return { aggregate: aggregate.hash(), trustee: key.index, contests };
 }
 
-/** M_l by contest and option. Throws a {@link PartialRefusal} with the first thing wrong. */
+/** Verifies a partial decryption, and returns M_l by contest and option. Throws a {@link PartialRefusal}. */
 export function verifyPartial(aggregate: Aggregate, part: PartialDecryption, trustee: TrusteeKey): Element[][] {
   const sameForm = part.contests.length === aggregate.sums.length && part.contests.every((shares, at) => shares.length === aggregate.sums[at]?.length);
   if (part.aggregate !== aggregate.hash() || !sameForm) throw new PartialRefusal('sealed_decryption_sums', part.trustee);
@@ -113,13 +113,13 @@ export interface GivenShares {
   shares: Element[][];
 }
 
-/** The parts that hold, one of each trustee; and why the others do not. */
+/** The valid parts, at most one per trustee, and the refusals of the others. */
 export interface JudgedParts {
   good: GivenShares[];
   refused: PartialRefusal[];
 }
 
-/** Verifies parts. Those that do not hold are left aside and named. */
+/** Verifies partial decryptions, and separates the valid from the invalid. */
 export function judgeParts(trustees: readonly TrusteeKey[], aggregate: Aggregate, parts: readonly PartialDecryption[]): JudgedParts {
   const good: GivenShares[] = [];
   const refused: PartialRefusal[] = [];
@@ -144,7 +144,7 @@ export interface Decryption {
   trustees: number[];
 }
 
-/** Combines the parts of t trustees that {@link judgeParts} has found to hold. */
+/** Combines t verified partial decryptions. */
 export function combine(threshold: number, contests: readonly SealedContest[], aggregate: Aggregate, good: readonly GivenShares[], least: number): Decryption {
   checkGroupSize(aggregate, least);
   if (good.length < threshold) throw new DecryptionError('too_few_parts', `${good.length} trustees gave parts that hold, ${threshold} are needed`);

@@ -1,7 +1,7 @@
-/** From T·G to T: baby steps and giant steps (Shanks, 1971), as many of either. */
+/** Recovers T from T·G with baby-step giant-step (Shanks, 1971). */
 import { type Element, encodePoint, Point, timesPublic } from './group';
 
-/** Largest sum that is looked for. Beyond it decryption gives up. */
+/** The largest sum that can be decrypted. */
 export const MAX_TOTAL = 100_000_000n;
 
 /** Finds exponents from 0 up to a bound. */

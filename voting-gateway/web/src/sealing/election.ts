@@ -5,14 +5,14 @@ import type { SealedContest } from './contest';
 export interface Sealing {
   /** The election's id. */
   id: string;
-  /** H_E, which the election's context, key, ceremony, roll and authorities make: `electionHash`. */
+  /** H_E: the hash of the election's context, key, ceremony, roll and authorities. */
   electionHash: string;
   /** K: the key that ballots are sealed to. */
   key: string;
   contests: readonly SealedContest[];
 }
 
-/** The key as an element, or null if it is none. */
+/** Decodes the election key. Returns null if it is invalid or the identity. */
 export function keyOf({ key }: Sealing): Element | null {
   return isIdentity(key) ? null : decodePoint(key);
 }

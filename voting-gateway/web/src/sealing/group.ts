@@ -1,7 +1,6 @@
 /**
- * Points and scalars of Ristretto255 (docs/SPEC.md, 20.1). In structures they are lower-case hexadecimal, which has one spelling; they
- * become elements where they are computed with. Big integers of a browser take time that depends on their values: this keeps secrets
- * from others on the board, not from who measures this very device.
+ * Points and scalars of Ristretto255 (docs/SPEC.md, 20.1). Structures hold them as lower-case hexadecimal. BigInt arithmetic is
+ * not constant-time, so secrets are safe from readers of the board, but not from timing measurements on this device.
  */
 import { ristretto255 } from '@noble/curves/ed25519.js';
 
@@ -11,7 +10,7 @@ import { littleEndian, ORDER } from '../ballot/sealed';
 export const { Point } = ristretto255;
 export type Element = InstanceType<typeof Point>;
 
-/** An element in its one encoding, or null. */
+/** Decodes a canonically encoded element, or returns null. */
 export function decodePoint(point: string): Element | null {
   try {
     return Point.fromBytes(unhex(point));
@@ -36,5 +35,5 @@ export const modulo = (value: bigint): bigint => ((value % ORDER) + ORDER) % ORD
 /** x·P for a secret x. */
 export const times = (element: Element, x: bigint): Element => (x === 0n ? Point.ZERO : element.multiply(x));
 
-/** x·P for numbers that everyone may see. */
+/** x·P for a public x. */
 export const timesPublic = (element: Element, x: bigint): Element => element.multiplyUnsafe(modulo(x));

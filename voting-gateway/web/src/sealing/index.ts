@@ -1,19 +1,14 @@
 /**
- * Sealed ballots in the browser: the voter's half of docs/SPEC.md, section 20; that of trustees is in `ceremony` and `decrypt`, that of
- * whoever adds up in `tally`. It brings the curve with it, so pages load it when they
- * need it, by `import('../sealing')`.
+ * The voter's side of sealed ballots (docs/SPEC.md, section 20). The trustees' side is in `ceremony` and `decrypt`, the sums in
+ * `tally`. This module includes the curve, so pages import it dynamically.
  *
- * ```text
- * seal(election, voter, sequence, selections)  a PreparedBallot, which shows its code
- *   .cast()                                     its content, to be signed with signBallot of ../ballot and sent as any other
- *   .challenge()                                instead: its content and what opens it, void from then on
- * verify(election, ballot)                      its points; throws a BallotRefusal unless every proof holds
- * verifyBatch(election, ballots)                the same for each of many, several times as fast
- * open(election, ballot, opening)               what a challenged ballot would have said; throws an OpeningError if it is not opened
- * ```
+ *   seal(election, voter, sequence, selections)  returns a PreparedBallot
+ *     .cast()                                    returns the content, to sign with signBallot
+ *     .challenge()                               returns the content and its opening, which voids the ballot
+ *   open(election, ballot, opening)              returns the selections of a challenged ballot
+ *   verify(election, ballot)                     checks all proofs; verifyBatch is several times faster for many
  *
- * An election is its id, H_E, K and its contests. Who does not want to take H_E from the server computes it from the definition's
- * context, the key and what they are fixed with: `electionHash`. `ballotContext` is what ballots then name as their context.
+ * `electionHash` computes H_E without trusting the server, and `ballotContext` derives the ballots' context from it.
  */
 export {
   ballotHash,

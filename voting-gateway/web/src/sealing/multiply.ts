@@ -1,10 +1,10 @@
-/** Sums of many multiples at once (Pippenger, 1976), of numbers and points that everyone may see. */
+/** Multi-scalar multiplication (Pippenger, 1976). For public values only. */
 import { type Element, Point } from './group';
 
-/** A point and what it is multiplied with, below the order of the group. */
+/** A point and its scalar, which is below the group order. */
 export type Term = readonly [Element, bigint];
 
-/** Bits taken at a time, by how many points there are: more of them pay for more buckets. */
+/** Returns the window width in bits. More points justify more buckets. */
 const widthFor = (points: number): number => (points < 32 ? 4 : points < 200 ? 6 : points < 1_000 ? 8 : 10);
 
 /** Σ xP. */

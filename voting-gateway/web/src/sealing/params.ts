@@ -1,4 +1,4 @@
-/** What every proof of an election is bound to (docs/SPEC.md, 20.1). */
+/** The hashes that bind every proof to its election (docs/SPEC.md, 20.1). */
 import { sha256 } from '@noble/hashes/sha2.js';
 
 import { concat, hex, unhex } from '../ballot/codec';
@@ -6,7 +6,7 @@ import { hash, number16, number32 } from './transcript';
 
 const SUITE = 'ristretto255-sha512-exponential-elgamal-v1';
 
-/** What H_E is made of; everything but the numbers in hexadecimal. */
+/** The inputs of H_E. Strings are hexadecimal. */
 export interface SealedElection {
   parameters: { trustees: number; threshold: number };
   context: string;
@@ -35,12 +35,12 @@ export const electionHash = (election: SealedElection): string =>
     election.authorities,
   );
 
-/** What ballots name as their context, from H_E. */
+/** Derives the ballots' context from H_E. */
 export function ballotContext(electionHash: string): string {
   const tag = new TextEncoder().encode('voting/sealed-context/v1');
   return hex(sha256(concat(Uint8Array.of(tag.length), tag, unhex(electionHash))));
 }
 
-/** H_I: what the proofs of one ballot are bound to. */
+/** H_I: binds proofs to one ballot. */
 export const proofHash = (electionHash: string, voter: string, sequence: number): string =>
   hash('voting/sealed-ballot-proofs/v1', electionHash, voter, number32(sequence));

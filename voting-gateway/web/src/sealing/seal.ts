@@ -1,6 +1,6 @@
 /**
- * Sealing a ballot in the browser (docs/SPEC.md, 20.2). The prover is the library's: with s = v + c·r, all commitments are multiples
- * of G and K, a = sG and b = sK + c(m − j)G.
+ * Encrypts a ballot and proves it valid (docs/SPEC.md, 20.2). The prover matches voting-core: with s = v + c·r, all commitments
+ * are multiples of G and K, a = sG and b = sK + c(m − j)G.
  */
 import type { BallotContent, Selection } from '../ballot/ballot';
 import { codeOfHash } from '../ballot/code';
@@ -31,7 +31,6 @@ export class PreparedBallot {
   private opening: Opening | null;
 
   constructor(
-    /** The ballot. What the voter is shown before deciding is its code. */
     readonly ballot: BallotContent,
     opening: Opening,
   ) {
@@ -43,26 +42,26 @@ export class PreparedBallot {
     return ballotHash(this.ballot);
   }
 
-  /** What to note down before deciding. */
+  /** The code that the voter sees before deciding. */
   get code(): string {
     return codeOfHash(this.hash);
   }
 
-  /** The ballot, to be signed and cast: `signBallot` of `../ballot`. What would open it is forgotten. */
+  /** Discards the opening, and returns the ballot for `signBallot`. */
   cast(): BallotContent {
     this.opening = null;
     return this.ballot;
   }
 
-  /** The ballot and what opens it; it is void from now on. Nothing once it is cast. */
+  /** Returns the ballot and its opening, which voids it. Returns null after `cast`. */
   challenge(): { ballot: BallotContent; opening: Opening } | null {
     return this.opening && { ballot: this.ballot, opening: this.opening };
   }
 }
 
 /**
- * Seals what a voter says. Throws a {@link SealError} if the key is none or a contest does not accept its selection. The random bytes are
- * fresh and secret; the same ones make the same ballot.
+ * Seals a voter's selections. Throws a {@link SealError} if the key or a selection is invalid. `random` must be fresh and
+ * secret: the same bytes give the same ballot.
  */
 export function seal(
   election: Sealing,
@@ -82,7 +81,7 @@ interface Witness {
   randomness: bigint;
 }
 
-/** Seals ballots of one election: its tables take longer than a ballot. */
+/** Seals ballots of one election. Reuse it: precomputing its tables takes longer than sealing a ballot. */
 export class Sealer {
   private readonly key: string;
   private readonly element: Element;

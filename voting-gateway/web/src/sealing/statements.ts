@@ -1,9 +1,9 @@
-/** What the two kinds of proofs are about (docs/SPEC.md, 20.2). */
+/** The statements of the option proof and the limit proof (docs/SPEC.md, 20.2). */
 import type { Ciphertext } from '../ballot/sealed';
 import type { Range } from './contest';
 import { challenge, type Input, number16, number32 } from './transcript';
 
-/** A proof's challenge, once its commitments are known. */
+/** Computes a proof's challenge from its commitments. */
 export type Statement = (commitments: readonly string[]) => bigint;
 
 export const optionStatement =

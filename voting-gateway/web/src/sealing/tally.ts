@@ -23,7 +23,7 @@ export class Aggregate {
     this.sums = contests.map((rules) => Array.from({ length: ciphertexts(rules) }, () => [Point.ZERO, Point.ZERO]));
   }
 
-  /** Adds a ballot that was verified for this election. That it is the one of its voter that counts is for the caller to know. */
+  /** Adds a verified ballot. The caller ensures that it is the voter's ballot that counts. */
   add(pairs: Pairs, weight: bigint): void {
     const weigh = (point: Element): Element => (weight === 1n ? point : timesPublic(point, weight));
     this.sums = this.sums.map((sums, contest) =>
@@ -42,7 +42,7 @@ export class Aggregate {
     return this.sums.map((sums) => sums.map(([a, b]) => ({ alpha: encodePoint(a), beta: encodePoint(b) })));
   }
 
-  /** What trustees state that they decrypt. */
+  /** Returns the hash by which a partial decryption names these sums. */
   hash(): string {
     const joined = this.ciphertexts().map((contest) => contest.map(({ alpha, beta }) => alpha + beta).join(''));
     return hash('voting/sealed-aggregate/v1', this.electionHash, encode(u64, this.ballots), encode(u64, this.weight), ...joined);

@@ -1,4 +1,4 @@
-/** For tests: the vectors of sealed elections, and random bytes that are the same every time. */
+/** Test support: the vectors of sealed elections, and seeded random bytes. */
 import { sha512 } from '@noble/hashes/sha2.js';
 
 import { concat, encode, u64 } from '../ballot/codec';

@@ -5,11 +5,11 @@ import { concat, encode, hex, u16, u32, unhex } from '../ballot/codec';
 import { prefix } from '../ballot/hash';
 import { littleEndian, ORDER } from '../ballot/sealed';
 
-/** A number of two or four bytes among the inputs. */
+/** Encodes a number as a hash input. */
 export const number16 = (value: number): Uint8Array => encode(u16, value);
 export const number32 = (value: number): Uint8Array => encode(u32, value);
 
-/** Inputs are bytes, or hexadecimal for what is kept so. */
+/** Bytes, or their hexadecimal form. */
 export type Input = Uint8Array | string;
 
 function digest(tag: string, inputs: readonly Input[]): Uint8Array {

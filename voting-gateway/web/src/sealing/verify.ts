@@ -22,14 +22,14 @@ export type BallotCode =
   | 'sealed_range'
   | 'sealed_limit';
 
-/** The first thing wrong with a ballot. */
+/** The first check that a ballot failed. */
 export class BallotRefusal extends Error {
   override readonly name = 'BallotRefusal';
 
   constructor(
     readonly code: BallotCode,
     readonly contest?: number,
-    /** Place of the option; none for the limit or the whole. */
+    /** Index of the option; undefined for the limit proof or the whole ballot. */
     readonly option?: number,
   ) {
     super(code);
@@ -40,7 +40,7 @@ type Pair = [Element, Element];
 
 interface Decoded {
   refusal: BallotRefusal;
-  /** What the proof is about: ciphertexts of its contest, times these weights. */
+  /** The weighted ciphertexts whose sum the proof covers. */
   about: readonly (readonly [Pair, bigint])[];
   low: number;
   branches: { a: Element; b: Element; c: bigint; v: bigint }[];
@@ -52,20 +52,20 @@ interface DecodedBallot {
   proofs: Decoded[];
 }
 
-/** The points of a ballot's ciphertexts. Throws a {@link BallotRefusal} unless every proof of the ballot holds for the election. */
+/** Verifies all proofs of a ballot, and returns its ciphertexts as points. Throws a {@link BallotRefusal}. */
 export function verify(election: Sealing, ballot: BallotContent): Pairs {
   const { pairs, proofs } = decodeBallot(election, ballot);
   checkEach(keyOf(election) ?? Point.ZERO, proofs);
   return pairs;
 }
 
-/** Ballots that are judged one by one rather than in yet smaller parts of a batch. */
+/** A failed batch of at most this size is verified ballot by ballot. */
 const SINGLY = 2;
 
 /**
- * Verifies many ballots at once; the verdict on each is that of {@link verify}. Every equation is multiplied by 128 random bits and everything
- * is added up; if that is not nothing, halves are tried. The random bits must be fresh: who knows them beforehand can make a batch that holds
- * together without holding.
+ * Verifies many ballots, with the same verdicts as {@link verify}. It multiplies each equation by 128 random bits and adds them
+ * up. If the sum is not zero, it bisects the batch. The bits must be unpredictable, or invalid proofs could be made to cancel
+ * out.
  */
 export function verifyBatch(election: Sealing, ballots: readonly BallotContent[], random: Random = browserRandom): (Pairs | BallotRefusal)[] {
   const decoded = ballots.map((ballot) => verdictOf(() => decodeBallot(election, ballot)));
@@ -90,7 +90,7 @@ interface Weighed {
   terms: Term[];
 }
 
-/** Looks for ballots that do not hold in ever smaller parts of a batch. */
+/** Finds the invalid ballots of a batch by bisection. */
 function search(key: Element, batch: readonly Weighed[], refused: Map<DecodedBallot, BallotRefusal>): void {
   if (batch.length === 0 || sumOf(batch.flatMap(({ terms }) => terms)).is0()) return;
   if (batch.length <= SINGLY) {
@@ -105,7 +105,7 @@ function search(key: Element, batch: readonly Weighed[], refused: Map<DecodedBal
   search(key, batch.slice(middle), refused);
 }
 
-/** The equations of a ballot, weighted: what they add up to is nothing if all hold. */
+/** Returns the randomly weighted terms of a ballot's equations. They sum to zero if all equations hold. */
 function weigh(key: Element, proofs: readonly Decoded[], random: Random): Term[] {
   const terms: Term[] = [];
   const onPoints = new Map<Element, bigint>();
@@ -114,7 +114,7 @@ function weigh(key: Element, proofs: readonly Decoded[], random: Random): Term[]
     let [onAlpha, onBeta] = [0n, 0n];
     for (const [at, { a, b, c, v }] of branches.entries()) {
       const [first, second] = [littleEndian(random(16)), littleEndian(random(16))];
-      // Commitments get the weights as they are, which are short, and everything else the negative: short ones are half the work.
+      // Negate the other terms, not the commitments: their scalars stay at 128 bits, which halves the work.
       terms.push([a, first], [b, second]);
       onAlpha -= first * c;
       onBeta -= second * c;
@@ -129,7 +129,7 @@ function weigh(key: Element, proofs: readonly Decoded[], random: Random): Term[]
   return [...terms, ...[...onPoints].map(([point, scalar]): Term => [point, modulo(scalar)])];
 }
 
-/** Everything but the equations: form, points, and challenges. */
+/** Checks everything except the equations: form, points and challenges. */
 function decodeBallot(election: Sealing, ballot: BallotContent): DecodedBallot {
   const { key, contests } = election;
   if (ballot.context !== ballotContext(election.electionHash) || !keyOf(election)) throw new BallotRefusal('sealed_election');

@@ -1,4 +1,4 @@
-/** Verifying a receipt in this browser, against the genesis that it knows. */
+/** Verifies a receipt, and compares its genesis with the pinned one. */
 import { queryOptions } from '@tanstack/react-query';
 import type { Receipt } from '../api/types';
 import { checkReceipt, type ReceiptCheck } from '../ballot';
@@ -7,7 +7,7 @@ import { getTrusted, isKnownNetwork } from './network';
 export interface Checked {
   receipt: Receipt;
   check: ReceiptCheck;
-  /** False when this browser met another network first. */
+  /** False if this browser has pinned another network. */
   knownNetwork: boolean;
 }
 

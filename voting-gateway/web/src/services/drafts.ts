@@ -1,7 +1,4 @@
-/**
- * What somebody has chosen and not cast yet: kept as long as the tab is, so that a reload, a call or the back button takes nothing away.
- * It never leaves the device.
- */
+/** Stores uncast choices in the tab's session storage, so that they survive a reload. They never leave the device. */
 const PREFIX = 'voting.draft.';
 const keyOf = (accountId: string, electionId: string): string => `${PREFIX}${accountId}.${electionId}`;
 
@@ -29,7 +26,7 @@ export function dropDraft(accountId: string, electionId: string): void {
   }
 }
 
-/** Drops those of everybody: the next person at this tab is not to see them. */
+/** Removes the drafts of all accounts, so that the next user of this tab cannot see them. */
 export function forgetDrafts(): void {
   try {
     for (const key of Object.keys(sessionStorage)) if (key.startsWith(PREFIX)) sessionStorage.removeItem(key);

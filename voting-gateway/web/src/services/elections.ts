@@ -1,10 +1,10 @@
-/** Elections: which there are, what one is about, and setting one up. */
+/** Lists, fetches and creates elections. */
 import { queryOptions } from '@tanstack/react-query';
 import { api } from '../api/client';
 import { answered } from '../api/http';
 import type { Contest, Election, ElectionListItem, NewElection, Withdrawal } from '../api/types';
 
-/** What the caller may see; `eligible` tells where the caller may vote. */
+/** Returns the elections that the caller may see. `eligible` marks those that the caller may vote in. */
 export const getElections = (): Promise<ElectionListItem[]> => answered(api.GET('/elections'));
 
 /** Elections that the caller is entitled to vote in. */
@@ -21,13 +21,10 @@ export const electionsQuery = queryOptions({ queryKey: ['elections'], queryFn: g
 export const electionQuery = (id: string) =>
   queryOptions({ queryKey: ['election', id], queryFn: () => getElectionDetails(id) });
 
-/** A question, and who was left out of it after the election was published. */
+/** A contest, with its withdrawals since publication. */
 export type Asked = Contest & { gone?: Withdrawal[] };
 
-/**
- * The questions as they can be answered now: who has withdrawn since the publication can no longer be chosen. What ballots are bound to is
- * computed from `contests`, which stay as they were.
- */
+/** Returns the contests with later withdrawals applied. The ballot context is computed from the unchanged `contests`. */
 export const askedOf = ({ contests, withdrawals }: Pick<Election, 'contests' | 'withdrawals'>): Asked[] =>
   contests.map((contest, place) => {
     const gone = withdrawals.filter(({ contest: of }) => of === place);
@@ -38,7 +35,7 @@ export type Group = 'toVote' | 'upcoming' | 'voted' | 'closed' | 'others';
 
 const OVER = new Set(['closed', 'tallied', 'published', 'cancelled']);
 
-/** Where an election stands for the caller. */
+/** Returns the group of the election list that an election belongs in. */
 export function groupOf(election: Pick<ElectionListItem, 'phase' | 'hasVoted' | 'eligible'>): Group {
   if (OVER.has(election.phase)) return 'closed';
   if (election.hasVoted) return 'voted';
@@ -48,5 +45,5 @@ export function groupOf(election: Pick<ElectionListItem, 'phase' | 'hasVoted' | 
 
 export const isOver = (phase: string): boolean => OVER.has(phase);
 
-/** Whether no ballot of an election counts, so that it has neither figures nor a result. */
+/** Whether an election is cancelled. It then has no turnout and no result. */
 export const isCancelled = (phase: string): boolean => phase === 'cancelled';

@@ -1,4 +1,4 @@
-/** How messages of the live channels change what a page shows. Pure. */
+/** Reducers for the messages of the live channels. */
 import type { Contest, ContestResult, ElectionListItem, ElectionResult, ListedBallot } from '../api/types';
 import { shareOf } from '../ui/share';
 
@@ -8,7 +8,7 @@ export interface LiveMessage {
   data: unknown;
 }
 
-/** What the list's channel knows of an election. */
+/** An election in the `elections` channel. */
 export type LiveElection = Pick<ElectionListItem, 'id' | 'phase' | 'voted' | 'roll_size'>;
 
 export function reduceElections(state: LiveElection[] | undefined, message: LiveMessage): LiveElection[] {
@@ -21,7 +21,7 @@ export function reduceElections(state: LiveElection[] | undefined, message: Live
   return known.map((election) => (election.id === id ? { ...election, ...news, id } : election));
 }
 
-/** Lays live figures over a list; who may vote and what it is about stays as the list said. */
+/** Updates the phase and turnout in a list from live data. */
 export function withLive(list: ElectionListItem[], live: LiveElection[] | undefined): ElectionListItem[] {
   const byId = new Map(live?.map((election) => [election.id, election]));
   return list.map((election) => {
@@ -37,11 +37,11 @@ export interface Turnout {
 
 export const reduceTurnout = (_: Turnout | undefined, message: LiveMessage): Turnout => message.data as Turnout;
 
-/** Where an election stands, and until when it is open. */
+/** The state of an election's `status` channel. */
 export interface Status {
   phase?: string;
   closes_at?: string;
-  /** How many were left out of the count after the election was published. */
+  /** Number of options withdrawn since publication. */
   withdrawals?: number;
 }
 
@@ -55,7 +55,7 @@ interface Tally {
   contests: { ballots: number; weight: number; blank: number; undervotes: number; votes: number[] }[];
 }
 
-/** `contests` are the questions as they can be answered now: what shares are of follows from their rules. */
+/** Returns the reducer of a `results` channel. `contests` must include withdrawals, which affect the shares. */
 export const reduceResult =
   (contests: readonly Contest[]) =>
   (state: ElectionResult | undefined, message: LiveMessage): ElectionResult => {
@@ -65,13 +65,13 @@ export const reduceResult =
 
 const placeOf = (id: string): number => Number(id.split('-')[1]);
 
-/** What 100 % is with the ballots counted now: the votes that the rule for winners goes by. */
+/** Returns the base of the shares: the votes that the majority rule refers to. */
 function baseOf({ share_of: before, roll }: ContestResult, { ballots, weight, blank, votes }: Tally['contests'][number], rules: Contest | undefined): number | undefined {
   // Rankings have none.
   if (before === undefined) return undefined;
-  // The roll stays what it was, until a ballot shows that nobody knows what it weighs.
+  // The roll is constant. But its size is no base once ballots show unequal weights and the total weight is unknown.
   if (rules?.thresholds.majority === 'absolute') return roll.weight === undefined && weight !== ballots ? undefined : before;
-  // A ballot with one mark, for somebody who has withdrawn, is a blank one.
+  // In a single-mark contest, a ballot for a withdrawn option is blank.
   const emptied = rules?.max === 1 && rules.method !== 'score' ? rules.withdrawn.reduce((sum, option) => sum + (votes[option] ?? 0), 0) : 0;
   return (weight - blank - emptied) * Math.max(1, rules?.max_score ?? 1);
 }
@@ -87,7 +87,7 @@ function withTally(result: ElectionResult, tally: Tally, rules: readonly Contest
       const now = votes[placeOf(option.id)] ?? option.votes;
       return { ...option, votes: now, share: base && !isOut(option) ? shareOf(now, base) : undefined };
     });
-    // As the gateway orders them: most votes first, then by place on the ballot; who has withdrawn comes last.
+    // The gateway's order: most votes first, then ballot order, with withdrawn options last.
     options.sort((a, b) => Number(isOut(a)) - Number(isOut(b)) || b.votes - a.votes || placeOf(a.id) - placeOf(b.id));
     return { ...contest, ...counts, share_of: base, options };
   });

@@ -19,7 +19,7 @@ export async function getGenesis(): Promise<Uint8Array> {
   return new Uint8Array(await response.arrayBuffer());
 }
 
-/** What receipts are judged by: the genesis, and how the authorities have changed since. */
+/** Fetches the root of trust: the genesis and the handovers. */
 export async function getTrusted(genesis: () => Promise<Uint8Array> = getGenesis): Promise<Trusted> {
   const [bytes, { epochs }] = await Promise.all([genesis(), answered(publicApi.GET('/network/epochs'))]);
   return { genesis: bytes, handovers: epochs.flatMap(({ handover }) => handover ?? []) };
@@ -27,10 +27,7 @@ export async function getTrusted(genesis: () => Promise<Uint8Array> = getGenesis
 
 const PIN = nameHere('voting.genesis');
 
-/**
- * Whether this browser met the same network before: the first one it meets is kept, and a receipt that holds in
- * another network is no proof for this one.
- */
+/** Whether this is the pinned genesis. The first one seen is pinned, because a receipt from another network proves nothing here. */
 export function isKnownNetwork(genesis: string): boolean {
   try {
     const pinned = localStorage.getItem(PIN);

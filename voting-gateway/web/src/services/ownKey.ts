@@ -1,13 +1,12 @@
-/** The key with which this browser votes, certified. */
+/** Gets this browser's voter key certified. */
 import { problemFrom } from '../api/problem';
 import type { Election } from '../api/types';
 import { anotherKey, voterKey, type VoterKey } from '../ballot/key';
 import { certifyKey } from './votes';
 
 /**
- * Asked for whenever a ballot is made: the voter may have gone on on another device since the page was loaded. Then the key that
- * is kept here signs nothing any more, and another one takes its place. A key that came with a link is on the roll itself, and no account
- * of its owner is: nothing takes its place, and there is nothing to ask for.
+ * Returns a certified key. Call it for every ballot: if the voter has used another device meanwhile, the stored key is revoked
+ * and must be replaced. A key from a link is itself on the roll, so it needs no certification and is never replaced.
  */
 export async function certifiedKey(accountId: string, { id: electionId, my_key: known }: Pick<Election, 'id' | 'my_key'>): Promise<VoterKey> {
   const key = await voterKey(accountId, electionId);

@@ -1,4 +1,4 @@
-/** Receipts of ballots cast in this browser. They hold the ballot code and never what was chosen. */
+/** Stores the receipts of ballots cast in this browser. A receipt contains no selections. */
 import type { Receipt } from '../api/types';
 
 const keyOf = (accountId: string, electionId: string): string => `voting.receipt.${accountId}.${electionId}`;

@@ -1,4 +1,4 @@
-/** Results, the public ballot list, and the elections whose results are the caller's to see. */
+/** Fetches results, the public ballot list and bundles. */
 import { queryOptions } from '@tanstack/react-query';
 import { api } from '../api/client';
 import { answered } from '../api/http';
@@ -9,12 +9,12 @@ export const getResults = (id: string): Promise<ElectionResult> =>
 
 export const getVotedElections = (): Promise<ElectionListItem[]> => answered(api.GET('/user/voted-elections'));
 
-/** Events asked for at once; ballots are fewer, because other events stand between them. */
+/** Events per request. Not every event is a ballot. */
 const EVENTS_PAGE = 200;
 
 export interface BallotPage {
   ballots: ListedBallot[];
-  /** Give it back to go on; null at the end. */
+  /** The cursor of the next page; null at the end. */
   next: string | null;
 }
 
@@ -26,7 +26,7 @@ export async function getBallots(id: string, after: string | null): Promise<Ball
   return { ballots, next: page.events.length < EVENTS_PAGE ? null : page.next };
 }
 
-/** Everything that verifies the election offline; for those who may see its result. */
+/** Fetches the bundle for offline verification. It requires access to the result. */
 export const getBundle = (id: string): Promise<Blob> =>
   answered(api.GET('/elections/{id}/bundle', { params: { path: { id }, query: { short: true } }, parseAs: 'blob' })) as Promise<Blob>;
 

@@ -1,14 +1,14 @@
-/** Casting a ballot, and what became of it. Casting needs no session: the signature is the authentication. */
+/** Casts ballots, and fetches their status and receipts. Casting needs no session: the signature authenticates it. */
 import { api } from '../api/client';
 import { answered, publicApi } from '../api/http';
 import { Problem, problemFrom, problemOf } from '../api/problem';
 import type { BallotStatus, Receipt } from '../api/types';
 import type { SealedBallot } from '../ballot';
 
-/** After this long without an answer nobody knows; asking the status tells. */
+/** After this timeout the outcome is unknown, and the caller must query the status. */
 const ANSWER_MS = 15_000;
 
-/** `pending`: on its way; ask for its status, or send the same bytes again. */
+/** After `pending`, query the status or resend the same bytes. */
 export type Cast = { outcome: 'recorded'; receipt: Receipt } | { outcome: 'pending' };
 
 /** Has the voter's key certified for an election. Repeating it with the same key changes nothing. */
@@ -20,7 +20,7 @@ export async function certifyKey(electionId: string, publicKey: string): Promise
 export async function submitVote(electionId: string, ballot: SealedBallot): Promise<Cast> {
   const call = publicApi.PUT('/votes/{election_id}', {
     params: { path: { election_id: electionId } },
-    // What a ballot says in clear is said a second time, to be compared; of a sealed one there is nothing to say.
+    // Repeat open selections, so that the gateway can compare them with the bytes.
     body: { ballot: ballot.base64, ...(ballot.selections.some((said) => said !== 'blank' && 'sealed' in said) ? {} : { selections: ballot.selections }) },
     signal: AbortSignal.timeout(ANSWER_MS),
   });
@@ -31,7 +31,7 @@ export async function submitVote(electionId: string, ballot: SealedBallot): Prom
   return 'proof' in data ? { outcome: 'recorded', receipt: data } : { outcome: 'pending' };
 }
 
-/** What became of a ballot, by hash or code. */
+/** Fetches a ballot's status by hash or code. */
 export const getBallotStatus = (ballot: string): Promise<BallotStatus> =>
   answered(publicApi.GET('/ballots/{hash}', { params: { path: { hash: ballot } } }));
 
@@ -39,7 +39,7 @@ export const getBallotStatus = (ballot: string): Promise<BallotStatus> =>
 export const getReceipt = (ballot: string): Promise<Receipt> =>
   answered(publicApi.GET('/ballots/{hash}/receipt', { params: { path: { hash: ballot } } }));
 
-/** A receipt from a file, as this application or `voting` wrote it. Throws `Problem`. */
+/** Parses a receipt file written by this application or by `voting`. Throws `Problem`. */
 export function parseReceipt(text: string): Receipt {
   const unreadable = new Problem({ code: 'not_a_receipt', status: 422 });
   let value: unknown;

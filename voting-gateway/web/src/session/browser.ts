@@ -1,4 +1,4 @@
-/** The seams of the session as a browser has them. */
+/** The browser's implementation of the session's seams. */
 import { answered, done, publicApi } from '../api/http';
 import { nameHere } from '../place';
 import type { AuthApi, SessionSeams, TabMessage, VotingLink } from './session';
@@ -9,7 +9,7 @@ const LINK = nameHere('voting.link');
 
 const api: AuthApi = {
   login: (email, password) => answered(publicApi.POST('/auth/login', { body: { email, password } })),
-  // A page that is left must not spend the token without keeping the new one.
+  // `keepalive` ensures that the new cookie is stored even if the user leaves the page.
   refresh: () => answered(publicApi.POST('/auth/refresh', { body: {}, keepalive: true })),
   enter: ({ code, electionId }) => answered(publicApi.POST('/auth/link', { body: { code, election_id: electionId } })),
   logout: (token, everywhere) =>
@@ -18,14 +18,14 @@ const api: AuthApi = {
     ),
 };
 
-/** Locks exist on secure origins only, which is also where ballots can be made: elsewhere one tab is all there is. */
+/** Runs a task under a cross-tab lock. Insecure origins have no locks, so a single tab is assumed there. */
 async function exclusive<T>(task: () => Promise<T>): Promise<T> {
   if (!('locks' in navigator)) return task();
   const outcome = await navigator.locks.request(LOCK, async () => ({ value: await task() }));
   return outcome.value;
 }
 
-/** Storage may be forbidden; then a reload asks to sign in again. */
+/** If storage is blocked, the user must sign in again after a reload. */
 const hint = {
   get: (): boolean => {
     try {
@@ -44,7 +44,7 @@ const hint = {
   },
 };
 
-/** For this tab alone. Where storage is forbidden a reload asks for the link again. */
+/** Stores the voting link for this tab only. If storage is blocked, a reload loses it. */
 function linkOfTab(): SessionSeams['link'] {
   let link: VotingLink | null = null;
   try {

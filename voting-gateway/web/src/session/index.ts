@@ -12,7 +12,7 @@ export function useSession(): SessionState {
   return useSyncExternalStore(session.subscribe, session.current);
 }
 
-/** Who uses the page: also while the session waits to be taken up again. */
+/** Returns the current account, even if its session has expired. */
 export function useAccount(): Account | null {
   const state = useSession();
   return state.status === 'signedIn' || state.status === 'expired' ? state.account : null;

@@ -1,7 +1,7 @@
-/** What stands behind the `#` of a voting link: an access code, or a key that no server is told. */
+/** Reads the fragment of a voting link: an access code, or a key that no server may receive. */
 import { isKey } from '../ballot/typed';
 
-/** As it was written. The address as a whole is what mail programs make of it: some encode hyphens. */
+/** Returns the decoded fragment. Some mail clients percent-encode hyphens. */
 export function secretOfLink(hash: string): string {
   try {
     return decodeURIComponent(hash.replace(/^#/, '')).trim();

@@ -1,14 +1,12 @@
 /**
- * Who is signed in.
+ * The sign-in state and its tokens.
  *
- * The access token lives in memory. The refresh token is a cookie that scripts cannot read and that is spent by
- * using it: used twice, it ends the session everywhere. So a refresh happens once at a time, in this tab and across
- * tabs (a lock that the browser keeps), and its outcome is told to the other tabs.
+ * The access token lives in memory. The refresh token is a single-use HttpOnly cookie: using it twice ends the session
+ * everywhere. A browser lock therefore serializes refreshes across tabs, and the result is broadcast to the other tabs.
  *
  *   starting ──▶ anonymous ◀──▶ signedIn ──▶ expired ──▶ signedIn (same page, same step)
  *
- * Whoever comes with a voting link is signed in by its access code, in this tab alone: other tabs may belong to somebody with
- * an account, or to another member of the family.
+ * A voting link signs in only its own tab, because other tabs may belong to an account or to another family member.
  */
 import { problemFrom } from '../api/problem';
 import type { Account, Session } from '../api/types';
@@ -17,10 +15,10 @@ export type SessionState =
   | { status: 'starting' }
   | { status: 'anonymous' }
   | { status: 'signedIn'; account: Account }
-  /** The session ended by itself; the page keeps its step until the same person signs in again. */
+  /** The page keeps its state until the same user signs in again. */
   | { status: 'expired'; account: Account };
 
-/** What the session asks of the gateway. */
+/** The API calls that the session needs. */
 export interface AuthApi {
   login(email: string, password: string): Promise<Session>;
   refresh(): Promise<Session>;
@@ -28,23 +26,23 @@ export interface AuthApi {
   logout(token: string, everywhere: boolean): Promise<void>;
 }
 
-/** What a voting link says. */
+/** The contents of a voting link. */
 export interface VotingLink {
-  /** Left out where somebody typed a code: the gateway finds the election. */
+  /** Omitted for a typed code: the gateway finds the election. */
   electionId?: string;
   code: string;
 }
 
-/** What the session asks of the browser. */
+/** The session's I/O. */
 export interface SessionSeams {
   api: AuthApi;
   /** Runs the task while no other tab runs one. */
   exclusive<T>(task: () => Promise<T>): Promise<T>;
   /** To and from the other tabs. */
   channel: { postMessage(message: TabMessage): void; onmessage: ((event: MessageEvent<TabMessage>) => void) | null };
-  /** Whether somebody was signed in when the application was last used; no secret. */
+  /** Whether a user was signed in at the last visit. Not a secret. */
   hint: { get(): boolean; set(value: boolean): void };
-  /** The link that this tab was opened with, kept as long as the tab is. */
+  /** The link that this tab was opened with. */
   link: { get(): VotingLink | null; set(link: VotingLink | null): void };
   now(): number;
 }
@@ -63,7 +61,7 @@ export class SessionService {
   private state: SessionState = { status: 'starting' };
   private access: Access | null = null;
   private refreshing: Promise<string | null> | null = null;
-  /** What `enterAhead` has begun. */
+  /** The sign-in that `enterAhead` started. */
   private ahead: { code: string; account: Promise<Account> } | null = null;
   private readonly listeners = new Set<() => void>();
 
@@ -82,7 +80,7 @@ export class SessionService {
     return () => this.listeners.delete(listener);
   };
 
-  /** Takes up the session of earlier, if there was one; tells whether there may be one that nobody could be asked about. */
+  /** Restores the previous session, if any. `isCutOff` means that there may be one, but the gateway is unreachable. */
   async start(): Promise<{ isCutOff: boolean }> {
     let isCutOff = false;
     if (this.state.status !== 'starting') return { isCutOff };
@@ -99,7 +97,7 @@ export class SessionService {
     return this.begin(() => this.seams.api.login(email, password));
   }
 
-  /** Takes up the session of an account that a request gives; a voting link of before is left. */
+  /** Adopts the account session that a request returns, and drops any voting link. */
   async begin(ask: () => Promise<Session>): Promise<Account> {
     const session = await this.seams.exclusive(ask);
     this.seams.link.set(null);
@@ -119,14 +117,14 @@ export class SessionService {
     return session.user;
   }
 
-  /** Does so before the page is there that asks for it: the next `enter` with the same code gets this answer. */
+  /** Starts `enter` before the page has loaded. The next `enter` with the same code reuses the result. */
   enterAhead(link: VotingLink): Promise<Account> {
     const account = this.enter(link);
     this.ahead = { code: link.code, account };
     return account;
   }
 
-  /** Signs out here, or on every device. Throws `Problem` when the gateway could not be told. */
+  /** Signs out here, or on every device. Throws `Problem` if the request fails. */
   async logout(everywhere: boolean): Promise<void> {
     if (this.seams.link.get()) return this.end({ status: 'anonymous' });
     const token = await this.token();
@@ -139,7 +137,7 @@ export class SessionService {
     this.seams.channel.postMessage({ kind: 'ended' });
   }
 
-  /** Forgets a session that ended by itself. */
+  /** Discards an expired session. */
   readonly abandon = (): void => this.end({ status: 'anonymous' });
 
   /** A token good for the next request; null when nobody is signed in. */
@@ -148,9 +146,7 @@ export class SessionService {
     return this.isFresh() && this.access ? this.access.token : this.refresh();
   }
 
-  /**
-   * A token newer than `spent`; null when the session has ended. Throws `Problem` when nobody could be asked.
-   */
+  /** Returns a token newer than `spent`, or null if the session has ended. Throws `Problem` if the request fails. */
   async refresh(spent: string | null = null): Promise<string | null> {
     this.refreshing ??= this.seams
       .exclusive(() => this.rotate(spent))
@@ -158,11 +154,11 @@ export class SessionService {
         this.refreshing = null;
       });
     const token = await this.refreshing;
-    // Who began this may have been content with the very token that is spent.
+    // A concurrent refresh may have returned the very token that this caller knows is spent.
     return token !== null && token === spent ? this.refresh(spent) : token;
   }
 
-  /** The session ended by itself, as a request or the live connection tells. */
+  /** Marks the session as expired. */
   readonly expire = (): void => {
     if (this.state.status === 'signedIn') this.end({ status: 'expired', account: this.state.account });
   };
@@ -170,7 +166,7 @@ export class SessionService {
   private async rotate(spent: string | null): Promise<string | null> {
     // Another tab may have refreshed while this one waited for its turn.
     if (this.access && this.access.token !== spent && this.isFresh()) return this.access.token;
-    // It was found out meanwhile that the session has ended: asking again would only make the page forget whose it was.
+    // The session ended meanwhile. Another request would only make the page forget the account.
     if (this.state.status === 'expired' || this.state.status === 'anonymous') return null;
     try {
       const link = this.seams.link.get();

@@ -1,9 +1,9 @@
-/** Bars in one colour, each with its words: the picture of a table that stands beside it. */
+/** A labelled bar chart that illustrates an adjacent table. */
 export interface Bar {
   id: string;
   label: string;
   value: string;
-  /** Length, as a part of the longest possible. */
+  /** Length, from 0 to 1. */
   part: number;
   marked?: string;
 }

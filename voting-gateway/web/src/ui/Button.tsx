@@ -9,7 +9,7 @@ const classOf = (variant: Variant, large: boolean): string =>
 interface ButtonProps extends ButtonHTMLAttributes<HTMLButtonElement> {
   variant?: Variant;
   large?: boolean;
-  /** Still working on the last press: keeps its focus, and presses do nothing. */
+  /** Ignores presses, but keeps the focus. */
   busy?: boolean;
 }
 
@@ -32,7 +32,7 @@ interface ButtonLinkProps {
   to: string;
   variant?: Variant;
   large?: boolean;
-  /** Names the destination where the visible words alone do not. */
+  /** The accessible name, if the visible text is not enough. */
   label?: string;
   children: ReactNode;
 }

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 
-/** What is worth knowing for some, and stands in nobody's way. */
+/** A collapsed section, titled "Technical details" by default. */
 export function Details({ title, children }: { title?: string; children: ReactNode }) {
   const t = useTranslations('common');
   return (

@@ -1,10 +1,10 @@
-/** The browser's own dialog: it keeps the focus inside, makes the rest inert, and gives the focus back. */
+/** A native modal dialog. The browser traps the focus, makes the page inert, and restores the focus on closing. */
 import { useEffect, useId, useRef, type ReactNode } from 'react';
 
 interface DialogProps {
   open: boolean;
   title: string;
-  /** Esc, the backdrop, or whatever else leaves it without a decision; without it there is no leaving. */
+  /** Called on Esc or a click on the backdrop. Without it, the dialog cannot be dismissed. */
   onDismiss?: () => void;
   children: ReactNode;
   actions?: ReactNode;
@@ -33,9 +33,9 @@ export function Dialog({ open, title, onDismiss, children, actions }: DialogProp
         onDismiss?.();
       }}
       onClose={() => {
-        // Told late, when it may be open for another question already.
+        // The event is asynchronous: the dialog may already be open again.
         if (!open || ref.current?.open) return;
-        // Browsers close a dialog at the second Esc whatever the page says.
+        // Browsers close a dialog at the second Esc, even if the event is cancelled.
         if (onDismiss) onDismiss();
         else ref.current?.showModal();
       }}
@@ -54,7 +54,7 @@ export function Dialog({ open, title, onDismiss, children, actions }: DialogProp
   );
 }
 
-/** The backdrop belongs to the dialog element, and so do its borders. */
+/** Whether a click hit the backdrop. Clicks on the backdrop and on the border both target the dialog element. */
 function isOutside(x: number, y: number, dialog: HTMLElement): boolean {
   const box = dialog.getBoundingClientRect();
   return x < box.left || x > box.right || y < box.top || y > box.bottom;

@@ -9,7 +9,7 @@ interface FieldProps extends InputHTMLAttributes<HTMLInputElement> {
   inputRef?: Ref<HTMLInputElement>;
 }
 
-/** What is wrong with an input, beside it. */
+/** The error message of an input. */
 export function FieldError({ id, text }: { id: string; text: string }) {
   return (
     <p id={id} className="field-error">

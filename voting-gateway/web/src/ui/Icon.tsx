@@ -1,4 +1,4 @@
-/** A few line drawings, all decoration: words stand beside them. */
+/** Decorative icons. Each needs an accompanying text. */
 const PATHS = {
   info: 'M12 11v6M12 7.5v.01M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18Z',
   warning: 'M12 9v5M12 17v.01M10.3 4.2 2.6 18a2 2 0 0 0 1.7 3h15.4a2 2 0 0 0 1.7-3L13.7 4.2a2 2 0 0 0-3.4 0Z',

@@ -13,7 +13,7 @@ interface LoadedProps<T> {
   children: (data: T) => ReactNode;
 }
 
-/** What a question was answered, or how it stands. Figures of before stay while a newer answer fails. */
+/** Renders a query's data, its error or a skeleton. Old data stays visible if a refetch fails. */
 export function Loaded<T>({ query, blocks, children }: LoadedProps<T>) {
   if (query.data !== undefined) return <>{children(query.data)}</>;
   if (query.error) return <ProblemNotice error={query.error} onRetry={() => void query.refetch()} />;
@@ -21,11 +21,11 @@ export function Loaded<T>({ query, blocks, children }: LoadedProps<T>) {
 }
 
 interface LoadedPageProps<T> extends LoadedProps<T> {
-  /** Heading while there is none of its own. */
+  /** The heading while loading or after an error. */
   title: string;
 }
 
-/** The same where the answer is what a whole page is about. */
+/** Like `Loaded`, for a query that the whole page depends on. */
 export function LoadedPage<T>({ query, title, blocks, children }: LoadedPageProps<T>) {
   if (query.data !== undefined) return <>{children(query.data)}</>;
   const status = query.error ? problemFrom(query.error).status : 0;

@@ -4,7 +4,7 @@ import { Icon } from './Icon';
 interface NoticeProps {
   tone?: 'info' | 'warning' | 'danger' | 'success';
   title?: string;
-  /** For what went wrong because of something just done: said at once. */
+  /** Makes screen readers announce it at once. For the outcome of a user's action. */
   urgent?: boolean;
   children?: ReactNode;
 }

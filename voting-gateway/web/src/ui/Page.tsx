@@ -7,21 +7,21 @@ import { Skeleton } from './Skeleton';
 interface PageProps {
   title: string;
   lead?: ReactNode;
-  /** Where one came from. */
+  /** The link to the parent page. */
   back?: { to: string; label: string };
-  /** Stands above the heading: a state, or the name of the election. */
+  /** Shown above the heading, such as a status or the election's name. */
   over?: ReactNode;
-  /** Where the heading is the answer to what one came for: whether it is a good one. */
+  /** An icon for a heading that states an outcome. */
   mark?: 'success' | 'danger';
   narrow?: boolean;
   children?: ReactNode;
 }
 
-/** Opening the application leaves the focus where the browser puts it; every page after that takes it. */
+/** The first page leaves the focus alone. Every later page focuses its heading. */
 const opened = location.href;
 let hasMoved = false;
 
-/** A page with its heading, which gets the focus when one arrives and names the window. */
+/** A page. It sets the document title, and focuses its heading after navigation. */
 export function Page({ title, lead, back, over, mark, narrow = false, children }: PageProps) {
   const t = useTranslations();
   const heading = useRef<HTMLHeadingElement>(null);
@@ -57,7 +57,7 @@ export function Page({ title, lead, back, over, mark, narrow = false, children }
         </h1>
         {lead && <p className="lead">{lead}</p>}
       </header>
-      {/* Contents are shown with all of their parts: one that came late would move those below it. */}
+      {/* Wait for all lazy components, to avoid layout shifts. */}
       <Suspense fallback={<Skeleton />}>{children}</Suspense>
     </div>
   );

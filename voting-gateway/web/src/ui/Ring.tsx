@@ -2,18 +2,18 @@ import type { ReactNode } from 'react';
 import { arcPath } from './ring';
 
 interface RingProps {
-  /** Authorities. */
+  /** Number of authorities. */
   arcs: number;
-  /** Those that agree, by number or one by one. */
+  /** The number of filled arcs, or a flag for each arc. */
   filled: number | boolean[];
   size: number;
-  /** Seal: at seal and receipt only. */
+  /** `receipt` is reserved for casting and receipts. */
   tone?: 'primary' | 'seal';
   waiting?: boolean;
   children?: ReactNode;
 }
 
-/** The motif: a ring with one arc per authority that fills to quorum. Decoration; say the same in words beside it. */
+/** The logo: a ring with one arc per authority. It is decorative, so state the same in text. */
 export function Ring({ arcs, filled, size, tone = 'primary', waiting = false, children }: RingProps) {
   const isFilled = (index: number): boolean => (typeof filled === 'number' ? index < filled : filled[index] === true);
   return (

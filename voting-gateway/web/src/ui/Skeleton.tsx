@@ -1,6 +1,6 @@
 import { useTranslations } from 'use-intl';
 
-/** Stands where contents will be; shows itself only after 300 ms (styles/controls.css). */
+/** A loading placeholder. It appears only after 300 ms (styles/controls.css). */
 export function Skeleton({ blocks = 2 }: { blocks?: number }) {
   const t = useTranslations();
   return (

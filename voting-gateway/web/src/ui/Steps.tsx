@@ -1,7 +1,7 @@
 interface StepsProps {
   label: string;
   steps: string[];
-  /** Place of the present one. */
+  /** Index of the current step. */
   current: number;
 }
 

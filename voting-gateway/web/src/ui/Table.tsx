@@ -1,15 +1,15 @@
 import type { ReactNode } from 'react';
 
 interface TableProps {
-  /** What it is, for those who do not see it. */
+  /** The accessible name. */
   label: string;
-  /** The same as a line above it, or more. */
+  /** The visible caption. */
   caption?: string;
   columns: string[];
   rows: { key: string | number; cells: ReactNode[]; isWrong?: boolean }[];
 }
 
-/** A table that can be moved sideways where it is wider than the window. */
+/** A table that scrolls horizontally if it is wider than the window. */
 export function Table({ label, caption, columns, rows }: TableProps) {
   return (
     <div className="table-wrap" role="region" aria-label={label} tabIndex={0}>

@@ -1,13 +1,13 @@
 import { useNow, useRegion } from './hooks';
 import { formatDateTime, formatRelative, formatTime, localZone, sameDay } from './format';
 
-/** A moment in the reader's zone. */
+/** A time in the user's time zone. */
 export function TimeText({ iso }: { iso: string }) {
   const locale = useRegion();
   return <time dateTime={iso}>{formatDateTime(iso, locale)}</time>;
 }
 
-/** A moment in the reader's zone, named, and in UTC, which the ledger counts in. */
+/** A time in the user's time zone and in UTC, which the ledger uses. */
 export function BothZones({ iso }: { iso: string }) {
   const locale = useRegion();
   const zone = localZone();
@@ -20,7 +20,7 @@ export function BothZones({ iso }: { iso: string }) {
   );
 }
 
-/** How far away a moment is; moves on by itself. */
+/** A relative time that updates itself. */
 export function RelativeTime({ iso }: { iso: string }) {
   const locale = useRegion();
   const now = useNow(30_000);

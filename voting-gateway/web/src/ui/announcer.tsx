@@ -1,9 +1,9 @@
-/** The one live region of the application. Messages that come together are said one after the other. */
+/** The application's ARIA live region. It queues messages for screen readers. */
 import { useEffect, useState } from 'react';
 
 /** Time that a screen reader needs to notice a message before the next replaces it. */
 const APART_MS = 900;
-/** After this a message is gone: who reads the page from top to bottom is not told it again. */
+/** A message is cleared after this, so that reading through the page does not repeat it. */
 const KEPT_MS = 3_000;
 
 const queue: string[] = [];

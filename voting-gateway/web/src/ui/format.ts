@@ -1,8 +1,8 @@
-/** Numbers and times as people of a language write them. Pure, so that they can be tested. */
+/** Formats numbers and times for a locale. */
 
 export const formatNumber = (value: number, locale: string): string => new Intl.NumberFormat(locale).format(value);
 
-/** What stands before the decimals. */
+/** Returns the decimal separator. */
 export const decimalSign = (locale: string): string => new Intl.NumberFormat(locale).formatToParts(1.5).find(({ type }) => type === 'decimal')?.value ?? '.';
 
 /** A decimal that the API sends as text, with the locale's separators and every digit kept. */
@@ -16,10 +16,10 @@ export function formatDecimal(value: string, locale: string): string {
 export const formatShare = (share: string, locale: string): string =>
   new Intl.NumberFormat(locale, { style: 'percent', minimumFractionDigits: 1, maximumFractionDigits: 1 }).format(Number(share) / 100);
 
-/** Digits to be compared by eye, four at a time. */
+/** Groups digits in fours, for comparing by eye. */
 export const formatDigits = (digits: string): string => digits.match(/.{1,4}/g)?.join(' ') ?? '';
 
-/** Names in a row, as a sentence has them. */
+/** Joins names, as in "A, B and C". */
 export const formatList = (names: string[], locale: string): string => new Intl.ListFormat(locale).format(names);
 
 export function formatDateTime(iso: string, locale: string, timeZone?: string): string {
@@ -34,12 +34,12 @@ export function formatDateTime(iso: string, locale: string, timeZone?: string): 
   }).format(new Date(iso));
 }
 
-/** The time of day alone, to the second: for figures that are a little old. */
+/** Formats the time of day, with seconds. */
 export function formatClock(at: number, locale: string): string {
   return new Intl.DateTimeFormat(locale, { hour: '2-digit', minute: '2-digit', second: '2-digit' }).format(at);
 }
 
-/** A moment in short, to the second: for tables of what happened. */
+/** Formats a short date and time with seconds, for logs. */
 export const formatMoment = (iso: string, locale: string): string =>
   new Intl.DateTimeFormat(locale, { dateStyle: 'short', timeStyle: 'medium' }).format(new Date(iso));
 
@@ -59,7 +59,7 @@ const UNITS: readonly [Intl.RelativeTimeFormatUnit, number][] = [
   ['minute', 60_000],
 ];
 
-/** How far away a moment is, in the largest unit that fits: “in 3 days”, “2 hours ago”. */
+/** Formats a relative time in the largest unit that fits: “in 3 days”, “2 hours ago”. */
 export function formatRelative(iso: string, now: number, locale: string): string {
   const distance = Date.parse(iso) - now;
   const [unit, size] = UNITS.find(([, size]) => Math.abs(distance) >= size) ?? (['minute', 60_000] as const);

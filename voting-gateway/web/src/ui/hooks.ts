@@ -1,7 +1,7 @@
 import { useEffect, useState, useSyncExternalStore } from 'react';
 import { useLocale } from 'use-intl';
 
-/** The present time, looked at anew every so often. */
+/** Returns the current time, updated every `everyMs`. */
 export function useNow(everyMs: number): number {
   const [now, setNow] = useState(() => Date.now());
   useEffect(() => {
@@ -25,7 +25,7 @@ export function useOnline(): boolean {
   return useSyncExternalStore(onConnection, () => navigator.onLine);
 }
 
-/** How numbers and dates are written: as in the reader's region, where it speaks the chosen language. */
+/** Returns the locale for numbers and dates: the browser's regional variant of the chosen language, if it has one. */
 export function useRegion(): string {
   const locale = useLocale();
   return navigator.languages.find((language) => language.startsWith(`${locale}-`)) ?? locale;

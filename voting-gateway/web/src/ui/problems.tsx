@@ -1,4 +1,4 @@
-/** Problems in words: by their code where there are words for it, otherwise as the gateway says it. */
+/** Displays a problem: the translation of its code, or else the gateway's text. */
 import { useTranslations } from 'use-intl';
 import { problemFrom, type Problem } from '../api/problem';
 import type { MessageKey } from '../routes';
@@ -30,7 +30,7 @@ export function ProblemNotice({ error, onRetry, urgent = false }: ProblemNoticeP
   return (
     <Notice tone={problem.isUnanswered ? 'warning' : 'danger'} title={t(offline ? 'offline.title' : 'common.failed')} urgent={urgent}>
       <p>{offline ? t('offline.body') : text(problem)}</p>
-      {/* Of use where the service is at fault. */}
+      {/* The request id only helps with server errors. */}
       {problem.requestId && problem.status >= 500 && <p className="small muted">{t('common.requestId', { id: problem.requestId })}</p>}
       {onRetry && <Button onClick={onRetry}>{t('common.retry')}</Button>}
     </Notice>

@@ -1,4 +1,4 @@
-/** Hands a file that was made or fetched here to the browser's downloads. */
+/** Saves a blob as a download. */
 export function saveFile(content: Blob, name: string): void {
   const address = URL.createObjectURL(content);
   const link = document.createElement('a');

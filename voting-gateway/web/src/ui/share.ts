@@ -1,6 +1,6 @@
 /**
- * What part of a whole something is, in per cent with one decimal, half up: the rule of the gateway and the program, in whole numbers, so
- * that no two of them ever show another figure. Pure.
+ * Returns a percentage with one decimal, rounded half up. It uses the same integer arithmetic as the gateway and the command
+ * line, so that all show the same figure.
  */
 export function shareOf(part: number, whole: number): string {
   if (whole <= 0) return '0.0';

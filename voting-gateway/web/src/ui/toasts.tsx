@@ -1,4 +1,4 @@
-/** Short messages at the foot of the page that go by themselves; everything in them is to be found elsewhere too. */
+/** Short messages that disappear by themselves. Their information must also be available elsewhere. */
 import { useEffect, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { announce } from './announcer';
@@ -21,7 +21,7 @@ const remove = (id: number): void => {
   changed?.();
 };
 
-/** Shows a message, and says it unless it is being said elsewhere. */
+/** Shows a message and, unless `silent`, announces it to screen readers. */
 export function toast(text: string, options: { silent?: boolean } = {}): void {
   const id = ++count;
   toasts = [...toasts, { id, text }];

@@ -1,4 +1,4 @@
-// The administration: setting an election up, running it, and who may.
+// The administration: creating and running an election, and access control.
 import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

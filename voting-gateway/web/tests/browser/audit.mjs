@@ -1,4 +1,4 @@
-// What axe finds on a page as it is, in every theme: nothing, or the test fails.
+// Runs axe on a page in every theme, and fails on any violation.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -6,7 +6,7 @@ import { createRequire } from 'node:module';
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 const WCAG = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
 const THEMES = ['light', 'dark', 'contrast'];
-/** What a theme can change: colours and edges. Names, roles and order are the same in all of them. */
+/** The rules that depend on the theme. */
 const OF_A_THEME = ['color-contrast', 'link-in-text-block', 'target-size'];
 
 /** Audits a page by the rules of WCAG 2.2 AA, and by others on request. */
@@ -23,7 +23,7 @@ export async function audit(page, what, ...others) {
   if (shown) await page.evaluate((theme) => void (document.documentElement.dataset.theme = theme), shown);
 }
 
-/** In the page. Colours that change over a moment are seen as they will be. */
+/** Runs in the page, with colour transitions completed. */
 async function violationsIn({ theme, runOnly }) {
   if (theme) document.documentElement.dataset.theme = theme;
   const still = new CSSStyleSheet();

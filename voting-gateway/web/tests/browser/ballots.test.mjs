@@ -1,4 +1,4 @@
-// Ballots of scores and lists from the page to the certified count, and what verifies them offline.
+// Score and party-list ballots, from the page to the certified count and the bundle.
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { after, before, describe, it } from 'node:test';

@@ -1,4 +1,4 @@
-// Checking a ballot: one question, and one answer, from a code or from a saved receipt.
+// Checking a ballot by its code or a saved receipt.
 import assert from 'node:assert/strict';
 import { after, before, it } from 'node:test';
 import { audit } from './audit.mjs';

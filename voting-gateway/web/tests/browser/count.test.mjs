@@ -1,4 +1,4 @@
-// Files counted in the browser: every kind gives what the program on the command line gives, and nothing leaves the page.
+// Counting files in the browser: every format gives the same report as the command line, and no data leaves the page.
 import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,4 @@
-// Keys made apart from the servers: from the membership list through the mail to "You have voted" on a phone. No server sees a key.
+// Voter keys generated offline, from the voter list through the mail to the vote. No server sees a key.
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';

@@ -1,4 +1,4 @@
-// A network of processes behind one address: four authorities, two gateways, one Redis server, and what a load balancer does.
+// A multi-process network: four authorities, two gateways, one Redis server and a load balancer.
 import { execFileSync, spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import net from 'node:net';
@@ -8,7 +8,7 @@ import { VOTING } from './harness.mjs';
 
 const AUTHORITIES = 4;
 const GATEWAYS = 2;
-/** Longest that a process takes to be ready. */
+/** The startup timeout of a process. */
 const PATIENCE = 60_000;
 
 const isFree = (port) =>
@@ -17,7 +17,7 @@ const isFree = (port) =>
     probe.listen(port, '127.0.0.1', () => probe.close(() => resolve(true)));
   });
 
-/** So many free ports in a row. */
+/** Finds consecutive free ports. */
 async function freePorts(count) {
   for (let tries = 0; tries < 200; tries++) {
     const first = 20_000 + Math.floor(Math.random() * 10_000);
@@ -34,11 +34,11 @@ async function untilReady(url) {
     const isReady = await fetch(`${url}/readyz`).then((answer) => answer.ok, () => false);
     if (isReady) return;
     if (Date.now() > until) throw new Error(`${url} is not ready`);
-    await new Promise((resolve) => setTimeout(resolve, 50)); // between two looks
+    await new Promise((resolve) => setTimeout(resolve, 50)); // poll interval
   }
 }
 
-/** Passes connections on to whichever of the targets it is told. */
+/** Starts a TCP proxy with a switchable target. */
 async function startBalancer(targets) {
   const open = new Set();
   let target = targets[0];
@@ -55,13 +55,13 @@ async function startBalancer(targets) {
   await new Promise((resolve) => server.listen(0, 'localhost', resolve));
   return {
     url: `http://localhost:${server.address().port}`,
-    /** New connections go elsewhere from now on. */
+    /** Sends new connections to another target. */
     turnTo: (index) => (target = targets[index]),
     stop: () => (open.forEach((socket) => socket.destroy()), server.close()),
   };
 }
 
-/** Starts the network; `urls` are its gateways, `balanced` is one address that leads to the first until it is turned. */
+/** Starts the network. `urls` are the gateways; `balanced` is the balancer, which starts with the first gateway. */
 export async function startDeployment() {
   const folder = mkdtempSync(join(tmpdir(), 'voting-web-'));
   const processes = [];

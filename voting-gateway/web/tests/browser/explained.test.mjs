@@ -1,4 +1,4 @@
-// How a result came about, in words: ties, strongest paths and comparisons, checked against what the API says.
+// The explanations of ties, strongest paths and pairs, checked against the API.
 import assert from 'node:assert/strict';
 import { after, before, describe, it } from 'node:test';
 import { audit } from './audit.mjs';

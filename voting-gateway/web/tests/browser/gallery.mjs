@@ -1,4 +1,4 @@
-// The pictures in docs/images: a few pages as somebody sees them who tries the demonstration, and a simulated run.
+// Takes the screenshots in docs/images.
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -13,7 +13,7 @@ const ward = await importElection(app.url, 'scottish-stv', { ballots: 400, candi
 
 const { page } = await openWindow(browser, app.url, { theme: 'light', viewport: { width: 1120, height: 720 } });
 const shot = async (name) => {
-  await page.waitForTimeout(700); // until what moves has come to rest
+  await page.waitForTimeout(700); // wait for animations
   await page.screenshot({ path: join(OUT, `${name}.png`) });
 };
 await signIn(page, PEOPLE.alice);
@@ -32,7 +32,7 @@ await page.getByText('authority-3').first().waitFor();
 await page.waitForTimeout(3_000); // a few frames
 await shot('network');
 
-// What an organiser and a member see.
+// The organiser's and the member's pages.
 const LIST = ['Members 2026;;;', 'Member no;First name;Last name;E-mail', '1017;Ann;Lee;ann@example.org', '1018;Jörg;Müller;joerg@example.org', '1019;Zoë;Lee;ann@example.org'];
 const admin = await tokenOf(app.url, PEOPLE.admin);
 const voters = [{ email: 'ann@example.org', name: 'Ann Lee' }];

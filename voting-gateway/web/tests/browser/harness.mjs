@@ -24,16 +24,16 @@ export const PEOPLE = {
   admin: { email: 'admin@example.com', password: 'adminpass' },
 };
 
-/** Starts a network that keeps nothing. */
+/** Starts an ephemeral network. */
 export const startGateway = () => start(['dev', '--ephemeral', '--port', '0']);
 
-/** Starts a network on data that was kept. */
+/** Starts a network on existing data. */
 export const startOn = (data) => start(['dev', '--data', data, '--port', '0']);
 
 /** Starts the server of an organisation. */
 export const startServing = (config) => start(['serve', '--config', config]);
 
-/** Starts what runs until it is stopped; the first that it prints tells its address. */
+/** Starts a server, and reads its address from its first output. */
 async function start(args) {
   const child = spawn(VOTING, [...args, '--output', 'json'], { stdio: ['ignore', 'pipe', 'inherit'] });
   process.once('exit', () => child.kill('SIGKILL')); // also when a test ends by an error
@@ -63,7 +63,7 @@ const TYPES = {
   '.wasm': 'application/wasm',
   '.woff2': 'font/woff2',
 };
-/** The policies of the gateway, word for word. */
+/** Exact copies of the gateway's content security policies. */
 const COUNTER_POLICY = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'";
 const POLICY = "default-src 'self'; object-src 'none'; base-uri 'none'; frame-ancestors 'none'; form-action 'self'";
 
@@ -72,11 +72,11 @@ const isApp = (path) => path === '/' || /^\/((app|vote)(\/|$)|count$)/.test(path
 async function sendFile(response, path) {
   const content = await readFile(path).catch(() => null);
   response.writeHead(content ? 200 : 404, { 'content-type': TYPES[extname(path)] ?? 'text/plain', 'content-security-policy': /\/counter-[^/]*\.js$/.test(path) ? COUNTER_POLICY : POLICY });
-  // As the gateway completes addresses.
+  // Rewrite asset URLs as the gateway does.
   response.end(path.endsWith('.html') ? String(content).replaceAll('"./assets/', '"/assets/') : (content ?? 'not found'));
 }
 
-/** Serves a freshly built application before a gateway, and passes everything else on. */
+/** Serves a fresh build, and proxies all other requests to a gateway. */
 const startFront = (target) =>
   startProxy([{ target }], (request, response) => {
     const path = new URL(request.url, 'http://x').pathname;
@@ -86,20 +86,20 @@ const startFront = (target) =>
     return true;
   });
 
-/** The application before a gateway of its own. */
+/** Starts a gateway with the application. */
 export async function startApp() {
   const gateway = await startGateway();
   const { url, stop } = await applicationAt(gateway.url);
   return { url, stop: () => (stop(), gateway.stop()) };
 }
 
-/** The application before a gateway: the one in the program, or the one in WEB_DIST. */
+/** Serves the application for a gateway: the embedded build, or the one in WEB_DIST. */
 export const applicationAt = (url) => (process.env.WEB_DIST ? startFront(url) : { url, stop: () => undefined });
 
 export const startBrowser = () =>
   chromium.launch({ executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium-headless-shell', args: ['--no-sandbox'] });
 
-/** A window of its own profile; `faults` collects what it complains about. */
+/** Opens a window with a fresh profile. `faults` collects its errors. */
 export async function openWindow(browser, url, options = {}) {
   const { theme, ...rest } = options;
   const context = await browser.newContext({ baseURL: url, locale: 'en-GB', timezoneId: 'Europe/Berlin', ...rest });
@@ -121,7 +121,7 @@ export async function signIn(page, person, back = '/app/elections') {
   await page.waitForURL((url) => url.pathname === back);
 }
 
-/** Goes on from question to question, as far as the page that casts the vote. */
+/** Continues through the questions to the review page. */
 export async function goOn(page) {
   const next = page.getByRole('button', { name: 'Continue' });
   const last = page.getByRole('heading', { level: 1, name: 'Check your vote' });
@@ -129,13 +129,13 @@ export async function goOn(page) {
   for (await next.or(last).waitFor(); await next.isVisible(); ) await next.click();
 }
 
-/** The same, and waits until it would cast it. */
+/** Continues to the review page, and waits until the ballot can be cast. */
 export async function toLastPage(page) {
   await goOn(page);
   await page.getByRole('button', { name: 'Cast my vote', disabled: false }).waitFor();
 }
 
-/** Casts what is chosen on the ballot paper. */
+/** Casts the current choices. */
 export async function castVote(page) {
   await toLastPage(page);
   await page.getByRole('button', { name: 'Cast my vote' }).click();
@@ -143,10 +143,10 @@ export async function castVote(page) {
 
 export const voted = (page) => page.getByRole('heading', { level: 1, name: 'You have voted' }).waitFor();
 
-/** Opens what stands under "Technical details" of a page. */
+/** Expands "Technical details". */
 export const openDetails = (page) => page.locator('main').getByText('Technical details').click();
 
-/** Presses Tab until what has this name, or a longer one, has the focus; it must be there first, as pages take their time. */
+/** Waits for an element with this name, and presses Tab until it has the focus. */
 export async function tabTo(page, name) {
   const named = ['button', 'link'].map((role) => page.getByRole(role, { name }));
   await named.reduce((either, one) => either.or(one), page.getByLabel(name)).first().waitFor();
@@ -158,7 +158,7 @@ export async function tabTo(page, name) {
   throw new Error(`no way by Tab to ${name}`);
 }
 
-/** Asks the API as somebody, or as nobody. */
+/** Calls the API, as `person` if given. */
 export async function call(url, method, path, body, person) {
   const headers = { 'content-type': 'application/json' };
   if (person) {
@@ -193,7 +193,7 @@ export async function openElection(url, token, definition, voters = Object.value
 export const bltOf = (names, seats, ballots) =>
   [`${names.length} ${seats}`, ...ballots.map((ballot) => `${ballot.join(' ')} 0`), '0', ...names.map((name) => `"${name}"`), '"Ward"', ''].join('\n');
 
-/** Runs the program; not in the way of the front server, which it may go through. */
+/** Runs `voting` asynchronously, because it may call the proxy in this process. */
 function run(url, folder, args, input = '') {
   const child = spawn(VOTING, args.map(String), {
     env: { ...process.env, VOTING_STATE_DIR: folder, ...(url && { VOTING_URL: url }) },
@@ -211,10 +211,10 @@ function run(url, folder, args, input = '') {
   });
 }
 
-/** Runs the program as whoever keeps their things in a folder. */
+/** Runs `voting` with the profile in a folder. */
 export const runAs = (folder, url, args) => run(url, folder, args);
 
-/** Where the program keeps its session at a gateway: signed in once, because sign-ins are limited. */
+/** The profile folder for each gateway. It is reused, because sign-ins are rate-limited. */
 const folders = new Map();
 async function folderOf(url) {
   const known = folders.get(url);
@@ -226,7 +226,7 @@ async function folderOf(url) {
   return folder;
 }
 
-/** Runs the program at a gateway, as nobody. */
+/** Runs `voting` without a session. */
 export async function runVoting(url, args) {
   const folder = mkdtempSync(join(tmpdir(), 'voting-run-'));
   try {
@@ -246,7 +246,7 @@ export async function importElection(url, method, { blt, seed = 7, ballots = 60,
   return election;
 }
 
-/** Elements that stick out of the window sideways; none, if the page fits. */
+/** Returns the elements that overflow the window horizontally. */
 export const sticksOut = (page) =>
   page.evaluate(() => {
     if (document.documentElement.scrollWidth <= document.documentElement.clientWidth) return [];

@@ -1,4 +1,4 @@
-// What changes while voting is open: two people add who was forgotten or leave out who has died, and a voter goes on on another device.
+// Changes during voting: late voters, withdrawals and a voter who switches devices.
 import assert from 'node:assert/strict';
 import { after, before, it } from 'node:test';
 import { audit } from './audit.mjs';

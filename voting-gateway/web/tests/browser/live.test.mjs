@@ -1,4 +1,4 @@
-// What arrives without asking, and what other tabs and devices do to a page.
+// Live updates, and the effects of other tabs and devices.
 import assert from 'node:assert/strict';
 import { after, before, describe, it } from 'node:test';
 import { castVote, openElection, openWindow, PEOPLE, signIn, startApp, startBrowser, tokenOf } from './harness.mjs';

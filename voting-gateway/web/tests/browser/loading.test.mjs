@@ -1,4 +1,4 @@
-// What is loaded when: nobody waits for words and programs of pages that they do not visit.
+// Lazy loading: a page loads only its own code and texts.
 import assert from 'node:assert/strict';
 import { after, before, describe, it } from 'node:test';
 import { castVote, demoElection, importElection, linksOf, openElection, openWindow, PEOPLE, signIn, startApp, startBrowser, tokenOf, toLastPage } from './harness.mjs';

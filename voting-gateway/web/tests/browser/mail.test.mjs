@@ -1,4 +1,4 @@
-// Mail to voters: from the organiser's words to the ballot that the link in the mail opens. A demonstration keeps its mails in an outbox.
+// Mail to voters, from writing it to opening its link. A demonstration stores mails in an outbox.
 import assert from 'node:assert/strict';
 import { after, before, describe, it } from 'node:test';
 import { audit } from './audit.mjs';

@@ -1,4 +1,4 @@
-// A mail server of a club's provider, as tests need one: it demands TLS and a password, and treats some recipients badly.
+// A test SMTP server that requires TLS and a password, and can reject recipients.
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -15,8 +15,8 @@ function readable(raw) {
 }
 
 /**
- * Starts one. `treat` says what becomes of a recipient at an attempt, numbered from 1: an SMTP code, or nothing to take the mail.
- * `settings` is the section `[mail]` for a server that sends through it.
+ * Starts the server. `treat` gets a recipient and an attempt number from 1, and returns an SMTP error code, or nothing to
+ * accept. `settings` is the matching `[mail]` configuration.
  */
 export async function startMailServer(treat = () => undefined) {
   const { private: key, cert } = await generate([{ name: 'commonName', value: 'localhost' }], {
@@ -74,7 +74,7 @@ export async function startMailServer(treat = () => undefined) {
     settings,
     bounces: join(folder, 'bounces'),
     taken,
-    /** Waits until what was taken fulfils a condition. */
+    /** Waits until the accepted mails meet a condition. */
     until: (condition) =>
       new Promise((resolve) => {
         const look = () => condition(taken) && (waiting.delete(look), resolve(taken));

@@ -1,4 +1,4 @@
-// Every page: accessible in every theme, narrow, without motion, and unmoved by hostile words.
+// Every page: accessibility in all themes, narrow screens, reduced motion and hostile text.
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { after, before, describe, it } from 'node:test';

@@ -1,4 +1,4 @@
-// Gateways below paths of one host, as https://example.org/voting, which proxies do in two ways. The application is the one in the program.
+// Gateways below a path, behind proxies that keep or strip the prefix. Uses the embedded build.
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

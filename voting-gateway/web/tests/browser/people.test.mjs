@@ -1,4 +1,4 @@
-// Who runs elections: invited, let in by a link, with elections of their own, and put out again.
+// Organisers' accounts: invitation, setup link, own elections and removal.
 import assert from 'node:assert/strict';
 import { after, before, it } from 'node:test';
 import { audit } from './audit.mjs';

@@ -1,4 +1,4 @@
-// Pages for voters have one main button, and keep what this service is made of under "Technical details", in either language.
+// Voter pages have one main button and keep jargon under "Technical details", in both languages.
 import assert from 'node:assert/strict';
 import { after, before, it } from 'node:test';
 import { call, castVote, demoElection, openElection, openWindow, PEOPLE, signIn, startApp, startBrowser, tokenOf } from './harness.mjs';

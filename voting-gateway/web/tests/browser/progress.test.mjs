@@ -1,4 +1,4 @@
-// A ballot on its way: what the page shows between sending it and its receipt.
+// The progress display between casting a ballot and its receipt.
 import assert from 'node:assert/strict';
 import { after, before, describe, it } from 'node:test';
 import { audit } from './audit.mjs';

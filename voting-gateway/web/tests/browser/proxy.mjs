@@ -1,13 +1,13 @@
-// What stands before gateways: one address, below whose paths they are.
+// A reverse proxy that serves gateways below paths.
 import http from 'node:http';
 import net from 'node:net';
 
 /**
- * Passes everything on, WebSockets included. Each place is a gateway's: below `path`, which it is told only if it is not `stripped`.
- * What `answer` returns true for, it has answered itself.
+ * Proxies HTTP and WebSockets. Each place maps a `path` to a gateway, and removes that prefix if `stripped`. `answer` returns
+ * true if it has handled a request itself.
  */
 export async function startProxy(places, answer = () => false) {
-  /** The gateway that an address belongs to, and what it is asked for. */
+  /** Returns the gateway and the upstream path for a URL. */
   const behind = (address) => {
     const { path = '', target, stripped } = places.find(({ path = '' }) => address === path || address.startsWith(`${path}/`)) ?? {};
     if (target === undefined) return null;

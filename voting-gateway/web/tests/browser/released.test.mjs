@@ -1,4 +1,4 @@
-// What the first released version left in Carol's browser, at the server that it left: tests/released/1/README.md.
+// Compatibility with the browser and server data of the first release: tests/released/1/README.md.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';

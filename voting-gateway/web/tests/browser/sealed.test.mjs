@@ -1,4 +1,4 @@
-// Sealed elections: voting, testing seals, gateways that lie, trustees, results; and what the browser keeps.
+// Sealed elections: voting, challenges, dishonest gateways, trustees, results and browser storage.
 import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

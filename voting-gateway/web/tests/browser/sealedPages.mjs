@@ -1,4 +1,4 @@
-// What pictures of sealed elections need: one at its ceremony, one that was closed and partly decrypted, and the keys of their trustees.
+// Fixtures for screenshots of sealed elections: one in its ceremony, one partly decrypted, and their trustees' keys.
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,7 +7,7 @@ import { demoElection, openDetails, runVoting, toLastPage } from './harness.mjs'
 const NAMES = ['Rosa Lindqvist', 'Tomás Herrera', 'Mei Tanaka'];
 const CHOICES = ['Yes, this year', 'Yes, this year', 'Not before 2031', 'No'];
 
-/** Sets both up; `post` speaks as an administrator. */
+/** Creates both elections. `post` calls the API as an administrator. */
 export async function sealedElections(url, post) {
   const folder = mkdtempSync(join(tmpdir(), 'voting-pictures-'));
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
@@ -42,7 +42,7 @@ export async function sealedElections(url, post) {
   return { beginning, closed, keyOf };
 }
 
-/** Takes the pictures of a window that nobody is signed in at yet. */
+/** Takes the screenshots that start signed out. */
 export async function sealedPages(page, url, { beginning, closed, keyOf }, shot) {
   const button = (name) => page.getByRole('button', { name, exact: true });
   const load = (place) => page.getByLabel('Your key file', { exact: true }).setInputFiles(keyOf(place));
@@ -97,7 +97,7 @@ export async function sealedPages(page, url, { beginning, closed, keyOf }, shot)
   await shot('91-sealed-election');
 }
 
-/** The same of a voter, whose key stays in one window: it is certified once. */
+/** Takes a voter's screenshots in one window, which holds the certified key. */
 export async function sealTestPages(page, url, shot) {
   const button = (name) => page.getByRole('button', { name, exact: true });
   const shed = await demoElection(url, 'Bicycle shed (sealed)');

@@ -9,7 +9,7 @@ const post = async (path, body = {}) => (await fetch(app.url + path, { method: '
 
 const day = 86_400_000;
 const times = { start_date: new Date(Date.now() - day).toISOString(), end_date: new Date(Date.now() + day).toISOString() };
-// Nothing is said of secrecy: the demonstration's own trustees make the key.
+// By default the election is sealed, with the demonstration's trustees.
 const { id } = await post('/elections', { title: 'Sealed', candidates: ['Ada', 'Bob', 'Cyd', 'Dee', 'Eve'], timing: 'officer', ...times });
 await post(`/elections/${id}/voters`, { voters: [{ email: PEOPLE.alice.email }] });
 while ((await post(`/elections/${id}/publish`)).phase !== 'scheduled') await new Promise((resolve) => setTimeout(resolve, 200));

@@ -1,4 +1,4 @@
-// The page of an election leads whoever runs it from a draft to the result that everybody was told, one thing after the other.
+// The task list guides an organiser from the draft to the announced result.
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

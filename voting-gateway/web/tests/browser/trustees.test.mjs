@@ -1,4 +1,4 @@
-// Trustees in the browser, from their keys to the result, and readers who verify everything: with gateways that lie to both.
+// Trustees and full verification in the browser, also against dishonest gateways.
 import assert from 'node:assert/strict';
 import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,13 +1,12 @@
-// What it takes to vote on a phone, from the list of elections and from a link that came by mail: `npm run way-to-a-vote`.
+// Measures the effort of voting on a phone, from the election list and from a link: `npm run way-to-a-vote`.
 //
-// Every phone is new here: nothing is kept from an earlier visit. Browser and gateway share this machine, so that seconds without
-// throttling are what they compute.
+// Every run starts with an empty cache. Browser and gateway share one machine, so unthrottled times are CPU time.
 import { linksOf, openElection, openWindow, PEOPLE, startApp, startBrowser, tokenOf } from './harness.mjs';
 
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
-/** What Chromium's tools call Slow 4G: milliseconds for each request, bytes a second. */
+/** Chromium's Slow 4G preset: latency in milliseconds, throughput in bytes a second. */
 const SLOW_4G = { offline: false, latency: 562.5, downloadThroughput: 1_440_000 / 8, uploadThroughput: 675_000 / 8 };
-/** Of so many first pages the one in the middle counts. */
+/** The median of this many loads is reported. */
 const TIMES = 5;
 const [TITLE, CHOICE] = ['Who chairs?', 'Ada Lovelace'];
 
@@ -41,7 +40,7 @@ const WAYS = [
   },
 ];
 
-/** A phone that has never been here; `loaded` counts what it gets over HTTP, heads included. */
+/** Opens a phone with an empty cache. `loaded` totals its HTTP responses, including headers. */
 async function newPhone(network) {
   const { context, page } = await openWindow(browser, app.url, PHONE);
   const tools = await context.newCDPSession(page);
@@ -67,7 +66,7 @@ async function firstPage({ path, usable }, network) {
   return seconds.sort((a, b) => a - b)[TIMES >> 1];
 }
 
-/** What somebody does on a page, counted; pages count with their words when something is done on them. */
+/** Tracks the user's actions, and the pages and words involved. */
 function counting(page) {
   const done = { presses: 0, fields: 0, pages: 0, words: 0 };
   let heading;
@@ -94,7 +93,7 @@ function counting(page) {
   return { done, read, press, type };
 }
 
-/** Goes a way to its end: "You have voted". */
+/** Follows a flow until "You have voted". */
 async function vote({ path, usable, toBallot }) {
   const { context, page, loaded } = await newPhone();
   const { done, read, ...how } = counting(page);

@@ -1,5 +1,5 @@
 // @vitest-environment node
-// What is built: WEB_DIST names another folder than the one that the gateway carries.
+// Checks the build's freshness and size budgets. WEB_DIST selects a folder other than the committed one.
 import { readFileSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -11,21 +11,21 @@ const committed = join(dirname(fileURLToPath(import.meta.url)), '../../dist');
 const dist = process.env.WEB_DIST || committed;
 const KB = 1_000;
 const FIRST_LOAD_JS = 130 * KB;
-/** Of all pages together, so that none can have more. */
+/** The styles of all pages together. */
 const ALL_CSS = 12 * KB;
-/** What the ballot route loads beyond the list of elections. */
+/** The ballot route, beyond the election list. */
 const BALLOT_JS = 20 * KB;
-/** What seals, with a curve of its own: a worker is a program of its own. */
+/** The sealing worker, with its own copy of the curve. */
 const WORKER_JS = 20 * KB;
-/** What verifies a whole election, and what has a trustee's key: each a program of its own. */
+/** The verifying worker and the trustee's worker, each. */
 const VERIFIER_JS = 46 * KB;
-/** What counts files: the library itself, loaded when somebody opens one. */
+/** The WebAssembly counter. */
 const COUNTER_WASM = 1_000 * KB;
-/** What is loaded to verify signatures, and to sign where the browser cannot. */
+/** The Ed25519 chunk. */
 const CURVE_JS = 20 * KB;
-/** What begins to ask for the rest. */
+/** The entry script. */
 const BEGINNING_JS = 20 * KB;
-/** As many files as browsers ask a host for at a time: what is more waits for a round trip. */
+/** Browsers fetch this many files from a host in parallel. */
 const AT_A_TIME = 6;
 
 const html = readFileSync(join(dist, 'index.html'), 'utf8');
@@ -38,7 +38,7 @@ const inHtml = [...html.matchAll(/\/assets\/([\w.-]+\.(?:js|css))/g)].map(([, na
 const programOf = (name: string): string => inHtml.find((file) => file.startsWith(`${name}-`) && file.endsWith('.js')) ?? '';
 const [entry, application] = [programOf('index'), programOf('application')];
 
-/** A script and all that it cannot run without. */
+/** Returns a script and its transitive static imports. */
 function withImports(name: string, found = new Set<string>()): Set<string> {
   if (found.has(name)) return found;
   found.add(name);
@@ -46,10 +46,10 @@ function withImports(name: string, found = new Set<string>()): Set<string> {
   return found;
 }
 
-/** Where a page's script is asked for, with the numbers of what is fetched beside it. */
+/** Matches a route's dynamic import and the indices of its preloaded dependencies. */
 const PAGE = /path:`([^`]+)`,access:.*?import\(`\.\/([\w.-]+\.js)`\)(?:\.then\(\w+=>\w+\.\w+\))?(?:,__vite__mapDeps\(\[([\d,]+)\]\))?/g;
 
-/** What each page loads beside what every page does. */
+/** Returns the files that each route loads beyond the common ones. */
 function pages(): Map<string, string[]> {
   const text = textOf(application);
   const files = [...(/m\.f=\[([^\]]*)\]/.exec(text)?.[1] ?? '').matchAll(/"\.\/([^"]+)"/g)].map(([, name]) => name ?? '');
@@ -101,12 +101,12 @@ describe('dist', () => {
   });
 
   it('has no file wait for another one, and few files for the first pages', () => {
-    // The page names all that the application runs with, and asks for that at once.
+    // index.html lists every common file, so they load in parallel.
     expect(new Set(always)).toEqual(new Set(inHtml));
     expect(inHtml.length).toBeLessThanOrEqual(AT_A_TIME);
     expect(gzipped(entry)).toBeLessThanOrEqual(BEGINNING_JS);
     const loads = pages();
-    // Beside them the words, and the answer of the gateway.
+    // Leave two connections for the texts and the API request.
     expect(loads.get('/app/elections')).toHaveLength(1);
     expect(new Set([...(loads.get('/vote/:id') ?? []), ...(loads.get('/app/elections/:id/vote') ?? [])]).size).toBeLessThanOrEqual(AT_A_TIME - 2);
   });

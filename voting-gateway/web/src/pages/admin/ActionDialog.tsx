@@ -8,19 +8,19 @@ import { AdminProblem } from './AdminProblem';
 
 interface ActionDialogProps<T> {
   title: string;
-  /** Words of the button that does it. */
+  /** The label of the confirm button. */
   action: string;
   run: () => Promise<T>;
   onDone: (answer: T) => void;
-  /** The phase may have changed: whoever shows it asks anew. */
+  /** Should refetch the election, because its phase may have changed. */
   onFailed: () => void;
   onLeave: () => void;
-  /** Says why it cannot be done as it is; true where it can. */
+  /** Validates the input, shows any errors, and returns whether it is valid. */
   isReady?: () => boolean;
   children: ReactNode;
 }
 
-/** Asks once more before something that cannot be taken back. */
+/** Asks for confirmation of an irreversible action, and runs it. */
 export function ActionDialog<T = Election>({ title, action, run, onDone, onFailed, onLeave, isReady, children }: ActionDialogProps<T>) {
   const t = useTranslations('admin.overview');
   const [open, setOpen] = useState(true);

@@ -22,7 +22,7 @@ type Group = (typeof GROUPS)[number];
 const isDraft = (phase: string): boolean => phase === 'draft' || phase === 'ready';
 const groupOf = (phase: string): Group => (isDraft(phase) ? 'drafts' : isOver(phase) ? 'finished' : 'running');
 
-/** The elections of a group; of the finished, what ended last is looked for first. */
+/** Returns the elections of a group. Finished ones are listed newest first. */
 function membersOf(group: Group, list: ElectionListItem[]): ElectionListItem[] {
   const members = list.filter(({ phase }) => groupOf(phase) === group);
   return group === 'finished' ? members.reverse() : members;
@@ -126,9 +126,9 @@ function When({ election, over }: { election: ElectionListItem; over: boolean })
 
 const NEXT: Record<string, 'edit' | 'certify' | 'publish'> = { draft: 'edit', closed: 'certify', tallied: 'publish' };
 
-/** What the phase asks for next; where nothing presses, the page of the election tells. */
+/** Returns the next action for an election, or `manage` if none is due. */
 export function nextOf({ phase, secrecy }: Pick<ElectionListItem, 'phase' | 'secrecy'>): 'edit' | 'certify' | 'publish' | 'manage' {
-  // The trustees of a sealed election have the word once it is closed.
+  // A closed sealed election waits for its trustees.
   return phase === 'closed' && secrecy === 'sealed' ? 'manage' : (NEXT[phase] ?? 'manage');
 }
 

@@ -10,11 +10,11 @@ import { stepOf } from './refusal';
 interface AdminProblemProps {
   error: unknown;
   onRetry?: () => void;
-  /** Leads to the step at which it is mended. */
+  /** Opens the wizard step where the problem can be fixed. */
   onFix?: (step: Step) => void;
 }
 
-/** What went wrong, in words for administrators where the code means something else to them. */
+/** Shows a problem, with the organisers' text for its code if there is one. */
 export function AdminProblem({ error, onRetry, onFix }: AdminProblemProps) {
   const t = useTranslations();
   const problem = problemFrom(error);

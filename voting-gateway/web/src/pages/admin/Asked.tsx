@@ -1,4 +1,4 @@
-/** Asks before an act of whoever runs an election, and does it. */
+/** The confirmation dialog for each act of an organiser. */
 import { useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Election } from '../../api/types';
@@ -58,7 +58,7 @@ export function Asked({ act, election, voted, onDone, ...rest }: AskedProps) {
         </ActionDialog>
       );
     case 'certify':
-      // Closing again completes what was interrupted, and then publishes.
+      // Closing again completes an interrupted count, and then publishes.
       return (
         <ActionDialog {...common} title={t('publishTitle')} run={() => closeVoting(id, true)}>
           <p>{t('publishBody')}</p>
@@ -114,7 +114,7 @@ export function Asked({ act, election, voted, onDone, ...rest }: AskedProps) {
   }
 }
 
-/** Why it is worth a second thought: what the result tells of single voters. */
+/** Warns that the result would reveal the choices of individual voters. */
 function Disclosed({ election: { contests }, discloses: { few, alike } }: { election: Election; discloses: NonNullable<Election['discloses']> }) {
   const t = useTranslations('admin.overview');
   return (

@@ -11,12 +11,12 @@ import { Page } from '../../ui/Page';
 import { logQuery, type LogLine } from './log';
 import { PagedTable } from './PagedTable';
 
-/** What officers did, what others were refused, and how the network fared. */
+/** The audit log: organisers' actions, refused requests and network events. */
 export default function AuditLog() {
   const t = useTranslations('admin.log');
   const region = useRegion();
   const isAdmin = useAccount()?.roles.includes('admin');
-  // Where the pages up to the present one end; the first ends with the newest line, whichever that is.
+  // The last line number of each visited page. Null means the newest line.
   const [ends, setEnds] = useState<(number | null)[]>([null]);
   const query = useQuery({ ...logQuery(ends.at(-1) ?? null), placeholderData: keepPreviousData });
   return (
@@ -59,7 +59,7 @@ const cellsOf = ({ number, at, who, what, about, outcome, times }: LogLine, regi
   who ?? '',
 ];
 
-/** A word of the log in the reader's language where there is one, and otherwise as it stands there. */
+/** A log term: translated if possible, and verbatim otherwise. */
 function Known({ group, word, more }: { group: 'events' | 'outcomes'; word: string; more?: string }) {
   const t = useTranslations();
   const key = `admin.log.${group}.${word}` as MessageKey;

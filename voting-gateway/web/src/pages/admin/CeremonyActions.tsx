@@ -19,7 +19,7 @@ interface CeremonyActionsProps {
   onChanged: () => void;
 }
 
-/** What an administrator can do while the trustees make the key, and once they have. */
+/** An organiser's actions during and after the key ceremony. */
 export function CeremonyActions({ election, sealing, onChanged }: CeremonyActionsProps) {
   const t = useTranslations('admin.ceremony');
   const queries = useQueryClient();
@@ -29,7 +29,7 @@ export function CeremonyActions({ election, sealing, onChanged }: CeremonyAction
   const step = stepOf(sealing);
   const names = awaited(sealing);
   const left = sealing.trustees.filter(({ active, number }) => active && !sealing.waits_for.includes(number)).length;
-  // Nobody can be left out where too few would be left to decrypt.
+  // Enough trustees must remain to decrypt.
   const canLeaveOut = step !== null && step !== 'sign' && sealing.waits_for.length > 0 && left >= sealing.threshold;
   const done = (said: 'announced' | 'leftOut') => (answer: Election) => {
     setAsked(null);

@@ -3,7 +3,7 @@ import { Button } from '../../ui/Button';
 import { Notice } from '../../ui/Notice';
 import type { Issue, IssueCode, Step } from './checklist';
 
-/** An issue in words, with the number of its question where it is about one. */
+/** Returns a function that describes an issue, with its question number if it has one. */
 export function useIssueText(): (issue: Issue) => string {
   const t = useTranslations('admin.check');
   return ({ code, value, question }) => {
@@ -12,7 +12,7 @@ export function useIssueText(): (issue: Issue) => string {
   };
 }
 
-/** Finds the words for what is wrong with a field: those of the first issue with one of its codes. */
+/** Returns a function that gives a field's error: the text of the first issue with one of the codes. */
 export function useErrorOf(issues: readonly Issue[], question?: number): (...codes: IssueCode[]) => string | undefined {
   const t = useTranslations('admin.check.issues');
   return (...codes) => {

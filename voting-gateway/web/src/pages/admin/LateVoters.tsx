@@ -1,4 +1,4 @@
-/** Voters who were forgotten when the election was published: one person asks, another one agrees. */
+/** Adds voters after publication. One organiser requests it, and a second one approves. */
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
@@ -12,7 +12,7 @@ import { ListEntry, useLooked } from './ListEntry';
 import { answerLateRequest, askToAddVoters, lateRequestsQuery } from './service';
 import { isWaiting, NO_LIST } from './voterList';
 
-/** Requests that wait for somebody, and the way to make one. */
+/** The pending requests, and the form for a new one. */
 export function LateVoters({ id }: { id: string }) {
   const t = useTranslations('admin.late');
   const [isAsking, setIsAsking] = useState(false);

@@ -4,7 +4,7 @@ import { askBeforeLeaving } from '../../app/leaving';
 import { Button } from '../../ui/Button';
 import { Dialog } from '../../ui/Dialog';
 
-/** Asks before changes are lost: a dialog within the application, the browser itself on closing and reloading. */
+/** Asks for confirmation before navigating, closing or reloading discards changes. */
 export function LeaveGuard({ active }: { active: boolean }) {
   const t = useTranslations('admin.wizard');
   const [wanted, setWanted] = useState<{ go: () => void } | null>(null);

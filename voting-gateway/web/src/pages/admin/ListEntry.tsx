@@ -1,4 +1,4 @@
-/** A list of voters, typed, pasted or from a file, and how the gateway understands it. */
+/** The input for a voter list (typed, pasted or a file), with the gateway's preview. */
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useEffect, useId, useState } from 'react';
 import { useTranslations } from 'use-intl';
@@ -11,21 +11,21 @@ import { previewVoters } from './service';
 import { ListPreview } from './steps/ListPreview';
 import { isWaiting, type VoterList } from './voterList';
 
-/** Typing is over after so long: only then is the list looked through. */
+/** Debounce delay before requesting a preview. */
 const TYPING_MS = 300;
-/** Files that people have their lists in. */
+/** The accepted file types. */
 const KINDS = '.csv,.tsv,.txt,.xlsx,.xls,.xlsb,.ods,text/csv,text/plain';
 
-/** What the gateway says of a list before it is taken. */
+/** The state of the preview request. */
 interface Looked {
   preview: Preview | undefined;
   error: unknown;
   again: () => void;
-  /** Whether it can be taken as it is. */
+  /** Whether the list can be imported unchanged. */
   isGood: boolean;
 }
 
-/** The list once nobody has typed for a moment. */
+/** Returns the list, debounced while the user types. */
 function useSettled(list: VoterList): VoterList {
   const [settled, setSettled] = useState(list);
   useEffect(() => {
@@ -35,7 +35,7 @@ function useSettled(list: VoterList): VoterList {
   return settled;
 }
 
-/** Has the gateway look through a list. */
+/** Requests a preview of a list. */
 export function useLooked(id: string, list: VoterList): Looked {
   const settled = useSettled(list);
   const { file, text, columns } = settled;
@@ -61,7 +61,7 @@ interface ListEntryProps {
   list: VoterList;
   onList: (list: VoterList) => void;
   looked: Looked;
-  /** Why the list was not taken. */
+  /** The error of a failed import. */
   error: unknown;
   onRetry: () => void;
 }
@@ -94,7 +94,7 @@ export function ListEntry({ list, onList, looked, error, onRetry }: ListEntryPro
           onChange={(event) => {
             const file = event.target.files?.[0];
             if (file) onList({ text: '', file, columns: null });
-            // The same file, mended, can be opened again.
+            // Allow choosing the same file again after it is corrected.
             event.target.value = '';
           }}
         />
@@ -106,7 +106,7 @@ export function ListEntry({ list, onList, looked, error, onRetry }: ListEntryPro
   );
 }
 
-/** A file that is no list: what it is and what to do stands in the answer. */
+/** Shows the gateway's explanation of an unreadable file. */
 function Unreadable({ error, onRetry }: { error: unknown; onRetry: () => void }) {
   const t = useTranslations('admin.voters');
   const { code, detail, lines } = problemFrom(error);

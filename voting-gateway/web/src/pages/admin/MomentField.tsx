@@ -14,10 +14,10 @@ interface MomentProps {
   onChange: (moment: Moment) => void;
 }
 
-/** The finest step of the times that a value can stand for: a browser shows seconds only where it may change them. */
+/** Returns the input's `step` in seconds. A browser shows seconds only if the step allows changing them. */
 const stepOf = (wall: string): number => (wall.includes('.') ? 0.001 : wall.length > 16 ? 1 : 60);
 
-/** A time of the zone; where its clocks show that time twice, also which of the two is meant. */
+/** A date and time input. If the time occurs twice in the zone, it also asks which one is meant. */
 export function MomentField({ label, moment, zone, error, onChange }: MomentProps) {
   const t = useTranslations('admin.dates');
   const region = useRegion();

@@ -2,7 +2,7 @@ import { Button } from '../../ui/Button';
 import { Icon } from '../../ui/Icon';
 
 interface MoveButtonsProps {
-  /** Names the buttons for the focus, which follows what is moved. */
+  /** The prefix of the buttons' `data-focus`, so that the focus can follow the moved item. */
   focusKey: string;
   place: number;
   count: number;
@@ -11,7 +11,7 @@ interface MoveButtonsProps {
   onRemove: () => void;
 }
 
-/** Moves one of several things up or down, or takes it away. */
+/** Buttons that move or remove a list item. */
 export function MoveButtons({ focusKey, place, count, labels, onMove, onRemove }: MoveButtonsProps) {
   return (
     <div className="option-buttons">

@@ -6,7 +6,7 @@ import { isChangeable, type Draft } from './draft';
 import type { Part } from './together';
 import type { DraftState, Overtaking } from './useDraft';
 
-/** Somebody else was faster: the draft has changed, or is none any more. Whoever is here sees what that means, and decides. */
+/** Lets the user resolve a conflict with another organiser's change. */
 export function OvertakenDialog({ state }: { state: DraftState }) {
   const t = useTranslations('admin.overtaken');
   const { overtaking, leaveOpen } = state;
@@ -24,7 +24,7 @@ interface BodyProps {
   overtaking: Overtaking;
 }
 
-/** It is published or cancelled, and can be changed no more. */
+/** The election was published or cancelled, and can no longer be edited. */
 function Gone({ state: { isDirty, follow, leaveOpen } }: BodyProps) {
   const t = useTranslations('admin.overtaken');
   return (
@@ -41,14 +41,14 @@ function Gone({ state: { isDirty, follow, leaveOpen } }: BodyProps) {
   );
 }
 
-/** Saves what was decided, and says so; what goes wrong is shown on the page. */
+/** Announces a successful save. The page shows any error. */
 const decide = (deciding: Promise<void>, said: string): void =>
   void deciding.then(
     () => announce(said),
     () => undefined,
   );
 
-/** The trustees are making the key for the election as it stands. */
+/** The key ceremony has started, and saving would abort it. */
 function Begun({ state: { settle, leaveOpen } }: BodyProps) {
   const t = useTranslations('admin.overtaken');
   return (
@@ -64,7 +64,7 @@ function Begun({ state: { settle, leaveOpen } }: BodyProps) {
   );
 }
 
-/** It was to be published, and nobody here has seen it as it is. */
+/** The user tried to publish a version that they have not seen. */
 function Unseen({ state: { settle } }: BodyProps) {
   const t = useTranslations('admin.overtaken');
   return (
@@ -103,13 +103,13 @@ function ChangedByBoth({ state: { draft, settle }, overtaking: { election, their
   );
 }
 
-/** The words of a part that is words. */
+/** Returns the text of a part, or null if it is not textual. */
 function wordsOf(part: Part, draft: Draft): string | null {
   if (part === 'title' || part === 'description') return draft[part].trim() || '–';
   return part === 'questions' ? draft.questions.map(({ title }) => title.trim()).join(' · ') : null;
 }
 
-/** What both have changed, as each of them has it. */
+/** Shows both versions of a conflicting part. */
 function Both({ part, mine, theirs }: { part: Part; mine: Draft; theirs: Draft }) {
   const t = useTranslations('admin.overtaken');
   const [own, other] = [wordsOf(part, mine), wordsOf(part, theirs)];

@@ -1,4 +1,4 @@
-/** One election as those who run it see it: what is done, what is next, and who takes part. */
+/** The organiser's page of one election: its tasks, roll and rules. */
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { lazy, useEffect } from 'react';
 import { useTranslations } from 'use-intl';
@@ -58,9 +58,9 @@ function Details({ election }: { election: Election }) {
   const turnout = live.data ?? election;
   const queries = useQueryClient();
   const { voted } = turnout;
-  // While trustees are at work, what they do comes first.
+  // While the election waits for trustees, show them in the main column.
   const isAwaited = election.phase === 'ready' || election.phase === 'closed';
-  // The roll tells who has voted.
+  // The roll shows who has voted, so refetch it when the turnout changes.
   useEffect(() => void queries.invalidateQueries({ queryKey: ['voters', election.id] }), [voted, election.id, queries]);
   return (
     <Page

@@ -9,7 +9,7 @@ interface PagedTableProps extends Pick<ComponentProps<typeof Table>, 'columns' |
   onNext?: () => void;
 }
 
-/** A page of a table, and the way to the others. */
+/** A table with buttons for the previous and next page. */
 export function PagedTable({ caption, columns, rows, onPrevious, onNext }: PagedTableProps) {
   const t = useTranslations('admin.voters');
   return (

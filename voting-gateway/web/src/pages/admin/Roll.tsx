@@ -14,16 +14,16 @@ import { VoterDialog } from './RollVoter';
 interface RollProps {
   id: string;
   withVotes?: boolean;
-  /** Whether voters can still be struck out, and weights corrected. */
+  /** Whether voters can still be removed and weights changed. */
   isChangeable?: boolean;
 }
 
-/** Who is entitled, in order of name, page by page. */
+/** The roll, paged and sorted by name. */
 export function Roll({ id, withVotes = false, isChangeable = false }: RollProps) {
   const t = useTranslations('admin.voters');
   const region = useRegion();
   const [search, setSearch] = useState('');
-  // Cursors of the pages up to the present one; the API knows the way forward only.
+  // The cursors of all visited pages, because the API only pages forward.
   const [cursors, setCursors] = useState<(string | null)[]>([null]);
   const [edited, setEdited] = useState<VoterItem | null>(null);
   const words = useDeferredValue(search.trim());
@@ -59,7 +59,7 @@ export function Roll({ id, withVotes = false, isChangeable = false }: RollProps)
                   key: voter.label,
                   isWrong: voter.undeliverable !== undefined,
                   cells: [
-                    // A column for it would be out of view on phones.
+                    // The name is the edit button: a separate column would be off screen on phones.
                     <button key="change" type="button" className="link-button" aria-label={t('changeOf', { name: voter.name || voter.label })} onClick={() => setEdited(voter)}>
                       {voter.name || voter.label}
                     </button>,

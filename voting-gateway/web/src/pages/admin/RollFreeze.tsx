@@ -9,11 +9,11 @@ import { freezeRoll } from './service';
 
 const BEFORE_OPENING = new Set(['draft', 'ready', 'scheduled']);
 
-/** Whether a roll can be frozen: voters who have a certified key are all that are left on it. */
+/** Whether the roll can be frozen. Only voters with a certified key remain on it. */
 export const canFreeze = ({ phase, certified, frozen_roll: root }: Pick<Election, 'phase' | 'certified' | 'frozen_roll'>): boolean =>
   BEFORE_OPENING.has(phase) && certified > 0 && root === undefined;
 
-/** Fixes who may vote, for good: from then on no server can certify a key for somebody who stays away. */
+/** Freezes the roll permanently, so that no server can certify a key for an absent voter. */
 export function RollFreeze({ election }: { election: Election }) {
   const t = useTranslations('admin.freeze');
   const queries = useQueryClient();

@@ -20,7 +20,7 @@ interface VoterDialogProps {
   onLeave: () => void;
 }
 
-/** What the roll says of one voter, to be corrected. */
+/** Edits one voter on the roll. */
 export function VoterDialog({ election, voter, isChangeable, onLeave }: VoterDialogProps) {
   const t = useTranslations('admin.voters');
   const queries = useQueryClient();

@@ -6,13 +6,13 @@ import { settingsOf, type SaidSettings } from './settings';
 
 interface SettingFieldsProps {
   method: Method;
-  /** Whether the ballots are on paper, which can have marks that nobody makes here. */
+  /** Whether to offer the settings for paper ballots, such as overvotes. */
   onPaper: boolean;
   said: SaidSettings;
   onChange: (said: SaidSettings) => void;
 }
 
-/** What the method of a count can be told to do otherwise than usual: a list for each setting that has a meaning for it. */
+/** A select field for each setting of a count method. */
 export function SettingFields({ method, onPaper, said, onChange }: SettingFieldsProps) {
   const t = useTranslations();
   const words = (name: string, value: string): string => t(`admin.questions.settings.${name}.${value}` as MessageKey);

@@ -1,4 +1,4 @@
-/** The way of an election to its result, as a list: what is done, what is next, and the button for it. */
+/** An election's task list, with a button for the next step. */
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
@@ -23,10 +23,10 @@ import { noteLetters, reachQuery } from './service';
 import { TrusteeLinks } from './TrusteeLinks';
 import { nextOf, tasksOf, type Deed, type Note, type Task } from './tasks';
 
-/** Mails go out, and come back, while nobody does anything here. */
+/** Mail is sent and bounces in the background, so poll for it. */
 const LOOK_MS = 5_000;
 
-/** What can be done at any time beside what is next, by phase. */
+/** The secondary actions of each phase. */
 const BESIDE: Record<string, Act[]> = {
   draft: ['delete'],
   ready: ['delete'],
@@ -143,7 +143,7 @@ function Item({ task, isNext, election, voted, roll, onAsk, onChanged }: ItemPro
   );
 }
 
-/** What there is to say of a task, in a sentence or two. */
+/** The description of a task. */
 function Words({ note: { say, at, ...counts }, election }: { note: Note; election: Election }) {
   const t = useTranslations();
   const region = useRegion();
@@ -163,7 +163,7 @@ function Words({ note: { say, at, ...counts }, election }: { note: Note; electio
 
 const STEPS = { questions: 'questions', dates: 'dates', voters: 'voters' } as const;
 
-/** Where a task is done, or can be looked at. */
+/** Returns the path of a task's page, if it has one. */
 function placeOf({ name, state, issues }: Pick<Task, 'name' | 'state' | 'issues'>, election: Pick<Election, 'id' | 'phase'>): string | null {
   const { id, phase } = election;
   if (name in STEPS) return isChangeable(election) ? `/app/admin/${id}/edit?step=${issues[0]?.step ?? name}` : null;
@@ -215,7 +215,7 @@ function DeedButton({ deed, isFirst, task, election, onAsk }: DeedButtonProps) {
       );
     default:
       return (
-        // A reminder is offered, and never urged.
+        // A reminder is optional, so it never gets the primary style.
         <ButtonLink to={`${base}/${deed === 'letters' ? 'letters' : 'mail'}`} {...(deed === 'remind' ? {} : look)}>
           {t(`tasks.deeds.${deed}`)}
         </ButtonLink>
@@ -223,7 +223,7 @@ function DeedButton({ deed, isFirst, task, election, onAsk }: DeedButtonProps) {
   }
 }
 
-/** Nobody else can know whether letters are out. */
+/** Lets the organiser record that the letters were posted. */
 function LettersButton({ id, out }: { id: string; out: boolean }) {
   const t = useTranslations('admin.tasks.deeds');
   const queries = useQueryClient();

@@ -1,4 +1,4 @@
-/** The links by which trustees make their keys, and who has. */
+/** Each trustee's invitation link, or their fingerprint once they have a key. */
 import { useTranslations } from 'use-intl';
 import type { Sealing, Trustee } from '../../api/types';
 import { addressOf } from '../../place';
@@ -45,7 +45,7 @@ function LinkButtons({ title, trustee: { name, link } }: { title: string; truste
   return (
     <div className="row">
       <CopyButton text={address} label={t('copy', { name })} />
-      {/* Mail programs take a plus sign for what it is. */}
+      {/* Mail clients do not decode a plus sign as a space. */}
       <a className="button" href={`mailto:?${mail.toString().replaceAll('+', '%20')}`}>
         {t('mail', { name })}
       </a>

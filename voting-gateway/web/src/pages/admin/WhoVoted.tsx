@@ -1,4 +1,4 @@
-/** Who has voted, as a file for whoever must keep it; how they did stands nowhere. */
+/** Exports who has voted as CSV. The file contains no selections. */
 import { useMutation } from '@tanstack/react-query';
 import { useTranslations } from 'use-intl';
 import type { Election } from '../../api/types';

@@ -1,4 +1,4 @@
-/** Who withdraws or dies after the election was published is left out of the count: one person asks, another one agrees. */
+/** Withdraws an option after publication. One organiser requests it, and a second one approves. */
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
@@ -13,7 +13,7 @@ import { AdminProblem } from './AdminProblem';
 import { SelectField } from './fields';
 import { answerWithdrawal, askToLeaveOut, withdrawalsQuery } from './service';
 
-/** Requests that wait for somebody, and the way to make one. */
+/** The pending requests, and the button for a new one. */
 export function Withdrawals({ election }: { election: Election }) {
   const t = useTranslations('admin.withdrawals');
   const [isAsking, setIsAsking] = useState(false);
@@ -34,7 +34,7 @@ export function Withdrawals({ election }: { election: Election }) {
   );
 }
 
-/** Both people look at the election anew: it says who is left out. */
+/** Returns a function that refetches the requests and the election. */
 function useRefresh(id: string): () => void {
   const queries = useQueryClient();
   return () => {

@@ -1,4 +1,4 @@
-/** Setting up an election, step by step; the address tells the step. */
+/** The wizard that creates or edits an election. The URL holds the current step. */
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
@@ -37,7 +37,7 @@ export default function Wizard() {
   const { id } = useParams();
   const from = useTemplate();
   const t = useTranslations('admin.wizard');
-  // Asked anew for every visit, and not again during one: typing must not be overwritten.
+  // Fetch once per visit: a refetch would overwrite the user's input.
   const query = useQuery({
     queryKey: ['draft', id ?? from],
     queryFn: () => getElectionDetails(id ?? from ?? ''),
@@ -70,14 +70,14 @@ export default function Wizard() {
   );
 }
 
-/** The election that a new one is to be like. */
+/** Returns the id of the election to copy, if any. */
 const useTemplate = (): string | null => new URLSearchParams(useSearch()).get('from');
 
 const LEADS = { questions: 'questions.lead', dates: 'dates.lead', voters: 'voters.lead', check: 'check.lead' } as const;
 
 interface EditorProps {
   election: Election | null;
-  /** What a new one begins with. */
+  /** The election that a new draft copies. */
   template: Election | null;
   office: Office;
 }
@@ -88,10 +88,10 @@ function Editor({ election, template, office }: EditorProps) {
   const asked = new URLSearchParams(useSearch()).get('step');
   const step = STEPS.find((name) => name === asked) ?? 'basics';
   const state = useDraft(election, office, () => toast(t('overtaken.joined')), template);
-  /** What the gateway has refused, while one is at the step where it is mended. */
+  /** The gateway's refusal, shown at the step where it can be fixed. */
   const [refused, setRefused] = useState<unknown>(null);
   const [list, setList] = useState<VoterList>(NO_LIST);
-  // What was saved before is looked over as a whole; in something new, only what one has been at.
+  // A saved draft shows the issues of all steps, a new one only those of visited steps.
   const [seen, setSeen] = useState<ReadonlySet<Step>>(() => new Set(election ? STEPS : []));
   const { draft, issues } = state;
   const problem = state.problem ?? refused;
@@ -111,7 +111,7 @@ function Editor({ election, template, office }: EditorProps) {
     else navigate(addressOf(to));
   };
 
-  /** Goes where it is mended, without saving what cannot be saved. */
+  /** Opens the step where a refusal can be fixed, without trying to save. */
   const mend = (to: Step): void => {
     setRefused(state.problem);
     navigate(addressOf(to));

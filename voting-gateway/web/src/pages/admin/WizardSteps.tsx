@@ -9,7 +9,7 @@ interface WizardStepsProps {
   onGo: (step: Step) => void;
 }
 
-/** The way through the wizard; every step can be gone to at any time. */
+/** The wizard's navigation. Every step is always reachable. */
 export function WizardSteps({ current, issues, seen, onGo }: WizardStepsProps) {
   const t = useTranslations('admin');
   return (

@@ -1,4 +1,4 @@
-/** What an election still lacks before it can be published. Pure. */
+/** Validates a draft for saving and for publication. */
 import { distinctPart } from '../../ballot/text';
 import type { Draft, QuestionDraft } from './draft';
 import { contestOf, isSealed } from './draft';
@@ -73,8 +73,8 @@ function questionIssues(draft: QuestionDraft, question: number): Issue[] {
 }
 
 /**
- * Whether ballots can give as many winners as there are seats the majority demanded: each takes more than half a mark per ballot, or two
- * thirds of one. Scores do not say who agrees, so that no majority of the roll can be made of them.
+ * Whether every seat can reach the required majority. Each winner needs more than half, or two thirds, of a mark per ballot.
+ * Scores do not express approval, so they cannot give an absolute majority.
  */
 function isReachable({ method, majority, seats, max }: ReturnType<typeof contestOf>): boolean {
   if (majority === 'most-votes') return true;
@@ -82,7 +82,7 @@ function isReachable({ method, majority, seats, max }: ReturnType<typeof contest
   return seats < 2 * max && !(method === 'score' && majority === 'absolute');
 }
 
-/** What the API would refuse to keep, so that the draft stays in the browser until it is mended. */
+/** Returns the issues that the API would refuse. The draft is not saved until they are fixed. */
 export function draftIssues(draft: Draft, now: number): Issue[] {
   const found: Issue[] = [];
   const add = (step: Step, code: IssueCode): void => void found.push({ step, code });
@@ -102,7 +102,7 @@ export function draftIssues(draft: Draft, now: number): Issue[] {
   return found;
 }
 
-/** Everything that stands between the draft and its publication. */
+/** Returns all issues that prevent publication. */
 export function publishIssues(draft: Draft, now: number, voters: { onRoll: number; waiting: boolean }): Issue[] {
   const found = draftIssues(draft, now);
   if (voters.waiting) found.push({ step: 'voters', code: 'listWaits' });

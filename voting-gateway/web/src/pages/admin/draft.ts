@@ -1,4 +1,4 @@
-/** An election while it is being set up, and how the API says it. Pure. */
+/** Creates drafts, and converts them to and from the API's form. */
 import type { Contest, Election, Method, NewElection, QuorumBase, TieRule } from '../../api/types';
 import { asksAQuestion, usualTies } from '../elections/answers';
 import { kindOf, RULES, type Kind } from './kinds';
@@ -9,11 +9,11 @@ import { minBallotsOf, sealingDraft, thresholdOf, trusteesOf, type Office, type 
 import { toWall } from './zones';
 
 type NewContest = NonNullable<NewElection['contests']>[number];
-/** Rules that a question may be without: some methods refuse them. */
+/** Contest fields that stay optional, because some methods refuse them. */
 type Settings = 'unranked' | 'earlier_stages' | 'tie_order';
 /**
- * What a saved draft says of an election, and of a question, in full: a rule of the API that a draft left out would turn into the
- * usual one with the next save, though nobody touched it.
+ * A request with every field required, so that a new API field does not compile until the wizard handles it. An omitted field
+ * would be reset to its default at the next save.
  */
 type SaidElection = Required<Omit<NewElection, 'candidates' | 'sealing'>> & Pick<NewElection, 'sealing'>;
 type SaidContest = Required<Omit<NewContest, Settings>> & Pick<NewContest, Settings>;
@@ -23,15 +23,15 @@ export interface OptionDraft {
   key: string;
   name: string;
   description: string;
-  /** Set by other programs only, and kept. */
+  /** Only other clients set this. The wizard preserves it. */
   withdrawn: boolean;
 }
 
-/** Numbers are null where the usual is meant. */
+/** A contest in the wizard. A null number means the default. */
 export interface QuestionDraft {
   key: string;
   title: string;
-  /** What was chosen by what it is; null where a way of counting was. The API does not know it. */
+  /** The chosen preset; null if a count method was chosen directly. Not sent to the API. */
   kind: Kind | null;
   method: Method;
   options: OptionDraft[];
@@ -43,18 +43,18 @@ export interface QuestionDraft {
   majority: Majority;
   quorum: number | null;
   quorumOf: QuorumBase;
-  /** Null for the rule that goes with the options; `listed` where their order decides. */
+  /** Null for the default, which depends on the options; `listed` if their order decides. */
   ties: TieRule | 'listed' | null;
-  /** What its method does otherwise than usual. */
+  /** The method's non-default settings. */
   settings: SaidSettings;
-  /** Whether voters see the names as they are listed, or each in an order drawn for them. */
+  /** Whether options appear as listed, or in a random order for each voter. */
   order: Contest['order'];
 }
 
-/** Who sees the result before it is published. */
+/** The rules for who sees the result before publication, in display order. */
 export const VISIBILITIES = ['after-close', 'voters', 'public'] as const;
 export type Visibility = (typeof VISIBILITIES)[number];
-/** As the API says it; a word from a later version stands for the most careful of them. */
+/** Parses the API's value. An unknown value becomes the most restrictive one. */
 export const visibilityOf = (word: string): Visibility => VISIBILITIES.find((one) => one === word) ?? 'after-close';
 
 export interface Draft {
@@ -63,12 +63,12 @@ export interface Draft {
   questions: QuestionDraft[];
   opens: Moment;
   closes: Moment;
-  /** Whose clocks the times are shown and typed by. */
+  /** The time zone for showing and entering times. */
   zone: string;
   timing: 'fixed' | 'officer';
   results: Visibility;
   revote: 'first-counts' | 'last-counts';
-  /** What is wished for; rankings are open all the same. */
+  /** The requested secrecy. An election with rankings is open regardless. */
   secrecy: 'open' | 'sealed';
   trustees: TrusteeDraft[];
   threshold: number | null;
@@ -99,7 +99,7 @@ export const newQuestion = (): QuestionDraft => ({
   order: 'listed',
 });
 
-/** The question with the rules of a kind, and the answers of a motion in place of no options; what was typed stays. */
+/** Applies a preset. A motion gets `answers` as its options, unless the user has typed others. */
 export function asKind(question: QuestionDraft, kind: Kind, answers: readonly string[]): QuestionDraft {
   const written = question.options.filter(({ name, description }) => name.trim() !== '' || description.trim() !== '');
   const isFilledIn = written.every(({ name, description }) => answers.includes(name) && description === '');
@@ -151,7 +151,7 @@ function questionFrom(contest: Contest): QuestionDraft {
     majority: thresholds.majority,
     quorum: unless(thresholds.quorum_percent, 0),
     quorumOf: thresholds.quorum_of,
-    // A tie that fails goes on failing, whatever the answers are called later; a lot goes with options that are people.
+    // Keep `fail` even if the options are renamed later. A default `lot` keeps following the options.
     ties: contest.tie_order ? 'listed' : thresholds.ties === 'lot' ? unless(thresholds.ties, usualTies(options.map(({ name }) => name))) : thresholds.ties,
     settings: settingsFrom(contest),
     order: contest.order,
@@ -178,7 +178,7 @@ export function draftFrom(election: Election, zone: string, office?: Office): Dr
   };
 }
 
-/** A new draft that asks what an election asked, by the same rules; of its dates, those that are still to come. */
+/** Copies an election into a new draft. It keeps the dates only if they are in the future. */
 export function draftLike(election: Election, zone: string, now: number, office?: Office): Draft {
   const like = draftFrom(election, zone, office);
   const { opens, closes } = Date.parse(election.start_date) > now ? like : newDraft(zone, now, office);
@@ -197,22 +197,22 @@ export function whyOpen({ questions }: Pick<Draft, 'questions'>): 'ranking' | 's
 
 export const isSealed = (draft: Draft): boolean => draft.secrecy === 'sealed' && whyOpen(draft) === null;
 
-/** How it is said to the API. A draft whose trustees are still to be entered is kept as an open one; it cannot be published so. */
+/** Returns the API's secrecy fields. A sealed draft without trustees is saved as open, and the wizard does not publish it. */
 function secrecyOf(draft: Draft): Pick<SaidElection, 'secrecy' | 'sealing'> {
   const trustees = trusteesOf(draft);
   if (!isSealed(draft) || trustees.length === 0) return { secrecy: 'open' };
   return { secrecy: 'sealed', sealing: { threshold: thresholdOf(draft), min_ballots: minBallotsOf(draft), trustees } };
 }
 
-/** What a tie leads to, with the usual rule filled in. */
+/** Returns the tie rule, with the default applied. */
 export const tiesOf = ({ ties, options }: Pick<QuestionDraft, 'ties' | 'options'>): TieRule | 'listed' =>
   ties ?? usualTies(options.map(({ name }) => name.trim()).filter((name) => name !== ''));
 
-/** Whether the options are names that can stand in any order: yes stands before no. */
+/** Whether the options may be shuffled. Answers such as yes and no keep their order. */
 export const takesOrder = ({ kind, options }: Pick<QuestionDraft, 'kind' | 'options'>): boolean =>
   kind !== 'motion' && !asksAQuestion(options.map(({ name }) => name.trim()).filter((name) => name !== ''));
 
-/** The question with its usual values filled in, without what its method does not take. */
+/** Converts a question to a contest: applies defaults, and drops the rules that its method does not support. */
 export function contestOf(question: QuestionDraft): SaidContest & Contest {
   const { method } = question;
   const takes = settable(method);
@@ -245,7 +245,7 @@ export function contestOf(question: QuestionDraft): SaidContest & Contest {
   };
 }
 
-/** What the API is sent; times that are none become empty, which it refuses. */
+/** Returns the request body. An invalid time becomes an empty string, which the API refuses. */
 export function toApi(draft: Draft): SaidElection {
   return {
     title: draft.title.trim(),
@@ -263,7 +263,7 @@ export function toApi(draft: Draft): SaidElection {
   };
 }
 
-/** Whether two drafts say the same to the API. */
+/** Whether two drafts give the same request body. */
 export const isSame = (a: Draft, b: Draft): boolean => JSON.stringify(toApi(a)) === JSON.stringify(toApi(b));
 
 /** The list with the member at `from` moved to `to`. */

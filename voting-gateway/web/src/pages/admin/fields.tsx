@@ -1,4 +1,4 @@
-/** Inputs of the wizard beside the plain one. */
+/** Form fields that complement `ui/Field`. */
 import { useId, type ReactNode } from 'react';
 import { Field, FieldError } from '../../ui/Field';
 
@@ -97,7 +97,7 @@ interface NumberProps {
   onChange: (value: number | null) => void;
 }
 
-/** A whole number; empty for the usual one, which stands there in grey. */
+/** An integer input. Empty means the default, which is shown as the placeholder. */
 export function NumberField({ label, hint, error, value, usual, most, least = 1, onChange }: NumberProps) {
   return (
     <Field
@@ -123,7 +123,7 @@ interface ChoiceProps<T extends string> {
   onChange: (value: T) => void;
 }
 
-/** A few ways to go, each with what it means. */
+/** A radio group with a hint for each choice. */
 export function ChoiceField<T extends string>({ legend, value, choices, onChange }: ChoiceProps<T>) {
   const name = useId();
   return (

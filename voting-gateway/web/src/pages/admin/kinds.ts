@@ -1,4 +1,4 @@
-/** What is voted on, for those who do not know the ways of counting, and the rules that people expect of it. Pure. */
+/** Presets for common kinds of question, for organisers who do not know the count methods. */
 import type { Contest } from '../../api/types';
 import { asksAQuestion } from '../elections/answers';
 import type { QuestionDraft } from './draft';
@@ -18,7 +18,7 @@ export const RULES: Record<Kind, Rules> = {
   lists: { ...USUAL, method: 'sainte-lague', seats: 5 },
 };
 
-/** Numbers that a kind leaves open; the others have their usual values. */
+/** The numbers that the user can edit in each preset. */
 export const ASKED: Record<Kind, { seats: boolean; limits: boolean }> = {
   motion: { seats: false, limits: false },
   post: { seats: false, limits: false },
@@ -27,12 +27,12 @@ export const ASKED: Record<Kind, { seats: boolean; limits: boolean }> = {
   lists: { seats: true, limits: false },
 };
 
-/** The kind of a question that was stored without one; null if none says all of its rules. */
+/** Returns the preset that matches a stored contest, or null. */
 export function kindOf({ method, seats, min, max, options }: Pick<Contest, 'method' | 'seats' | 'min' | 'max' | 'options'>): Kind | null {
   const names = options.map(({ name }) => name);
   if (method === 'sainte-lague') return 'lists';
   if (method === 'scottish-stv') return seats > 1 ? 'seats' : null;
-  // Approval elects people too: dates have numbers in them.
+  // Approval also elects people, so recognize dates by their digits.
   if (method === 'approval') return seats === 1 && names.every((name) => /\d/.test(name)) ? 'date' : null;
   if (method !== 'plurality' || max !== seats) return null;
   if (seats > 1) return 'seats';

@@ -1,4 +1,4 @@
-/** The audit log of the gateway (docs/audit.md), page by page, the newest lines first, and whether they are as they were written. */
+/** Fetches pages of the audit log (docs/audit.md), newest first, and checks their hash chain. */
 import { queryOptions } from '@tanstack/react-query';
 import { api } from '../../api/client';
 import { answered } from '../../api/http';
@@ -10,7 +10,7 @@ export const LOG_PAGE = 50;
 const HASH_BYTES = 32;
 
 export interface LogLine {
-  /** Place in the log, from 1. */
+  /** Line number, from 1. */
   number: number;
   at: string;
   what: string;
@@ -22,7 +22,7 @@ export interface LogLine {
 
 export interface LogPage {
   lines: LogLine[];
-  /** The first line that is not the one that the next line, or the signed end, names. */
+  /** The first line whose hash differs from that in the next line or in the signed head. */
   changed: number | null;
 }
 
@@ -35,19 +35,19 @@ interface Answer {
 
 const ask = (after: number, limit: number): Promise<Answer> => answered(api.GET('/audit', { params: { query: { after, limit } } }));
 
-/** The page that ends with a line, or with the newest. */
+/** Queries the page that ends at line `end`, or at the newest line if null. */
 export const logQuery = (end: number | null) =>
   queryOptions({
     queryKey: ['log', end],
     queryFn: async (): Promise<LogPage> => {
       const last = end ?? (await ask(Number.MAX_SAFE_INTEGER, 1)).size;
       const first = Math.max(0, last - LOG_PAGE);
-      // Each line is vouched for by the one after it, so that one more is asked for.
+      // Fetch one extra line: it holds the hash of the page's last line.
       return readLog(first, await ask(first, end === null ? 2 * LOG_PAGE : last - first + 1), end);
     },
   });
 
-/** The lines after the first so many, up to a last one if there is to be one. */
+/** Parses and checks the lines after line `first`, up to `end` if given. */
 export async function readLog(first: number, { lines: texts, size, head }: Answer, end: number | null): Promise<LogPage> {
   const read = texts.map((text) => JSON.parse(text) as LogLine & { previous: string });
   const names = read.slice(1).map(({ previous }) => previous);

@@ -1,4 +1,4 @@
-/** What each way of counting lets one set. Pure. */
+/** The rules and limits that each count method supports. */
 import type { Contest, Method } from '../../api/types';
 import { factsOf, formOf, isOfLists } from '../../ballot/form';
 
@@ -9,7 +9,7 @@ export interface Settable {
   maxScore: boolean;
   /** A majority and a quorum. */
   thresholds: boolean;
-  /** Whether a tie may fail: lists give out every seat. */
+  /** Whether a tie may fail. Party-list methods always fill every seat. */
   ties: boolean;
 }
 
@@ -21,19 +21,22 @@ export const settable = (method: Method): Settable => ({
   ties: !isOfLists(method),
 });
 
-/** Why a question cannot be sealed: rankings do not add up, and neither do limits on how many options are scored. */
+/**
+ * Returns why a contest cannot be sealed, or null. Encrypted sums support neither rankings nor limits on how many options are
+ * scored.
+ */
 export function unsealable({ method, min, max, options }: Pick<Contest, 'method' | 'min' | 'max' | 'options'>): 'ranking' | 'scored' | null {
   const form = formOf(method);
   if (form === 'ranking') return 'ranking';
   return form === 'scores' && (min > 1 || max < options.length) ? 'scored' : null;
 }
 
-/** Most options that a ballot names where nothing is set. */
+/** Returns the default maximum of options per ballot. */
 export const usualMax = (method: Method, options: number): number =>
   method === 'plurality' || isOfLists(method) ? 1 : Math.max(1, options);
 
-/** Options that one question can have. */
+/** Returns the maximum number of options in a contest. */
 export const mostOptions = (method: Method): number => (formOf(method) === 'ranking' ? 200 : 1_000);
 
-/** Seats that one question can fill: lists win several each. */
+/** Returns the maximum number of seats. A party list can win several. */
 export const mostSeats = (method: Method, options: number): number => (isOfLists(method) ? 1_000 : options);

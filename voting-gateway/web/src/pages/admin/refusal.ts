@@ -1,4 +1,4 @@
-/** Where an administrator mends what the gateway refuses. Pure. */
+/** Maps the gateway's refusals to wizard steps. */
 import type { Problem } from '../../api/problem';
 import type { Step } from './checklist';
 
@@ -11,7 +11,7 @@ const STEP_OF: ReadonlyMap<string, Step> = new Map([
   ['secrecy_unsaid', 'rules'],
 ]);
 
-/** The step that a refusal is about; null where it is about none. */
+/** Returns the step where a refusal can be fixed, or null. */
 export function stepOf({ code, detail }: Pick<Problem, 'code' | 'detail'>): Step | null {
   // The gateway names the question: `contests[1]: …`.
   if (code === 'invalid_definition') return /\bcontests\[\d+\]/.test(detail) ? 'questions' : null;

@@ -1,4 +1,4 @@
-/** What administrators ask of the API beside what everyone does. */
+/** API calls for organisers. */
 import { queryOptions } from '@tanstack/react-query';
 import { api } from '../../api/client';
 import { answered, done } from '../../api/http';
@@ -7,18 +7,18 @@ import type { Election, LateRequest, ListPreview, NewElection, VoterFacts, Voter
 import { getElectionDetails } from '../../services/elections';
 import type { VoterList } from './voterList';
 
-/** How often it is looked whether a colleague asks for something. */
+/** Poll interval for requests that need a second organiser's approval. */
 const LATE_MS = 10_000;
 
 const path = (id: string) => ({ params: { path: { id } } });
 
-/** How the voters of an election come by their links. */
+/** How many voters get their link by each channel. */
 export type Reach = components['schemas']['VoterReach'];
 
 export const reachQuery = (id: string) =>
   queryOptions({ queryKey: ['reach', id], queryFn: () => answered(api.GET('/elections/{id}/reach', path(id))) });
 
-/** Notes that everybody has their letter who needs one now, or that nobody has. */
+/** Records whether the letters currently needed have been posted. */
 export const noteLetters = (id: string, out: boolean): Promise<Reach> =>
   answered(api.PUT('/elections/{id}/letters', { ...path(id), body: { out } }));
 
@@ -26,7 +26,7 @@ export const noteLetters = (id: string, out: boolean): Promise<Reach> =>
 export const replaceElection = (id: string, election: NewElection, context: string): Promise<Election> =>
   answered(api.PUT('/elections/{id}', { params: { path: { id }, header: { 'If-Match': `"${context}"` } }, body: election }));
 
-/** A list as it was brought: the gateway finds out what kind of file it is. */
+/** Builds the request for a voter list. The gateway detects the file format. */
 const sent = (id: string, { text, file, columns }: VoterList, query = {}) =>
   ({
     params: { path: { id }, query: columns === null ? query : { ...query, columns: columns.join(',') } },
@@ -35,10 +35,10 @@ const sent = (id: string, { text, file, columns }: VoterList, query = {}) =>
     bodySerializer: (body: File | string) => body,
   }) as never;
 
-/** Puts a list on the roll: all of it or nothing. */
+/** Adds a list to the roll atomically. */
 export const addVoters = (id: string, list: VoterList) => answered(api.POST('/elections/{id}/voters', sent(id, list))) as Promise<VotersAdded>;
 
-/** What a list would change. */
+/** Returns the changes that importing a list would make. */
 export const previewVoters = (id: string, list: VoterList) =>
   answered(api.POST('/elections/{id}/voters/preview', sent(id, list))) as Promise<ListPreview>;
 
@@ -48,7 +48,7 @@ export const importProgress = (id: string) => answered(api.GET('/elections/{id}/
 export const askToAddVoters = (id: string, list: VoterList, reason: string) =>
   answered(api.POST('/elections/{id}/late-voters', sent(id, list, { reason }))) as Promise<LateRequest>;
 
-/** Under the key of the roll: who changes one looks at both again. */
+/** Shares the roll's key prefix, so that invalidating the roll refetches this too. */
 export const lateRequestsQuery = (id: string) =>
   queryOptions({
     queryKey: ['voters', id, 'late'],
@@ -61,7 +61,7 @@ export const answerLateRequest = (id: string, number: number, agrees: boolean): 
   return answered(agrees ? api.POST('/elections/{id}/late-voters/{number}/agree', about) : api.POST('/elections/{id}/late-voters/{number}/decline', about));
 };
 
-/** Asks a second person to leave somebody out of the count. */
+/** Requests a withdrawal, which a second organiser must approve. */
 export const askToLeaveOut = (id: string, gone: { contest: number; option: number; reason: string }): Promise<WithdrawalRequest> =>
   answered(api.POST('/elections/{id}/withdrawals', { ...path(id), body: gone }));
 
@@ -97,7 +97,7 @@ export const votersQuery = (id: string, after: string | null, search = '') =>
       ),
   });
 
-/** Voters on one page of the API, at the most. */
+/** The API's largest page size. */
 const PAGE_MAX = 1_000;
 
 /** The whole roll, in order of name. */
@@ -112,18 +112,18 @@ export async function getAllVoters(id: string): Promise<VoterItem[]> {
   return all;
 }
 
-/** Announces what was looked at: the draft with this context, unless somebody else has changed it since. */
+/** Publishes the draft, unless its context has changed. */
 export const publishElection = (id: string, context: string): Promise<Election> =>
   answered(api.POST('/elections/{id}/publish', { params: { path: { id }, header: { 'If-Match': `"${context}"` } } }));
-/** The election with its roll frozen. */
+/** Freezes the roll and returns the updated election. */
 export const freezeRoll = async (id: string): Promise<Election> => {
   await answered(api.POST('/elections/{id}/roll/freeze', path(id)));
   return getElectionDetails(id);
 };
-/** Lets voting go on until a later time. */
+/** Extends voting until `end`. */
 export const prolongVoting = (id: string, end: string): Promise<Election> =>
   answered(api.POST('/elections/{id}/prolong', { ...path(id), body: { end_date: end } }));
-/** Throws a draft away; returns what it was. */
+/** Deletes a draft and returns it. */
 export const deleteDraft = async (election: Election): Promise<Election> => {
   await done(api.DELETE('/elections/{id}', path(election.id)));
   return election;

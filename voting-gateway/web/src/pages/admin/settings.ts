@@ -1,19 +1,19 @@
-/** What a count method can be told to do otherwise than usual. Pure. */
+/** The settings of count methods. */
 import { PAPER_SETTINGS, SETTINGS } from '../../api/counting';
 import type { Contest, Method } from '../../api/types';
 
 type Values = (typeof SETTINGS)[Method];
 type Every<T> = T extends unknown ? keyof T : never;
 export type SettingName = Every<Values>;
-/** Settings with their values, as the command line has them; what is left out is as usual. */
+/** Setting values, spelled as on the command line. An omitted setting has its default. */
 export type SaidSettings = Partial<Record<SettingName, string>>;
 
-/** Numbers of skipped ranks that one can choose. */
+/** The choices for a numeric setting. */
 const NUMBERS = ['0', '1', '2', '3'];
 
 /**
- * The settings that have a meaning for a method, each with the values that one chooses from; one that takes names is none of them. Left out
- * of elections held here are those for marks that only paper has, and those with one value alone, by which some files are counted.
+ * Returns a method's settings and their choices, except those that take names. Unless `onPaper`, it also omits paper-only
+ * settings and those with a single value.
  */
 export function settingsOf(method: Method, onPaper: boolean): [SettingName, string[]][] {
   const settings = Object.entries(SETTINGS[method]) as [SettingName, readonly string[]][];
@@ -22,11 +22,11 @@ export function settingsOf(method: Method, onPaper: boolean): [SettingName, stri
     .map(([name, values]) => [name, values.flatMap((value) => (value === 'N' ? NUMBERS : [value]))]);
 }
 
-/** Those of the settings said that have a meaning for a method. */
+/** Keeps only the settings that apply to a method. */
 export const fitting = (method: Method, said: SaidSettings, onPaper: boolean): SaidSettings =>
   Object.fromEntries(settingsOf(method, onPaper).flatMap(([name, values]) => (values.includes(said[name] ?? '') ? [[name, said[name]]] : [])));
 
-/** The settings of a question as the API has them. */
+/** The settings in the API's form. */
 type Told = Pick<Contest, 'unranked' | 'earlier_stages'>;
 
 export const settingsFrom = ({ unranked, earlier_stages: stages }: Told): SaidSettings => ({

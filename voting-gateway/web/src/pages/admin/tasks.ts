@@ -1,4 +1,4 @@
-/** An election from its questions to its result, as a list of what is done, what is to do, and what comes later. Pure. */
+/** Computes an election's task list, from its questions to its result. */
 import type { Election, Sealing } from '../../api/types';
 import type { Mailing, Mailings } from '../mail/service';
 import { hasAwaited, hasTooFew, stepOf } from '../sealed/sealing';
@@ -6,13 +6,13 @@ import type { Issue, Step } from './checklist';
 import { isChangeable } from './draft';
 import type { Reach } from './service';
 
-/** In the order in which an election needs them. */
+/** In chronological order. */
 export type TaskName = 'questions' | 'dates' | 'voters' | 'key' | 'publish' | 'invite' | 'letters' | 'open' | 'close' | 'decrypt' | 'count' | 'result' | 'tell';
 
-/** `going`: it goes on by itself, or others are at it. */
+/** `going`: in progress, automatically or by other people. */
 export type TaskState = 'done' | 'todo' | 'going' | 'later';
 
-/** What whoever runs the election can do about a task. */
+/** An action that a task offers the organiser. */
 export type Deed = 'trustees' | 'edit' | 'check' | 'ceremony' | 'write' | 'remind' | 'letters' | 'lettersOut' | 'lettersBack' | 'open' | 'close' | 'certify' | 'publish';
 
 export type Say =
@@ -58,11 +58,11 @@ export type Say =
 export interface Note {
   say?: Say;
   count?: number;
-  /** Of how many. */
+  /** The total. */
   of?: number;
   /** How many are left. */
   rest?: number;
-  /** A moment, as the API writes it. */
+  /** An RFC 3339 time. */
   at?: string;
 }
 
@@ -70,32 +70,31 @@ export interface Task {
   name: TaskName;
   state: TaskState;
   note: Note;
-  /** What is wrong with a draft. */
+  /** The draft's issues that block this task. */
   issues: Issue[];
   deeds: Deed[];
 }
 
-/** What the list is made of. */
+/** The inputs of the task list. */
 export interface Known {
   election: Pick<Election, 'phase' | 'timing' | 'sealing' | 'contests' | 'start_date' | 'closes_at' | 'discloses'>;
   voted: number;
   roll: number;
-  /** How voters come by their links. */
   reach: Reach;
   mails: Pick<Mailings, 'can_send' | 'mailings'>;
-  /** What stands between a draft and its publication. */
+  /** The issues that prevent publication. */
   issues: Issue[];
   now: number;
 }
 
 const PHASES = ['draft', 'ready', 'scheduled', 'open', 'closed', 'tallied', 'published'];
 
-/** Whether an election has come so far. */
+/** Whether `phase` is `other` or a later phase. */
 const isPast = (phase: string, other: string): boolean => PHASES.indexOf(phase) >= PHASES.indexOf(other);
 
 const task = (name: TaskName, state: TaskState, note: Note = {}, deeds: Deed[] = [], issues: Issue[] = []): Task => ({ name, state, note, deeds, issues });
 
-/** What is done and what is to do; what an election has no need of does not stand there. */
+/** Returns the tasks that apply to an election. */
 export function tasksOf(known: Known): Task[] {
   const { election, mails } = known;
   const all = [
@@ -116,7 +115,7 @@ export function tasksOf(known: Known): Task[] {
   return all.filter((one) => typeof one === 'object' && one !== null);
 }
 
-/** The one thing that comes next: the first that waits for whoever runs the election, or else what is going on. None once all is done. */
+/** Returns the first task that is due, or else in progress, or else upcoming. */
 export const nextOf = (tasks: readonly Task[]): Task | undefined =>
   (['todo', 'going', 'later'] as const).map((state) => tasks.find((one) => one.state === state)).find((one) => one !== undefined);
 
@@ -128,12 +127,12 @@ const questionsNote = ({ contests }: Known['election']): Note => ({
 
 function votersNote({ reach, mails, election }: Known): Note {
   const count = reach.by_mail + reach.by_letter + reach.own_key;
-  // Later the letters are a task of their own.
+  // After publication, letters are a separate task.
   const isNews = mails.can_send && reach.by_letter > 0 && isChangeable(election);
   return isNews ? { say: 'votersByLetter', count, rest: reach.by_letter } : { say: 'voters', count };
 }
 
-/** Something that is settled before an election is published. */
+/** Returns a task that is completed in the wizard. */
 function setUp(name: TaskName, steps: Step[], note: Note, { election, issues }: Known): Task {
   const found = isChangeable(election) ? issues.filter(({ step }) => steps.includes(step)) : [];
   return found.length > 0 ? task(name, 'todo', {}, ['edit'], found) : task(name, 'done', note);
@@ -146,7 +145,7 @@ const isRule = ({ step }: Issue): boolean => step === 'rules';
 function keyTask(sealing: Sealing, { election: { phase }, issues }: Known): Task {
   if (isKeyMade(sealing, phase)) return task('key', 'done', { say: 'keyDone' });
   if (phase === 'draft' && hasAwaited(sealing)) return task('key', 'todo', {}, ['trustees', 'edit']);
-  // Changes would end the ceremony: they are offered beside it, and not before it.
+  // Editing would abort the ceremony, so it is the secondary action.
   return phase === 'ready' ? task('key', 'going', {}, ['ceremony', 'edit']) : task('key', 'todo', { say: 'keyFirst' }, ['check', 'edit'], issues.filter(isRule));
 }
 
@@ -156,7 +155,7 @@ function publishTask({ election: { phase, sealing }, issues }: Known): Task {
   return isKeyMade(sealing, phase) ? task('publish', 'todo', {}, ['ceremony', 'edit']) : task('publish', 'later');
 }
 
-/** The mailing of a kind that has got farthest; one that is on its way counts before all others. */
+/** Returns the active mailing of a kind, or else the one that sent the most mails. */
 function mailingOf(kind: string, { mails }: Known): Mailing | undefined {
   const those = mails.mailings.filter((mailing) => mailing.kind === kind);
   return those.find(isGoing) ?? those.toSorted((one, other) => other.counts.sent - one.counts.sent)[0];
@@ -192,7 +191,7 @@ function lettersTask({ election: { phase }, reach: { by_letter: all, letters_out
   return task('letters', 'todo', { say: out === 0 ? 'letters' : 'lettersMore', count: all, rest: all - out }, ['letters', 'lettersOut']);
 }
 
-/** What was sent to remind voters, by all mailings together. */
+/** Returns the total number of reminders sent. */
 const reminders = ({ mailings }: Known['mails']): number => mailings.reduce((sum, { kind, counts }) => sum + (kind === 'reminder' ? counts.sent : 0), 0);
 
 function openTask({ election: { phase, timing, start_date: opens, closes_at: closes }, voted, roll, mails }: Known): Task {

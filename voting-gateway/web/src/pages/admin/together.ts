@@ -1,9 +1,9 @@
-/** What two administrators have changed of one draft at the same time, put together. Pure. */
+/** Three-way merge of two organisers' concurrent changes to a draft. */
 import { contestOf, type Draft, type QuestionDraft } from './draft';
 import { utcOf } from './moment';
 import { minBallotsOf, thresholdOf, trusteesOf, withNewKeys } from './trustees';
 
-/** What is taken from one of them as a whole. */
+/** The groups of fields that merge as a unit. */
 const FIELDS = {
   title: ['title'],
   description: ['description'],
@@ -17,19 +17,19 @@ const FIELDS = {
 export type Part = keyof typeof FIELDS;
 const PARTS = Object.keys(FIELDS) as Part[];
 
-/** One draft as two people have it. */
+/** The local and remote versions of a draft, each with its base. */
 export interface Sides {
-  /** What stood here when both had the same. */
+  /** The base of `mine`. */
   known: Draft;
   mine: Draft;
-  /** What stood on the server then; it keeps no more than the API can say. */
+  /** The base of `theirs`. It differs from `known` because the server stores only the API's fields. */
   before: Draft;
   theirs: Draft;
 }
 
 type Preferred = 'mine' | 'theirs';
 
-/** What a part means, however it is written down. */
+/** Returns a normalized form of a part, for comparing. */
 function meaningOf(part: Part, draft: Draft): string {
   switch (part) {
     case 'title':
@@ -48,7 +48,7 @@ function meaningOf(part: Part, draft: Draft): string {
 
 const isOther = (part: Part, a: Draft, b: Draft): boolean => meaningOf(part, a) !== meaningOf(part, b);
 
-/** The questions of both, if neither has taken one away and no question was changed by both. */
+/** Merges the questions. Returns null if either side removed one, or both changed the same one. */
 function questionsOf({ known, mine, before, theirs }: Sides): QuestionDraft[] | null {
   const count = known.questions.length;
   if (mine.questions.length < count || theirs.questions.length < count) return null;
@@ -62,7 +62,7 @@ function questionsOf({ known, mine, before, theirs }: Sides): QuestionDraft[] | 
   return [...common, ...theirs.questions.slice(count), ...mine.questions.slice(count)];
 }
 
-/** Who has changed a part; nobody asks whose it is where both say the same. */
+/** Returns which side changed a part. No change and identical changes count as `mine`. */
 function changesOf(part: Part, sides: Sides): 'mine' | 'theirs' | 'both' {
   const { known, mine, before, theirs } = sides;
   if (!isOther(part, before, theirs)) return 'mine';
@@ -70,11 +70,11 @@ function changesOf(part: Part, sides: Sides): 'mine' | 'theirs' | 'both' {
   return isOther(part, mine, theirs) ? 'both' : 'mine';
 }
 
-/** Parts that both have changed, so that somebody must choose. */
+/** Returns the parts that conflict. */
 export const changedByBoth = (sides: Sides): Part[] =>
   PARTS.filter((part) => changesOf(part, sides) === 'both' && !(part === 'questions' && questionsOf(sides)));
 
-/** Everything that either has changed; what both have changed is as preferred. */
+/** Merges both sides. `preferred` wins conflicts. */
 export function together(sides: Sides, preferred: Preferred): Draft {
   const taken = PARTS.map((part) => {
     const changes = changesOf(part, sides);

@@ -1,20 +1,20 @@
-/** The trustees of a draft: those with a key, and those who are asked for one by a link. Pure. */
+/** Converts and validates the trustees of a draft. */
 import type { Network } from '../../api/types';
 import { distinctPart } from '../../ballot/text';
 import type { Draft } from './draft';
 
 export interface TrusteeDraft {
-  /** Tells lines apart on the page. */
+  /** The React key of the row. */
   key: string;
   name: string;
-  /** Empty for somebody who makes a key by a link. */
+  /** Empty if the trustee will create a key through an invitation link. */
   publicKey: string;
 }
 
-/** What the API says of trustees: a stand-in for a key that is awaited is none. */
+/** The API's trustees. If `awaited` is set, `key` is a placeholder. */
 type Said = Omit<NonNullable<Network['trustees']>, 'trustees'> & { trustees: { name: string; key?: string; awaited?: boolean }[] };
 
-/** The office's trustees, if it has any, who stand in a new draft. */
+/** The gateway's default trustees for new drafts, if it has any. */
 export type Office = Network['trustees'];
 
 let lines = 0;
@@ -22,7 +22,7 @@ export const newTrustee = (name = '', publicKey = ''): TrusteeDraft => ({ key: `
 
 export const MAX_TRUSTEES = 50;
 
-/** Fewest ballots whose sums are decrypted: of two, each voter learns the other's. */
+/** With only two ballots in the sums, each voter would learn the other's choice. */
 export const USUAL_MIN_BALLOTS = 3;
 
 /** More than half of the trustees. */
@@ -30,7 +30,7 @@ export const usualThreshold = (trustees: number): number => Math.floor(trustees 
 
 const unless = (value: number | undefined, usual: number): number | null => (value === undefined || value === usual ? null : value);
 
-/** What is said of trustees, with numbers of theirs only where they are not the usual ones; a line to fill in, if there are none. */
+/** Converts the API's trustees to draft fields. Default numbers become null; no trustees become one empty row. */
 export function sealingDraft(sealing: Said | undefined): Pick<Draft, 'trustees' | 'threshold' | 'minBallots'> {
   if (!sealing) return { trustees: [newTrustee()], threshold: null, minBallots: null };
   const { trustees, threshold, min_ballots: least } = sealing;
@@ -41,28 +41,28 @@ export function sealingDraft(sealing: Said | undefined): Pick<Draft, 'trustees' 
   };
 }
 
-/** A key as `voting trustee keygen` prints it, however it was pasted. */
+/** Normalizes a pasted key to the form that `voting trustee keygen` prints. */
 const keyIn = (text: string): string => text.replace(/\s/g, '').toLowerCase();
 export const isKey = (text: string): boolean => /^[0-9a-f]{64}$/.test(keyIn(text));
 
-/** The trustees entered, without lines left empty; without a key whoever is to make one. */
+/** Returns the trustees in the API's form, without empty rows. */
 export const trusteesOf = ({ trustees }: Pick<Draft, 'trustees'>): { name: string; key?: string }[] =>
   trustees
     .map(({ name, publicKey }) => ({ name: name.trim(), key: keyIn(publicKey) }))
     .filter(({ name, key }) => name !== '' || key !== '')
     .map(({ name, key }) => (key === '' ? { name } : { name, key }));
 
-/** How many trustees decrypt, with the usual number filled in. */
+/** Returns the decryption threshold, with the default applied. */
 export const thresholdOf = (draft: Draft): number => draft.threshold ?? usualThreshold(trusteesOf(draft).length);
 
-/** Fewest ballots whose sums are decrypted, with the usual number filled in. */
+/** Returns the fewest ballots that may be decrypted, with the default applied. */
 export const minBallotsOf = (draft: Draft): number => draft.minBallots ?? USUAL_MIN_BALLOTS;
 
 export type TrusteeIssue = 'trusteeName' | 'trusteeKey' | 'sameTrustee' | 'longName' | 'threshold' | 'minBallots';
 
 const isWhole = (value: number, least: number, most: number): boolean => Number.isInteger(value) && value >= least && value <= most;
 
-/** What the API would refuse of trustees, with what there is to name. */
+/** Returns the trustee issues that the API would refuse. */
 export function trusteeIssues(draft: Draft, isLong: (name: string) => boolean): { code: TrusteeIssue; value?: string | number }[] {
   const trustees = trusteesOf(draft);
   if (trustees.length === 0) return [];
@@ -83,10 +83,10 @@ export function trusteeIssues(draft: Draft, isLong: (name: string) => boolean): 
   return found;
 }
 
-/** Those who have not made their keys yet, by name. */
+/** Returns the names of the trustees without a key. */
 export const awaitedOf = (draft: Draft): string[] => trusteesOf(draft).flatMap(({ name, key }) => (key === undefined ? [name] : []));
 
-/** The draft with the keys that trustees have sent since: whoever renames one of them must not lose those of the others. */
+/** Adds the keys that trustees have sent meanwhile, so that renaming one trustee does not lose the others' keys. */
 export function withNewKeys(draft: Draft, { before, theirs }: Record<'before' | 'theirs', Pick<Draft, 'trustees'>>): Draft {
   const keyIn = (trustees: TrusteeDraft[], name: string): string => trustees.find((one) => one.name.trim() === name.trim())?.publicKey ?? '';
   const isNew = ({ name, publicKey }: TrusteeDraft): boolean => publicKey === '' && keyIn(before.trustees, name) === '';

@@ -1,4 +1,4 @@
-/** What nobody has touched comes back from a form exactly as it was stored. */
+/** The wizard saves unedited fields exactly as they were stored. */
 import { afterEach, describe, expect, it } from 'vitest';
 import type { Contest, Election, NewElection } from '../../api/types';
 import { METHODS } from '../../api/counting';

@@ -1,4 +1,4 @@
-/** The draft in the browser, and how it gets to the server. */
+/** Holds the wizard's draft, saves it, and handles concurrent edits. */
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { Election } from '../../api/types';
@@ -13,38 +13,38 @@ import { withNewKeys, type Office } from './trustees';
 import { useTrusteeKeys } from './useTrusteeKeys';
 import { keepWish, withWish } from './wish';
 
-/** Somebody else was faster, and whoever is here must look at what they did. */
+/** Another organiser's change that the user must review. */
 export interface Overtaking {
-  /** What the election has become: a draft still, or not. */
+  /** The server's current version, which may no longer be a draft. */
   election: Election;
   theirs: Draft;
-  /** What both have changed, so that one must choose. */
+  /** The parts that both sides changed. */
   parts: Part[];
 }
 
 export interface DraftState {
   draft: Draft;
-  /** Who decrypts unless others are named. */
+  /** The default trustees. */
   office: Office;
   change: (news: Partial<Draft>) => void;
-  /** What keeps it from being saved. */
+  /** The issues that prevent saving. */
   issues: Issue[];
-  /** Whether there is something that the server does not have. */
+  /** Whether there are unsaved changes. */
   isDirty: boolean;
-  /** The draft as the server has it, as far as is known here. */
+  /** The last known version on the server. */
   saved: Election | null;
   busy: boolean;
   problem: unknown;
-  /** Saves what is new, if it can be; returns the id of the saved draft, or throws. Null while there is none. */
+  /** Saves the changes if they are valid. Returns the draft's id, or null if it was never saved. Throws on failure. */
   save: () => Promise<string | null>;
-  /** Saves what is new and announces the election as it is here; false if somebody else has changed it. */
+  /** Saves and publishes. Returns false if the draft is invalid or another organiser has changed it. */
   publish: () => Promise<boolean>;
   overtaking: Overtaking | null;
-  /** Saves what both have changed, and of the same thing the one that is preferred. */
+  /** Saves the merged draft. `preferred` wins conflicts. */
   settle: (preferred: 'mine' | 'theirs') => Promise<void>;
-  /** Decides nothing: what is here stays unsaved. */
+  /** Closes the conflict dialog without saving. */
   leaveOpen: () => void;
-  /** Leaves the draft for the election that it has become. */
+  /** Leaves the wizard for the published or cancelled election. */
   follow: () => void;
 }
 
@@ -54,23 +54,23 @@ class Overtaken extends Error {
   }
 }
 
-/** Whether the server has something else than what was looked at. */
+/** Whether a request failed because the election changed on the server. */
 const isOvertaking = (error: unknown): boolean => ['changed_meanwhile', 'wrong_phase'].includes(problemFrom(error).code);
 
-/** How often others may be faster, one after the other, before one gives up. */
+/** The most save attempts while others keep changing the draft. */
 const TRIES = 5;
 
-/** The draft as it first stands there: the one on the server, or a new one, which may be like an earlier election. */
+/** Returns the initial draft: the saved one, a copy of the template, or an empty one. */
 function firstDraft(election: Election | null, office: Office, template: Election | null): Draft {
   const zone = localZone();
   if (election) return withWish(election, draftFrom(election, zone, office));
   return template ? draftLike(template, zone, Date.now(), office) : newDraft(zone, Date.now(), office);
 }
 
-/** `onJoined` is told when a draft was saved together with what somebody else had changed. */
+/** Manages a draft. The callback runs when a save has merged another organiser's changes. */
 export function useDraft(election: Election | null, office: Office, onJoined?: () => void, template: Election | null = null): DraftState {
   const queries = useQueryClient();
-  /** What the server had last, as far as is known here: it is replaced only if that is what it still has. */
+  /** The last known version on the server. A save succeeds only if it is still current. */
   const [base, setBase] = useState(election);
   const [draft, setDraft] = useState(() => firstDraft(election, office, template));
   const [known, setKnown] = useState(draft);
@@ -83,7 +83,7 @@ export function useDraft(election: Election | null, office: Office, onJoined?: (
   useTrusteeKeys(base, busy, (newest) => {
     const theirs = draftOf(newest);
     const before = base === null ? known : draftOf(base);
-    // Keys that were awaited are taken over unasked; whatever else somebody has changed is to be looked at.
+    // Adopt new trustee keys silently. Any other change waits for the next save.
     if (!isSame(withNewKeys(before, { before, theirs }), theirs)) return;
     const sides = { before: known, theirs };
     setBase(newest);
@@ -109,7 +109,7 @@ export function useDraft(election: Election | null, office: Office, onJoined?: (
   const draftOf = (from: Election): Draft => draftFrom(from, draft.zone, office);
   const sidesOf = (theirs: Election): Sides => ({ known, mine: draft, before: base ? draftOf(base) : known, theirs: draftOf(theirs) });
 
-  /** Goes on from what the server has now; what was typed meanwhile stays. */
+  /** Adopts the server's version as the new base, and keeps the input typed meanwhile. */
   const goOn = (answer: Election, said: Draft): void => {
     setBase(answer);
     setKnown(said);
@@ -119,26 +119,26 @@ export function useDraft(election: Election | null, office: Office, onJoined?: (
     void queries.invalidateQueries({ queryKey: ['elections'] });
   };
 
-  /** What somebody else has made of the election meanwhile; anything else that went wrong is thrown on. */
+  /** Fetches the current election after a conflict. Rethrows any other error. */
   const newestAfter = async (error: unknown, id: string): Promise<Election> => {
     if (!isOvertaking(error)) throw error;
     return getElectionDetails(id);
   };
 
-  /** What somebody else has done, for whoever is here to look at. */
+  /** Builds the error that reports a conflict with `newest`. */
   const overtakenBy = (newest: Election): Overtaken => {
     const sides = sidesOf(newest);
     return new Overtaken({ election: newest, theirs: sides.theirs, parts: changedByBoth(sides) });
   };
 
-  /** Saving ends a key ceremony that somebody else has begun, and a draft's context does not tell of it. */
+  /** Saving would abort a key ceremony that someone else has started, and the context does not reveal one. */
   const checkCeremony = async (last: Election | null): Promise<void> => {
     if (last?.phase !== 'draft' || !last.sealing) return;
     const newest = await getElectionDetails(last.id);
     if (newest.phase === 'ready') throw overtakenBy(newest);
   };
 
-  /** Saves a draft, and with it what somebody else has changed meanwhile, unless both have changed the same. */
+  /** Saves a draft, merging concurrent changes unless they conflict. */
   const put = async (over: Election | null, said: Draft): Promise<{ saved: Election; isJoined: boolean }> => {
     for (let [last, next, tries] = [over, said, 1]; ; tries++) {
       try {
@@ -175,7 +175,7 @@ export function useDraft(election: Election | null, office: Office, onJoined?: (
     },
     publish: async () => {
       if (issues.length > 0) return false;
-      /** Nobody publishes what they have not seen. */
+      /** The user must review others' changes before publishing. */
       const lookFirst = (theirs: Election): never => {
         throw new Overtaken({ election: theirs, theirs: draftOf(theirs), parts: [] });
       };
@@ -201,7 +201,7 @@ export function useDraft(election: Election | null, office: Office, onJoined?: (
       }),
     leaveOpen: () => setOvertaking(null),
     follow: () => {
-      // The page sees from it that this is no draft any more.
+      // The wizard redirects once it sees that the election is no longer a draft.
       if (overtaking) queries.setQueryData(['draft', overtaking.election.id], overtaking.election);
     },
   };

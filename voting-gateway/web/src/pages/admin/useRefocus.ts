@@ -1,9 +1,8 @@
 import { useLayoutEffect, useRef, type RefObject } from 'react';
 
 /**
- * Gives the focus to an element by its `data-focus` once the next change is on the page.
- *
- * Moving a line in the document takes its focus away, and removing one loses it.
+ * Returns a function that focuses an element by its `data-focus` after the next render. Moving or removing a row would otherwise
+ * lose the focus.
  */
 export function useRefocus(root: RefObject<HTMLElement | null>): (name: string) => void {
   const wanted = useRef<string | null>(null);

@@ -7,7 +7,7 @@ import { hasAwaited } from '../sealed/sealing';
 
 const LOOK_MS = 3_000;
 
-/** Looks for keys that are awaited, and tells of the draft when it is another than the one that is known. */
+/** Polls while trustee keys are missing, and calls `onOther` when the saved draft changes. */
 export function useTrusteeKeys(base: Election | null, isBusy: boolean, onOther: (newest: Election) => void): void {
   const isOn = base?.sealing !== undefined && hasAwaited(base.sealing);
   const { data } = useQuery({ ...electionQuery(base?.id ?? ''), enabled: isOn, refetchInterval: LOOK_MS });

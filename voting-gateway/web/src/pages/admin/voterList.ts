@@ -1,4 +1,4 @@
-/** A list of voters on its way to the roll. Pure. */
+/** A voter list before it is imported. */
 import type { ListPreview } from '../../api/types';
 
 export interface VoterList {
@@ -6,7 +6,7 @@ export interface VoterList {
   text: string;
   /** Or a file of any kind, which the gateway reads. */
   file: File | null;
-  /** What each column means, where somebody has said so. */
+  /** The meaning of each column, if the user has set it. */
   columns: string[] | null;
 }
 
@@ -14,19 +14,19 @@ export const NO_LIST: VoterList = { text: '', file: null, columns: null };
 
 export const isWaiting = ({ text, file }: VoterList): boolean => file !== null || text.trim() !== '';
 
-/** What a column can be taken for, as the API names it. */
+/** The API's names for the meanings of a column. */
 export const FIELDS = ['-', 'number', 'email', 'name', 'first_name', 'last_name', 'weight', 'language', 'postal', 'street', 'house_number', 'postal_code', 'city', 'country'] as const;
 export type ColumnField = (typeof FIELDS)[number];
 
-/** The columns after one was said to mean something else; whatever meant that before is left out. */
+/** Assigns a field to a column, and unassigns it from any other column. */
 export function withColumn(columns: ListPreview['columns'], at: number, field: string): string[] {
   return columns.map((column, place) => (place === at ? field : column.field === field ? '-' : column.field));
 }
 
-/** A weight as people write it: 125 with one decimal is 12.5. */
+/** Converts a stored weight for display: 125 with one decimal is 12.5. */
 export const shownWeight = (weight: number, decimals = 0): number => weight / 10 ** decimals;
 
-/** What the roll counts for a weight that somebody has typed; none if that is no such number. */
+/** Parses a typed weight into the roll's integer units. Returns null if it is invalid. */
 export function typedWeight(text: string, decimals = 0): number | null {
   const written = text.trim().replace(',', '.');
   if (!/^\d+(\.\d*)?$/.test(written)) return null;

@@ -1,19 +1,19 @@
 /**
- * That a draft is to be sealed although its trustees are still missing: the API keeps sealed drafts only with them, so that this
- * browser remembers the wish. Where it is forgotten, the checklist and the last question before publication say that ballots are open.
+ * Remembers in this browser that a draft should be sealed, while the API cannot store that because trustees are missing. If this
+ * is lost, the checklist and the publish dialog show that ballots are open.
  */
 import type { Election } from '../../api/types';
 import { whyOpen, type Draft } from './draft';
 import { trusteesOf } from './trustees';
 
-/** A draft as it stands on the server: somebody who changes it has a say in its secrecy too. */
+/** The preference applies to one version of a draft: another organiser's change overrides it. */
 type Saved = Pick<Election, 'id' | 'context'>;
 
 const keyOf = (id: string): string => `voting.sealed.${id}`;
-/** What stood there before drafts were told apart by their context. */
+/** Earlier versions stored this value instead of the context. */
 const ANY = '1';
 
-/** Remembers the wish while the draft cannot tell it, and forgets it once it can. */
+/** Stores the preference if the saved draft cannot express it, and removes it otherwise. */
 export function keepWish({ id, context }: Saved, draft: Draft): void {
   try {
     const isUntold = draft.secrecy === 'sealed' && (trusteesOf(draft).length === 0 || whyOpen(draft) !== null);

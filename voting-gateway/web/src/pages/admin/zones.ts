@@ -1,11 +1,11 @@
-/** Wall-clock times of a zone, as `datetime-local` writes them, and moments. Pure. */
+/** Converts between instants and local times in the `datetime-local` format. */
 
 const DAY = 86_400_000;
 const WALL = /^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}(:\d{2}(\.\d{1,3})?)?$/;
-/** How much of a wall-clock time says the minute. */
+/** The length of `YYYY-MM-DDTHH:MM`. */
 const TO_THE_MINUTE = 16;
 
-/** What a clock in the zone shows at a moment: `2030-01-31T18:00`, with seconds and their parts where there are any. */
+/** Returns the local time, like `2030-01-31T18:00`, with seconds and milliseconds unless they are zero. */
 export function toWall(at: Date, zone: string): string {
   const format = new Intl.DateTimeFormat('en-CA', {
     timeZone: zone,
@@ -29,10 +29,8 @@ const asUtc = (wall: string): number => Date.parse(`${wall}Z`);
 const offsetAt = (at: number, zone: string): number => asUtc(toWall(new Date(at), zone)) - at;
 
 /**
- * The moments at which a clock in the zone shows a time, in UTC, the first one first.
- *
- * None for what is no time, and for a time that the clocks leave out when they go forward; two for one that they show once more
- * when they go back.
+ * Returns the UTC instants of a local time, in order: none if it is invalid or skipped when the clocks go forward, two if it
+ * repeats when they go back.
  */
 export function momentsAt(wall: string, zone: string): string[] {
   const naive = WALL.test(wall) ? asUtc(wall) : NaN;

@@ -1,4 +1,4 @@
-/** Whether a ballot was recorded: one question, and a page with the answer. */
+/** Checks whether a ballot is recorded. */
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
@@ -15,7 +15,7 @@ import { Skeleton } from '../../ui/Skeleton';
 import { CodeForm, normalizeBallot } from './CodeForm';
 import { Verdict } from './Verdict';
 
-/** What is looked up: a ballot on the list, or a receipt from a file. */
+/** A ballot's hash or code, or a receipt from a file. */
 type Asked = { ballot: string } | { file: Receipt };
 
 const ask = async (asked: Asked): Promise<Checked> => verifyReceipt('file' in asked ? asked.file : await getReceipt(asked.ballot));

@@ -7,7 +7,7 @@ import { Button } from '../../ui/Button';
 import { Details } from '../../ui/Details';
 import { Field, FieldError } from '../../ui/Field';
 
-/** A hash or a code as people type them; null where it is neither. */
+/** Normalizes a typed hash or code. Returns null if it is neither. */
 export function normalizeBallot(text: string): string | null {
   const trimmed = text.trim().toLowerCase();
   return /^[0-9a-f]{64}$/.test(trimmed) ? trimmed : normalizeCode(text);
@@ -19,7 +19,7 @@ interface CodeFormProps {
   onFile: (receipt: Receipt) => void;
 }
 
-/** Asks for the code of a ballot; whoever has saved the receipt can open that instead. */
+/** Asks for a ballot code or a receipt file. */
 export function CodeForm({ given, onAsk, onFile }: CodeFormProps) {
   const t = useTranslations('check');
   const [text, setText] = useState(given);
@@ -47,7 +47,7 @@ export function CodeForm({ given, onAsk, onFile }: CodeFormProps) {
   return (
     <>
       <form className="stack" onSubmit={submit} noValidate>
-        {/* The error is said when it appears, wherever the focus is. */}
+        {/* Announces the error, wherever the focus is. */}
         <div aria-live="polite">
           <Field
             label={t('code')}

@@ -1,6 +1,6 @@
 import { encode } from 'uqr';
 
-/** A QR code as one path, always dark on light, because not every reader knows the other way round. */
+/** A QR code. It is always dark on light, because some scanners cannot read inverted codes. */
 export function QrCode({ text, label }: { text: string; label: string }) {
   const { data, size } = encode(text, { ecc: 'M', border: 2 });
   const path = data.flatMap((row, y) => row.flatMap((dark, x) => (dark ? [`M${x} ${y}h1v1h-1z`] : []))).join('');

@@ -1,4 +1,4 @@
-/** The receipt as one keeps it: like the stub of a ballot paper. */
+/** The printable receipt, styled like the stub of a ballot paper. */
 import { useQuery } from '@tanstack/react-query';
 import { useTranslations } from 'use-intl';
 import { Link } from 'wouter';
@@ -54,7 +54,7 @@ export function Stub({ receipt, election }: { receipt: Receipt; election: Electi
       <div className="row no-print">
         <Button onClick={() => print()}>{t('print')}</Button>
         {'share' in navigator ? (
-          // Who closes the choice of programs has changed their mind, and nothing is wrong.
+          // The promise rejects when the user cancels sharing, which is not an error.
           <Button onClick={() => void navigator.share({ title, text: `${title}: ${receipt.code}`, url: address }).catch(() => undefined)}>{t('share')}</Button>
         ) : (
           <CopyButton text={receipt.code} label={t('copy')} />

@@ -16,7 +16,7 @@ interface VerdictProps {
   onAgain: () => void;
 }
 
-/** The answer, as this browser has found it out: the ballot is recorded, or the receipt proves nothing. */
+/** Shows the outcome of verifying a receipt. */
 export function Verdict({ checked: { check, receipt, knownNetwork }, onAgain }: VerdictProps) {
   const t = useTranslations('check');
   const holds = check.verdict === 'recorded';

@@ -1,9 +1,9 @@
-/** Names to tick. What is ticked is said by places, because a file can have a name twice. */
+/** A list of checkboxes. It uses indices, because a file can contain a name twice. */
 interface CheckListProps {
   legend: string;
   names: readonly string[];
   ticked: readonly number[];
-  /** Those that cannot be changed. */
+  /** Indices that are always ticked. */
   fixed?: readonly number[];
   onChange: (ticked: number[]) => void;
 }
@@ -29,8 +29,8 @@ export function CheckList({ legend, names, ticked, fixed = [], onChange }: Check
   );
 }
 
-/** Where names stand among others. */
+/** Returns the indices of `names` in `among`. */
 export const placesOf = (names: readonly string[], among: readonly string[]): number[] => [...among.keys()].filter((at) => names.includes(among[at] ?? ''));
 
-/** The names at some places. */
+/** Returns the names at the given indices. */
 export const namesAt = (places: readonly number[], among: readonly string[]): string[] => among.filter((_, at) => places.includes(at));

@@ -1,4 +1,4 @@
-/** A file of ballots, counted in this browser: chosen, understood, counted, and the report saved. */
+/** The page that counts a ballot file in the browser. */
 import { useEffect, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import '../../styles/admin.css';
@@ -11,7 +11,7 @@ import { Page } from '../../ui/Page';
 import { Counting, MOST_BYTES } from './counting';
 import { Opened } from './Opened';
 
-/** Where a group goes next year; whoever leads at first does not win. */
+/** A vote on a travel destination, in which the first-round leader loses. */
 const EXAMPLE = `rank1,rank2,rank3,count
 Lisbon,Vienna,Prague,9
 Vienna,Prague,Lisbon,6
@@ -48,7 +48,7 @@ export default function Count() {
   );
 }
 
-/** Takes a file by a button, or dropped anywhere on the page: beside a small target, browsers would leave the page and show the file. */
+/** A file picker. The whole page accepts drops, because a missed drop would make the browser navigate to the file. */
 function FileDrop({ isFirst, onFile }: { isFirst: boolean; onFile: (file: File) => void }) {
   const t = useTranslations('count');
   const [isOver, setOver] = useState(false);
@@ -106,7 +106,7 @@ function FileDrop({ isFirst, onFile }: { isFirst: boolean; onFile: (file: File) 
   );
 }
 
-/** Every file that is opened begins anew, also the same one. */
+/** React keys that reset the state whenever a file is opened, even the same one. */
 const keys = new WeakMap<Counting, number>();
 let last = 0;
 function keyOf(counting: Counting): number {

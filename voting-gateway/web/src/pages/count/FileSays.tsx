@@ -1,4 +1,4 @@
-/** What a file was taken for and says, so that a mistake is seen before anything is counted. */
+/** Shows how a file was parsed, so that the user can spot mistakes before counting. */
 import { useTranslations } from 'use-intl';
 import { formOf } from '../../ballot/form';
 import { Details } from '../../ui/Details';
@@ -10,14 +10,14 @@ import { useFormatName, usePlainly } from './words';
 interface FileSaysProps {
   file: string;
   told: Told;
-  /** Questions that somebody has answered. */
+  /** The ambiguities that the user has resolved. */
   answered: Refusal[];
   onAgain: (question: Refusal) => void;
 }
 
-/** Names that are shown at once. */
+/** The most names shown. */
 const MANY = 12;
-/** The same for notes. */
+/** The most notes shown unfolded. */
 const FEW = 5;
 
 export function FileSays({ file, told, answered, onAgain }: FileSaysProps) {
@@ -69,7 +69,7 @@ export function FileSays({ file, told, answered, onAgain }: FileSaysProps) {
   );
 }
 
-/** What the reader left out, assumed or noticed. */
+/** The parser's notes on skipped data and assumptions. */
 export function Notes({ notes }: { notes: readonly string[] }) {
   const plainly = usePlainly();
   return (

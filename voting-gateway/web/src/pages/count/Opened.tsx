@@ -1,4 +1,4 @@
-/** A file that was opened: what it says, what somebody has to say of it, how it is counted, and the result. */
+/** An opened file: its summary, questions about ambiguities, count rules and result. */
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Method } from '../../api/types';
@@ -24,17 +24,17 @@ export function Opened({ counting, onClose }: OpenedProps) {
   const t = useTranslations('count');
   const [asked, setAsked] = useState<Asked>({});
   const [told, setTold] = useState<Told | null>(null);
-  /** What the ballots were taken to be fit for before anybody chose. */
+  /** The method detected from the file, before the user chose one. */
   const [fits, setFits] = useState<Method | null>(null);
   const [report, setReport] = useState<Report | null>(null);
   const [refusal, setRefusal] = useState<Refusal | null>(null);
   const [answered, setAnswered] = useState<Refusal[]>([]);
   const [busy, setBusy] = useState<Busy>('read');
   const [fault, setFault] = useState<Error | null>(null);
-  /** Answers to what was asked before are of no use any more. */
+  /** Numbers the requests, so that stale responses are ignored. */
   const turn = useRef(0);
 
-  /** Reads the file as it was said to be, and counts it then if that is wanted. */
+  /** Parses the file with these options, and counts it if requested. */
   const ask = useCallback(
     async (said: Asked, wanted: 'read' | 'count'): Promise<void> => {
       const mine = (turn.current += 1);
@@ -110,7 +110,7 @@ export function Opened({ counting, onClose }: OpenedProps) {
           isBusy={busy !== null}
           onChange={(said) => {
             setReport(null);
-            // What the cells of a table mean depends on the method.
+            // The meaning of a table's cells depends on the method.
             if (said.method !== asked.method) void ask(said, 'read');
             else setAsked(said);
           }}
@@ -122,7 +122,7 @@ export function Opened({ counting, onClose }: OpenedProps) {
   );
 }
 
-/** What is wrong with a file, or with how it is to be counted. */
+/** Shows an error in the file or in the count rules. */
 function Refused({ refusal }: { refusal: Refusal }) {
   const t = useTranslations('count');
   const plainly = usePlainly();

@@ -68,7 +68,7 @@ function Said({ counted, heading }: { counted: Counted; heading: React.Ref<HTMLH
   );
 }
 
-/** The report as it is saved. */
+/** Shows the HTML report in a sandboxed frame. */
 function Frame({ page, title }: { page: string; title: string }) {
   const { markup, css } = useMemo(() => undressed(page), [page]);
   const undress = useRef<() => void>(() => undefined);

@@ -1,4 +1,4 @@
-/** Where a file can mean two things: the question, and the field that answers it. */
+/** Asks the user to resolve an ambiguity in a file. */
 import { useEffect, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '../../ui/Button';
@@ -15,7 +15,7 @@ interface QuestionProps {
   onAnswer: (said: Asked) => void;
 }
 
-/** The answer as far as it is given; `null` if something is missing. */
+/** The current answer; null while it is incomplete. */
 type Draft = Asked | null;
 
 export function Question({ refusal, asked, onAnswer }: QuestionProps) {
@@ -96,7 +96,7 @@ function Method({ onDraft }: Pick<AnswerProps, 'onDraft'>) {
   );
 }
 
-/** One of what the file has. */
+/** Selects one of the file's sheets, contests or columns. */
 function One({ refusal: { setting, choices }, onChoose }: { refusal: Refusal; onChoose: (place: number | null) => void }) {
   const t = useTranslations('count');
   const [place, setPlace] = useState('');
@@ -113,7 +113,7 @@ function One({ refusal: { setting, choices }, onChoose }: { refusal: Refusal; on
   );
 }
 
-/** Who stands: ticked among those whom the file has, or written down. */
+/** Asks for the candidates: ticked among the file's names, or typed. */
 function Candidates({ refusal: { choices, usual }, asked, onDraft }: AnswerProps) {
   const t = useTranslations('count');
   const [text, setText] = useState((asked.candidates ?? []).join('\n'));
@@ -149,11 +149,11 @@ function Candidates({ refusal: { choices, usual }, asked, onDraft }: AnswerProps
   );
 }
 
-/** Which columns have the votes, and whether each is a candidate's or a rank's. */
+/** Asks which columns hold the votes, and whether they represent candidates or ranks. */
 function Columns({ refusal: { setting, choices }, onDraft }: Omit<AnswerProps, 'asked'>) {
   const t = useTranslations('count');
   const [meaning, setMeaning] = useState<'candidates' | 'ranks'>(setting === 'rank-columns' ? 'ranks' : 'candidates');
-  /** Places of columns, in the order of the ranks. */
+  /** Column indices, in rank order. */
   const [chosen, setChosen] = useState<number[]>([]);
   const names = choices.map((name, at) => name || t('column', { number: at + 1 }));
   const choose = (kind: typeof meaning, places: number[]): void => {
@@ -176,7 +176,7 @@ function Columns({ refusal: { setting, choices }, onDraft }: Omit<AnswerProps, '
       ) : (
         <fieldset className="stack-tight">
           <legend className="field-legend">{t('settings.rank-columns')}</legend>
-          {/* One more than are chosen, as long as there are any left. */}
+          {/* Offer one more rank while columns remain. */}
           {Array.from({ length: Math.min(chosen.length + 1, names.length) }, (_, rank) => (
             <SelectField
               key={rank}

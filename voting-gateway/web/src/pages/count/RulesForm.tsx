@@ -1,4 +1,4 @@
-/** How a file is counted: method, seats, who has withdrawn, and what few need. */
+/** The form for the count rules: method, seats, withdrawals and advanced settings. */
 import { useTranslations } from 'use-intl';
 import type { Method } from '../../api/types';
 import { METHODS } from '../../api/counting';
@@ -15,12 +15,12 @@ import { CheckList, namesAt, placesOf } from './CheckList';
 
 interface MethodFieldProps {
   value: Method | undefined;
-  /** What the ballots were read for: others of its kind fit them, too. */
+  /** The detected method. Methods with the same ballot form also fit. */
   fits?: Method;
   onChange: (method: Method) => void;
 }
 
-/** The methods that fit the ballots before the others. */
+/** Selects a method. Those that fit the ballots come first. */
 export function MethodField({ value, fits, onChange }: MethodFieldProps) {
   const t = useTranslations();
   const isFit = (method: Method): boolean => fits === undefined || formOf(method) === formOf(fits);

@@ -1,10 +1,10 @@
-/** What the page and the program that counts say to each other, and what follows from it. Pure. */
+/** The JSON messages between the page and the WebAssembly counter, with helpers to build them. */
 import type { Method } from '../../api/types';
 import { STATUTES } from '../../api/counting';
 import { formOf, isOfLists } from '../../ballot/form';
 import { fitting, type SaidSettings } from '../admin/settings';
 
-/** How a file is to be read and counted; what is left out is as usual. The names are those of `counter/src/asked.rs`. */
+/** Options for parsing and counting a file; omitted ones have defaults. The `counter/` crate reads the same fields. */
 export interface Asked {
   method?: Method;
   candidates?: string[];
@@ -22,19 +22,19 @@ export interface Asked {
   settings?: SaidSettings;
   /** Names, with commas between them. */
   tie_order?: string;
-  /** Those of `CHOICES`. */
+  /** The rules in `CHOICES`. */
   [choice: string]: unknown;
 }
 
-/** A ballot, or several that say the same: names by rank, or scores. `null` is a rank that several were given, nobody knows who. */
+/** A group of identical ballots: names by rank, or scores. A null rank is an overvote among unknown candidates. */
 export interface ShownBallot {
   count: string;
   says: { ranks: (string[] | null)[] } | { scores: [string, number][] };
 }
 
-/** What a file says. */
+/** The summary of a parsed file. */
 export interface Told {
-  /** What it is counted by, unless somebody wants another. */
+  /** The detected method. */
   method: Method;
   taken_for: string;
   format: string;
@@ -56,7 +56,7 @@ export interface Report {
   json: string;
 }
 
-/** What decides where a file can mean two things. */
+/** An option that resolves an ambiguity in a file. */
 export const SETTINGS = ['method', 'candidates', 'candidate-columns', 'rank-columns', 'weight-column', 'sheet', 'contest'] as const;
 export type Setting = (typeof SETTINGS)[number];
 
@@ -74,7 +74,7 @@ export interface Refusal {
 
 export type Answer<T> = { ok: T } | { refused: Refusal };
 
-/** What the page needs of the report for programs (docs/formats.md). */
+/** The fields of the JSON report that the page uses (docs/formats.md). */
 export interface Counted {
   title: string;
   method: Method;
@@ -87,11 +87,11 @@ export interface Counted {
   command: string;
 }
 
-/** A rule that is one of a few words. */
+/** A rule with a fixed set of values. */
 export interface Choice {
-  /** As `Asked` has it; its words are in `count.choices`. */
+  /** The option's name. Its texts are in `count.choices`. */
   name: string;
-  /** The usual one first, which is not sent; with it alone there is no choice. */
+  /** The default comes first and is not sent. A rule with only that value is hidden. */
   values: (method: Method) => readonly string[];
 }
 
@@ -99,7 +99,7 @@ const statutes = (method: Method): string[] => Object.entries(STATUTES).flatMap(
 
 const hasThresholds = (method: Method): boolean => formOf(method) !== 'ranking' && !isOfLists(method);
 
-/** Further rules beside the settings of the method. A new one is a line here, its words, and a field in `counter/src/asked.rs`. */
+/** Rules other than the method's settings. A new one needs a line here, its texts, and a field in the `counter/` crate. */
 export const CHOICES: readonly Choice[] = [
   { name: 'rules', values: (method) => ['none', ...statutes(method)] },
   { name: 'majority', values: (method) => ['most-votes', ...(hasThresholds(method) ? ['simple', 'two-thirds', 'absolute'] : [])] },
@@ -109,13 +109,13 @@ export const CHOICES: readonly Choice[] = [
 /** Whether a method can demand that enough have voted. */
 export const takesQuorum = hasThresholds;
 
-/** What a file is counted by until somebody chooses: several seats are filled in proportion. */
+/** Returns the default method. Rankings for several seats get a proportional one. */
 export function usualMethod(told: Told, seats: number): Method {
   if (formOf(told.method) !== 'ranking') return told.method;
   return seats > 1 ? 'scottish-stv' : 'instant-runoff';
 }
 
-/** What is sent: no rule that the method does not have, and nothing that nobody has said. */
+/** Returns the options to send, without empty ones and those that the method does not support. */
 export function complete(asked: Asked, method: Method): Asked {
   const said: Asked = { ...asked, method };
   for (const { name, values } of CHOICES) if (!values(method).slice(1).includes(String(said[name]))) delete said[name];
@@ -129,14 +129,14 @@ export function complete(asked: Asked, method: Method): Asked {
   return said;
 }
 
-/** How a column is named to the program: by its heading, or by its number where that alone is clear. */
+/** Identifies a column by its heading, or by its number if the heading is ambiguous. */
 export function columnName(headings: readonly string[], place: number): string {
   const heading = headings[place] ?? '';
   const isClear = heading !== '' && !heading.includes(',') && !/^\d+$/.test(heading) && headings.indexOf(heading) === headings.lastIndexOf(heading);
   return isClear ? heading : String(place + 1);
 }
 
-/** What the library says as a sentence, with the names of this page's fields instead of options of the command line. */
+/** Turns a library message into a sentence, and replaces command-line flags with this page's field labels. */
 export function plainly(text: string, nameOf: (setting: string) => string | undefined): string {
   const said = text
     .replace(/--([a-z]+(?:-[a-z]+)*)/g, (option, name: string) => {
@@ -147,5 +147,5 @@ export function plainly(text: string, nameOf: (setting: string) => string | unde
   return said.charAt(0).toUpperCase() + said.slice(1) + (/[.?!…]$/.test(said) ? '' : '.');
 }
 
-/** The name of a file without its ending, for those that are saved. */
+/** Returns a file name without its extension. */
 export const stemOf = (name: string): string => name.replace(/\.[^.]*$/, '') || 'ballots';

@@ -1,12 +1,12 @@
 /**
- * Reads and counts beside the page, which stays quick; ending the worker is how one stops.
+ * The worker that parses and counts a file. Terminating it cancels the count.
  *
- * It gets its program from the page, because it may not connect to anything: the gateway sends a policy with this script that forbids it.
+ * Its content security policy forbids all connections, so the page passes it the WebAssembly module.
  */
 import type { Asked } from './asked';
 import init, { Opened } from './program/counter';
 
-/** The first task brings the file and the program. */
+/** The first message carries the file and the module. */
 export type Task = { file: File; program: ArrayBuffer } | { number: number; task: 'read' | 'count'; asked: Asked };
 export type Done = { number: number; answer: string } | { number: number; fault: string };
 
@@ -29,6 +29,6 @@ async function perform({ number, task, asked }: Extract<Task, { task: string }>)
 addEventListener('message', ({ data }: MessageEvent<Task>) => {
   if ('file' in data) {
     opened = open(data.file, data.program);
-    opened.catch(() => undefined); // every task tells it
+    opened.catch(() => undefined); // each task reports the error
   } else void perform(data).then((done) => postMessage(done));
 });

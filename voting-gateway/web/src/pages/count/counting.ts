@@ -1,15 +1,15 @@
-/** A file under count, seen from the page. It never leaves the browser. */
+/** The page's handle to the counting worker. The file never leaves the browser. */
 import type { Answer, Asked, Report, Told } from './asked';
 import type { Done, Task } from './counter';
 import program from './program/counter_bg.wasm?url';
 
-/** What a telephone holds several times over: two million ballots and more. The command line takes larger ones. */
+/** A phone has memory for several copies of a file this size. The command line accepts larger files. */
 export const MOST_BYTES = 50_000_000;
 
-/** That a count was ended from outside. */
+/** The count was cancelled. */
 export class Stopped extends Error {}
 
-/** The program, fetched once. */
+/** The WebAssembly module, fetched once. */
 let fetched: Promise<ArrayBuffer> | null = null;
 function theProgram(): Promise<ArrayBuffer> {
   fetched ??= fetch(program).then((response) => {
@@ -40,7 +40,7 @@ export class Counting {
     return this.ask('count', asked);
   }
 
-  /** Ends what is under way. The next task begins anew. */
+  /** Cancels all pending tasks. The next task starts a new worker. */
   stop(error: Error = new Stopped()): void {
     this.worker?.terminate();
     this.worker = null;
@@ -51,7 +51,7 @@ export class Counting {
   private async ask<T>(task: 'read' | 'count', asked: Asked): Promise<Answer<T>> {
     const number = (this.number += 1);
     const answer = new Promise<string>((resolve, reject) => this.waiting.set(number, { resolve, reject }));
-    // Whoever stops while the program comes has an answer at once.
+    // The race lets `stop` reject at once while the module is still loading.
     const code = await Promise.race([theProgram(), answer]);
     const worker = (this.worker ??= this.started(code as ArrayBuffer));
     worker.postMessage({ number, task, asked } satisfies Task);
@@ -61,7 +61,7 @@ export class Counting {
   private started(code: ArrayBuffer): Worker {
     const worker = new Worker(new URL('./counter.ts', import.meta.url), { type: 'module' });
     worker.onmessage = ({ data }: MessageEvent<Done>) => {
-      // A program that has failed once cannot be asked again.
+      // A WebAssembly instance is unusable after a failure.
       if ('fault' in data) this.stop(new Error(data.fault));
       else this.waiting.get(data.number)?.resolve(data.answer);
       this.waiting.delete(data.number);

@@ -1,12 +1,12 @@
 /**
- * The report as a page within this one. Its styles are within it, which the policy of this page forbids; so they are taken out of it
- * as text, and given to the frame as objects, which no policy is about. Nothing in the frame can run.
+ * Embeds the HTML report in a frame without scripts. The content security policy forbids inline styles, so they are extracted
+ * and applied through the CSSOM, which the policy allows.
  */
 
-/** A report is a sheet of paper on a desk; here the page is the desk. */
+/** Removes the report's own background and page margins. */
 const WITHIN = 'html { background: none } body { max-width: none; margin: 0; padding: 1.5rem; box-shadow: none }';
 
-/** A report without its styles, and these. No text of a report has quotation marks or angle brackets that are not written as entities. */
+/** Separates a report's markup from its styles. Matching text is safe: reports escape all quotes and angle brackets. */
 export function undressed(page: string): { markup: string; css: string } {
   let css = '';
   const markup = page
@@ -18,7 +18,7 @@ export function undressed(page: string): { markup: string; css: string } {
   return { markup, css };
 }
 
-/** Gives a frame the styles of its report, and the height that it needs. Returns what ends that. */
+/** Applies the styles, and keeps the frame as tall as its content. Returns a cleanup function. */
 export function dress(frame: HTMLIFrameElement, css: string): () => void {
   const [page, view] = [frame.contentDocument, frame.contentWindow as (Window & typeof globalThis) | null];
   if (!page || !view) return () => undefined;

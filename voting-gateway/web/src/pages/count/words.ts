@@ -1,9 +1,9 @@
-/** The library's words on this page. */
+/** Adapts the library's messages to this page. */
 import { useTranslations } from 'use-intl';
 import type { MessageKey } from '../../routes';
 import { plainly } from './asked';
 
-/** What the library says, with the names of the fields here. */
+/** Returns a function that rewrites a library message with this page's field labels. */
 export function usePlainly(): (text: string) => string {
   const t = useTranslations();
   return (text) =>
@@ -13,7 +13,7 @@ export function usePlainly(): (text: string) => string {
     });
 }
 
-/** What a file was taken for; formats that this page does not know yet have the library's words. */
+/** Returns a function that translates a format's name, with the library's name as the fallback. */
 export function useFormatName(): (format: string, isWorkbook: boolean, otherwise?: string) => string {
   const t = useTranslations();
   return (format, isWorkbook, otherwise = format) => {

@@ -2,7 +2,7 @@ import { useTranslations } from 'use-intl';
 import type { Election } from '../../api/types';
 import { TimeText } from '../../ui/TimeText';
 
-/** Among the facts of an election: voters who were added after it was published, for everybody to see. */
+/** Definition-list rows for the voters added after publication. */
 export function AddedLater({ extensions }: { extensions: Election['roll_extensions'] }) {
   const t = useTranslations('election');
   if (extensions.length === 0) return null;

@@ -5,7 +5,7 @@ import { reduceTurnout } from '../../services/live';
 import { TimeText } from '../../ui/TimeText';
 import { Turnout } from './Turnout';
 
-/** Dates, who set an election up, and how many have voted. */
+/** An election's dates, creator and turnout. */
 export function Facts({ election }: { election: Election }) {
   const t = useTranslations('election');
   const live = useLive(`election:${election.id}:turnout`, reduceTurnout);

@@ -1,6 +1,6 @@
 import { useTranslations } from 'use-intl';
 
-/** Among the facts of an election: that nobody else can be certified to vote, and what the voters hash to. */
+/** A definition-list row with the root hash of a frozen roll. */
 export function FrozenRoll({ root }: { root: string | undefined }) {
   const t = useTranslations('election');
   if (root === undefined) return null;

@@ -2,7 +2,7 @@ import { useTranslations } from 'use-intl';
 import type { Withdrawal } from '../../api/types';
 import { TimeText } from '../../ui/TimeText';
 
-/** Among the facts of an election: who was left out of the count after it was published, for everybody to see. */
+/** Definition-list rows for the options withdrawn after publication. */
 export function LeftOut({ withdrawals }: { withdrawals: readonly Withdrawal[] }) {
   const t = useTranslations('election');
   if (withdrawals.length === 0) return null;

@@ -3,7 +3,7 @@ import type { Election } from '../../api/types';
 import { formatNumber } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 
-/** What the reader's vote weighs, where votes do not all weigh one. */
+/** Shows the weight of the user's vote in a weighted election. */
 export function OwnWeight({ election }: { election: Pick<Election, 'my_weight' | 'roll_weight' | 'roll_size'> }) {
   const t = useTranslations('election');
   const locale = useRegion();

@@ -2,7 +2,7 @@ import { useTranslations } from 'use-intl';
 
 const KNOWN = ['draft', 'ready', 'scheduled', 'open', 'closed', 'tallied', 'published', 'cancelled'] as const;
 
-/** Where an election stands. */
+/** A badge with an election's phase. */
 export function PhaseChip({ phase }: { phase: string }) {
   const t = useTranslations('phases');
   const known = KNOWN.find((name) => name === phase);

@@ -3,7 +3,7 @@ import type { Contest } from '../../api/types';
 import { formOf, isOfLists } from '../../ballot/form';
 import { asksAQuestion } from './answers';
 
-/** What a question demands beyond the most votes, and what becomes of a tie: voters know the rules before they vote. */
+/** Lists a contest's majority, turnout quorum and tie rules. */
 export function RuleLines({ contest }: { contest: Pick<Contest, 'method' | 'options' | 'thresholds' | 'unranked' | 'tie_order'> }) {
   const t = useTranslations('election.rules');
   const { method, options, thresholds, unranked, tie_order: order } = contest;
@@ -15,7 +15,7 @@ export function RuleLines({ contest }: { contest: Pick<Contest, 'method' | 'opti
     <ul className="muted small">
       {majority !== 'most-votes' && <li>{t(`majority.${majority}`, { points: String(method === 'score') })}</li>}
       {percent > 0 && <li>{t(of === 'weight' ? 'quorum.weight' : 'quorum.voters', { percent })}</li>}
-      {/* A count in steps settles most ties by the steps before. */}
+      {/* A multi-round count breaks most ties by earlier rounds. */}
       {(isCountedOnce || fails || order) && <li>{t(`ties.${tie}`)}</li>}
       {unranked === 'no-opinion' && <li>{t('noOpinion')}</li>}
     </ul>

@@ -17,7 +17,7 @@ interface StartProps {
   path: string;
 }
 
-/** Until when one can vote, and the one button that matters now; or why there is none. */
+/** The voting period and the main button, or the reason why the user cannot vote. */
 export function Start({ election, path }: StartProps) {
   const t = useTranslations('election');
   const { reason, hasVoted, phase } = election;
@@ -63,7 +63,7 @@ export function Start({ election, path }: StartProps) {
   );
 }
 
-/** Whoever waits here for the opening is told, and need not load anything. */
+/** Announces to screen readers that voting has opened. */
 function useOpeningNews(reason: string | undefined): void {
   const t = useTranslations('election');
   const before = useRef(reason);
@@ -85,7 +85,7 @@ function When({ election }: Pick<StartProps, 'election'>) {
   );
 }
 
-/** To what there is already: the receipt, and the result as far as it is the reader's to see. */
+/** Links to the receipt and the result, if the user may see them. */
 function Ways({ election, path }: StartProps) {
   const t = useTranslations('election');
   const { phase, hasVoted } = election;

@@ -1,6 +1,6 @@
 /**
- * Whether a question asks for an answer or for people: a tied motion has failed, and between people a lot decides. The words are those
- * of the library (voting-core/src/count/question.rs). Pure.
+ * Recognizes a motion by its yes/no options. A tied motion fails, whereas a tie between candidates is decided by lot. The word
+ * lists match voting-core/src/count/question.rs.
  */
 import type { TieRule } from '../../api/types';
 
@@ -19,7 +19,7 @@ export const ANSWERS: readonly (readonly string[])[] = [
   ['ie', 'na', 'nage', 'ydw', 'nac ydw', 'o blaid', 'yn erbyn', 'cytuno', 'anghytuno', 'ymatal'],
 ];
 
-/** Those of them that say yes. */
+/** The affirmative answers. */
 const YES = new Set([
   ...['yes', 'aye', 'for', 'in favour', 'in favor', 'approve', 'accept', 'agree', 'ja', 'dafür', 'zustimmung', 'ich stimme zu', 'annehmen'],
   ...['oui', 'pour', "d'accord", 'sí', 'si', 'a favor', 'de acuerdo', 'sì', 'a favore', 'favorevole', 'ie', 'ydw', 'o blaid', 'cytuno'],
@@ -30,8 +30,8 @@ const plain = (name: string): string => name.trim().replace(/[.!]+$/, '').replac
 
 export const asksAQuestion = (names: readonly string[]): boolean => names.length > 0 && names.every((name) => KNOWN.has(plain(name)));
 
-/** Whether an answer says yes to what was asked. */
+/** Whether an answer is affirmative. */
 export const saysYes = (name: string): boolean => YES.has(plain(name));
 
-/** The rule for ties that goes with options of these names. */
+/** Returns the default tie rule for these options. */
 export const usualTies = (names: readonly string[]): TieRule => (asksAQuestion(names) ? 'fail' : 'lot');

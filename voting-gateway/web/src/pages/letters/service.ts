@@ -1,11 +1,11 @@
-/** The voting links of an election, for those who hand them out by letter. */
+/** Fetches an election's voting links, for printing letters. */
 import { api } from '../../api/client';
 import { answered } from '../../api/http';
 import type { components } from '../../api/schema';
 
 export type VotingLink = components['schemas']['VotingLink'];
 
-/** All links, page after page, in order of name. */
+/** Returns all links, sorted by name. */
 export async function getLinks(id: string): Promise<VotingLink[]> {
   const links: VotingLink[] = [];
   let after: string | undefined;
@@ -17,5 +17,5 @@ export async function getLinks(id: string): Promise<VotingLink[]> {
   return links.sort((one, other) => one.name.localeCompare(other.name));
 }
 
-/** Whom no mail reaches. */
+/** Whether e-mail cannot reach a voter. */
 export const needsLetter = (link: VotingLink): boolean => link.email === undefined || link.undeliverable === true;

@@ -1,4 +1,4 @@
-/** Mail to the voters of an election: what to write, and what became of it. */
+/** The page for writing to an election's voters and tracking the mailings. */
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useTranslations } from 'use-intl';
 import { useParams } from 'wouter';
@@ -44,7 +44,7 @@ export default function Mail() {
   );
 }
 
-/** Names shown before it only says how many more there are. */
+/** The most names shown. */
 const NAMED = 10;
 
 function UnreachedNotice({ id, mails }: { id: string; mails: Mailings }) {

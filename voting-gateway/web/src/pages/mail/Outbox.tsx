@@ -1,4 +1,4 @@
-/** Mails that a demonstration keeps instead of sending them. */
+/** Lists the mails that a demonstration stores instead of sending. */
 import { useQuery } from '@tanstack/react-query';
 import { useTranslations } from 'use-intl';
 import { Link } from 'wouter';

@@ -32,7 +32,7 @@ export default function OutboxMail() {
           </dl>
           <div className="card" style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>
             {linked(text).map((part, place) =>
-              // A link from a mail opens the application anew, as it would from anywhere else.
+              // Open a new tab, as a real mail client would.
               part.isLink ? (
                 <a key={place} href={part.text} target="_blank" rel="noreferrer">
                   {part.text}

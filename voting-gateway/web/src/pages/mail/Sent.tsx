@@ -1,4 +1,4 @@
-/** Mailings, as they go on. */
+/** The progress of each mailing. */
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
@@ -91,7 +91,7 @@ function One({ id, mailing }: { id: string; mailing: Mailing }) {
   );
 }
 
-/** Those whom a mailing did not reach, and why. */
+/** Lists the voters that a mailing did not reach, with reasons. */
 function Missed({ id, number }: { id: string; number: number }) {
   const t = useTranslations('mail.sent');
   const [isOpen, setIsOpen] = useState(false);

@@ -1,4 +1,4 @@
-/** Writing to the voters: the usual words, changed where organisers want others. */
+/** The form for a new mailing, with editable default texts. */
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
@@ -13,10 +13,10 @@ import { SelectField, TextArea } from '../admin/fields';
 import { preview, send, test, wordsQuery, type Kind, type Language, type Mailings, type UsualWords } from './service';
 
 const LANGUAGES = ['en', 'de'] as const;
-/** Hours before the end at which reminders can be sent; none for at once. */
+/** When a reminder can be sent, in hours before the end; 0 means now. */
 const HOURS = ['0', '24', '48', '72', '168'] as const;
 
-/** What can be sent in a phase. */
+/** Returns the kinds of mail that can be sent in a phase. */
 const kindsIn = (phase: string): Kind[] => {
   if (phase === 'scheduled' || phase === 'open') return ['invitation', 'reminder'];
   return phase === 'published' ? ['result'] : [];
@@ -35,7 +35,7 @@ export function Write({ election, mails }: { election: Election; mails: Mailings
       {kinds.length === 0 ? (
         <p className="muted">{t(isEarly ? 'early' : 'resultLater')}</p>
       ) : (
-        // What was written for another phase is of no use in this one.
+        // The key resets the form when the phase changes.
         <Loaded query={words}>{(usual) => <Form key={kinds[0]} election={election} kinds={kinds} usual={usual} mails={mails} />}</Loaded>
       )}
     </section>

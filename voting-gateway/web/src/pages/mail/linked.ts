@@ -3,7 +3,7 @@ interface Part {
   isLink: boolean;
 }
 
-/** Text in parts, of which some are links. */
+/** Splits a text into links and plain parts. */
 export const linked = (text: string): Part[] =>
   text
     .split(/(https?:\/\/[^\s<>"]+[^\s<>".,;:!?)])/)

@@ -1,4 +1,4 @@
-/** What the pages about mail ask the gateway for. */
+/** API calls for mailings and the outbox. */
 import { queryOptions } from '@tanstack/react-query';
 import { api } from '../../api/client';
 import { answered } from '../../api/http';
@@ -15,7 +15,7 @@ export type UsualWords = Schemas['UsualWords'];
 export type Kind = 'invitation' | 'reminder' | 'result';
 export type Language = Schemas['MailLanguage'];
 
-/** How often mails on their way are looked at. */
+/** Poll interval while mail is being sent. */
 const LOOK_MS = 2_000;
 
 const at = (id: string) => ({ params: { path: { id } } });

@@ -8,7 +8,7 @@ import { formatAgo, formatMegabytes, formatMs, formatSigned, JUST_NOW_MS } from 
 const COLUMNS = ['height', 'lag', 'clock', 'heard', 'cpu', 'memory', 'write', 'waiting'] as const;
 type Column = (typeof COLUMNS)[number];
 
-/** A table where there is room, a card for each authority where there is not: the roles survive either way. */
+/** A table that becomes cards on narrow screens. Explicit roles keep it a table for screen readers. */
 export function Authorities({ authorities, leader }: { authorities: readonly Authority[]; leader: string | undefined }) {
   const t = useTranslations('network.table');
   return (
@@ -70,7 +70,7 @@ function Row({ authority, leads }: { authority: Authority; leads: boolean }) {
   );
 }
 
-/** The figures of an authority in words; what it said before it fell silent is not said of now. */
+/** Formats an authority's figures. Clock and load are omitted unless it is alive, because they would be stale. */
 function useFigures(authority: Authority): Partial<Record<Column, string>> {
   const t = useTranslations('network.table');
   const locale = useRegion();

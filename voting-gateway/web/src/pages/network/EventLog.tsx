@@ -5,10 +5,7 @@ import { formatClock, formatNumber } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import type { LogEntry } from './history';
 
-/**
- * What happened, newest first. Blocks come too fast to be read out: the page announces its verdict instead, and the
- * log is there to be read when one wants to.
- */
+/** The event log, newest first. Blocks arrive too fast for screen readers, so only the page's verdict is announced. */
 export function EventLog({ log }: { log: readonly LogEntry[] }) {
   const t = useTranslations('network.log');
   const locale = useRegion();

@@ -1,4 +1,4 @@
-/** How the network is right now: one sentence, the ring, and all figures behind it. */
+/** The network dashboard. */
 import { useEffect, useRef } from 'react';
 import { useTranslations } from 'use-intl';
 import '../../styles/network.css';
@@ -63,7 +63,7 @@ function Shown({ history, since }: { history: History; since: number | undefined
   );
 }
 
-/** Who contradicted itself, by the ledger's proof. */
+/** Lists the authorities whose equivocation the ledger proves. */
 function Accused({ accused }: { accused: Status['accused'] }) {
   const t = useTranslations('network.accused');
   const locale = useRegion();
@@ -80,7 +80,7 @@ function Accused({ accused }: { accused: Status['accused'] }) {
   );
 }
 
-/** The verdict, said aloud when it changes. */
+/** The verdict, announced to screen readers when it changes. */
 function Sentence({ verdict }: { verdict: Verdict }) {
   const words = useVerdictWords(verdict);
   const before = useRef(words.sentence);
@@ -122,7 +122,7 @@ function Facts({ status }: { status: Status }) {
   );
 }
 
-/** Of when the figures are; always there, so that nothing moves when they grow old. */
+/** The time of the figures. It is always rendered, so that the layout does not shift when they become stale. */
 function Age({ at, since }: { at: number; since: number | undefined }) {
   const t = useTranslations('network');
   const locale = useRegion();

@@ -6,7 +6,7 @@ import type { Status } from './types';
 const CENTER = 50;
 const ARCS = 41;
 const NAMES = 52;
-/** Names beyond this many letters are cut: the table has them whole. */
+/** Longer names are truncated. The table shows them in full. */
 const LETTERS = 16;
 
 interface Place {
@@ -25,7 +25,7 @@ function placeOf(index: number, arcs: number, distance: number): Place {
 
 const short = (name: string): string => (name.length > LETTERS ? `${name.slice(0, LETTERS - 1)}…` : name);
 
-/** The motif at its largest: an arc per authority, its health by colour, stroke and sign, and who signed the newest block. */
+/** A ring with an arc per authority, showing its health and whether it signed the newest block. */
 export function NetworkRing({ status, signers, height }: { status: Status; signers: readonly string[]; height: number }) {
   const t = useTranslations('network.ring');
   const table = useTranslations('network.table');
@@ -72,7 +72,7 @@ export function NetworkRing({ status, signers, height }: { status: Status; signe
   );
 }
 
-/** A pip per authority, filled for those that answer; the stroke stands where the quorum is reached. */
+/** A dot per authority, filled for each that is alive. A line marks the quorum. */
 function Pips({ arcs, alive, quorum }: { arcs: number; alive: number; quorum: number }) {
   const apart = Math.min(6, 44 / arcs);
   const left = CENTER - ((arcs - 1) * apart) / 2;

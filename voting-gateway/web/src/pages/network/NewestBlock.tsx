@@ -53,7 +53,7 @@ export function NewestBlock({ block, authorities }: { block: Block | undefined; 
   );
 }
 
-/** All authorities have their place, so that nothing moves when others sign the next block. */
+/** Reserves a slot for every authority, so that the layout does not shift when the signers change. */
 function Signers({ signers, authorities }: { signers: readonly string[]; authorities: readonly string[] }) {
   const t = useTranslations('network.block');
   return (

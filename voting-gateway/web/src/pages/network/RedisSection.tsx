@@ -32,7 +32,7 @@ export function RedisSection({ redis }: { redis: Redis }) {
   );
 }
 
-/** The picture of what the sentence above and the table below say. */
+/** A decorative bar of the hash slots by shard. */
 function SlotBar({ shards }: { shards: readonly Shard[] }) {
   return (
     <div className="net-slots" aria-hidden="true">

@@ -4,7 +4,7 @@ import { ballotRate, blockRate, writeTimes, type Sample, type Trend } from './hi
 import { HEIGHT, SPAN_MS, sparkOf, WIDTH } from './spark';
 import { formatMs, formatRate } from './units';
 
-/** The least that the whole height stands for: a blip of nothing much must not look like a peak. */
+/** The minimum of each vertical scale, so that noise does not look like a peak. */
 const TOP = { blocks: 1, ballots: 1, write: 5 } as const;
 
 export function Trends({ samples }: { samples: readonly Sample[] }) {
@@ -30,11 +30,11 @@ interface SparklineProps {
   trend: readonly Trend[];
   top: number;
   format: (value: number) => string;
-  /** Whether some of what is counted went by unseen. */
+  /** Whether the values are lower bounds, because blocks were missed. */
   atLeast?: boolean;
 }
 
-/** A small line with what it says in words: the figure of now and the highest. */
+/** A sparkline with its current and highest value. */
 function Sparkline({ label, trend, top, format, atLeast = false }: SparklineProps) {
   const t = useTranslations('network.trends');
   const { line, area } = sparkOf(trend, top);

@@ -1,4 +1,4 @@
-/** What a page about the network remembers of the frames that it was sent. Pure; times are those of the frames. */
+/** Builds the dashboard's history from live frames. All times come from the frames. */
 import type { LiveMessage } from '../../live/react';
 import type { Block, Health, Status } from './types';
 
@@ -15,7 +15,7 @@ export interface Sample {
   height: number;
   /** Ballots in the blocks that were announced since the sample before. */
   ballots: number;
-  /** Whether blocks went by unannounced, so that there may have been more ballots. */
+  /** Whether blocks were missed, so `ballots` is a lower bound. */
   skipped: boolean;
   /** 99th percentile of durable writes of the slowest authority that answers, in microseconds. */
   write: number;
@@ -35,7 +35,7 @@ export interface History {
   samples: readonly Sample[];
   /** Newest first. */
   log: readonly LogEntry[];
-  /** What the next sample will count. */
+  /** The totals collected for the next sample. */
   pending: Pick<Sample, 'ballots' | 'skipped'>;
 }
 
@@ -48,7 +48,7 @@ function noted(log: readonly LogEntry[], news: readonly News[]): readonly LogEnt
   return [...entries.reverse(), ...log].slice(0, ENTRIES);
 }
 
-/** A block that is newer than any before; others change nothing. */
+/** Adds a block, unless it is not newer than the last one. */
 function withBlock(history: History, block: Block): History {
   const known = history.block?.height;
   if (known !== undefined && block.height <= known) return history;
@@ -83,7 +83,7 @@ function sampled({ samples, pending }: History, status: Status): readonly Sample
 
 function withStatus(before: History | undefined, status: Status): History {
   if (before === undefined) {
-    // The newest block was final before anyone looked: it is no event.
+    // The initial block predates the page, so it is not logged.
     const first: History = { status, block: status.block, samples: [], log: [], pending: NOTHING };
     return { ...first, samples: sampled(first, status) };
   }
@@ -109,7 +109,7 @@ export interface Trend {
   value: number;
 }
 
-/** How much of something there was a second, over the last seconds before each sample but the first. */
+/** Returns the moving average per second at each sample except the first. */
 function rate(samples: readonly Sample[], amount: (from: number, to: number) => number): Trend[] {
   return samples.slice(1).map(({ at }, place) => {
     const to = place + 1;

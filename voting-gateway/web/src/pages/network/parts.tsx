@@ -1,10 +1,10 @@
-/** Small things that several parts of the page show. */
+/** Small components shared within the dashboard. */
 import { useTranslations } from 'use-intl';
 import { formatClock } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import type { Health } from './types';
 
-/** One sign per state of health, in a box of 24: states differ in shape, not in colour alone. */
+/** A 24×24 icon per health state, so that states differ in shape as well as colour. */
 export const HEALTH_SIGNS: Record<Health, string> = {
   alive: 'M6 12.5l4 4L18 8',
   suspect: 'M12 6v8M12 18v.01',
@@ -12,7 +12,7 @@ export const HEALTH_SIGNS: Record<Health, string> = {
   unknown: 'M9 9.500a3 3 0 1 1 4.500 2.600c-1 .6-1.500 1.200-1.500 2.400M12 18v.01',
 };
 
-/** `label` where other words than those of authorities are meant. */
+/** A health badge. `label` overrides its text. */
 export function HealthChip({ health, label }: { health: Health; label?: string }) {
   const t = useTranslations('network.health');
   return (
@@ -29,7 +29,7 @@ export function Clock({ iso }: { iso: string }) {
   return <time dateTime={iso}>{formatClock(Date.parse(iso), useRegion())}</time>;
 }
 
-/** The beginning of a digest, with all of it to be had. */
+/** A shortened digest, with the full one as a tooltip. */
 export function Digest({ hash }: { hash: string }) {
   return (
     <span className="mono" title={hash}>

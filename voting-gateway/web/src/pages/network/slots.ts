@@ -1,4 +1,4 @@
-/** Which parts of the hash slots of Redis are served, and by which shard. Pure. */
+/** Maps Redis hash slots to the shards that serve them. */
 import type { Shard } from './types';
 
 export const SLOTS = 16_384;
@@ -6,14 +6,14 @@ export const SLOTS = 16_384;
 export interface Segment {
   first: number;
   last: number;
-  /** Place of the shard; null where nobody serves. */
+  /** Index of the shard; null if the slots are not served. */
   shard: number | null;
 }
 
 /** A shard serves where one of its masters is online. */
 const serves = ({ servers }: Shard): boolean => servers.some(({ role, health }) => role === 'master' && health === 'online');
 
-/** The whole bar from left to right, gaps included. */
+/** Returns all slot ranges in order, including gaps. */
 export function segmentsOf(shards: readonly Shard[]): Segment[] {
   const served = shards
     .flatMap((shard, place) =>

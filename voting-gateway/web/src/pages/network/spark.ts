@@ -3,7 +3,7 @@ import type { Trend } from './history';
 
 export const WIDTH = 240;
 export const HEIGHT = 48;
-/** Time that the whole width stands for. */
+/** The time span of the full width. */
 export const SPAN_MS = 120_000;
 /** Room for the stroke. */
 const EDGE = 2;
@@ -13,7 +13,7 @@ export interface Spark {
   area: string;
 }
 
-/** Values are drawn as parts of `top`, or of the highest if that is more, so that a calm line does not look wild. */
+/** Returns the SVG paths. The scale reaches at least `top`, so that small values stay flat. */
 export function sparkOf(trend: readonly Trend[], top: number): Spark {
   const end = trend.at(-1)?.at ?? 0;
   const most = Math.max(top, ...trend.map(({ value }) => value));

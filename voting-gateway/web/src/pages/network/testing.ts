@@ -12,7 +12,7 @@ export const authority = (index: number, health: Health = 'alive', more: Partial
   ...more,
 });
 
-/** A network of so many healths, some seconds after it began. */
+/** Returns a status with one authority per health value, at the given second. */
 export function statusOf(healths: readonly Health[], second = 0, more: Partial<Status> = {}): Status {
   return {
     at: new Date(1_800_000_000_000 + 1_000 * second).toISOString(),

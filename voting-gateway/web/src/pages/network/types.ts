@@ -1,4 +1,4 @@
-/** Shapes of the network's state under short names. */
+/** Short names for the API's network types. */
 import type { components } from '../../api/schema';
 
 type Schemas = components['schemas'];

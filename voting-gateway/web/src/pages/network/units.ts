@@ -1,6 +1,6 @@
-/** Quantities with their units, always with as many digits, so that columns stand still. Pure. */
+/** Formats quantities with units and fixed decimals, so that columns do not jitter. */
 
-/** Silence that is usual between two heartbeats. */
+/** The normal silence between two heartbeats. */
 export const JUST_NOW_MS = 1_400;
 
 const MINUTE_S = 60;
@@ -22,11 +22,11 @@ export const formatMegabytes = (bytes: number, locale: string): string => inUnit
 export const formatBytes = (bytes: number, locale: string): string =>
   bytes < 10_000 ? inUnit(bytes, 'byte', 0, locale) : inUnit(bytes / 1_000, 'kilobyte', 1, locale);
 
-/** Milliseconds with their sign; none is neither ahead nor behind. */
+/** Formats milliseconds with a sign, except for zero. */
 export const formatSigned = (ms: number, locale: string): string =>
   `${new Intl.NumberFormat(locale, { signDisplay: 'exceptZero' }).format(ms)} ms`;
 
-/** How long something took, in the largest unit that is reached. */
+/** Formats a duration in the largest unit that fits. */
 export function formatAgo(ms: number, locale: string): string {
   const seconds = Math.round(ms / 1_000);
   if (seconds < MINUTE_S) return inUnit(seconds, 'second', 0, locale);

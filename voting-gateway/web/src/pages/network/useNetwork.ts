@@ -1,10 +1,10 @@
-/** The network as it is, from the live channel or, while there is none, by asking. */
+/** The network's status, from the live channel or else by polling. */
 import { useQuery } from '@tanstack/react-query';
 import { answered, publicApi } from '../../api/http';
 import { useLive } from '../../app/live';
 import { reduceNetwork, type History } from './history';
 
-/** Time between two questions while the live connection is lost. */
+/** Poll interval while the live connection is lost. */
 const ASK_MS = 5_000;
 
 export interface Network {
@@ -17,7 +17,7 @@ export interface Network {
 
 export function useNetwork(): Network {
   const live = useLive('network', reduceNetwork);
-  // The first answer shows the page before the connection stands.
+  // Also fetch at the start, to render before the socket has connected.
   const wanted = live.lost || live.error !== undefined || live.data === undefined;
   const asked = useQuery({
     queryKey: ['network', 'status'],

@@ -3,7 +3,7 @@ import { formatDateTime, formatTime, localZone } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import type { Verdict } from './verdict';
 
-/** A verdict in words: the sentence, and what follows from it. */
+/** Translates a verdict into a sentence and its consequence. */
 export function useVerdictWords(verdict: Verdict): { sentence: string; more?: string } {
   const t = useTranslations('network');
   const locale = useRegion();

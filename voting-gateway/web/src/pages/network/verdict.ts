@@ -1,7 +1,7 @@
-/** What the figures mean, in one sentence. Pure. */
+/** Summarizes the network's status in one verdict. */
 import type { Authority, Status } from './types';
 
-/** Blocks behind the others from which an authority counts as catching up; a few are usual between two heartbeats. */
+/** An authority that lags by more blocks is catching up. A small lag is normal between heartbeats. */
 const BEHIND = 10;
 
 export type Tone = 'success' | 'warning' | 'danger' | 'info';
@@ -40,7 +40,7 @@ export function verdictOf({ at, authorities, alive, quorum, undecided_since: sin
   if (authorities.every(({ health }) => health === 'unknown')) return { kind: 'unheard', tone: 'info' };
   if (alive === 0) return { kind: 'none', tone: 'danger', total, quorum };
   if (alive < quorum) return { kind: 'few', tone: 'danger', alive, total, quorum };
-  // Enough of them answer, and all the same they agree on nothing.
+  // A quorum is alive, but finalizes nothing.
   if (since !== undefined) return { kind: 'undecided', tone: 'warning', since, isToday: isSameDay(since, at) };
   if (alive < total) return { kind: 'enough', tone: 'warning', alive, total, spare: alive - quorum };
   const last = authorities.filter(isAlive).reduce((a, b) => ((b.lag ?? 0) > (a.lag ?? 0) ? b : a));

@@ -1,4 +1,4 @@
-/** For whoever has forgotten their password, or lost the link to set the first one. */
+/** Requests a link for setting a new password. */
 import { useMutation } from '@tanstack/react-query';
 import { useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';

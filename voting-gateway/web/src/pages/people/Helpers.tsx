@@ -1,4 +1,4 @@
-/** Who runs an election, and who may help. */
+/** Shows an election's organiser, and edits the helpers. */
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
@@ -34,7 +34,7 @@ function Members({ id, team }: { id: string; team: Team }) {
       queries.setQueryData(helpersQuery(id).queryKey, changed);
       change('');
     },
-    // Others may have chosen at the same time: then it shows whom.
+    // Refetch, because someone else may have changed the team.
     onError: () => void queries.invalidateQueries({ queryKey: helpersQuery(id).queryKey }),
   });
   const emails = helpers.map((helper) => helper.email);

@@ -1,4 +1,4 @@
-/** Who has an account, and what they may do. */
+/** Manages accounts and their roles. */
 import { keepPreviousData, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
@@ -30,7 +30,7 @@ export default function People() {
     ask(null);
     void queries.invalidateQueries({ queryKey: ['people'] });
   };
-  /** A link that no mail carries must be handed over. */
+  /** Reports a change. A link that was not mailed is shown for copying. */
   const tell = (link: SetupLink | null): void => {
     changed();
     if (link?.link) ask({ kind: 'link', link });

@@ -8,18 +8,18 @@ import { Field, FieldError } from '../../ui/Field';
 import { ProblemNotice } from '../../ui/problems';
 import { addPerson, changePerson, newLink, type Person, type Role, type SetupLink } from './service';
 
-/** What people are offered; other roles stay with those who have them. */
+/** The roles that can be granted here. A person's other roles are preserved. */
 const OFFERED: readonly Role[] = ['organiser', 'admin', 'auditor', 'voter'];
 
 interface PersonDialogProps {
-  /** Who is changed; nobody yet, if somebody is invited. */
+  /** The person to edit; null to invite a new one. */
   person: Person | null;
   onDone: (link: SetupLink | null) => void;
   onRemove: (person: Person) => void;
   onLeave: () => void;
 }
 
-/** Name and roles of somebody new, or of somebody who is there. */
+/** Invites a person, or edits their name and roles. */
 export function PersonDialog({ person, onDone, onRemove, onLeave }: PersonDialogProps) {
   const t = useTranslations('people');
   const common = useTranslations('common');

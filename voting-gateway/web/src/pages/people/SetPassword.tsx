@@ -1,4 +1,4 @@
-/** Where a link leads on which somebody sets their password. */
+/** Sets a password with the token of a setup link. */
 import { useMutation } from '@tanstack/react-query';
 import { useEffect, useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
@@ -19,7 +19,7 @@ import { forgetToken, takeToken } from './token';
 export default function SetPassword() {
   const t = useTranslations('people.password');
   const [token, setToken] = useState(takeToken);
-  // A newer link in the same window changes nothing but what is behind the `#`.
+  // Opening a newer link in this window changes only the fragment.
   useEffect(() => {
     const take = (): void => setToken(takeToken());
     addEventListener('hashchange', take);

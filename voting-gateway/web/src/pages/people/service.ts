@@ -1,4 +1,4 @@
-/** What administrators ask of the API about people, and people about their own password. */
+/** API calls for accounts, passwords and helpers. */
 import { queryOptions } from '@tanstack/react-query';
 import { api } from '../../api/client';
 import { answered, done, publicApi } from '../../api/http';
@@ -22,7 +22,7 @@ const path = (id: string) => ({ params: { path: { id } } });
 
 export const addPerson = (email: string, name: string, roles: Role[]): Promise<SetupLink> =>
   answered(api.POST('/people', { body: { email, roles, ...(name === '' ? {} : { name }) } }));
-/** Says only what was changed: others may have changed the rest meanwhile. */
+/** Sends only the changed fields, to preserve concurrent changes to the others. */
 export const changePerson = (id: string, change: { name?: string; roles?: Role[] }): Promise<Person> =>
   answered(api.PUT('/people/{id}', { ...path(id), body: change }));
 export const newLink = (id: string): Promise<SetupLink> => answered(api.POST('/people/{id}/link', path(id)));
@@ -33,6 +33,6 @@ export const setPassword = (token: string, password: string) => answered(publicA
 
 export const helpersQuery = (id: string) =>
   queryOptions({ queryKey: ['helpers', id], queryFn: () => answered(api.GET('/elections/{id}/helpers', path(id))) });
-/** Replaces the helpers of a team, if it is still the one that was looked at. */
+/** Replaces a team's helpers, unless its version has changed. */
 export const setHelpers = (id: string, { version }: Team, helpers: string[]): Promise<Team> =>
   answered(api.PUT('/elections/{id}/helpers', { params: { path: { id }, header: { 'If-Match': `"${version}"` } }, body: { helpers } }));

@@ -1,4 +1,4 @@
-/** The token of a link: it stands behind the `#`, and leaves the address before anybody can look over a shoulder or share the page. */
+/** The token of a setup link. It is removed from the URL at once, so that it cannot be seen or shared. */
 let token = '';
 
 export function takeToken(): string {
@@ -10,7 +10,7 @@ export function takeToken(): string {
   return token;
 }
 
-/** It is used up. */
+/** Discards the token after use. */
 export const forgetToken = (): void => {
   token = '';
 };

@@ -16,7 +16,7 @@ import { useRegion } from '../../ui/hooks';
 
 interface ContestViewProps {
   contest: ContestResult;
-  /** The question as it was asked; names options by place. */
+  /** The contest's definition, which gives option names by index. */
   definition: Contest | undefined;
   final: boolean;
 }
@@ -49,7 +49,7 @@ export function ContestView({ contest, definition, final }: ContestViewProps) {
         </p>
       </div>
       {definition && <DecisionNotice contest={contest} definition={definition} />}
-      {/* A caption would move sideways with the table. */}
+      {/* A <caption> would scroll with the table. */}
       <p id={`${id}-caption`} className="muted small">
         {t(contest.weight === contest.ballots ? 'result.caption' : 'result.captionWeighed', {
           count: contest.ballots,
@@ -113,7 +113,7 @@ export function ContestView({ contest, definition, final }: ContestViewProps) {
   );
 }
 
-/** What the shares are of: it is what the rule for winners goes by. */
+/** Explains the base of the shares. */
 function ShareNote({ contest, definition, whole }: Omit<ContestViewProps, 'final'> & { whole: number }) {
   const t = useTranslations('result');
   const locale = useRegion();

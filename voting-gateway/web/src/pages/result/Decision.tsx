@@ -7,13 +7,13 @@ import { Notice } from '../../ui/Notice';
 import { asksAQuestion } from '../elections/answers';
 import { levelIn } from './explain';
 
-/** What a contest demanded beyond the most votes; the contract leaves its shape open. */
+/** A contest's thresholds. The OpenAPI description leaves this object untyped. */
 interface Verdict {
-  /** Fewest votes with which an option has the majority; null if nobody knows. */
+  /** The votes needed for the majority; null if unknown. */
   needed: number | null;
-  /** Fewest voters, or votes, with which the quorum is reached. */
+  /** The voters or votes needed for the turnout quorum. */
   quorum: number;
-  /** How many there were. */
+  /** The actual turnout, in the same unit. */
   cast: number;
 }
 
@@ -28,7 +28,7 @@ interface DecisionViewProps {
   definition: Contest;
 }
 
-/** What the contest has led to, where nobody has won it. */
+/** Explains why a contest has no winner. */
 export function DecisionNotice({ contest, definition }: DecisionViewProps) {
   const t = useTranslations('result.decision');
   const locale = useRegion();
@@ -40,12 +40,12 @@ export function DecisionNotice({ contest, definition }: DecisionViewProps) {
     votes: formatNumber(level[0]?.votes ?? 0, locale),
     question: String(asksAQuestion(definition.options.map(({ name }) => name))),
   };
-  // First preferences do not tell how those stood who were level in the end.
+  // First preferences are not the totals at the final tie, so omit the figure.
   const isRanked = formOf(contest.method) === 'ranking';
   return <Notice title={t(decision === 'tied' && isRanked ? 'tiedRanked' : decision, words)} />;
 }
 
-/** The quorum and the majority behind the decision. A majority is of no interest where too few have voted. */
+/** Shows the turnout quorum and, if it was reached, the majority. */
 export function DecisionFigures({ contest, definition }: DecisionViewProps) {
   const t = useTranslations('result.decision');
   const locale = useRegion();

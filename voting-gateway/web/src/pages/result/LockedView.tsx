@@ -5,7 +5,7 @@ import { useRegion } from '../../ui/hooks';
 import { leftOut, taken, type Pair } from './explain';
 import { More } from './More';
 
-/** Ranked pairs: the comparisons that count, in the order in which they were taken, and those that were left out. */
+/** Ranked pairs: the locked pairs in order, and the skipped ones. */
 export function LockedView({ pairs, nameOf }: { pairs: Pairs; nameOf: (place: number) => string }) {
   const t = useTranslations('result');
   const locale = useRegion();

@@ -5,9 +5,9 @@ import { More, Wide } from './More';
 
 interface MatrixProps {
   title: string;
-  /** What it says, beside it: a caption would move sideways with it. */
+  /** Rendered outside the table, because a `<caption>` would scroll with it. */
   caption: string;
-  /** What the option of the line has against that of the column. */
+  /** The row option's figure against the column option. */
   cells: number[][];
   nameOf: (place: number) => string;
 }

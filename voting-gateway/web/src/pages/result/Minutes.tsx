@@ -1,4 +1,4 @@
-/** What a secretary files of an election: to print, or to save as PDF, and to sign. */
+/** The minutes of an election, to print and sign. */
 import { useQuery } from '@tanstack/react-query';
 import { Fragment } from 'react';
 import { useTranslations } from 'use-intl';

@@ -2,12 +2,12 @@ import type { ReactNode } from 'react';
 
 interface MoreProps {
   title: string;
-  /** Whether it is short enough to be seen at once; on paper all of it is. */
+  /** Whether it starts expanded. It is always expanded in print. */
   open?: boolean;
   children: ReactNode;
 }
 
-/** How the result came about: more than most want to read, so that most of it is folded up. */
+/** A collapsible section with details of the count. */
 export function More({ title, open = false, children }: MoreProps) {
   return (
     <details className="more" open={open}>
@@ -17,7 +17,7 @@ export function More({ title, open = false, children }: MoreProps) {
   );
 }
 
-/** What may be wider than the window, and then moves sideways by itself. */
+/** A container that scrolls horizontally. */
 export function Wide({ title, children }: { title: string; children: ReactNode }) {
   return (
     <div className="table-wrap" tabIndex={0} role="region" aria-label={title}>

@@ -3,7 +3,7 @@ import type { Pairs } from '../../api/types';
 import { LockedView } from './LockedView';
 import { Matrix } from './Matrix';
 
-/** How options fare against each other, and what the method makes of it. */
+/** The pairwise comparisons, with the strongest paths or locked pairs. */
 export function PairsView({ pairs, nameOf }: { pairs: Pairs; nameOf: (place: number) => string }) {
   const t = useTranslations('result');
   return (

@@ -35,7 +35,7 @@ import { useRegion } from '../../ui/hooks';
 
 /** How often figures are fetched when the live connection is down, or the result is not final yet. */
 const POLL_MS = 10_000;
-/** Live figures are said aloud at most this often. */
+/** The shortest interval between announcements to screen readers. */
 const SAID_MS = 30_000;
 
 export default function Result() {
@@ -49,7 +49,7 @@ export default function Result() {
   );
 }
 
-/** What there is to show as the election stands. */
+/** Chooses the view for the election's phase. */
 function Stage({ election }: { election: Election }) {
   usePhaseNews(election);
   if (isCancelled(election.phase)) return <Cancelled election={election} />;
@@ -69,7 +69,7 @@ function Cancelled({ election }: { election: Election }) {
   );
 }
 
-/** A sealed election before its sums are decrypted: there are no figures to ask for, so none are asked for. */
+/** A sealed election before decryption. It has no result to request yet. */
 function Uncounted({ election }: { election: Election }) {
   const t = useTranslations('result');
   const { id, phase } = election;

@@ -14,7 +14,7 @@ interface TiesViewProps {
   nameOf: (place: number) => string;
 }
 
-/** Every tie: between whom, about what, and what decided it. */
+/** Lists each tie: its options, its purpose and how it was decided. */
 export function TiesView({ contest, ties, nameOf }: TiesViewProps) {
   const t = useTranslations('result.ties');
   const locale = useRegion();

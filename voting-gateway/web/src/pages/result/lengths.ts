@@ -1,9 +1,9 @@
-/** How long the bars of a result are. Pure. */
+/** Computes the bar lengths of a result. */
 import type { ContestResult } from '../../api/types';
 
 /**
- * Parts of 100 %: of what shares are of, or else of all ballots that are not blank. Where options were ranked and `inTheEnd` is asked for, of the
- * last round. Points may be more than there are ballots; then the longest bar is the whole.
+ * Returns lengths from 0 to 1, relative to the base of the shares, or else to the non-blank ballots or the highest value,
+ * whichever is larger. `inTheEnd` selects the totals of the last round.
  */
 export function lengthsOf({ options, share_of: base, weight, blank }: Pick<ContestResult, 'options' | 'share_of' | 'weight' | 'blank'>, inTheEnd: boolean): number[] {
   const values = options.map(({ votes, total }) => (inTheEnd ? Number(total ?? 0) : votes));

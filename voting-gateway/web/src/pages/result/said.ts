@@ -1,4 +1,4 @@
-/** What a contest has led to, as one would tell it to somebody who was not there. Pure. */
+/** Summarizes a contest's outcome for a one-sentence description. */
 import type { Contest, ContestResult } from '../../api/types';
 import { isOfLists } from '../../ballot/form';
 import { asksAQuestion, saysYes } from '../elections/answers';

@@ -1,4 +1,4 @@
-/** The figures of a result as a table for spreadsheets. Pure. */
+/** Exports a result as CSV. */
 import type { ElectionResult } from '../../api/types';
 
 export interface SheetWords {
@@ -8,25 +8,25 @@ export interface SheetWords {
   share: string;
   outcome: string;
   blank: string;
-  /** What became of an option. */
+  /** Returns the label of a winner. */
   won: (seats: number) => string;
 }
 
-/** What a spreadsheet would calculate is kept from it by an apostrophe; separators and quotes stand in quotes. */
+/** Escapes a cell. A leading apostrophe prevents formula injection. */
 export function cell(value: string | number, separator: string): string {
   if (typeof value === 'number') return String(value);
   const plain = /^[=+\-@\t\r]/.test(value) ? `'${value}` : value;
   return /["\r\n]/.test(plain) || plain.includes(separator) ? `"${plain.replaceAll('"', '""')}"` : plain;
 }
 
-/** Rows as a spreadsheet reads them; where a comma stands in numbers, it expects semicolons between cells. */
+/** Formats rows as CSV. Spreadsheets with a decimal comma expect semicolons as separators. */
 export function csvOf(rows: readonly (readonly (string | number)[])[], decimal: string): string {
   const separator = decimal === ',' ? ';' : ',';
-  // With the mark, spreadsheets know that it is UTF-8.
+  // The byte order mark makes spreadsheets read UTF-8.
   return `\uFEFF${rows.map((row) => row.map((value) => cell(value, separator)).join(separator)).join('\r\n')}\r\n`;
 }
 
-/** Numbers have the decimal sign of the reader. */
+/** Formats a result as CSV, with the user's decimal separator. */
 export function sheetOf(result: ElectionResult, words: SheetWords, decimal: string): string {
   const rows: (string | number)[][] = [[words.question, words.option, words.votes, words.share, words.outcome]];
   for (const { title, options, blank } of result.contests) {

@@ -1,7 +1,7 @@
 import { useTranslations } from 'use-intl';
 import { Notice } from '../../ui/Notice';
 
-/** That the ballots of the list are sealed. */
+/** Explains that the listed ballots are encrypted. */
 export function BoardNote() {
   const t = useTranslations('sealed');
   return (

@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { fingerprintOf } from '../../services/sealing';
 import { formatDigits } from '../../ui/format';
 
-/** Computed here from the key that the definition names: the gateway's word for it would prove nothing. */
+/** Computes a key's fingerprint locally. One sent by the gateway would prove nothing. */
 export function useFingerprint(key: string): string | undefined {
   return useQuery({ queryKey: ['fingerprint', key], queryFn: () => fingerprintOf(key), staleTime: Infinity }).data;
 }

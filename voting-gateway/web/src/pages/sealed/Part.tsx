@@ -11,7 +11,7 @@ interface PartProps {
   sealing: Sealing;
 }
 
-/** The parts by name, so that what has loaded one has loaded all. */
+/** Selects a component by name, so that all of them load as one chunk. */
 export default function Part({ name, election, sealing }: PartProps) {
   switch (name) {
     case 'card':

@@ -9,7 +9,7 @@ interface ResultNoteProps {
   final: boolean;
 }
 
-/** Before the count: that nobody knows it, and who has decrypted. After it: who did. */
+/** Shows the state of the decryption and, once final, the trustees who decrypted. */
 export function ResultNote({ election, sealing, final }: ResultNoteProps) {
   const t = useTranslations('sealed');
   const { phase, voted } = election;

@@ -4,7 +4,7 @@ import type { Election, Sealing } from '../../api/types';
 import { Fingerprint } from './Fingerprint';
 import { CEREMONY, awaited, stateOf, stepOf, type TrusteeState } from './sealing';
 
-/** Who decrypts, how many of them it takes, and where they stand. */
+/** Shows the trustees, their states and the threshold. */
 export function SealingCard({ election, sealing }: { election: Election; sealing: Sealing }) {
   const t = useTranslations('sealed');
   const { threshold, trustees, min_ballots: least, challenged } = sealing;
@@ -47,7 +47,7 @@ export function SealingCard({ election, sealing }: { election: Election; sealing
   );
 }
 
-/** What there is to say of a trustee beside that they take part. */
+/** A trustee's state, unless it is simply "takes part". */
 function State({ of: state }: { of: TrusteeState }) {
   const t = useTranslations('sealed.states');
   if (state === 'part') return null;

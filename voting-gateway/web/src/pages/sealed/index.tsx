@@ -1,7 +1,7 @@
 /**
- * Parts of pages that only sealed elections have: one program, loaded with its words by the first page that shows any of them.
+ * Components for sealed elections, loaded on demand as one chunk with their texts.
  *
- * The contents of that page wait for it (ui/Page.tsx), as nothing that has been seen is to move; after that all are at hand.
+ * A page's content waits for the chunk (ui/Page.tsx), to avoid layout shifts.
  */
 import { lazy } from 'react';
 import type { Election } from '../../api/types';
@@ -11,15 +11,15 @@ import type { PartName } from './Part';
 
 const Part = lazy(() => withWords('sealed', () => import('./Part')));
 
-/** Trustees, ceremony and decryption of a sealed election; nothing for an open one, nor where nothing will be decrypted. */
+/** The trustees, ceremony and decryption. Renders nothing for an open or cancelled election. */
 export const SealingCard = ({ election }: { election: Election }) => !isCancelled(election.phase) && <PartOf election={election} name="card" />;
 
-/** What the result page of a sealed election says beside or instead of figures. */
+/** The note on a sealed election's result page. */
 export const ResultNote = ({ election, final = false }: { election: Election; final?: boolean }) => (
   <PartOf election={election} name={final ? 'finalNote' : 'note'} />
 );
 
-/** That the ballots of the list are sealed. */
+/** Explains that the listed ballots are encrypted. */
 export const BoardNote = ({ election }: { election: Election }) => <PartOf election={election} name="board" />;
 
 function PartOf({ election, name }: { election: Election; name: PartName }) {

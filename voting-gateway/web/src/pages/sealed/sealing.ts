@@ -1,4 +1,4 @@
-/** Where a sealed election stands. Pure. */
+/** Derives the state of a sealed election and its trustees. */
 import type { Election, Sealing, Trustee } from '../../api/types';
 
 export const CEREMONY = ['commit', 'reveal', 'deal', 'check', 'open', 'sign'] as const;
@@ -11,7 +11,7 @@ export type TrusteeState = 'awaited' | 'done' | 'out' | 'part' | 'decrypted' | '
 
 const isCounted = (phase: string): boolean => phase === 'tallied' || phase === 'published';
 
-/** What there is to say of a trustee now. */
+/** Returns a trustee's current state. */
 export function stateOf({ active, decrypted, number }: Trustee, sealing: Sealing, phase: string): TrusteeState {
   if (!active) return 'out';
   if (decrypted) return 'decrypted';
@@ -22,10 +22,10 @@ export function stateOf({ active, decrypted, number }: Trustee, sealing: Sealing
 
 export const namesOf = (sealing: Sealing, which: (trustee: Trustee) => boolean): string => sealing.trustees.filter(which).map(({ name }) => name).join(', ');
 
-/** Whom the ceremony waits for, by name. */
+/** Returns the names of the trustees that the ceremony waits for. */
 export const awaited = (sealing: Sealing): string => namesOf(sealing, ({ number }) => sealing.waits_for.includes(number));
 
-/** Whether nobody can know the result of a sealed election yet. */
+/** Whether the election is sealed and not yet counted. */
 export const isHidden = ({ sealing, phase }: Pick<Election, 'sealing' | 'phase'>): boolean => sealing !== undefined && !isCounted(phase);
 
 /** Whether a closed sealed election has too few ballots for its sums to be decrypted. */
@@ -35,11 +35,11 @@ export const hasTooFew = ({ sealing, phase, voted }: Pick<Election, 'sealing' | 
 /** Whether some trustees have not made their keys yet. */
 export const hasAwaited = ({ trustees }: Sealing): boolean => trustees.some(({ awaited }) => awaited);
 
-/** Whether the sums of so many ballots tell much about each. The gateway does not publish such a result by itself. */
+/** Whether the sums of so few ballots reveal much about each one. The gateway does not publish such a result automatically. */
 export const areFew = (ballots: number): boolean => ballots < 10;
 
 const POLL_MS = 3_000;
 
-/** How often to look at a sealed election while its trustees are at work; false while nothing moves by itself. */
+/** Returns the poll interval while the election waits for trustees, and false otherwise. */
 export const pollOf = (election: Election | undefined): number | false =>
   election?.sealing && (election.phase === 'ready' || election.phase === 'closed' || hasAwaited(election.sealing)) && !hasTooFew(election) ? POLL_MS : false;

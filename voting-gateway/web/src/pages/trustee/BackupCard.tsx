@@ -1,4 +1,4 @@
-/** Proving a backup once there is a key: the file gives the part that everyone knows of it. */
+/** Checks that a backup of the key file gives the trustee's share of the election key. */
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Notice } from '../../ui/Notice';

@@ -1,4 +1,4 @@
-/** The key ceremony: asked once, then each step by itself. */
+/** Takes part in the key ceremony: the trustee confirms once, and the steps then run automatically. */
 import { useEffect, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { problemFrom } from '../../api/problem';
@@ -9,7 +9,7 @@ import { toast } from '../../ui/toasts';
 import { CEREMONY } from '../sealed/sealing';
 import type { Attended } from './tasks';
 
-/** What the gateway says of a step that stands on the ledger already: an answer was lost, or the same file is open elsewhere. */
+/** Codes for a step that is already recorded: a response was lost, or the key file is also in use elsewhere. */
 const STANDS_ALREADY = new Set(['duplicate_ballot', 'ceremony_twice', 'ceremony_phase']);
 
 interface CeremonyCardProps {
@@ -52,7 +52,7 @@ export function CeremonyCard({ id, attended, onNews }: CeremonyCardProps) {
   );
 }
 
-/** Says what this trustee has to say, once for each step. */
+/** Sends this trustee's message for each step. */
 function useSteps(id: string, { entry, phase }: Attended, takesPart: boolean, onNews: () => void) {
   const t = useTranslations('trustee.ceremony');
   const [error, setError] = useState<unknown>(null);
@@ -75,7 +75,7 @@ function useSteps(id: string, { entry, phase }: Attended, takesPart: boolean, on
     onNews();
   };
   useEffect(() => {
-    // The same words are said once: who looks again before they are on the ledger has them still to say.
+    // Send each entry once. Polling returns it again until it is recorded.
     if (takesPart && entry !== null && said.current !== entry) void say(entry);
   });
   const retry = (): void => {

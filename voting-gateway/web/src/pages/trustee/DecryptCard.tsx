@@ -1,4 +1,4 @@
-/** Decrypting after the close: what would be decrypted is verified and added up here before anything is said. */
+/** Decrypts after the close. The browser first verifies the ballots and adds them up itself. */
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import '../../styles/verify.css';
@@ -110,7 +110,7 @@ function Decryption({ election, attended, keeping }: DecryptCardProps) {
   }
 }
 
-/** What was added up here, and would be decrypted; nothing of so few ballots that each would be told. */
+/** Asks to confirm the decryption, or refuses if there are too few ballots to keep them secret. */
 function Sums({ attended: { definition }, summed, onDecrypt }: { attended: Attended; summed: Summed; onDecrypt: () => void }) {
   const t = useTranslations('trustee.decrypt');
   const { ballots, weight, tests, least } = summed;

@@ -1,4 +1,4 @@
-/** What the election is about and who the trustees are, from the definition that the ceremony is bound to. */
+/** Shows the contests and trustees of the definition that the ceremony is bound to. */
 import { useTranslations } from 'use-intl';
 import type { Election } from '../../api/types';
 import type { Definition } from '../../ballot/definition';
@@ -10,7 +10,7 @@ const SHOWN_OF_TRANSCRIPT = 32;
 
 interface ElectionFactsProps {
   attended: Attended;
-  /** As the gateway tells it, once it is announced. */
+  /** The gateway's unverified view, available after publication. */
   election: Election | undefined;
 }
 
@@ -59,7 +59,7 @@ export function ElectionFacts({ attended, election }: ElectionFactsProps) {
 
 type TrusteeState = 'awaited' | 'done' | 'out' | 'decrypted' | 'missing' | 'part';
 
-/** Where a trustee stands: the ceremony as it was replayed here, the decryption as the gateway tells it. */
+/** Returns a trustee's state. The ceremony is replayed locally; the decryption status comes from the gateway. */
 function stateOf(number: number, { active, missing, phase }: Attended, election: Election | undefined): TrusteeState {
   if (!active.includes(number)) return 'out';
   if (phase !== 'done') return missing.includes(number) ? 'awaited' : 'done';

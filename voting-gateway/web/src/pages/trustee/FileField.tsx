@@ -7,7 +7,7 @@ interface FileFieldProps {
   onFile: (file: File) => void;
 }
 
-/** Chooses a key file. The name of the file is not kept either. */
+/** A picker for a key file. It retains neither the file nor its name. */
 export function FileField({ label, hint, error, onFile }: FileFieldProps) {
   const id = useId();
   const describedBy = [hint && `${id}-hint`, error && `${id}-error`].filter(Boolean).join(' ') || undefined;

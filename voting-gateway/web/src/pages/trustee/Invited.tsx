@@ -1,4 +1,4 @@
-/** Somebody who was asked to be a trustee: makes a key, which is sent by itself, and comes back for the rest. */
+/** Lets an invited trustee create a key, and sends the public key automatically. */
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useTranslations } from 'use-intl';
 import { problemFrom } from '../../api/problem';
@@ -13,7 +13,7 @@ import { KeySteps, MakeKey } from './MakeKey';
 
 interface InvitedProps {
   id: string;
-  /** What stands behind the `#` of the link. */
+  /** The fragment of the invitation link. */
   code: string;
   keeping: Keeping;
   made: Key;

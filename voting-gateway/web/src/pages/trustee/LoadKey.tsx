@@ -1,4 +1,4 @@
-/** The key file, and whose it is. */
+/** Loads a key file, and shows which trustee it belongs to. */
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { formatDigits } from '../../ui/format';
@@ -8,7 +8,7 @@ import { FileField } from './FileField';
 import type { Keeping } from './keeping';
 import type { Attended } from './tasks';
 
-/** The public half of the key that is loaded. */
+/** The loaded public key, if any. */
 export type Key = { publicKey: string } | null;
 
 interface LoadKeyProps {
@@ -66,7 +66,7 @@ function Stranger({ publicKey }: { publicKey: string }) {
 
 const KNOWN = ['wrong_share', 'other_ceremony', 'not_a_trustee'] as const;
 
-/** Why this trustee does not go on. */
+/** Explains why this trustee cannot continue. */
 function Trouble({ attended: { trouble } }: { attended: Attended }) {
   const t = useTranslations('trustee');
   if (trouble?.code === 'excluded') return <Notice tone="warning" title={t('ceremony.title')}>{t('ceremony.excluded')}</Notice>;

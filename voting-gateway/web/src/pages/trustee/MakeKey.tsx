@@ -1,4 +1,4 @@
-/** Making a trustee's key: made, saved, and loaded again from a copy. */
+/** Creates a trustee's key, saves it, and checks the saved copy. */
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '../../ui/Button';
@@ -12,7 +12,7 @@ import type { Key } from './LoadKey';
 const STEPS = ['make', 'keep', 'prove', 'hand'] as const;
 type Step = (typeof STEPS)[number];
 
-/** Where one is on the way from no key to one that somebody else knows of. */
+/** The progress indicator for creating a key. */
 export function KeySteps({ current }: { current: Step }) {
   const t = useTranslations('trustee.steps');
   return <Steps label={t('label')} steps={STEPS.map((step) => t(step))} current={STEPS.indexOf(current)} />;
@@ -20,10 +20,10 @@ export function KeySteps({ current }: { current: Step }) {
 
 interface MakeKeyProps {
   keeping: Keeping;
-  /** The key that was made here; null again when the browser has put the page away. */
+  /** The new key. It is reset to null on `pagehide`. */
   made: Key;
   onMade: (made: Key) => void;
-  /** The key is safe: a copy was loaded and gives the same, or it came from a file that was kept before. */
+  /** Called once the key is known to be in a file: the saved copy matches, or an existing file was loaded. */
   onSafe: (key: { publicKey: string; isProved: boolean }) => void;
 }
 

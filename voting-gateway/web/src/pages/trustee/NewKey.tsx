@@ -1,4 +1,4 @@
-/** Making a trustee's key: made, saved, loaded again, and only then handed over. */
+/** The page for creating a trustee's key. It shows the public key only after the backup is checked. */
 import { useCallback, useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
 import { useLocation } from 'wouter';

@@ -1,4 +1,4 @@
-/** A trustee at work on one election: the ceremony, backups, the decryption. */
+/** A trustee's page for one election: ceremony, backup check and decryption. */
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useCallback, useState } from 'react';
 import { useTranslations } from 'use-intl';
@@ -22,9 +22,9 @@ import { Invited } from './Invited';
 import { LoadKey, type Key } from './LoadKey';
 import type { Attended } from './tasks';
 
-/** How often it is looked whether the others have done their part. */
+/** Poll interval during the ceremony. */
 const LOOK_MS = 1_000;
-/** The same for what becomes of the election. */
+/** Poll interval for the election. */
 const ELECTION_MS = 3_000;
 const OVER = new Set(['published', 'cancelled']);
 
@@ -32,7 +32,7 @@ export default function Trustee() {
   const { id = '' } = useParams();
   const t = useTranslations('trustee');
   const [key, setKey] = useState<Key>(null);
-  // Who was asked to be a trustee comes with a link of their own.
+  // An invitation link has its code in the fragment.
   const [code] = useState(() => location.hash.slice(1));
   const keeping = useKeeping(useCallback(() => setKey(null), []));
   const ceremony = useQuery({
@@ -45,7 +45,7 @@ export default function Trustee() {
     },
     placeholderData: keepPreviousData,
     refetchInterval: ({ state }) => (state.data?.phase === 'done' ? false : state.data ? LOOK_MS : ELECTION_MS),
-    // What was computed with a key is dropped with it.
+    // Do not cache data derived from a key.
     gcTime: 0,
   });
   const problem = ceremony.error ? problemFrom(ceremony.error) : null;
@@ -83,7 +83,7 @@ interface WorkProps {
 }
 
 function Work({ id, attended, keeping, publicKey, onKey, onNews }: WorkProps) {
-  // Before it is announced nobody but the office may know of it: that is no fault here.
+  // Only organisers can fetch an unpublished election, so ignore errors.
   const election = useQuery({ ...electionQuery(id), retry: false, refetchInterval: ({ state }) => (OVER.has(state.data?.phase ?? '') ? false : ELECTION_MS) }).data;
   const isDone = attended.phase === 'done';
   const isTrustee = attended.number !== null;

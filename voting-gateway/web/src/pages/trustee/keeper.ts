@@ -1,4 +1,4 @@
-/** A trustee's key and all that is done with it, beside the page. */
+/** The entry point of the worker that holds a trustee's key. */
 import { type Answered, Asking, perform } from '../../audit/asking';
 import { Problem } from '../../api/problem';
 import { Keeper, Lie, type Task } from './tasks';

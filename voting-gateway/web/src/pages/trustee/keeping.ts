@@ -1,4 +1,4 @@
-/** The worker that has a trustee's key, seen from the page. */
+/** The page's handle to the worker that holds a trustee's key. */
 import { useEffect, useState } from 'react';
 import { bytesAt } from '../../api/client';
 import { answerOf } from '../../audit/asking';
@@ -20,7 +20,7 @@ export class Keeping {
   verify = (asked: Asked, onProgress: (progress: Progress) => void): Promise<Summed> => this.do({ do: 'verify', asked }, onProgress);
   decrypt = (): Promise<string> => this.do({ do: 'decrypt' });
 
-  /** Hands the key file to the browser's downloads. */
+  /** Saves the key file as a download. */
   async save(name: string): Promise<void> {
     const bytes = await this.do<Uint8Array<ArrayBuffer>>({ do: 'file' });
     saveFile(new Blob([bytes], { type: 'text/plain' }), name);
@@ -34,7 +34,7 @@ export class Keeping {
     this.last = Promise.resolve();
   };
 
-  /** One after the other: there is one key, and what was asked last is answered last. */
+  /** Queues a task. Tasks run in order, because they share one key. */
   private do<Answer>(task: Task, onProgress: (progress: Progress) => void = () => undefined): Promise<Answer> {
     this.worker ??= new Worker(new URL('./keeper.ts', import.meta.url), { type: 'module' });
     const { worker } = this;
@@ -43,7 +43,7 @@ export class Keeping {
     return answer;
   }
 
-  /** What the page has read of a file is overwritten as soon as the worker has answered. */
+  /** Passes a file's bytes to `use`, and zeroes them afterwards. */
   private async withFile<Answer>(file: File, use: (bytes: Uint8Array) => Promise<Answer>): Promise<Answer> {
     const bytes = new Uint8Array(await file.slice(0, 2_048).arrayBuffer());
     try {
@@ -54,7 +54,7 @@ export class Keeping {
   }
 }
 
-/** A keeper as long as the page is there; `onEnd` when the browser puts the page away, to be shown again perhaps. */
+/** Returns a handle that lives as long as the component. On `pagehide` it forgets the key and calls `onEnd`. */
 export function useKeeping(onEnd: () => void): Keeping {
   const [keeping] = useState(() => new Keeping());
   useEffect(() => {

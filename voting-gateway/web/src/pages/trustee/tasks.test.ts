@@ -1,5 +1,5 @@
 // @vitest-environment node
-/** A trustee's worker without the worker: what is taken, said, proved, verified and decrypted, and what is not. */
+/** A trustee's tasks, run without a worker. */
 import { beforeEach, describe, expect, it } from 'vitest';
 
 import { fromBase64, toBase64 } from '../../ballot/base64';

@@ -1,6 +1,6 @@
 /**
- * What a trustee's worker does. The key is here and nowhere else: the page gets what is public, signed entries, and the key file only when
- * it is to be saved. Ending the worker forgets it.
+ * The tasks of a trustee's worker. Only the worker holds the key. The page receives public data, signed entries and, for saving,
+ * the key file. Terminating the worker erases the key.
  */
 import { fromBase64, toBase64 } from '../../ballot/base64';
 import { decode, encode, hex, Malformed } from '../../ballot/codec';
@@ -23,15 +23,15 @@ export type Task =
   | { do: 'load'; file: Uint8Array }
   | { do: 'compare'; file: Uint8Array }
   | { do: 'attend'; id: string; definition: string; record: string; trusted: Trusted }
-  /** Whether a file gives the part of the key that everyone knows of it. */
+  /** Checks that a key file gives a share that matches its public verification key. */
   | { do: 'check'; file: Uint8Array }
   | { do: 'verify'; asked: Asked }
   | { do: 'decrypt' };
 
-/** A key that was made or loaded; null for what is no key file. */
+/** A created or loaded key; null for an invalid file. */
 export type Loaded = { publicKey: string } | null;
 
-/** A ceremony of the network and the election, replayed here. */
+/** The state of a locally replayed ceremony. */
 export interface Attended {
   chain: string;
   genesis: string;
@@ -41,17 +41,17 @@ export interface Attended {
   active: number[];
   missing: number[];
   transcript: string | null;
-  /** The trustee whose key is loaded; null without a key, or with that of nobody here. */
+  /** The number of the loaded key's trustee; null if there is no key or it is not a trustee's. */
   number: number | null;
-  /** What this trustee has to say now, signed; in base64. */
+  /** This trustee's next signed entry, in base64. */
   entry: string | null;
-  /** Whether the key gives the part of the election's key that everyone knows of it. */
+  /** Whether the key gives a share that matches its public verification key. */
   isProved: boolean;
-  /** Why this trustee cannot go on. */
+  /** Why this trustee cannot continue. */
   trouble: { code: string; dealer?: number } | null;
 }
 
-/** What would be decrypted, added up here. */
+/** A summary of the locally computed sums that would be decrypted. */
 export interface Summed {
   ballots: number;
   weight: number;
@@ -59,7 +59,7 @@ export interface Summed {
   least: number;
 }
 
-/** Why what the gateway shows is no ceremony to take part in. */
+/** The gateway's ceremony is invalid, or a task lacks its key or verified sums. */
 export class Lie extends Error {
   override readonly name = 'Lie';
 }
@@ -101,7 +101,7 @@ export class Keeper {
     }
   }
 
-  /** The key of a file takes the place of the one before; what is none leaves it. */
+  /** Replaces the current key, unless the new one is null. */
   private take(key: Uint8Array | null): Loaded {
     if (!key) return null;
     this.key = key;
@@ -146,7 +146,7 @@ export class Keeper {
     }
   }
 
-  /** The number of the trustee whose part of the key a file gives; null if it gives none. */
+  /** Returns the number of the trustee whose share a key file gives, or null. */
   private check(file: Uint8Array): number | null {
     const key = readKeyFile(file);
     if (!key || !this.seat) return null;
@@ -160,7 +160,7 @@ export class Keeper {
     }
   }
 
-  /** Verifies everything, and keeps the sums that were added up here. */
+  /** Verifies the whole election, and stores the sums for `decrypt`. */
   private async verify(asked: Asked): Promise<Summed> {
     this.ready = null;
     const { key } = this;
@@ -174,7 +174,7 @@ export class Keeper {
     return { ballots: Number(sums.ballots), weight: Number(sums.weight), tests: replay.challenged.size, least };
   }
 
-  /** This trustee's part of what was verified, signed. */
+  /** Returns the signed partial decryption of the verified sums. */
   private decrypt(): string {
     if (!this.ready) throw new Lie('nothing was verified');
     const { share, sums, least, seat } = this.ready;
@@ -189,13 +189,13 @@ export class Keeper {
   }
 }
 
-/** Whether a share is the one that everyone knows of. */
+/** Whether a share matches its public verification key. */
 const proved = (ceremony: Ceremony, share: ShareOfKey): boolean => ceremony.outcome()?.trustees.some((known) => opens(share, known)) ?? false;
 
 const MAX_DEFINITION_BYTES = 61_440;
 const MAX_RECORD_BYTES = 1024 * 1024;
 
-/** It must be of a network that this browser relies on, and of the definition that comes with it. */
+/** Replays a ceremony, after checking that it belongs to the trusted network and the given definition. */
 async function attended(id: string, told: string, record: string, trusted: Trusted) {
   let genesis = '';
   try {

@@ -1,4 +1,4 @@
-/** A test of the seal, recomputed on another device: what the opened ballot with this code held. */
+/** Recomputes a challenged ballot on a second device, and shows its selections. */
 import { useEffect, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { useParams } from 'wouter';

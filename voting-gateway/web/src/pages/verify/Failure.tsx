@@ -2,7 +2,7 @@ import { Fault } from '../../audit/fault';
 import { ProblemNotice } from '../../ui/problems';
 import { FaultNotice } from './FaultNotice';
 
-/** Why a verification ended: something does not hold, or it could not be done. */
+/** Shows a failed check, or the problem that interrupted the verification. */
 export function Failure({ error, onRetry }: { error: unknown; onRetry?: () => void }) {
   return error instanceof Fault ? <FaultNotice fault={error} /> : <ProblemNotice error={error} onRetry={onRetry} urgent />;
 }

@@ -4,7 +4,7 @@ import type { MessageKey } from '../../routes';
 import { BallotCode } from '../../ui/BallotCode';
 import { Notice } from '../../ui/Notice';
 
-/** What does not hold, about which ballots, and what to do. */
+/** Shows a failed check, the affected ballots and advice. */
 export function FaultNotice({ fault }: { fault: Fault }) {
   const t = useTranslations();
   const { check, code, details, ballots } = fault;

@@ -1,4 +1,4 @@
-/** What was verified, in sentences; and the sums, once they are certified. */
+/** Lists the passed checks and, once certified, the sums. */
 import { useTranslations } from 'use-intl';
 import type { Election } from '../../api/types';
 import type { Verified, VerifiedLedger } from '../../audit/everything';

@@ -1,7 +1,7 @@
 import { useTranslations } from 'use-intl';
 import type { Progress } from '../../audit/everything';
 
-/** What is verified just now, and how much of it. */
+/** Shows the current check and its progress. */
 export function ProgressBar({ progress }: { progress: Progress | null }) {
   const t = useTranslations('verify');
   const { check, done, of } = progress ?? { check: 'board' as const, done: 0, of: 1 };

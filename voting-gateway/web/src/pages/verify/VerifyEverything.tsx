@@ -1,4 +1,4 @@
-/** One button that verifies all of an election, and says what was found. */
+/** A card that verifies a whole election and shows the findings. */
 import { useEffect, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import '../../styles/verify.css';

@@ -1,4 +1,4 @@
-/** Verifying a whole election: loaded with its words by the pages that offer it, whose contents wait for it (ui/Page.tsx). */
+/** Loads the verification card and its texts on demand. The page's content waits for it (ui/Page.tsx). */
 import { lazy } from 'react';
 import { withWords } from '../../i18n/sections';
 

@@ -1,4 +1,4 @@
-/** A verification under way, seen from the page. */
+/** The page's handle to the verifying worker. */
 import { bytesAt } from '../../api/client';
 import type { Election } from '../../api/types';
 import { answerOf } from '../../audit/asking';
@@ -8,22 +8,22 @@ import type { OpenedBallot } from '../../audit/opened';
 import { getTrusted, isKnownNetwork } from '../../services/network';
 import type { Task } from './verifier';
 
-/** That this browser has not met another network before. */
+/** Throws a `Fault` if this browser has pinned another network. */
 export function requireKnown(genesis: string): void {
   if (!isKnownNetwork(genesis)) throw new Fault('board', 'other_network');
 }
 
-/** Throws a `Fault` at what does not hold, or a `Problem` if it could not be verified. */
+/** Its methods throw a `Fault` if a check fails, or a `Problem` if the verification cannot run. */
 export class Verification {
   private worker: Worker | null = null;
 
-  /** What the page shows of an election is what must be found on the ledger. */
+  /** Verifies an election. The ledger must match the definition that the page shows. */
   async everything(election: Election, onProgress: (progress: Progress) => void): Promise<Verified> {
     const { id, chain, phase } = election;
     return this.run({ do: 'verify', asked: { id, chain, phase, definition: election, trusted: await getTrusted() } }, onProgress);
   }
 
-  /** What a ballot held that was opened. */
+  /** Recomputes the selections of a challenged ballot. */
   async opened(id: string, code: string, onProgress: (progress: Progress) => void): Promise<OpenedBallot> {
     return this.run({ do: 'opened', asked: { id, code, trusted: await getTrusted() } }, onProgress);
   }

@@ -1,4 +1,4 @@
-/** Verifies beside the page, which stays quick; ending the worker is how one cancels. */
+/** The worker that verifies elections. Terminating it cancels the verification. */
 import { type Answered, Asking, perform } from '../../audit/asking';
 import { type Asked, type Tell, verifyEverything } from '../../audit/everything';
 import { type OpenedAsked, openedBallot } from '../../audit/opened';

@@ -17,7 +17,7 @@ import { TimeText } from '../../ui/TimeText';
 import type { CastState } from './cast';
 import { ballotChannel, isOnItsWay, progressOf, reduceBallot, type BallotNews } from './progress';
 
-/** What the network says of a ballot that came after the close. */
+/** Refusal codes for a ballot that arrived after the close. */
 const LATE: ReadonlySet<string> = new Set(['just_closed', 'wrong_phase']);
 
 interface CastProgressProps {
@@ -57,7 +57,7 @@ function ProgressView({ cast, news }: { cast: CastState; news: BallotNews | null
   );
 }
 
-/** What became of it when it is not simply recorded: gets the focus, so that it is read. */
+/** Shows any outcome other than "recorded". It takes the focus, so that screen readers read it. */
 function Outcome({ election, cast, onCheckAgain }: CastProgressProps) {
   const t = useTranslations('cast');
   const problemText = useProblemText();
@@ -99,7 +99,7 @@ function Outcome({ election, cast, onCheckAgain }: CastProgressProps) {
   if (cast.at === 'refused') {
     const { problem } = cast;
     const isLate = LATE.has(problem.code);
-    // Whoever runs the election may have closed it before the time that was announced, or later.
+    // The organiser may have closed it before or after the announced time.
     const end = election.closed_at ?? election.closes_at;
     const ended = Date.parse(end) < Date.now() ? t('lateAt', { time: formatTime(end, region, localZone()) }) : t('late');
     return (
@@ -126,7 +126,7 @@ function Outcome({ election, cast, onCheckAgain }: CastProgressProps) {
 export function CastProgress(props: CastProgressProps) {
   const t = useTranslations('cast');
   const { cast } = props;
-  // Told while the ballot is on its way; a gateway that does not tell it is no obstacle.
+  // Live progress is optional: casting works without it.
   const hash = isOnItsWay(cast) ? cast.ballot.hash : null;
   const { data: news } = useLive<BallotNews | null>(hash === null ? null : ballotChannel(hash), (state, message) => reduceBallot(hash ?? '', state, message));
   const goesOn = cast.at === 'sending' || cast.at === 'verifying' || cast.at === 'recorded';

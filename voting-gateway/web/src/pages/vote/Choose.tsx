@@ -19,7 +19,7 @@ export function Choose({ contest, draft, onChange, onContinue }: ChooseProps) {
   const form = useRef<HTMLFormElement>(null);
   const [checked, setChecked] = useState(false);
   const issue = issueOf(contest, draft);
-  // The second half of a double tap on the question before answers nothing here.
+  // Ignore the second half of a double tap on the previous question.
   const since = useRef(Infinity);
   useEffect(() => {
     since.current = performance.now();
@@ -29,7 +29,7 @@ export function Choose({ contest, draft, onChange, onContinue }: ChooseProps) {
     if (performance.now() - since.current < CALM_MS) return;
     if (issue === null) return onContinue();
     setChecked(true);
-    // After the message is there, so that it is read with the question.
+    // Focus after the error has rendered, so that screen readers read it with the question.
     requestAnimationFrame(() => form.current?.querySelector<HTMLElement>('fieldset input, fieldset select, fieldset button')?.focus());
   };
 

@@ -13,7 +13,7 @@ export interface OptionsProps {
   contest: Contest;
   draft: Draft;
   onChange: (draft: Draft) => void;
-  /** Whether an option is left out, because another one is searched for. */
+  /** Whether the search filter hides an option. */
   isHidden: (option: number) => boolean;
 }
 
@@ -22,10 +22,10 @@ interface ContestFieldProps extends Omit<OptionsProps, 'isHidden'> {
 }
 
 const OPTIONS = { marks: MarkOptions, scores: ScoreOptions, ranking: RankOptions } as const;
-/** More options than this are searched rather than read through. */
+/** Contests with more options get a search field. */
 const READ_MAX = 12;
 
-/** Without accents and capitals, which few type on a phone. */
+/** Removes accents and capitals, which few people type on a phone. */
 const plain = (text: string): string => text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase();
 
 /** The options of a question: a fieldset whose legend is the question and whose description is its rule. */
@@ -52,7 +52,7 @@ export function ContestField({ contest, draft, issue, onChange }: ContestFieldPr
           type="search"
           value={wanted}
           onChange={(event) => setWanted(event.target.value)}
-          // Enter looks for a name, and does not go on to the next page.
+          // Enter in the search field must not submit the form.
           onKeyDown={(event) => event.key === 'Enter' && event.preventDefault()}
         />
       )}

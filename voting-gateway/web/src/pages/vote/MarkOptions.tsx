@@ -5,7 +5,7 @@ import type { OptionsProps } from './ContestField';
 import { OptionWords } from './OptionWords';
 import { placesOf, toggle } from './selection';
 
-/** One mark: radio buttons. Several: checkboxes that take no mark too many and say why. */
+/** Radio buttons for one mark, or checkboxes that enforce and explain the maximum. */
 export function MarkOptions({ contest, draft, onChange, isHidden }: OptionsProps) {
   const t = useTranslations('vote');
   const name = useId();

@@ -5,11 +5,11 @@ import type { Asked } from '../../services/elections';
 interface OptionWordsProps {
   contest: Asked;
   option: number;
-  /** What stands before the name. */
+  /** Rendered before the name. */
   children?: ReactNode;
 }
 
-/** What a ballot says of an option. */
+/** An option's name, withdrawal note and description. */
 export function OptionWords({ contest, option, children }: OptionWordsProps) {
   const t = useTranslations('vote');
   const { name, description } = contest.options[option] ?? {};

@@ -21,11 +21,11 @@ export interface ReviewProps {
 interface ChoiceProps {
   contest: Contest;
   draft: Draft;
-  /** Back to the question; left out where nothing can be changed any more. */
+  /** Returns to the question. Omit it for a read-only view. */
   onChange?: () => void;
 }
 
-/** What a draft says in a contest, in words; that nothing is chosen must not be overlooked. */
+/** Shows the choice in one contest, with a warning if there is none. */
 export function Choice({ contest, draft, onChange }: ChoiceProps) {
   const t = useTranslations('vote');
   const lines = linesOf(contest, draft, (rank) => t('rankWord', { rank }), (score) => t('scoreWord', { score, max: contest.max_score }));
@@ -57,7 +57,7 @@ export function Choice({ contest, draft, onChange }: ChoiceProps) {
   );
 }
 
-/** The ballot paper with what is chosen on it. */
+/** The ballot paper with the voter's choices. */
 export function Paper({ election, draftOf, onChange }: Pick<ReviewProps, 'election' | 'draftOf' | 'onChange'>) {
   return (
     <div className="paper">
@@ -69,7 +69,7 @@ export function Paper({ election, draftOf, onChange }: Pick<ReviewProps, 'electi
   );
 }
 
-/** What failed because the session had ended, or the network was away, is done once it goes on. */
+/** Retries preparing the ballot when the session or the network is restored. */
 export function useSealAgain(cast: CastState, run: CastRun): void {
   const { status } = useSession();
   const before = useRef(status);

@@ -10,8 +10,8 @@ import { OptionWords } from './OptionWords';
 import { append, move, named, place, placesOf, rankOf, share, unrank, type Draft } from './selection';
 
 /**
- * A ranking is made by pressing options in the order one prefers. They stay where they are, so that the next press hits what one saw;
- * below them the order stands as a list that buttons and a choice of rank change.
+ * The voter ranks options by pressing them in order. The options do not move, so that the next press hits its target. An
+ * editable list below shows the ranking.
  */
 export function RankOptions({ contest, draft, onChange, isHidden }: OptionsProps) {
   const t = useTranslations('vote.rank');
@@ -22,7 +22,7 @@ export function RankOptions({ contest, draft, onChange, isHidden }: OptionsProps
   const next = draft.ranking.length + 1;
   const nameOf = (option: number): string => contest.options[option]?.name ?? '';
 
-  // Moving a line in the page takes the focus from its buttons: give it back.
+  // Moving a row loses the focus, so restore it.
   useEffect(() => {
     const wanted = focusAfter.current;
     focusAfter.current = null;

@@ -7,12 +7,12 @@ import { CALM_MS } from './calm';
 import { Paper, useSealAgain, type ReviewProps } from './Paper';
 
 interface Props extends ReviewProps {
-  /** Says why no ballot could be made, where there is more to say than usual. */
+  /** Overrides the notice shown when the ballot cannot be prepared. */
   problemNotice?: (problem: Problem, onRetry: () => void) => ReactNode;
   children?: ReactNode;
 }
 
-/** The last page: what will be cast, and the one button that does it. */
+/** The review page: the choices and the cast button. */
 export function Review({ election, draftOf, cast, run, onChange, problemNotice, children }: Props) {
   const t = useTranslations();
   useSealAgain(cast, run);
@@ -37,7 +37,7 @@ export function Review({ election, draftOf, cast, run, onChange, problemNotice, 
   );
 }
 
-/** Takes no press until it has been there for a moment: the second half of a double tap casts nothing. */
+/** Ignores presses briefly after it becomes ready, so that a double tap cannot cast the ballot. */
 function CastButton({ ready, isSlow, onCast }: { ready: boolean; isSlow: boolean; onCast: () => void }) {
   const t = useTranslations();
   const [seen, setSeen] = useState(false);

@@ -3,7 +3,7 @@ import type { OptionsProps } from './ContestField';
 import { OptionWords } from './OptionWords';
 import { placesOf, score } from './selection';
 
-/** More scores than this are typed rather than picked. */
+/** A higher maximum score gets a number input instead of radio buttons. */
 const PICKED_MAX = 10;
 
 /** A score for each option; an option without one is left out, which counts as 0. */

@@ -1,4 +1,4 @@
-/** Voting: a page for every question → what will be cast → casting → the receipt. */
+/** The voting flow: a page per question → review → casting → receipt. */
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { lazy, Suspense, useEffect } from 'react';
 import { useTranslations } from 'use-intl';
@@ -54,7 +54,7 @@ function Voting({ election: listed, account }: { election: Election; account: Ac
   const queries = useQueryClient();
   const [location, navigate] = useLocation();
   const search = new URLSearchParams(useSearch());
-  // Who is left out while the ballot is open here can no longer be chosen, and is no choice any more.
+  // An option withdrawn during voting is disabled and removed from the draft.
   useWithdrawalNews(listed);
   const contests = askedOf(election);
   const { reached, draftOf: keptOf, change, pass, forget } = useDrafts(account.id, election);
@@ -62,9 +62,9 @@ function Voting({ election: listed, account }: { election: Election; account: Ac
   const selections = () => contests.map((contest, place) => selectionOf(contest, draftOf(place)));
   const { cast, run, ready, certified } = useCast(account.id, election, selections, forget);
 
-  // The address tells the step, so that the browser's back button leads from one to the one before.
+  // The URL holds the step, so that the Back button returns to the previous one.
   const addressOf = (place: number): string => (place === 0 ? location : place < contests.length ? `${location}?question=${place + 1}` : `${location}?step=review`);
-  // Whoever has lost a choice looks at that question again: it must not become a blank one unseen.
+  // A voter whose choice was withdrawn must revisit that question, or it would silently become blank.
   const open = contests.findIndex((contest, place) => place >= reached || issueOf(contest, draftOf(place)) !== null || draftOf(place) !== keptOf(place));
   const wantsReview = search.get('step') === 'review';
   const reviewing = wantsReview && open === -1;
@@ -74,7 +74,7 @@ function Voting({ election: listed, account }: { election: Election; account: Ac
 
   const decided = isCast(cast);
   useLeaveWarning(isUnderWay(cast));
-  // Connected before anything is sent, so that there is time to tell which authorities agree.
+  // Connect before casting, so that progress events arrive in time.
   useLive(reviewing || decided ? 'me' : null, reduceMe);
 
   useEffect(() => {
@@ -133,7 +133,7 @@ function Voting({ election: listed, account }: { election: Election; account: Ac
       }
       narrow
     >
-      {/* Several people may have their links from one mailbox. */}
+      {/* Name the voter, because several may share a mailbox. */}
       {place === 0 && account.election_id && account.name && <p>{t('enter.hello', { name: account.name })}</p>}
       {place === 0 && <OwnWeight election={election} />}
       <Choose
@@ -142,7 +142,7 @@ function Voting({ election: listed, account }: { election: Election; account: Ac
         onChange={(draft) => change(place, draft)}
         onContinue={() => {
           pass(place, draftOf(place));
-          // Whoever changes one answer has seen the others.
+          // After changing one answer, return directly to the review.
           navigate(addressOf(reached < contests.length ? place + 1 : contests.length));
         }}
       />

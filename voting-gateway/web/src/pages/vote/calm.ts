@@ -1,2 +1,2 @@
-/** Nobody reads a page and decides within this time after it appeared: a press so soon was meant for the page before. */
+/** A press this soon after a page appears is the second half of a double tap on the previous page. */
 export const CALM_MS = 500;

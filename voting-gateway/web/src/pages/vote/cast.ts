@@ -1,26 +1,26 @@
 /**
- * Casting one ballot as a state machine: what happened goes in, the next state and what to do come out.
+ * The pure state machine for casting one ballot: an event goes in, the next state and its effects come out.
  *
- *   idle ─▶ sealing ─▶ sealed ─▶ sending ─▶ verifying ─▶ recorded
- *            │  ▲        │         │  ▲           └─────▶ unproven
- *            ▼  │        ▼         ▼  │
- *     unsealed  │     opening    unknown ─▶ refused
- *               └─ tested ◀┘
+ *   idle ─▶ preparing ─▶ prepared ─▶ sending ─▶ verifying ─▶ recorded
+ *            │    ▲         │         │  ▲           └─────▶ unproven
+ *            ▼    │         ▼         ▼  │
+ *     unprepared  │      opening    unknown ─▶ refused
+ *                 └─ tested ◀┘
  *
- * Only `confirm` of a ballot that is ready leads to its being sent for the first time. After that the same bytes are sent as
- * often as it takes, because they count once; no answer means unknown, never refused. A ballot whose seal is tested is void: no
- * way leads from there to its being sent.
+ * Preparing signs the ballot, after encrypting it in a sealed election. Only `confirm` sends it for the first time. Retries
+ * resend the same bytes, which count once. A missing response means `unknown`, never `refused`. A challenged ballot is void, and
+ * no transition sends it.
  */
 import { Problem } from '../../api/problem';
 import type { BallotStatus, Receipt } from '../../api/types';
 import type { ReceiptCheck, SealedBallot, Selection } from '../../ballot';
 import type { Cast } from '../../services/votes';
 
-/** What a ballot held whose seal was tested. */
+/** The outcome of challenging a sealed ballot. */
 export interface Tested {
   /** Computed from the opening; null if that does not open the ballot. */
   held: Selection[] | null;
-  /** Whether that is what the voter chose. */
+  /** Whether they equal the voter's choices. */
   holds: boolean;
 }
 
@@ -36,7 +36,7 @@ export type CastState =
   | { at: 'unknown'; ballot: SealedBallot; checking: boolean; problem: Problem | null }
   | { at: 'verifying'; ballot: SealedBallot; receipt: Receipt }
   | { at: 'recorded'; ballot: SealedBallot; receipt: Receipt; check: ReceiptCheck }
-  /** Recorded, says the gateway, and its proof does not hold. */
+  /** The gateway claims that it is recorded, but the receipt is invalid. */
   | { at: 'unproven'; ballot: SealedBallot; receipt: Receipt; reason: string }
   | { at: 'refused'; ballot: SealedBallot; problem: Problem };
 
@@ -64,7 +64,7 @@ export type CastEvent =
 export type Effect =
   | { do: 'seal' }
   | { do: 'open'; ballot: SealedBallot }
-  /** Drops what was chosen, and what would open the ballot. */
+  /** Discards the choices and the opening. */
   | { do: 'forget' }
   | { do: 'save'; ballot: SealedBallot }
   | { do: 'send'; ballot: SealedBallot }
@@ -80,11 +80,11 @@ export type Step = readonly [state: CastState, effects: Effect[]];
 export const isUnderWay = (state: CastState): boolean =>
   state.at === 'sending' || state.at === 'verifying' || (state.at === 'unknown' && state.checking);
 
-/** Whether the decision is made: the voter sees what becomes of the ballot and no longer the questions. */
+/** Whether the voter has confirmed, so the page shows the ballot's progress instead of the questions. */
 export const isCast = (state: CastState): boolean =>
   isUnderWay(state) || state.at === 'unknown' || state.at === 'recorded' || state.at === 'unproven' || state.at === 'refused';
 
-/** The ballot's own hash in a conflict means that it is the one recorded. */
+/** Whether a conflict means that this very ballot is already recorded. */
 const isRecordedAlready = (problem: Problem, ballot: SealedBallot): boolean =>
   problem.code === 'duplicate_ballot' || (problem.code === 'already_voted' && problem.ballotHash === ballot.hash);
 
@@ -117,12 +117,12 @@ export function step(state: CastState, event: CastEvent): Step {
   }
 }
 
-/** What becomes of a ballot that was sent. */
+/** Handles the events after a ballot was sent. */
 function underWay(state: CastState, event: CastEvent): Step {
   const stay: Step = [state, []];
   if (state.at === 'verifying') {
     if (event.type === 'verified') return verified(state.ballot, state.receipt, event.check);
-    // Without the genesis nothing can be verified; asking again fetches it.
+    // Fetching the genesis failed. The next check retries it.
     return event.type === 'statusFailed' ? [{ at: 'unknown', ballot: state.ballot, checking: false, problem: event.problem }, []] : stay;
   }
   if (state.at !== 'sending' && state.at !== 'unknown') return stay;
@@ -182,7 +182,7 @@ function known(state: Extract<CastState, { at: 'sending' | 'unknown' }>, status:
     case 'refused':
       return failed(ballot, new Problem({ code: status.reason_code ?? 'refused', status: 422, detail: status.reason }));
     default:
-      // Nobody has it: while the first sending goes on, that is no news; later the same bytes go out again.
+      // The gateway does not know the ballot. That is expected while the request is pending; otherwise resend it.
       return state.at === 'unknown' ? send(ballot) : [state, []];
   }
 }

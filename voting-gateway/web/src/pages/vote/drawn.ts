@@ -1,20 +1,20 @@
 /**
- * The order in which a voter sees the options, where it is drawn for each voter. It is drawn here and stays in this browser: no server has a
- * say in it, and nobody can tell from an order whose it is.
+ * Shuffles the options for each voter. The order is drawn and stored in this browser, so no server can influence it or identify
+ * a voter by it.
  */
 import type { Contest, Election } from '../../api/types';
 
-/** How options begin that stand for nobody: they are looked for where they were put (voting-core/src/order.rs). */
+/** Matches options such as "none of the above", which keep their position (voting-core/src/order.rs). */
 export const NOBODY =
   /^(none of |neither of |abstain|abstention|re-open nominations|reopen nominations|keine der |keiner der |keine von |keiner von |enthaltung|ich enthalte mich)/i;
 
-/** A number below another one, each as likely: those that would make some of them likelier are drawn again. */
+/** Returns a uniform random integer below the bound, by rejection sampling. */
 function below(count: number): number {
   const [drawn = 0] = crypto.getRandomValues(new Uint32Array(1));
   return drawn < 2 ** 32 - (2 ** 32 % count) ? drawn % count : below(count);
 }
 
-/** The places of the options, shuffled by Fisher and Yates; who has withdrawn, or is nobody, keeps theirs. */
+/** Returns the option indices after a Fisher-Yates shuffle. Withdrawn and `NOBODY` options keep their positions. */
 export function draw({ options, withdrawn }: Pick<Contest, 'options' | 'withdrawn'>): number[] {
   const places = options.map((_, place) => place);
   const free = places.filter((place) => !withdrawn.includes(place) && !NOBODY.test(options[place]?.name ?? ''));
@@ -23,7 +23,7 @@ export function draw({ options, withdrawn }: Pick<Contest, 'options' | 'withdraw
   return places;
 }
 
-/** An election as one voter sees it, for as long as the page is there: other parts compare elections to tell whether anything has changed. */
+/** A cached shuffled election. Its identity must be stable, because components compare elections by reference. */
 interface Seen {
   orders: (number[] | null)[];
   of: Election;
@@ -31,7 +31,7 @@ interface Seen {
 }
 const known = new Map<string, Seen>();
 
-/** What was drawn at an earlier visit, or else is now. */
+/** Returns the stored orders, or draws and stores new ones. */
 function ordersOf(key: string, contests: readonly Contest[]): Seen['orders'] {
   try {
     return JSON.parse(localStorage.getItem(key) ?? '') as Seen['orders'];
@@ -46,7 +46,7 @@ function ordersOf(key: string, contests: readonly Contest[]): Seen['orders'] {
   }
 }
 
-/** The election as this voter sees it. */
+/** Returns the election with this voter's option orders. */
 export function drawnFor(accountId: string, election: Election): Election {
   const { context, contests } = election;
   const key = `voting.order.${accountId}.${context}`;

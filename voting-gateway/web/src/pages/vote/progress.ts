@@ -1,13 +1,13 @@
 /**
- * How far a ballot is on its way, from what the gateway tells of it and from what became of it. Pure.
+ * Computes the progress display of a cast ballot.
  *
- * It never goes back: an authority that held the ballot once is not taken away by a later frame. And it proves nothing: enough
- * authorities that agree are not a recorded ballot; the receipt's certificate alone has the last word.
+ * Progress never goes back: a later frame cannot remove an authority. It also proves nothing. Only the receipt shows that the
+ * ballot is recorded.
  */
 import type { LiveMessage } from '../../services/live';
 import type { CastState } from './cast';
 
-/** What the channel of a ballot has told so far. */
+/** The accumulated state of a ballot's channel. */
 export interface BallotNews {
   /** Whether the gateway has it. */
   received: boolean;
@@ -19,14 +19,14 @@ export interface BallotNews {
   quorum: number;
 }
 
-/** The live channel of a ballot: everyone who knows the hash may ask. */
+/** Returns the name of a ballot's channel. Anyone who knows the hash may subscribe. */
 export const ballotChannel = (hash: string): string => `ballot:${hash}`;
 
 const isNames = (value: unknown): value is string[] => Array.isArray(value) && value.every((name) => typeof name === 'string');
 
 const HELD: ReadonlySet<unknown> = new Set(['pending', 'final']);
 
-/** Lays a message over what is known; one that is about another ballot or cannot be read changes nothing. */
+/** Merges a message into the state. Ignores malformed messages and those about other ballots. */
 export function reduceBallot(hash: string, state: BallotNews | null | undefined, { data }: LiveMessage): BallotNews | null {
   const { ballot_hash, stage, agreed, authorities, quorum } = (data ?? {}) as Record<string, unknown>;
   if (ballot_hash !== hash || !isNames(agreed) || !isNames(authorities) || typeof quorum !== 'number') return state ?? null;
@@ -50,11 +50,11 @@ export interface Progress {
   quorum: number;
 }
 
-/** What to show of it; `usual` says how many authorities there are until the channel does. */
+/** Returns the progress to show. `usual` gives the network's size until the channel reports it. */
 export function progressOf(cast: CastState, news: BallotNews | null | undefined, usual: { all: number; quorum: number }): Progress {
   const all = news?.authorities.length ?? usual.all;
   const quorum = news?.quorum ?? usual.quorum;
-  // Of a ballot that is final nobody asks any more who holds it; a quorum does.
+  // The gateway stops tracking a final ballot, but at least a quorum holds it.
   const told = Math.min(all, Math.max(news?.agreed.length ?? 0, news?.final ? quorum : 0));
   switch (cast.at) {
     case 'recorded':
@@ -70,6 +70,6 @@ export function progressOf(cast: CastState, news: BallotNews | null | undefined,
   }
 }
 
-/** Whether a ballot is on its way, so that it is worth asking how far it is. */
+/** Whether a ballot was sent and its outcome is still open. */
 export const isOnItsWay = (cast: CastState): cast is Extract<CastState, { at: 'sending' | 'unknown' | 'verifying' }> =>
   cast.at === 'sending' || cast.at === 'unknown' || cast.at === 'verifying';

@@ -1,17 +1,17 @@
-/** Runs the machine of `cast.ts`: keeps its state, and does what it says. */
+/** Drives the state machine of `cast.ts`: holds its state, and performs its effects. */
 import { problemFrom } from '../../api/problem';
 import type { BallotStatus, Receipt } from '../../api/types';
 import type { ReceiptCheck, SealedBallot } from '../../ballot';
 import type { Cast } from '../../services/votes';
 import { isUnderWay, step, type CastEvent, type CastState, type Effect, type Tested } from './cast';
 
-/** After this long we say that it takes longer than usual. */
+/** After this, the page reports a delay. */
 const SLOW_MS = 4_000;
-/** After this long we do not know. */
+/** After this, the outcome counts as unknown. */
 const LATE_MS = 15_000;
-/** How often the status is looked at while the answer is awaited. */
+/** Status poll interval while the request is pending. */
 const POLL_MS = 1_500;
-/** How often the status is looked at while nobody knows. */
+/** Status poll interval while the outcome is unknown. */
 const RECHECK_MS = 10_000;
 
 export interface CastSeams {
@@ -55,13 +55,13 @@ export class CastRun {
     for (const effect of effects) this.perform(effect);
   };
 
-  /** Stops looking at the clock; what was sent stays saved and is taken up again later. */
+  /** Cancels the timers. A sent ballot stays stored, and resumes at the next visit. */
   readonly stop = (): void => {
     for (const timer of this.timers) clearTimeout(timer);
     this.timers = [];
   };
 
-  /** Timers of the present state. */
+  /** Starts the timers of the current state. */
   private watch(): void {
     this.stop();
     if (this.state.at === 'sending') {
@@ -79,7 +79,7 @@ export class CastRun {
     this.after(POLL_MS, () => {
       if (this.state.at !== 'sending') return;
       const { ballot } = this.state;
-      // A status that cannot be had is no news while the answer is awaited.
+      // Ignore failed polls while the request is pending.
       void this.seams.status(ballot).then((status) => this.dispatch({ type: 'status', status }), () => undefined);
       this.poll();
     });
@@ -99,7 +99,7 @@ export class CastRun {
       case 'forget':
         return seams.forget();
       case 'save':
-        // A browser that cannot keep it still casts it.
+        // Cast the ballot even if it cannot be stored.
         return void seams.save(effect.ballot).catch(() => undefined);
       case 'clear':
         return void seams.clear(effect.ballot).catch(() => undefined);

@@ -1,4 +1,4 @@
-/** What a voter has marked so far in one contest, and the rules that it has to meet. Pure. */
+/** Edits and validates a voter's choices in one contest. */
 import type { Contest } from '../../api/types';
 import type { Selection } from '../../ballot';
 import { formOf } from '../../ballot/form';
@@ -14,7 +14,7 @@ export interface Draft {
 
 export const EMPTY: Draft = { blank: false, marks: [], scores: [], ranking: [] };
 
-/** Options named, in whatever way. */
+/** Returns the number of options marked, scored or ranked. */
 export function named(contest: Contest, draft: Draft): number {
   if (draft.blank) return 0;
   const form = formOf(contest.method);
@@ -22,7 +22,7 @@ export function named(contest: Contest, draft: Draft): number {
   return form === 'scores' ? draft.scores.length : draft.ranking.flat().length;
 }
 
-/** Places of options in the order in which this voter sees them: as drawn, where it is, and otherwise as listed. */
+/** Returns the option indices in this voter's display order. */
 export const placesOf = ({ options, shown }: Pick<Contest, 'options'> & { shown?: number[] | null }): number[] => shown ?? [...options.keys()];
 
 export type Issue = 'choose' | 'tooFew' | 'tooMany';
@@ -37,7 +37,7 @@ export function issueOf(contest: Contest, draft: Draft): Issue | null {
 
 const ascending = (a: number, b: number): number => a - b;
 
-/** The draft as the ballot says it, in the one form that it has there. */
+/** Converts a draft to a canonical selection. */
 export function selectionOf(contest: Contest, draft: Draft): Selection {
   if (named(contest, draft) === 0) return 'blank';
   switch (formOf(contest.method)) {
@@ -50,14 +50,14 @@ export function selectionOf(contest: Contest, draft: Draft): Selection {
   }
 }
 
-/** The draft that a selection was made of. */
+/** Converts a selection back to a draft. */
 export function draftOf(selection: Selection): Draft {
   if (selection === 'blank') return { ...EMPTY, blank: true };
   if ('marks' in selection) return { ...EMPTY, marks: selection.marks };
   return 'scores' in selection ? { ...EMPTY, scores: selection.scores } : { ...EMPTY, ranking: selection.ranking };
 }
 
-/** The draft without an option that has withdrawn since it was chosen. */
+/** Removes withdrawn options. Returns the same object if it has none. */
 export function withoutGone(draft: Draft, withdrawn: readonly number[]): Draft {
   const stands = (option: number): boolean => !withdrawn.includes(option);
   if ([...draft.marks, ...draft.scores.map(([option]) => option), ...draft.ranking.flat()].every(stands)) return draft;
@@ -65,7 +65,7 @@ export function withoutGone(draft: Draft, withdrawn: readonly number[]): Draft {
   return { ...draft, marks: draft.marks.filter(stands), scores: draft.scores.filter(([option]) => stands(option)), ranking };
 }
 
-/** Marks or unmarks an option. A contest with one mark changes it; one with more never takes more than its most. */
+/** Toggles a mark. In a single-mark contest it moves the mark; otherwise it ignores marks above the maximum. */
 export function toggle(contest: Contest, draft: Draft, option: number): Draft {
   if (draft.marks.includes(option)) return { ...draft, blank: false, marks: draft.marks.filter((mark) => mark !== option) };
   if (contest.max === 1) return { ...EMPTY, marks: [option] };
@@ -85,7 +85,7 @@ export function score(contest: Contest, draft: Draft, option: number, value: num
 const without = (ranking: number[][], option: number): number[][] =>
   ranking.map((tier) => tier.filter((other) => other !== option)).filter((tier) => tier.length > 0);
 
-/** Ranks an option behind all others. */
+/** Ranks an option last. */
 export function append(contest: Contest, draft: Draft, option: number): Draft {
   if (named(contest, draft) >= contest.max) return draft;
   return { ...EMPTY, ranking: [...without(draft.ranking, option), [option]] };

@@ -1,6 +1,6 @@
 /**
- * That an open election is the one that a quorum of the authorities has certified. A gateway that showed a sealed election as an open
- * one would learn a choice, even if the ballot then counted for nothing.
+ * Checks that a quorum has certified the open election that the page shows. A gateway that presented a sealed election as open
+ * would learn the voter's choice, even though the ballot would be refused.
  */
 import type { Election } from '../../api/types';
 import { BallotError } from '../../ballot/ballot';

@@ -1,4 +1,4 @@
-/** For tests: a question to be asked. */
+/** Test support: builds a contest. */
 import type { Contest } from '../../api/types';
 
 export const contestOf = (names: string, fields: Partial<Contest> = {}): Contest => ({

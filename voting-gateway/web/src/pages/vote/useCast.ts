@@ -15,29 +15,29 @@ import { CastRun } from './run';
 import type { Certified } from './sealed/certified';
 import type { SealedVoting } from './sealed/voting';
 
-/** Has the key certified, and signs: in an open election. */
+/** Prepares an open ballot: verifies the election, gets the key certified, and signs. */
 async function sign(accountId: string, election: Election, selections: Selection[], trusted: TrustedSource) {
   const [{ certifiedAsShown }, proof] = await Promise.all([import('./shown'), getElectionProof(election.id)]);
   await certifiedAsShown(election, proof, trusted, isKnownNetwork);
   const key = await certifiedKey(accountId, election);
   const { id: electionId, context, chain } = election;
-  // With the definition that the page shows, so that the gateway cannot have another one voted on.
+  // Pass the shown definition, so that the gateway cannot substitute another one.
   return makeBallot({ electionId, context, chain, sequence: (election.my_sequence ?? 0) + 1, definition: election }, key, selections);
 }
 
 export interface Casting {
   cast: CastState;
   run: CastRun;
-  /** Whether it is known if there is a ballot to take up. */
+  /** Whether the lookup of a pending ballot has finished. */
   ready: boolean;
-  /** Who has certified what the ballot is sealed to. */
+  /** The verified key of a sealed election. */
   certified: Certified | null;
 }
 
-/** Casting in one election; takes up a ballot whose fate was open when the page was left. */
+/** Casts a ballot in one election. Resumes a ballot that was pending when the page was left. */
 export function useCast(accountId: string, election: Election, selections: () => Selection[], forget: () => void): Casting {
   const queries = useQueryClient();
-  // The run outlives renders and must see what they brought.
+  // The run outlives renders, and needs their latest values.
   const latest = useMemo(() => ({ election, selections, forget }), []);
   Object.assign(latest, { election, selections, forget });
 
@@ -48,7 +48,7 @@ export function useCast(accountId: string, election: Election, selections: () =>
     const genesis = () => queries.fetchQuery({ queryKey: ['genesis'], queryFn: getGenesis, staleTime: Infinity });
     const trusted = (staleTime: number) =>
       queries.fetchQuery({ queryKey: ['trusted'], queryFn: () => getTrusted(genesis), staleTime });
-    // Fetched before anything is sent, as the genesis is, so that a receipt can be verified without anybody's help.
+    // Load this before casting, so that verifying the receipt needs no further request.
     const judge = () => import('../../ballot/receipt');
     return new CastRun({
       seal: async () => {
@@ -82,7 +82,7 @@ export function useCast(accountId: string, election: Election, selections: () =>
       verify: async (receipt: Receipt, ballot) => {
         const { checkReceipt } = await judge();
         const check = await checkReceipt(receipt.proof, await trusted(Infinity), ballot.bytes);
-        // The authorities may have changed since they were asked for.
+        // The authorities may have changed since they were fetched.
         return check.reason === 'other_chain' ? checkReceipt(receipt.proof, await trusted(0), ballot.bytes) : check;
       },
       keepReceipt: (receipt) => keepReceipt(accountId, receipt),
@@ -92,7 +92,7 @@ export function useCast(accountId: string, election: Election, selections: () =>
   const [ready, setReady] = useState(false);
   useEffect(() => {
     let current = true;
-    // A browser that keeps nothing has nothing to take up.
+    // Without storage there is no pending ballot.
     void pending.load(accountId, election.id).catch(() => null).then((ballot) => {
       if (!current) return;
       if (ballot) run.dispatch({ type: 'resume', ballot });

@@ -4,10 +4,10 @@ import { dropDraft, keepDraft, keptDraft } from '../../services/drafts';
 import { EMPTY, type Draft } from './selection';
 
 interface Kept {
-  /** The questions that it answers; where they have changed, it is worth nothing. */
+  /** Identifies the contests. The drafts are discarded if those change. */
   of: string;
   drafts: Draft[];
-  /** How many questions the voter has gone on from. */
+  /** Number of questions completed. */
   reached: number;
 }
 
@@ -15,13 +15,13 @@ export interface Drafts {
   reached: number;
   draftOf: (place: number) => Draft;
   change: (place: number, draft: Draft) => void;
-  /** Notes that the voter goes on from a question, with this answer. */
+  /** Stores an answer and marks its question as completed. */
   pass: (place: number, draft: Draft) => void;
-  /** The ballot is cast: what it says is nobody's business any more. */
+  /** Erases the choices once the ballot is cast. */
   forget: () => void;
 }
 
-/** What the voter has chosen in an election so far. */
+/** Holds the voter's choices in an election. */
 export function useDrafts(accountId: string, { id, context, contests }: Election): Drafts {
   const of = `${context} ${JSON.stringify(contests.map(({ withdrawn }) => withdrawn))}`;
   const [kept, setKept] = useState<Kept>(() => {

@@ -3,6 +3,6 @@ import type { Election } from '../../api/types';
 
 let drawing: Promise<typeof import('./drawn')> | undefined;
 
-/** The election as this voter sees it. What draws the order of names is loaded only where that is wanted. */
+/** Returns the election with this voter's option orders. Loads the shuffling code only if a contest needs it. */
 export const useSeen = (accountId: string, election: Election): Election =>
   election.contests.some(({ order }) => order === 'drawn') ? use((drawing ??= import('./drawn'))).drawnFor(accountId, election) : election;

@@ -1,4 +1,4 @@
-/** Rules of a contest, and choices, in words. */
+/** Texts for a contest's instructions and a voter's choices. */
 import { useTranslations } from 'use-intl';
 import type { Contest } from '../../api/types';
 import { formOf, mayShareRanks } from '../../ballot/form';
@@ -22,7 +22,7 @@ export function useRule(contest: Contest): string {
   }
 }
 
-/** What a draft says, line by line, best first; what is equal stands as on the ballot. */
+/** Describes a draft line by line, best first. Equal choices keep their ballot order. */
 export function linesOf(contest: Contest, draft: Draft, rankWord: (rank: number) => string, scoreWord: (score: number) => string): string[] {
   const name = (option: number): string => contest.options[option]?.name ?? '';
   const places = placesOf(contest);

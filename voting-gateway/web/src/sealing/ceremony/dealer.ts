@@ -1,6 +1,6 @@
 /**
- * What a trustee does in a ceremony. Everything that it draws comes from its key and the ceremony, as with `voting trustee`: who keeps
- * the key file and finds the ceremony on the ledger needs no other backup, and can go on elsewhere.
+ * A trustee's side of the ceremony. As in `voting trustee`, all randomness derives from the key and the ceremony. The key file
+ * is therefore the only backup needed, and a trustee can continue on another device.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 
@@ -24,7 +24,7 @@ export interface ShareOfKey {
   public: string;
 }
 
-/** Whether a share is the one that belongs to a trustee's key: a backup that was loaded again, and is the right one. */
+/** Whether a share matches a trustee's public verification key. */
 export const opens = (share: ShareOfKey, key: TrusteeKey): boolean => share.index === key.index && share.public === key.public;
 
 const PURPOSES = {
@@ -34,7 +34,7 @@ const PURPOSES = {
   ephemeral: 'voting/sealed-dealer-ephemeral/v1',
 } as const;
 
-/** The dealer's seed that comes from a trustee's key. */
+/** Derives the dealer's seed from a trustee's key. */
 export function seedOfKey(key: Uint8Array): Uint8Array {
   return sha256(concat(prefix('voting/sealed-dealer-seed/v1'), key));
 }
@@ -49,7 +49,7 @@ export class Dealer {
   private readonly transport: bigint;
   private readonly points: { coefficients: ProvenPoint[]; transport: ProvenPoint };
 
-  /** The trustee that signs with this key. The seed is secret and serves one ceremony. */
+  /** `key` is the signing key. `seed` is secret and serves one ceremony. */
   constructor(
     setup: CeremonySetup,
     private readonly key: Uint8Array,
@@ -66,12 +66,12 @@ export class Dealer {
     this.points = { coefficients: this.polynomial.map((a, j) => proven(j, a)), transport: proven(null, this.transport) };
   }
 
-  /** The trustee whose seed is drawn from the key itself. */
+  /** Creates a dealer whose seed derives from the key. */
   static ofKey(setup: CeremonySetup, key: Uint8Array): Dealer {
     return new Dealer(setup, key, seedOfKey(key));
   }
 
-  /** What this trustee has to say now; null if the ceremony does not wait for it. */
+  /** Returns this trustee's next message, or null if the ceremony is not waiting for it. */
   nextStep(ceremony: Ceremony): SignedMessage | null {
     this.expect(ceremony, ceremony.phase);
     if (!ceremony.missing().includes(this.index)) return null;
@@ -116,7 +116,7 @@ export class Dealer {
     if (ceremony.phase !== phase) throw new DealerError('wrong_time');
   }
 
-  /** A share for every other trustee that is left. */
+  /** Encrypts a share for every other active trustee. */
   private deal(ceremony: Ceremony): SignedMessage {
     const others = ceremony.active.filter((other) => other !== this.index);
     const shares = others.map((recipient) => {
@@ -154,11 +154,11 @@ export class Dealer {
 
 const MAX_KEY_FILE_BYTES = 1_024;
 
-/** The seed in a trustee's key file, as `voting trustee keygen` writes it; null if it is none. */
+/** Parses a key file in the format of `voting trustee keygen`. Returns null if it is invalid. */
 export function readKeyFile(bytes: Uint8Array): Uint8Array | null {
   const text = new TextDecoder().decode(bytes.subarray(0, MAX_KEY_FILE_BYTES)).trim();
   return bytes.length <= MAX_KEY_FILE_BYTES && /^[0-9a-f]{64}$/.test(text) ? unhex(text) : null;
 }
 
-/** The same file. */
+/** Encodes a key file. */
 export const writeKeyFile = (key: Uint8Array): Uint8Array<ArrayBuffer> => new Uint8Array(new TextEncoder().encode(`${hex(key)}\n`));

@@ -2,7 +2,7 @@
  * The key ceremony of a sealed election: t of n trustees make a key that none of them knows (docs/SPEC.md, 20.3).
  *
  * ```text
- * Ceremony.replay(record)      what everyone sees; throws a CeremonyRefusal that names event and trustee
+ * Ceremony.replay(record)      the public state; throws a CeremonyRefusal that names event and trustee
  * Dealer.ofKey(setup, key)     a trustee: nextStep(ceremony), and finish(ceremony), its share of the key
  * ```
  */

@@ -1,18 +1,18 @@
-/** What trustees say in a key ceremony, in bytes (docs/SPEC.md, 20.3). Pure forms: nothing is judged here. */
+/** Encodes the messages of a key ceremony (docs/SPEC.md, 20.3). `state.ts` validates them. */
 import { type Codec, constant, decode, encode, enumeration, fixed, struct, u16, u32, vec } from '../../ballot/codec';
 import { tagged } from '../../ballot/hash';
 import { point, scalar } from '../../ballot/sealed';
 import { parametersHash, type SealedElection } from '../params';
 import { hash, number32 } from '../transcript';
 
-/** Who takes part, for which election. */
+/** The participants and the election. */
 export interface CeremonySetup {
   parameters: SealedElection['parameters'];
-  /** The definition in its chain. */
+  /** The election's context. */
   context: string;
-  /** Which ceremony of this definition. */
+  /** Distinguishes ceremonies for the same definition. */
   attempt: number;
-  /** The keys that trustees sign with; trustee l is at place l − 1. */
+  /** The signing keys; trustee l is at index l − 1. */
   trustees: string[];
 }
 
@@ -62,7 +62,7 @@ export interface SignedMessage {
   signature: string;
 }
 
-/** A message, or that the phase was closed with trustees missing. */
+/** A message, or the closing of a phase with trustees missing. */
 export type RecordEvent = SignedMessage | 'close';
 
 export interface CeremonyRecord {
@@ -79,7 +79,7 @@ export const numbers: Codec<number[]> = vec(u16);
 
 const STEPS = ['commit', 'reveal', 'deal', 'check', 'open', 'sign'] as const;
 
-/** A step is its one field; what it is called is told by the number of the variant. */
+/** Returns the codec of a step with one field. The variant number encodes its name. */
 function only<D extends Step['do'], F extends string, T>(does: D, field: F, codec: Codec<T>): Codec<Step> {
   return {
     read: (from) => ({ do: does, [field]: codec.read(from) }) as unknown as Step,
@@ -115,9 +115,9 @@ const MAX_RECORD_BYTES = 1024 * 1024;
 export const decodeRecord = (bytes: Uint8Array): CeremonyRecord => decode(record, bytes, MAX_RECORD_BYTES);
 export const encodeRecord = (value: CeremonyRecord): Uint8Array<ArrayBuffer> => encode(record, value);
 
-/** What a trustee signs. */
+/** Returns the bytes that a trustee signs. */
 export const messageBytes = (value: CeremonyMessage): Uint8Array<ArrayBuffer> => tagged('voting/sealed-ceremony/v1', message, value);
 
-/** H_C: what messages and proofs of the ceremony are bound to. */
+/** Returns H_C, which binds messages and proofs to this ceremony. */
 export const setupHash = ({ parameters, context, attempt, trustees }: CeremonySetup): string =>
   hash('voting/sealed-ceremony-setup/v1', parametersHash(parameters), context, number32(attempt), ...trustees);

@@ -4,7 +4,7 @@ import { challenge, number16 } from '../transcript';
 import type { ProvenPoint } from './messages';
 import { CeremonyRefusal } from './refusal';
 
-/** Which point of which trustee: coefficient j, or the transport key. */
+/** Identifies a trustee's point: coefficient j, or the transport key if null. */
 export interface Place {
   trustee: number;
   coefficient: number | null;
@@ -23,7 +23,7 @@ export function prove(ceremony: string, place: Place, x: bigint, u: bigint): Pro
   return { point, commitment, response: toScalar(u - c * x) };
 }
 
-/** The point, if the proof holds: R = vG + cX. */
+/** Checks R = vG + cX and returns the point. */
 export function verifyPoint(ceremony: string, place: Place, { point, commitment, response }: ProvenPoint): Element {
   const { trustee } = place;
   if (isIdentity(point)) throw new CeremonyRefusal('sealed_identity', trustee);

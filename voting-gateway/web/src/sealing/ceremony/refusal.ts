@@ -19,18 +19,18 @@ export type CeremonyCode =
   | 'ceremony_too_few'
   | 'ceremony_unsigned'
   | 'ceremony_no_key'
-  /** The setup itself: of t and n, of the keys. */
+  /** Invalid t, n or keys. */
   | 'ceremony_setup';
 
-/** Why a message was refused, a phase could not be closed, or nothing could begin. */
+/** The ceremony refused its setup, a message or the closing of a phase. */
 export class CeremonyRefusal extends Error {
   override readonly name = 'CeremonyRefusal';
 
   constructor(
     readonly code: CeremonyCode,
-    /** Whose fault it is, where it is one trustee's. */
+    /** The trustee at fault, if any. */
     readonly trustee?: number,
-    /** Place in the record, from 1; 0 is the setup. */
+    /** Position in the record, from 1; 0 is the setup. */
     readonly event?: number,
   ) {
     super(trustee === undefined ? code : `${code} (trustee ${trustee})`);
@@ -45,7 +45,7 @@ export class DealerError extends Error {
 
   constructor(
     readonly code: DealerCode,
-    /** Whose share is wrong. */
+    /** The dealer of the wrong share. */
     readonly dealer?: number,
   ) {
     super(dealer === undefined ? code : `${code} (dealer ${dealer})`);

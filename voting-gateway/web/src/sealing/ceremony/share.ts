@@ -1,4 +1,4 @@
-/** Shares on their way: hashed ElGamal with HKDF-SHA-512 and ChaCha20-Poly1305 (docs/SPEC.md, 20.3). */
+/** Encrypts shares: hashed ElGamal with HKDF-SHA-512 and ChaCha20-Poly1305 (docs/SPEC.md, 20.3). */
 import { chacha20poly1305 } from '@noble/ciphers/chacha.js';
 import { hkdf } from '@noble/hashes/hkdf.js';
 import { sha512 } from '@noble/hashes/sha2.js';
@@ -9,7 +9,7 @@ import { scalar } from '../../ballot/sealed';
 import { decodePoint, type Element, encodePoint, isIdentity, Point, times, toBigInt, toScalar } from '../group';
 import type { EncryptedShare } from './messages';
 
-/** From whom to whom a share goes, in which ceremony. */
+/** The ceremony, sender and recipient of a share. */
 export interface Route {
   ceremony: string;
   dealer: number;
@@ -37,7 +37,7 @@ export function sealShare(route: Route, share: bigint, e: bigint, transport: Ele
   return { recipient: route.recipient, ephemeral, sealed: hex(sealed) };
 }
 
-/** Decrypts a share with the recipient's secret transport key; null if it is not what was encrypted for it. */
+/** Decrypts a share with the recipient's secret transport key. Returns null if it is invalid. */
 export function openShare(route: Route, { ephemeral, sealed }: EncryptedShare, secret: bigint): bigint | null {
   const element = isIdentity(ephemeral) ? null : decodePoint(ephemeral);
   if (!element) return null;
@@ -45,7 +45,7 @@ export function openShare(route: Route, { ephemeral, sealed }: EncryptedShare, s
   try {
     plain = cipherOf(route, times(element, secret), ephemeral).decrypt(unhex(sealed));
   } catch {
-    return null; // the tag is not right
+    return null; // authentication failed
   }
   try {
     return toBigInt(scalar.read(new Reader(plain)));

@@ -1,4 +1,4 @@
-/** The ceremony as everyone sees it: a state machine over signed messages (docs/SPEC.md, 20.3). */
+/** The public state of a ceremony: a state machine over signed messages (docs/SPEC.md, 20.3). */
 import { type Codec, encode, fixed, struct, u16, unhex, vec } from '../../ballot/codec';
 import { isUsableKey, verify as verifySignature } from '../../ballot/strict';
 import { decodePoint, type Element, encodePoint, isIdentity, Point, timesPublic, toBigInt } from '../group';
@@ -23,7 +23,7 @@ import {
 import { verifyPoint } from './proof';
 import { type CeremonyCode, CeremonyRefusal } from './refusal';
 
-/** What the ceremony waits for. */
+/** The kind of message that the ceremony waits for. */
 export type CeremonyPhase = 'commit' | 'reveal' | 'deal' | 'check' | 'open' | 'sign' | 'done';
 
 const FOLLOWING: Record<CeremonyPhase, CeremonyPhase> = {
@@ -38,18 +38,18 @@ const FOLLOWING: Record<CeremonyPhase, CeremonyPhase> = {
 
 const MAX_TRUSTEES = 50;
 
-/** Z_l: what a trustee's decryptions are verified with. */
+/** Z_l: the key that verifies a trustee's partial decryptions. */
 export interface TrusteeKey {
   index: number;
   public: string;
 }
 
-/** What a ceremony gives. */
+/** The result of a completed ceremony. */
 export interface CeremonyOutcome {
   parameters: SealedElection['parameters'];
   /** K. */
   key: string;
-  /** Hash of everything said, signed by all who are left. */
+  /** Hash of all messages, signed by every active trustee. */
   transcript: string;
   trustees: TrusteeKey[];
 }
@@ -63,12 +63,12 @@ interface Revealed {
 
 interface Said {
   phase: CeremonyPhase;
-  /** Those left, ascending. */
+  /** The trustees not excluded, ascending. */
   active: number[];
   commitments: Map<number, string>;
   revealed: Map<number, Revealed>;
   dealt: Map<number, EncryptedShare[]>;
-  /** Complaints by who makes them. */
+  /** The accused dealers, by complainant. */
   complaints: Map<number, number[]>;
   opened: Map<number, OpenedShare[]>;
   signatures: Map<number, string>;
@@ -77,7 +77,7 @@ interface Said {
 
 const refused = (code: CeremonyCode, trustee?: number): CeremonyRefusal => new CeremonyRefusal(code, trustee);
 
-/** Whether there are as many distinct usable keys as trustees, and a threshold that they can reach. */
+/** Checks the threshold, and that every trustee has a distinct, valid key. */
 function checkSetup({ parameters: { trustees, threshold }, trustees: keys }: CeremonySetup): void {
   const inRange = threshold >= 1 && threshold <= trustees && trustees <= MAX_TRUSTEES && keys.length === trustees;
   if (!inRange) throw refused('ceremony_setup');
@@ -85,7 +85,7 @@ function checkSetup({ parameters: { trustees, threshold }, trustees: keys }: Cer
     if (!isUsableKey(unhex(key)) || keys.indexOf(key) !== at) throw refused('ceremony_setup', at + 1);
 }
 
-/** A ceremony as everyone sees it. Whatever order the messages of a phase come in, the outcome is the same. */
+/** A ceremony. The order of messages within a phase does not affect the outcome. */
 export class Ceremony {
   /** H_C. */
   readonly hash: string;
@@ -124,7 +124,7 @@ export class Ceremony {
     }
   }
 
-  /** Takes a message, or refuses it and changes nothing. When the last message of a phase is in, the next one begins. */
+  /** Applies a message, or throws and changes nothing. The last message of a phase starts the next phase. */
   apply(signed: SignedMessage): void {
     const { ceremony, trustee, step } = signed.message;
     if (ceremony !== this.hash) throw refused('ceremony_other');
@@ -167,7 +167,7 @@ export class Ceremony {
     });
   }
 
-  /** Ends the phase: who has not delivered is left out. All who are left must sign, so that phase is not closed. */
+  /** Ends the phase and excludes the missing trustees. The `sign` phase cannot be closed: all active trustees must sign. */
   close(): void {
     const missing = this.missing();
     if (this.phase === 'done') return;
@@ -178,7 +178,7 @@ export class Ceremony {
     this.replaceBy(next, (after) => after.advance());
   }
 
-  /** Whom the phase waits for, ascending. */
+  /** Returns the trustees that the phase waits for, ascending. */
   missing(): number[] {
     const { phase, active, commitments, revealed, dealt, complaints, opened, signatures } = this.said;
     const of: Record<Exclude<CeremonyPhase, 'open' | 'done'>, Map<number, unknown>> = {
@@ -193,7 +193,7 @@ export class Ceremony {
     return active.filter((trustee) => !of[phase].has(trustee));
   }
 
-  /** Those left who complain of a dealer that is left. */
+  /** Returns the active trustees that complained about a dealer. */
   complainers(dealer: number): number[] {
     const { active, complaints } = this.said;
     return active.filter((by) => complaints.get(by)?.includes(dealer));
@@ -203,7 +203,7 @@ export class Ceremony {
     return this.said.phase;
   }
 
-  /** The trustees that are left, ascending. */
+  /** The trustees not excluded, ascending. */
   get active(): readonly number[] {
     return this.said.active;
   }
@@ -235,7 +235,7 @@ export class Ceremony {
     return revealed !== undefined && timesPublic(Point.BASE, share).equals(evaluate(revealed.coefficients, recipient));
   }
 
-  /** The hash that trustees sign: everything said before, by trustee, and who is left. */
+  /** Returns the hash that trustees sign. It covers all earlier messages and the active trustees. */
   transcript(): string {
     const { commitments, revealed, dealt, complaints, opened, active } = this.said;
     const points = new Map([...revealed].map(([trustee, one]) => [trustee, one.points]));
@@ -250,7 +250,7 @@ export class Ceremony {
     return hash('voting/sealed-transcript/v1', this.hash, ...inputs);
   }
 
-  /** What came of it, once all have signed. */
+  /** Returns the result, or null until all have signed. */
   outcome(): CeremonyOutcome | null {
     if (this.phase !== 'done') return null;
     const { parameters } = this.setup;
@@ -263,7 +263,7 @@ export class Ceremony {
     };
   }
 
-  /** Σ C_ij over those who are left. */
+  /** Σ C_ij over the active trustees. */
   private sumOf(j: number): Element {
     const { active, revealed } = this.said;
     return active.reduce((sum, trustee) => sum.add(revealed.get(trustee)?.coefficients[j] ?? Point.ZERO), Point.ZERO);
@@ -276,7 +276,7 @@ export class Ceremony {
     const before = said.phase;
     said.phase = FOLLOWING[before];
     if (before === 'check') {
-      // To open as many shares as decrypt would give the polynomial away, and one of so many accusers is honest.
+      // Exclude a dealer with t complaints: opening t shares would reveal the polynomial, and one of t accusers is honest.
       const accused = said.active.filter((dealer) => this.complainers(dealer).length >= threshold);
       said.active = said.active.filter((trustee) => !accused.includes(trustee));
     }
@@ -330,7 +330,7 @@ export class Ceremony {
     };
   }
 
-  /** Goes on from another state, or stays in this one if that is refused. */
+  /** Switches to `next` and runs the callback. Rolls back if it throws. */
   private replaceBy(next: Said, goOn: (after: this) => void): void {
     const before = this.said;
     this.said = next;

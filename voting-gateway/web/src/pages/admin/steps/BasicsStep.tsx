@@ -8,7 +8,7 @@ import type { DraftState } from '../useDraft';
 interface BasicsStepProps {
   state: DraftState;
   wantsTitle: boolean;
-  /** Whether it begins with what is voted on. */
+  /** Whether to offer the presets first. */
   isNew: boolean;
 }
 

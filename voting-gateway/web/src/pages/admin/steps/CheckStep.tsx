@@ -24,11 +24,11 @@ interface CheckStepProps {
   /** Whether a list of voters is entered and not added. */
   waiting: boolean;
   onGo: (step: Step) => void;
-  /** Leads to where a refusal is mended. */
+  /** Opens the step where a refusal can be fixed. */
   onMend: (step: Step) => void;
 }
 
-/** What is there, what is missing, and the publication. */
+/** The last step: the summary, the open issues and the publish button. */
 export function CheckStep({ id, state, waiting, onGo, onMend }: CheckStepProps) {
   const t = useTranslations('admin.check');
   const queries = useQueryClient();
@@ -121,7 +121,7 @@ function CheckLine({ step, isOpen, draft, onRoll, onGo }: CheckLineProps) {
   );
 }
 
-/** What a step has come to, in a line. */
+/** Summarizes the input of one step. */
 function Summary({ step, draft, onRoll }: { step: Step; draft: Draft; onRoll: number }) {
   const t = useTranslations();
   const [opens, closes] = [utcOf(draft.opens, draft.zone), utcOf(draft.closes, draft.zone)];

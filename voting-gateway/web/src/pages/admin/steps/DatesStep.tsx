@@ -12,7 +12,7 @@ export function DatesStep({ state: { draft, issues, change } }: { state: DraftSt
   const errorOf = useErrorOf(issues);
   const zones = useMemo(() => {
     const known = allZones();
-    // A browser may stand in a zone under a name that its own list does not have.
+    // The browser's list may not contain the name of its own zone.
     const names = known.includes(draft.zone) ? known : [draft.zone, ...known];
     return names.map((value) => ({ value, label: value.replaceAll('_', ' ') }));
   }, [draft.zone]);

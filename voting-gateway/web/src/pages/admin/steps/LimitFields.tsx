@@ -15,7 +15,7 @@ interface LimitFieldsProps {
   onChange: (news: Partial<QuestionDraft>) => void;
 }
 
-/** What the method of a question lets one set. */
+/** The fields for seats, limits, blank votes and option order. */
 export function LimitFields({ question, errorOf, onChange }: LimitFieldsProps) {
   const t = useTranslations('admin.questions');
   const id = useId();
@@ -23,7 +23,7 @@ export function LimitFields({ question, errorOf, onChange }: LimitFieldsProps) {
   const takes = settable(method);
   const asksSeats = takes.seats && (kind === null || ASKED[kind].seats);
   const asksLimits = takes.limits && (kind === null || ASKED[kind].limits);
-  /** As many marks as seats, until something else is said. */
+  /** The maximum of marks follows the seats until the user changes it. */
   const isEven = kind === 'seats' && method === 'plurality' && question.max === question.seats;
   const options = Math.max(1, contestOf(question).options.length);
   const usual = usualMax(method, options);
@@ -87,7 +87,7 @@ export function LimitFields({ question, errorOf, onChange }: LimitFieldsProps) {
   );
 }
 
-/** What winners need beyond the most votes, and what becomes of a tie. */
+/** The fields for majority, turnout quorum and ties. */
 export function WinnerFields({ question, errorOf, onChange }: LimitFieldsProps) {
   const t = useTranslations('admin.questions');
   const takes = settable(question.method);

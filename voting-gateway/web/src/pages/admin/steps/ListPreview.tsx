@@ -14,7 +14,7 @@ interface ListPreviewProps {
   onColumns: (columns: string[]) => void;
 }
 
-/** What the gateway makes of a list: its columns, who is new or corrected, and every line with a problem. */
+/** The preview of a voter list: its columns, additions, corrections and errors. */
 export function ListPreview({ preview, onColumns }: ListPreviewProps) {
   const t = useTranslations('admin.voters');
   const region = useRegion();
@@ -110,7 +110,7 @@ function Problems({ preview: { problems, errors } }: { preview: Preview }) {
   );
 }
 
-/** The first of many, and the rest on request. */
+/** A truncated list with a "show all" button. */
 function Folded({ title, count, children }: { title?: string; count: number; children: (shown: number) => React.ReactNode }) {
   const t = useTranslations('admin.voters');
   const [isWhole, setIsWhole] = useState(false);

@@ -11,7 +11,7 @@ interface OptionsEditorProps {
   onChange: (options: OptionDraft[]) => void;
 }
 
-/** The options that pasted lines are, without the bullets of a list; further cells of a table become the note. */
+/** Parses pasted lines as options. Bullets are removed, and extra table cells become the description. */
 export const optionsIn = (text: string): Pick<OptionDraft, 'name' | 'description'>[] =>
   text
     .split(/\r\n|\r|\n/)
@@ -21,7 +21,7 @@ export const optionsIn = (text: string): Pick<OptionDraft, 'name' | 'description
     })
     .filter(({ name }) => name !== '');
 
-/** The options of a question: written, noted, ordered and removed, with the keyboard as with the mouse. */
+/** Edits, reorders and removes the options of a question. */
 export function OptionsEditor({ options, onChange }: OptionsEditorProps) {
   const t = useTranslations('admin.questions');
   const root = useRef<HTMLFieldSetElement>(null);
@@ -32,7 +32,7 @@ export function OptionsEditor({ options, onChange }: OptionsEditorProps) {
     refocus(option.key);
     onChange([...options.slice(0, place + 1), option, ...options.slice(place + 1)]);
   };
-  /** Makes an option of each line that a field has been given; lines left empty elsewhere go. */
+  /** Replaces an option with one per line of `text`, and removes empty options. */
   const split = (place: number, text: string): void => {
     const { description: note = '', withdrawn = false } = options[place] ?? {};
     const lines = optionsIn(text).map(({ name, description }, at) =>
@@ -90,7 +90,7 @@ interface OptionLineProps {
   count: number;
   onChange: (news: Partial<OptionDraft>) => void;
   onEnter: () => void;
-  /** What the field holds once several lines are pasted into it. */
+  /** Called with the field's new content when several lines are pasted. */
   onLines: (text: string) => void;
   onMove: (to: number, button: string) => void;
   onRemove: () => void;
@@ -136,7 +136,7 @@ function OptionLine({ option, place, count, onChange, onEnter, onLines, onMove, 
             aria-label={t('optionDescription', { number })}
             placeholder={t('notePlaceholder')}
             value={option.description}
-            // It has just been asked for.
+            // An empty note means that the user has just added it.
             autoFocus={option.description === ''}
             onChange={(event) => onChange({ description: event.target.value })}
           />

@@ -4,7 +4,7 @@ import { ContestField } from '../../vote/ContestField';
 import { EMPTY } from '../../vote/selection';
 import { contestOf, type QuestionDraft } from '../draft';
 
-/** The question as it will stand on the ballot, to be tried. */
+/** An interactive preview of a question on the ballot. */
 export function Preview({ question }: { question: QuestionDraft }) {
   const t = useTranslations('admin.questions');
   const id = useId();
@@ -20,7 +20,7 @@ export function Preview({ question }: { question: QuestionDraft }) {
       ) : (
         <>
           <p className="muted small">{t('previewHint')}</p>
-          {/* What was tried makes sense for this shape of ballot only. */}
+          {/* The key resets the trial choices when the ballot's shape changes. */}
           <Tried key={shape} contest={{ ...contest, title: contest.title || t('previewTitle') }} />
         </>
       )}

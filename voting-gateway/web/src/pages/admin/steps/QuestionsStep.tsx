@@ -21,7 +21,7 @@ const MAX_QUESTIONS = 50;
 
 interface QuestionsStepProps {
   state: DraftState;
-  /** Whether one has been here before: nobody is told at the first letter what is still to come. */
+  /** Whether the user has visited this step before. Errors are hidden on the first visit. */
   isSeen: boolean;
 }
 
@@ -132,7 +132,7 @@ function QuestionCard({ question, place, count, issues, onChange, onMove, onRemo
   );
 }
 
-/** What is voted on, or how it is counted, for those who want to say that. */
+/** Selects a preset or a count method. */
 function KindFields({ question, onChange }: Pick<QuestionCardProps, 'question' | 'onChange'>) {
   const t = useTranslations();
   const { kind, method, seats } = question;

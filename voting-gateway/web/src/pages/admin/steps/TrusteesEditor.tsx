@@ -17,19 +17,19 @@ import { useRefocus } from '../useRefocus';
 interface TrusteesEditorProps {
   draft: Draft;
   office: Office;
-  /** The draft as the server has it, with the links of those who are to make a key. */
+  /** The saved draft, which has the trustees' invitation links. */
   saved: Election | null;
   issues: Issue[];
   onChange: (news: Partial<Draft>) => void;
 }
 
-/** Who opens the result: the office's own trustees as they are, or others by name. */
+/** Chooses the trustees: the gateway's default ones, or others by name. */
 export function TrusteesEditor({ draft, office, saved, issues, onChange }: TrusteesEditorProps) {
   const t = useTranslations('admin.trustees');
   const isOffice = office !== undefined && JSON.stringify(trusteesOf(draft)) === JSON.stringify(office.trustees.map(({ name, key }) => ({ name, key })));
   const names = JSON.stringify(trusteesOf(draft).map(({ name }) => name));
   const sealing = saved?.sealing;
-  // A link belongs to a name, and is there once the name is saved.
+  // Links exist only for saved names.
   const hasLinks = sealing !== undefined && hasAwaited(sealing) && JSON.stringify(sealing.trustees.map(({ name }) => name)) === names;
   const root = useRef<HTMLFieldSetElement>(null);
   const refocus = useRefocus(root);
@@ -116,12 +116,12 @@ function Names({ trustees, onChange }: NamesProps) {
 
 type NumbersProps = Pick<TrusteesEditorProps, 'draft' | 'issues' | 'onChange'> & { isOffice: boolean };
 
-/** What few need to change, and keys of people who have one already. */
+/** The advanced fields: threshold, minimum of ballots and existing public keys. */
 function Numbers({ draft, isOffice, issues, onChange }: NumbersProps) {
   const t = useTranslations('admin.trustees');
   const errorOf = useErrorOf(issues);
   const count = trusteesOf(draft).length;
-  // An error must not be hidden; and what was opened stays open when it is mended.
+  // Start open if there is an error inside, and stay open once it is fixed.
   const [isOpen] = useState(issues.some(({ code }) => ['trusteeKey', 'threshold', 'minBallots'].includes(code)));
   return (
     <details className="more" open={isOpen}>

@@ -65,7 +65,7 @@ function AddList({ id, list, onList }: { id: string; list: VoterList; onList: (l
     onList(changed);
   };
   const { preview } = looked;
-  // Who is only corrected is not added.
+  // The label "Add N voters" would mislead if the list also corrects voters.
   const count = preview === undefined || preview.corrected > 0 ? 0 : preview.added;
   return (
     <div className="card stack">
@@ -85,7 +85,7 @@ function AddList({ id, list, onList }: { id: string; list: VoterList; onList: (l
   );
 }
 
-/** How far the gateway is with a long list. */
+/** The progress of an import. */
 function Importing({ id }: { id: string }) {
   const t = useTranslations('admin.voters');
   const region = useRegion();

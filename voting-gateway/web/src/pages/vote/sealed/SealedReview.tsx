@@ -1,4 +1,4 @@
-/** The last page where ballots are sealed: this one is cast as any other, or opened to see whether this device is honest. */
+/** The review page of a sealed election. The voter casts the ballot, or challenges it to test the device. */
 import { useEffect, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Link } from 'wouter';
@@ -37,10 +37,10 @@ export default function SealedReview({ certified, ...props }: SealedReviewProps)
   );
 }
 
-/** What means no more than that there is no ballot yet. */
+/** Codes that mean a harmless failure rather than tampering. */
 const UNREADY: ReadonlySet<string> = new Set(['seal_no_key', 'seal_failed']);
 
-/** What has to be said here in words of its own: that one should not vote. Why is for those who are told. */
+/** Shows a sealing problem. If it suggests tampering, it warns the voter not to vote here. */
 function SealProblem({ problem, onRetry }: { problem: Problem; onRetry: () => void }) {
   const t = useTranslations();
   const key = `sealed.problems.${problem.code}` as MessageKey;
@@ -64,8 +64,8 @@ interface HonestyProps {
 }
 
 /**
- * The code commits this device to what the ballot holds. It stands here for everybody, before anything tells the device whether this
- * voter will test it: a device that could know would lie to the others.
+ * Shows the ballot code, which commits this device to the ballot's content. Every voter sees it before choosing whether to
+ * challenge: a device that knew the choice earlier could cheat those who do not.
  */
 function Honesty({ ballot, certified, onTest }: HonestyProps) {
   const t = useTranslations();
@@ -112,7 +112,7 @@ interface SealTestProps {
   onAgain: () => void;
 }
 
-/** What became of the test: what the ballot held. It is void, so that code and choices may stand together here. */
+/** Shows the outcome of a challenge. The ballot is void, so its code and choices may appear together. */
 function SealTest({ election, cast, onRetry, onAgain }: SealTestProps) {
   const t = useTranslations('sealed.vote');
   const box = useRef<HTMLDivElement>(null);
@@ -143,7 +143,7 @@ function SealTest({ election, cast, onRetry, onAgain }: SealTestProps) {
   );
 }
 
-/** The test is public by now, and its code all that finds it. */
+/** A link for checking the published challenge on another device. */
 function SecondDevice({ id, code }: { id: string; code: string }) {
   const t = useTranslations('sealed.check');
   const path = `/app/check-seal/${id}/${code}`;

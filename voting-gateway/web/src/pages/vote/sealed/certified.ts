@@ -1,6 +1,6 @@
 /**
- * What ballots of a sealed election are sealed to, without believing the gateway: computed from the definition that the page shows,
- * and certified by a quorum of the authorities that this browser relies on.
+ * Verifies a sealed election's key without trusting the gateway. The context computed from the shown definition and key must be
+ * the one that a quorum has certified.
  */
 import { Problem } from '../../../api/problem';
 import type { Election } from '../../../api/types';
@@ -11,7 +11,7 @@ import { ballotContext, contestOf, electionHash, type SealedContest, type Sealin
 
 export interface Certified {
   sealing: Sealing;
-  /** What ballots name as their context. */
+  /** The ballots' context. */
   context: string;
   /** How many authorities have signed the certificate, and how many there are. */
   signers: number;
@@ -38,7 +38,7 @@ export async function certified(election: Election, proof: string, trusted: Trus
   return { sealing: { id, electionHash: hash, key, contests }, context: check.context, signers: check.signers.length, all: check.authorities.length };
 }
 
-/** H_E; null if the gateway tells something else than hexadecimal digits. */
+/** Returns H_E, or null if an input is not hexadecimal. */
 function hashOf(made: Parameters<typeof electionHash>[0]): string | null {
   try {
     return electionHash(made);

@@ -1,4 +1,4 @@
-/** Voting in a sealed election without a browser's worker: what is believed, what is sealed, what is kept. */
+/** Voting in a sealed election, run without a worker. */
 import 'fake-indexeddb/auto';
 import { beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Problem } from '../../../api/problem';

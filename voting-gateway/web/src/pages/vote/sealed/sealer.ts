@@ -1,4 +1,4 @@
-/** The worker that seals, seen from the page. */
+/** The page's handle to the sealing worker. */
 import { Problem } from '../../../api/problem';
 import type { BallotContent } from '../../../ballot';
 import type { Answer, Opened, SealTask, Task } from './task';

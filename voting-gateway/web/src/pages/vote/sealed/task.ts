@@ -1,4 +1,4 @@
-/** What the worker does: seals a ballot, and opens the one that it has sealed. Pure but for the randomness. */
+/** The tasks of the sealing worker: seal a ballot, and open the last one. */
 import type { BallotContent, Selection } from '../../../ballot/ballot';
 import { open, OpeningError, seal, type Challenge, type PreparedBallot, type Sealing } from '../../../sealing';
 
@@ -12,7 +12,7 @@ export interface SealTask {
 
 export type Task = SealTask | { do: 'open' };
 
-/** A ballot that is opened, and what it held; null if what should open it does not. */
+/** A challenge and its selections. `held` is null if the opening does not match. */
 export interface Opened {
   challenge: Challenge;
   held: Selection[] | null;
@@ -20,7 +20,7 @@ export interface Opened {
 
 export type Answer = { sealed: BallotContent } | { opened: Opened } | { failed: string };
 
-/** Holds the ballot sealed last, and nothing of it after it was opened. */
+/** Returns a task handler. It holds the last sealed ballot until that is opened. */
 export function newTasks(): (task: Task) => Answer {
   let last: { prepared: PreparedBallot; election: Sealing } | null = null;
   return (task) => {
@@ -42,7 +42,7 @@ export function newTasks(): (task: Task) => Answer {
   };
 }
 
-/** Computed anew from ballot and opening, as anyone would. */
+/** Recomputes the selections from the opening, as any verifier would. */
 function heldBy(election: Sealing, { ballot, opening }: Challenge): Selection[] | null {
   try {
     return open(election, ballot, opening);

@@ -1,4 +1,4 @@
-/** Voting in a sealed election: checks what the ballot is sealed to, seals, signs; and tests seals. */
+/** Voting in a sealed election: verifies the key, then seals and signs a ballot, or challenges it. */
 import { Problem, problemFrom } from '../../../api/problem';
 import type { Election } from '../../../api/types';
 import { BallotError, signBallot, type SealedBallot, type Selection } from '../../../ballot/ballot';
@@ -14,9 +14,9 @@ import type { Tested } from '../cast';
 import { certified, type Certified } from './certified';
 import { WorkerSealer, type Sealer } from './sealer';
 
-/** The variant of the ledger's entries that tests a seal. */
+/** The variant number of a challenge entry. */
 const CHALLENGE = 7;
-/** What the gateway says of a challenge that stands on the ledger already. */
+/** Codes for a challenge that is already recorded. */
 const STANDS_ALREADY = new Set(['duplicate_ballot', 'ballot_voided', 'ciphertext_seen']);
 
 export interface Ready {
@@ -25,7 +25,7 @@ export interface Ready {
 }
 
 export class SealedVoting {
-  /** An opened ballot on its way to the ledger: sent again if no answer came. */
+  /** The pending challenge, stored for retries. */
   private opened: { hash: string; entry: string; held: Selection[] | null } | null = null;
   private tries = 0;
 
@@ -46,7 +46,7 @@ export class SealedVoting {
     return { ballot, certified: known };
   }
 
-  /** Opens the ballot sealed last, for everyone, and compares what it held with what was chosen. */
+  /** Publishes the opening of the last ballot, and compares its selections with `chosen`. */
   async open(ballot: SealedBallot, chosen: Selection[]): Promise<Tested> {
     if (this.opened?.hash !== ballot.hash) {
       const { challenge, held } = await this.sealer.open();

@@ -1,4 +1,4 @@
-/** Seals beside the page, which stays quick; ending the worker forgets all that it knew. */
+/** The entry point of the sealing worker. Terminating it erases the choices and the randomness. */
 import { newTasks, type Task } from './task';
 
 const perform = newTasks();
