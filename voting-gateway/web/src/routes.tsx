@@ -4,15 +4,13 @@
  * A new page is one entry here and one file with a default export. Its code and its section of texts load on the first visit.
  */
 import { lazy, type ComponentType, type LazyExoticComponent } from 'react';
-import type { MessageKeys, NestedKeyOf } from 'use-intl';
+import type { Role } from './api/types';
 import { readyOr } from './app/ready';
-import type { Messages } from './i18n';
+import type { MessageKey } from './i18n/messages';
 import { withWords } from './i18n/sections';
 
 /** `public`: everyone. `member`: any signed-in user. A role: its holders and administrators. */
-export type Access = 'public' | 'member' | 'auditor' | 'organiser' | 'admin';
-
-export type MessageKey = MessageKeys<Messages, NestedKeyOf<Messages>>;
+export type Access = 'public' | 'member' | Role;
 
 export interface AppRoute {
   path: string;

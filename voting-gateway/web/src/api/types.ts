@@ -1,13 +1,14 @@
-/** Shapes of the API under short names. */
+/** Short names for the API's types. All of them derive from the generated `schema.ts`. */
 import type { components } from './schema';
 
-type Schemas = components['schemas'];
+export type Schemas = components['schemas'];
 
 export type Account = Schemas['User'];
 export type Session = Schemas['Session'];
 export type Election = Schemas['Election'];
 export type ElectionListItem = Schemas['ElectionListItem'];
 export type NewElection = Schemas['NewElection'];
+export type NewContest = Schemas['NewContest'];
 export type Contest = Schemas['ContestModel'];
 export type Method = Schemas['Method'];
 export type Sealing = Schemas['SealingModel'];
@@ -27,21 +28,21 @@ export type ListPreview = Schemas['ListPreview'];
 export type LateRequest = Schemas['LateRequest'];
 export type Withdrawal = Schemas['WithdrawalModel'];
 export type WithdrawalRequest = Schemas['WithdrawalRequest'];
+export type Majority = Schemas['MajorityRule'];
+export type OptionOrder = Schemas['OptionOrder'];
+export type Revote = Schemas['Revote'];
+export type Secrecy = Schemas['SecrecyRule'];
+export type Timing = Schemas['TimingRule'];
+export type Visibility = Schemas['Visibility'];
 export type TieRule = Schemas['TieRule'];
 export type QuorumBase = Schemas['QuorumBase'];
 export type Decision = Schemas['Decision'];
 export type Receipt = Schemas['ReceiptModel'];
 export type BallotStatus = Schemas['BallotStatus'];
+export type ListedBallot = Schemas['BallotEvent'];
+export type Role = Schemas['Role'];
+export type MailLanguage = Schemas['MailLanguage'];
 export type LineError = Schemas['LineError'];
 
-/** The network; a demonstration tells its accounts. */
 export type Network = Schemas['Network'];
-export type DemoAccount = NonNullable<Network['demo']>[number];
-
-/** A ballot as the public list shows it. */
-export interface ListedBallot {
-  position: string;
-  at: string;
-  ballot_hash: string;
-  code: string;
-}
+export type DemoAccount = Schemas['DemoAccount'];

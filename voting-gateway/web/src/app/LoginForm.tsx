@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
 import { problemFrom, type Problem } from '../api/problem';
-import type { Account } from '../api/types';
+import type { Account, DemoAccount } from '../api/types';
 import { session } from '../session';
 import { Button } from '../ui/Button';
 import { Field } from '../ui/Field';
@@ -12,7 +12,7 @@ interface LoginFormProps {
   /** Fixes the address, to resume an expired session. */
   email?: string;
   /** An account to fill in. */
-  filled?: { email: string; password: string } | null;
+  filled?: DemoAccount | null;
   onDone: (account: Account) => void;
 }
 

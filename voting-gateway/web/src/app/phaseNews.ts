@@ -1,5 +1,6 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { useEffect } from 'react';
+import { isDraft } from '../api/phases';
 import type { Election } from '../api/types';
 import { reduceStatus, type Status } from '../services/live';
 import { useLive } from './live';
@@ -14,7 +15,7 @@ const hasMovedOn = (news: Status, shown: Shown): boolean => isLater(news.phase, 
 function useNews(election: Shown, isNews: (news: Status, shown: Shown) => boolean): void {
   const { id, phase } = election;
   const queries = useQueryClient();
-  const { data: news } = useLive(phase === 'draft' || phase === 'ready' ? null : `election:${id}:status`, reduceStatus);
+  const { data: news } = useLive(isDraft(phase) ? null : `election:${id}:status`, reduceStatus);
   const isOld = news !== undefined && isNews(news, election);
   useEffect(() => {
     if (isOld) void queries.invalidateQueries({ queryKey: ['election', id] });

@@ -1,10 +1,11 @@
 /** Bundles (docs/SPEC.md, section 17): one election with everything that proves it, frame by frame. */
+import type { Phase } from '../api/phases';
 import { type Codec, concat, decode, encode, enumeration, fixed, Malformed, opt, Reader, struct, u16, u32, u64, vec } from '../ballot/codec';
 import { type PathStep, statePath } from '../ballot/election';
 import { type Handover, handover } from '../ballot/epochs';
 import { type Genesis, genesis } from '../ballot/genesis';
 import { type Certificate, certificate, type Header, header } from '../ballot/ledger';
-import { MAX_ENTRY_BYTES, type Phase, phase } from './entries';
+import { MAX_ENTRY_BYTES, phase } from './entries';
 import { report, type Report } from './report';
 
 export interface Opening {

@@ -4,6 +4,7 @@
  */
 import { encode, u16, unhex } from '../ballot/codec';
 import type { DefinedContest } from '../ballot/definition';
+import { usesScores } from '../ballot/form';
 import { partsOf } from './hashing';
 import type { ContestReport } from './report';
 import type { Sums } from './selection';
@@ -20,6 +21,7 @@ export interface Decided {
   verdict: ContestReport['verdict'];
 }
 
+/** Whether `decide` implements a method. For any other, the browser verifies the sums but not the winners. */
 export const isDecidedBySums = (method: string): boolean => ['plurality', 'approval', 'score'].includes(method);
 
 /** Returns `whole * of / parts`, rounded up. */
@@ -27,7 +29,7 @@ const part = (whole: bigint, of: bigint, parts: bigint): bigint => (whole * of +
 
 /** Removes the votes for withdrawn options. In a single-mark contest, those ballots become blank. */
 function struck({ method, max, withdrawn }: DefinedContest, sums: Sums): Sums {
-  const emptied = method !== 'score' && max === 1 ? withdrawn.reduce((sum, option) => sum + (sums.options[option] ?? 0n), 0n) : 0n;
+  const emptied = !usesScores(method) && max === 1 ? withdrawn.reduce((sum, option) => sum + (sums.options[option] ?? 0n), 0n) : 0n;
   return { ...sums, options: sums.options.map((votes, option) => (withdrawn.includes(option) ? 0n : votes)), blank: sums.blank + emptied };
 }
 

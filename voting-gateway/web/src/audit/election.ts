@@ -2,6 +2,7 @@
  * Replays one election's ledger entries through the state machine (docs/SPEC.md, section 13). It skips the limits on a
  * definition's texts and numbers, which do not affect the count.
  */
+import type { Phase } from '../api/phases';
 import type { BallotContent, Selection } from '../ballot/ballot';
 import { codeOfHash } from '../ballot/code';
 import { concat, encode, hex, u16, u64, unhex } from '../ballot/codec';
@@ -14,7 +15,7 @@ import { sealedSelections } from '../sealing/ballot';
 import { Ceremony, CeremonyRefusal, type TrusteeKey } from '../sealing/ceremony';
 import type { PartialDecryption } from '../sealing/decrypt';
 import { MAX_TOTAL } from '../sealing/dlog';
-import type { Act, Certification, Entry, Extension, Gone, KeyReplacement, Phase, TrusteeAct } from './entries';
+import type { Act, Certification, Entry, Extension, Gone, KeyReplacement, TrusteeAct } from './entries';
 import { Fault, require } from './fault';
 import { digestOf, leafOf, partsOf, rootOf } from './hashing';
 import { checkSelection } from './selection';

@@ -1,4 +1,5 @@
 /** Codecs for the ledger entries that belong to an election (docs/SPEC.md, section 9). */
+import { type Phase, PHASES } from '../api/phases';
 import { ballotContent, type BallotContent } from '../ballot/ballot';
 import { type Codec, constant, decode, enumeration, fixed, Malformed, names, struct, text, u16, u32, u64, vec } from '../ballot/codec';
 import { type Definition, definition, time } from '../ballot/definition';
@@ -7,8 +8,6 @@ import { type Challenge, challengeBytes, challengeCodec } from '../sealing/ballo
 import { signedMessage, type SignedMessage } from '../sealing/ceremony/messages';
 import { partialDecryption, type PartialDecryption } from '../sealing/decrypt';
 
-export const PHASES = ['draft', 'ready', 'scheduled', 'open', 'closed', 'tallied', 'published', 'cancelled'] as const;
-export type Phase = (typeof PHASES)[number];
 export const phase: Codec<Phase> = names<Phase>(...PHASES);
 
 export type Act =
@@ -204,4 +203,3 @@ export function signatureOf(entry: Entry): { key: string; bytes: Uint8Array; cha
     }
   }
 }
-

@@ -2,6 +2,7 @@
  * Verifies a whole election without trusting the gateway: the board, the bundle's ledger, every entry, the proofs of sealed
  * ballots, the sums, their decryption and the published result.
  */
+import { phaseIndex } from '../api/phases';
 import { hex, Malformed } from '../ballot/codec';
 import { definition as definitionCodec, type Definition } from '../ballot/definition';
 import type { Trusted } from '../ballot/finality';
@@ -10,7 +11,6 @@ import type { Aggregate } from '../sealing/tally';
 import { type Ask, type Checkpoint, type Entries, readCheckpoint, readEntries, readHashes } from './board';
 import { type Bundle, readBundle } from './bundle';
 import type { ElectionReplay } from './election';
-import { PHASES } from './entries';
 import { type Check, Fault, require } from './fault';
 import { digestOf } from './hashing';
 import { ballotsIn, codeIn, replayLedger } from './ledger';
@@ -108,7 +108,7 @@ export async function verifyEverything(asked: Asked, ask: Ask, tell: Tell): Prom
   const replay = await replayLedger(bundle, { id: asked.id, chain: asked.chain, genesis }, (done, of) => step('ledger', done, of)).catch((error: unknown) => {
     throw error instanceof Fault ? named(error, missingIn(shown, board)) : error;
   });
-  require(rank(replay.phase) >= rank(asked.phase), 'ledger', 'older_bundle', { detail: replay.phase });
+  require(phaseIndex(replay.phase) >= phaseIndex(asked.phase), 'ledger', 'older_bundle', { detail: replay.phase });
   compareBoard(board, shown);
   if (replay.phase !== 'open' && board.checkpoint.size > shown.length) throw named(new Fault('complete', 'not_in_ledger'), missingIn(shown, board));
   const { definition } = replay;
@@ -197,8 +197,6 @@ function missingIn(shown: Shown, { entries, hashes }: Board): string[] {
   const known = new Set(shown.map(({ leaf }) => leaf));
   return (entries?.entries ?? []).flatMap((entry, at) => (known.has(hashes[at] ?? '') ? [] : [codeIn(entry)]));
 }
-
-const rank = (phase: string): number => PHASES.findIndex((known) => known === phase);
 
 function named(fault: Fault, codes: readonly string[]): Fault {
   fault.ballots = [...new Set([...fault.ballots, ...codes])].filter((code) => code !== '');

@@ -1,4 +1,5 @@
 /** Compares the locally computed sums with the certified report and the published result. */
+import type { ElectionResult } from '../api/types';
 import type { Definition } from '../ballot/definition';
 import { decide, type Decided, isDecidedBySums } from './decide';
 import type { ContestReport, Report } from './report';
@@ -8,10 +9,7 @@ import { require } from './fault';
 import type { Sums } from './selection';
 
 /** The part of `GET /elections/ID/results` that is compared. */
-export interface Published {
-  report?: string | null;
-  contests: { ballots: number; weight: number; blank: number; options: { id: string; votes: number }[] }[];
-}
+export type Published = Pick<ElectionResult, 'report' | 'contests'>;
 
 /** Checks that the certified report belongs to this election and has the locally computed sums. */
 export function compareReport(report: Report, replay: ElectionReplay, definition: Definition, sums: readonly Sums[]): void {

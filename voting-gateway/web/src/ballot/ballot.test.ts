@@ -66,7 +66,7 @@ describe('ballots.json', () => {
   });
 });
 
-describe('sealing', () => {
+describe('signing', () => {
   it('signs what it says, and says it in one form', async () => {
     const made = await make(
       { marks: [2, 0] },

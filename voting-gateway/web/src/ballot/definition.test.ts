@@ -14,7 +14,7 @@ const names = plain.options.map(({ name }) => name);
 
 const written = (contest: DefinedContest): Uint8Array => encode(definition, { ...election, contests: [contest] });
 
-it.each([
+it.each<[Partial<DefinedContest>, number]>([
   [{ unranked: 'no-opinion' }, 0x04],
   [{ earlier_stages: 'ignore' }, 0x08],
   [{ order: 'drawn' }, 0x40],

@@ -2,66 +2,31 @@
  * Encodes an election's definition (docs/SPEC.md, section 8) and computes its context. A page computes the context from the
  * definition that it shows, so a gateway cannot get a ballot signed for a different one.
  */
+import { MAJORITIES, OPTION_ORDERS, QUORUM_BASES, REVOTES, TIE_RULES, TIMINGS, VISIBILITIES } from '../api/enums';
+import type { Contest, Election, Sealing, Trustee } from '../api/types';
 import { bool, type Codec, constant, enumeration, fixed, names, struct, text, u16, u64, u8, unhex, vec } from './codec';
 import { METHODS } from '../api/counting';
 import { digest, parts } from './hash';
 
-/** What winners need beyond the most votes. */
-export interface Thresholds {
-  majority: string;
-  quorum_percent: number;
-  /** What decides between options that are tied: `lot`, or nothing where they `fail`. */
-  ties?: string;
-  /** What the quorum is a part of: the number of `voters`, or the `weight` of their votes. */
-  quorum_of?: string;
-}
+type Optional<T, K extends keyof T> = Omit<T, K> & Partial<Pick<T, K>>;
 
-/** A contest, in the words of the API. */
-export interface DefinedContest {
-  title: string;
-  method: string;
-  seats: number;
-  min: number;
-  max: number;
-  allow_blank: boolean;
-  max_score: number;
+/** The API's thresholds. Decoding omits the rules that have their default. */
+export type Thresholds = Optional<Contest['thresholds'], 'ties' | 'quorum_of'>;
+
+/** The API's contest, all of which is signed. Decoding omits the rules that have their default. */
+export interface DefinedContest extends Optional<Omit<Contest, 'thresholds' | 'options'>, 'order'> {
   thresholds: Thresholds;
-  /** Whether voters see the options as they are `listed`, or each in an order `drawn` for them. */
-  order?: string;
-  /** What a ballot says of those whom it does not rank: they are its `last`, or it has `no-opinion` of them. */
-  unranked?: string;
-  /** Whether earlier stages of a count `decide` ties, or it has to `ignore` them. */
-  earlier_stages?: string;
-  /** The names of all options as they are listed, if that order decides ties. */
-  tie_order?: string[];
-  withdrawn: number[];
-  options: { name: string; description?: string }[];
+  options: Optional<Contest['options'][number], 'description'>[];
 }
 
-/** Who decrypts the sums of a sealed election. */
-export interface Trustees {
-  threshold: number;
-  min_ballots: number;
-  trustees: { name: string; key: string }[];
-}
+/** The signed part of a sealed election's trustee settings. */
+export type Trustees = Pick<Sealing, 'threshold' | 'min_ballots'> & { trustees: Pick<Trustee, 'name' | 'key'>[] };
 
-/** What voters rely on, in the words of the API: an election as `GET /elections/ID` tells it is one. */
-export interface Definition {
-  id: string;
-  title: string;
-  description: string;
+/** The signed fields of the API's election. */
+export interface Definition
+  extends Pick<Election, 'id' | 'title' | 'description' | 'start_date' | 'end_date' | 'timing' | 'revote' | 'secrecy' | 'results' | 'registrar' | 'created_by'> {
   contests: DefinedContest[];
-  start_date: string;
-  end_date: string;
-  timing: string;
-  revote: string;
-  /** `open` or `sealed`. */
-  secrecy: string;
-  /** Who decrypts, where it is sealed. */
   sealing?: Trustees;
-  results: string;
-  registrar: string;
-  created_by: string;
 }
 
 /** A time: RFC 3339 in memory, Unix milliseconds in bytes. */
@@ -70,7 +35,7 @@ export const time: Codec<string> = {
   write: (to, value) => u64.write(to, BigInt(Date.parse(value))),
 };
 
-const option: Codec<{ name: string; description?: string }> = {
+const option: Codec<DefinedContest['options'][number]> = {
   read: (from) => ({ name: text.read(from), description: text.read(from) }),
   write(to, { name, description }) {
     text.write(to, name);
@@ -78,14 +43,13 @@ const option: Codec<{ name: string; description?: string }> = {
   },
 };
 
-const MAJORITIES = ['most-votes', 'simple', 'two-thirds', 'absolute'];
 /** The rules stored as flags, from bit 2 upwards: the name, the default, and the value when the bit is set. */
 const BESIDE = [
   ['unranked', 'last', 'no-opinion'],
   ['earlier_stages', 'decide', 'ignore'],
-  ['ties', 'lot', 'fail'],
-  ['quorum_of', 'voters', 'weight'],
-  ['order', 'listed', 'drawn'],
+  ['ties', ...TIE_RULES],
+  ['quorum_of', ...QUORUM_BASES],
+  ['order', ...OPTION_ORDERS],
   ['ties_by', 'lot', 'list'],
 ] as const;
 
@@ -97,12 +61,12 @@ type Rules = Thresholds & Beside;
 const thresholds: Codec<Rules> = {
   read(from) {
     const rules = u8.read(from);
-    const majority = MAJORITIES[rules % 4] ?? '';
+    const majority = MAJORITIES[rules % 4] ?? 'most-votes';
     const unusual = BESIDE.filter((_, bit) => (rules >> (2 + bit)) % 2).map(([rule, , word]) => [rule, word]);
     return { majority, quorum_percent: u8.read(from), ...(Object.fromEntries(unusual) as Partial<Rules>) };
   },
   write(to, rules) {
-    const bits = BESIDE.map(([rule, ...words]) => (words as string[]).indexOf(rules[rule] ?? words[0]));
+    const bits = BESIDE.map(([rule, ...words]) => (words as string[]).indexOf(rules[rule] ?? words[0] ?? ''));
     const places = [MAJORITIES.indexOf(rules.majority), ...bits];
     // An unknown value becomes NaN, which `u8` refuses.
     u8.write(to, places.includes(-1) ? NaN : places.reduce((byte, place, at) => byte + (place << (at === 0 ? 0 : at + 1))));
@@ -112,7 +76,7 @@ const thresholds: Codec<Rules> = {
 
 const writtenContest = struct<Omit<DefinedContest, keyof Beside | 'tie_order' | 'thresholds'> & { thresholds: Rules }>({
   title: text,
-  method: names<string>(...METHODS),
+  method: names(...METHODS),
   seats: u16,
   min: u16,
   max: u16,
@@ -163,10 +127,10 @@ const written: Codec<Written> = struct<Written>({
   contests: vec(contest),
   start_date: time,
   end_date: time,
-  timing: names<string>('fixed', 'officer'),
-  revote: names<string>('first-counts', 'last-counts'),
+  timing: names<string>(...TIMINGS),
+  revote: names<string>(...REVOTES),
   secrecy,
-  results: names<string>('voters', 'public', 'after-close'),
+  results: names<string>(...VISIBILITIES),
   registrar: fixed(32),
   created_by: text,
 });

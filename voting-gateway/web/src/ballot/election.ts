@@ -3,6 +3,7 @@
  *
  *   summary ─path─▶ state root ─parent hashes─▶ certified header ◀─ quorum
  */
+import { PHASES } from '../api/phases';
 import { fromBase64 } from './base64';
 import { type Codec, concat, decode, enumeration, fixed, names, struct, u32, u64, unhex, vec } from './codec';
 import { ends, type FinalityReason, linked, MAX_PROOF_BYTES, read, Refused, relyOn, signersOf, type Trusted, type TrustedSource } from './finality';
@@ -27,7 +28,7 @@ export interface Summary {
 export const summary: Codec<Summary> = struct<Summary>({
   id: fixed(16),
   context: fixed(32),
-  phase: names<string>('draft', 'ready', 'scheduled', 'open', 'closed', 'tallied', 'published', 'cancelled'),
+  phase: names<string>(...PHASES),
   acts: u32,
   rollSize: u64,
   certified: u64,

@@ -20,3 +20,7 @@ export const factsOf = (method: string): Facts => KNOWN[method] ?? UNKNOWN;
 export const formOf = (method: string): Form => factsOf(method).form;
 export const isOfLists = (method: string): boolean => factsOf(method).lists;
 export const mayShareRanks = (method: string): boolean => factsOf(method).equalRanks;
+export const usesScores = (method: string): boolean => formOf(method) === 'scores';
+
+/** Whether a method supports a required majority and a turnout quorum. */
+export const hasThresholds = (method: string): boolean => formOf(method) !== 'ranking' && !isOfLists(method);

@@ -77,7 +77,7 @@ describe('the voter’s key', () => {
     expect(verify(unhex(key.publicKey), message, await key.sign(message))).toBe(true);
   });
 
-  it('seals the same ballot where no WebCrypto is', async () => {
+  it('signs the same ballot where no WebCrypto is', async () => {
     without(undefined);
     const ballot = await makeBallot(CONTEXT, await voterKey('alice', ELECTION), ['blank']);
     vi.unstubAllGlobals();
@@ -86,7 +86,7 @@ describe('the voter’s key', () => {
   });
 });
 
-describe('a sealed ballot', () => {
+describe('a signed ballot', () => {
   it('is kept until its fate is known', async () => {
     const ballot = await makeBallot(CONTEXT, await voterKey('alice', ELECTION), [{ marks: [1] }]);
     expect(await pending.load('alice', ELECTION)).toBeNull();

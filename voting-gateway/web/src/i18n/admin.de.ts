@@ -1,8 +1,8 @@
 /** German texts for the administration. */
-import type { Messages } from '.';
-import { trusteesDe } from './trustees.de';
+import type en from './admin.en';
+import trustees from './trustees.de';
 
-export const adminDe: Messages['admin'] = {
+export default {
   list: {
     title: 'Verwaltung',
     lead: 'Wahlen vorbereiten, durchführen und Ergebnisse veröffentlichen.',
@@ -359,7 +359,7 @@ export const adminDe: Messages['admin'] = {
       'last-counts': { name: 'Der letzte Stimmzettel zählt', hint: 'Wählende können es sich bis zum Ende anders überlegen.' },
     },
   },
-  trustees: trusteesDe,
+  trustees,
   ceremony: {
     next: 'Die Treuhänder machen den Schlüssel der Wahl gemeinsam, alle mit ihrer Schlüsseldatei unter der Adresse unten. Diese Seite folgt ihnen.',
     done: 'Der Schlüssel ist gemacht. Kündigen Sie die Wahl an: Dann ist sie öffentlich, und nichts lässt sich mehr ändern.',
@@ -638,27 +638,4 @@ export const adminDe: Messages['admin'] = {
     follow: 'Zur Wahl',
     stay: 'Hier bleiben',
   },
-  problems: {
-    ceremony_unfinished: 'Die Schlüsselzeremonie ist noch nicht zu Ende. Diese Seite zeigt, wer erwartet wird.',
-    ceremony_too_few: 'Es blieben weniger Treuhänder, als gemeinsam entschlüsseln müssen. Warten Sie auf sie, oder bearbeiten Sie die Wahl und nennen Sie andere.',
-    ceremony_unsigned: 'Alle Übrigen müssen unterschreiben. Warten Sie auf sie, oder bearbeiten Sie die Wahl und nennen Sie andere.',
-    ceremony_phase: 'Die Zeremonie ist inzwischen bei einem anderen Schritt. Diese Seite zeigt, bei welchem.',
-    invalid_definition: 'Die Wahl widerspricht sich.',
-    invalid_voters: 'Zeilen der Liste sind nicht zulässig.',
-    empty_roll: 'Niemand steht im Verzeichnis. Fügen Sie zuerst Wählende hinzu.',
-    too_few_stand: 'Es blieben zu wenige zur Auswahl. Brechen Sie diese Wahl stattdessen ab und halten Sie eine neue.',
-    roll_frozen: 'Das Verzeichnis ist eingefroren. Niemand kann mehr hinzugefügt werden.',
-    invalid_reason: 'Der Grund ist leer oder zu lang.',
-    roll_below_min_ballots: 'Im Verzeichnis stehen weniger Wählende, als Stimmzettel da sein müssen, damit Summen entschlüsselt werden. Fügen Sie welche hinzu, oder senken Sie diese Zahl bei den Regeln.',
-    roll_not_weighed: 'Das Quorum zählt Stimmen nach Gewicht, und noch steht nicht fest, was sie im Verzeichnis wiegen. Fügen Sie die Wählenden noch einmal hinzu.',
-    sealed_weight: 'Die Stimmen im Verzeichnis wiegen zusammen mehr, als bei versiegelten Stimmzetteln entschlüsselt werden kann. Geben Sie die Gewichte in größeren Einheiten an, etwa 7 statt 7.000, oder wählen Sie offene Stimmzettel.',
-    too_early: 'Dafür ist es zu früh: Die genannten Zeiten gelten.',
-    too_late: 'Das genannte Ende ist vorbei, niemand könnte wählen. Nennen Sie ein späteres.',
-    wrong_phase: 'Jemand anderes hat diese Wahl inzwischen weitergeführt, deshalb geht das nicht mehr.',
-    changed_meanwhile: 'Jemand anderes hat sie zur selben Zeit geändert. Von Ihnen ist nichts ausgeführt; sehen Sie sie noch einmal an, und wiederholen Sie es dann.',
-    act_sequence: 'Jemand anderes handelt zur selben Zeit an dieser Wahl. Versuchen Sie es noch einmal.',
-    body_too_large: 'Die Liste ist zu groß für eine Anfrage. Teilen Sie sie.',
-    too_many_elections: 'Es ist kein Platz für eine weitere Wahl.',
-    results_hidden: 'Das Prüfpaket ist für alle, die das Ergebnis sehen dürfen: Sie können es herunterladen, sobald es veröffentlicht ist.',
-  },
-};
+} satisfies typeof en;

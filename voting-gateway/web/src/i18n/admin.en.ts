@@ -1,7 +1,7 @@
 /** English texts for the administration. */
-import { trusteesEn } from './trustees.en';
+import trustees from './trustees.en';
 
-export const adminEn = {
+export default {
   list: {
     title: 'Administration',
     lead: 'Set up elections, run them, and publish results.',
@@ -358,7 +358,7 @@ export const adminEn = {
       'last-counts': { name: 'The last ballot counts', hint: 'Voters can change their minds until the end.' },
     },
   },
-  trustees: trusteesEn,
+  trustees,
   ceremony: {
     next: 'The trustees make the key of the election together, each with their key file at the address below. This page follows them.',
     done: 'The key is made. Announce the election: from then on it is public, and nothing can be changed any more.',
@@ -637,27 +637,4 @@ export const adminEn = {
     follow: 'To the election',
     stay: 'Stay here',
   },
-  problems: {
-    ceremony_unfinished: 'The key ceremony is not done yet. This page shows whom it waits for.',
-    ceremony_too_few: 'Fewer trustees would be left than must decrypt together. Wait for them, or edit the election and name others.',
-    ceremony_unsigned: 'All who are left must sign. Wait for them, or edit the election and name others.',
-    ceremony_phase: 'The ceremony is at another step by now. This page shows which.',
-    invalid_definition: 'The election contradicts itself.',
-    invalid_voters: 'Lines of the list are not acceptable.',
-    empty_roll: 'Nobody is on the roll. Add voters first.',
-    too_few_stand: 'Too few would be left to choose from. Cancel this election instead, and hold another one.',
-    roll_frozen: 'The roll is frozen. Nobody can be added any more.',
-    invalid_reason: 'The reason is empty or too long.',
-    roll_below_min_ballots: 'The roll has fewer voters than there must be ballots before sums are decrypted. Add voters, or lower that number in the rules.',
-    roll_not_weighed: 'The quorum counts votes by their weight, and the roll does not say yet what they weigh. Add the voters once more.',
-    sealed_weight: 'The votes on the roll weigh more together than sums of sealed ballots can be decrypted for. Give the weights in larger units, as in 7 instead of 7,000, or choose open ballots.',
-    too_early: 'It is too early for this: the stated times bind.',
-    too_late: 'The stated end has passed, so nobody could vote. Choose a later end.',
-    wrong_phase: 'Somebody else has taken this election further meanwhile, so this cannot be done any more.',
-    changed_meanwhile: 'Somebody else changed it at the same time. Nothing of yours was done; look at it again, then repeat it.',
-    act_sequence: 'Somebody else acts on this election at the same time. Try again.',
-    body_too_large: 'The list is too large for one request. Split it.',
-    too_many_elections: 'There is no room for another election.',
-    results_hidden: 'The bundle is for those who may see the result: it can be downloaded once it is published.',
-  },
-} as const;
+};

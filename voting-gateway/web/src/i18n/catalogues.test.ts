@@ -1,28 +1,15 @@
 import { createTranslator } from 'use-intl/core';
 import { describe, expect, it } from 'vitest';
-import { adminDe } from './admin.de';
-import { adminEn } from './admin.en';
-import { countDe } from './count.de';
-import { countEn } from './count.en';
-import { de as baseDe } from './de';
-import { en as baseEn } from './en';
-import { mailDe } from './mail.de';
-import { mailEn } from './mail.en';
-import { minutesDe } from './minutes.de';
-import { minutesEn } from './minutes.en';
-import { network as networkDe } from './network.de';
-import { network as networkEn } from './network.en';
-import { peopleDe } from './people.de';
-import { peopleEn } from './people.en';
-import { sealedDe } from './sealed.de';
-import { sealedEn } from './sealed.en';
-import { trusteeDe } from './trustee.de';
-import { trusteeEn } from './trustee.en';
-import { verifyDe } from './verify.de';
-import { verifyEn } from './verify.en';
+import type { Locale } from '../preferences';
+import { catalogueOf } from './catalogues';
+import { SECTIONS } from './messages';
 
-const en = { ...baseEn, admin: adminEn, count: countEn, mail: mailEn, minutes: minutesEn, network: networkEn, people: peopleEn, sealed: sealedEn, trustee: trusteeEn, verify: verifyEn };
-const de = { ...baseDe, admin: adminDe, count: countDe, mail: mailDe, minutes: minutesDe, network: networkDe, people: peopleDe, sealed: sealedDe, trustee: trusteeDe, verify: verifyDe };
+async function allTexts(locale: Locale) {
+  const sections = Object.entries(SECTIONS).map(async ([name, load]) => [name, (await load[locale]()).default] as const);
+  return { ...(await catalogueOf(locale)), ...Object.fromEntries(await Promise.all(sections)) };
+}
+
+const [en, de] = await Promise.all([allTexts('en'), allTexts('de')]);
 
 const flat = (value: object, prefix = ''): [string, string][] =>
   Object.entries(value).flatMap(([key, inner]) => (typeof inner === 'string' ? [[prefix + key, inner]] : flat(inner as object, `${prefix}${key}.`)));

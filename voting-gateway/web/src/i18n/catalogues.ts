@@ -1,10 +1,10 @@
 /** Loads the base catalogue of a language on demand. */
 import type { Locale } from '../preferences';
-import type { Catalogue } from '.';
+import type en from './en';
 
-const CATALOGUES: Record<Locale, () => Promise<Catalogue>> = {
-  en: async () => (await import('./en')).en,
-  de: async () => (await import('./de')).de,
-};
+/** The texts that every page has. */
+export type Catalogue = typeof en;
 
-export const catalogueOf = (locale: Locale): Promise<Catalogue> => CATALOGUES[locale]();
+const CATALOGUES = { en: () => import('./en'), de: () => import('./de') };
+
+export const catalogueOf = async (locale: Locale): Promise<Catalogue> => (await CATALOGUES[locale]()).default;

@@ -1,7 +1,7 @@
 /** German texts for counting a file. */
-import type { Messages } from '.';
+import type en from './count.en';
 
-export const countDe: Messages['count'] = {
+export default {
   title: 'Stimmzettel aus einer Datei auszählen',
   lead: 'Stimmen aus einem Formular, einer Tabelle oder einem anderen Wahlprogramm, ausgezählt nach dem Verfahren Ihrer Wahl. Die Datei bleibt auf diesem Gerät: Ihr Browser liest und zählt sie, und niemand bekommt sie.',
   choose: 'Datei auswählen',
@@ -137,4 +137,4 @@ export const countDe: Messages['count'] = {
   saveJson: 'Für Programme (JSON)',
   reportNote: 'Der gespeicherte Bericht öffnet sich in jedem Browser und lässt sich drucken. Er ist auf Englisch und sagt, wie alle die Datei noch einmal auszählen können.',
   report: 'Bericht: {title}',
-};
+} satisfies typeof en;

@@ -1,5 +1,5 @@
 /** English texts for counting a file. */
-export const countEn = {
+export default {
   title: 'Count a file of ballots',
   lead: 'Votes from a form, a spreadsheet or another voting program, counted by the method you choose. The file stays on this device: it is read and counted in your browser, and sent to nobody.',
   choose: 'Choose a file',
@@ -135,4 +135,4 @@ export const countEn = {
   saveJson: 'For programs (JSON)',
   reportNote: 'The saved report opens in any browser and can be printed. It says how anybody can count the file again.',
   report: 'Report: {title}',
-} as const;
+};

@@ -1,7 +1,8 @@
 /** The German base catalogue. */
-import type { Catalogue } from '.';
+import type en from './en';
+import problems from './problems.de';
 
-export const de: Catalogue = {
+export default {
   common: {
     product: 'Abstimmen',
     skip: 'Zum Inhalt springen',
@@ -473,46 +474,5 @@ export const de: Catalogue = {
     time: 'Verzeichnet',
     more: 'Mehr zeigen',
   },
-  problems: {
-    network: 'Der Wahldienst ist nicht erreichbar. Prüfen Sie Ihre Verbindung.',
-    timed_out: 'Der Wahldienst hat nicht rechtzeitig geantwortet.',
-    not_understood: 'Der Wahldienst hat etwas geantwortet, das wir nicht verstehen.',
-    not_a_receipt: 'Diese Datei ist keine Quittung.',
-    invalid_access_code: 'Im Code ist ein Tippfehler. Vergleichen Sie ihn Zeichen für Zeichen mit Ihrem Brief oder Ihrer Mail.',
-    unknown_access_code: 'Niemand hat diesen Zugangscode. Fragen Sie, wer Sie zur Wahl eingeladen hat.',
-    invalid_voter_key: 'Im Link ist ein Fehler, oder ein Teil fehlt. Öffnen Sie ihn aus der Mail, oder kopieren Sie ihn ganz.',
-    unknown_voter_key: 'Ihr Link gehört nicht zu dieser Wahl. Fragen Sie, wer ihn Ihnen geschickt hat.',
-    access_code_replaced: 'Sie haben inzwischen einen neueren Link bekommen. Nehmen Sie die neueste Mail oder den neuesten Brief.',
-    invalid_credentials: 'E-Mail-Adresse oder Passwort stimmt nicht.',
-    too_many_requests: 'Zu viele Versuche. Bitte warten Sie {seconds} Sekunden.',
-    invalid_setup_link: 'Dieser Link wurde benutzt, ist älter als einen Tag oder wurde durch einen neueren ersetzt.',
-    invalid_person: 'Adresse oder Name stimmt nicht.',
-    account_exists: 'Es gibt schon ein Konto mit dieser Adresse.',
-    last_administrator: 'Niemand bliebe, der sich als Verwaltung anmelden kann. Geben Sie zuerst jemand anderem diese Rolle.',
-    not_an_organiser: 'Niemand mit der Rolle „Wahlleitung“ hat diese Adresse. Die Verwaltung kann einladen.',
-    no_mail: 'Dieser Dienst versendet keine E-Mails. Bitten Sie die Verwaltung um einen neuen Link.',
-    not_signed_in: 'Sie sind nicht angemeldet.',
-    session_ended: 'Ihre Sitzung ist zu Ende.',
-    forbidden: 'Das dürfen Sie nicht.',
-    role_required: 'Ihr Konto hat nicht die Rolle dafür.',
-    not_on_roll: 'Sie stehen nicht im Wählerverzeichnis dieser Wahl.',
-    cancelled: 'Die Wahl wurde abgebrochen. Sie hat kein Ergebnis.',
-    results_hidden: 'Sie sehen das Ergebnis, sobald Sie gewählt haben.',
-    key_not_certified: 'Dieser Browser ist zu dieser Wahl noch nicht zugelassen. Laden Sie die Seite neu.',
-    key_already_certified: 'Sie haben für diese Wahl einen Link bekommen. Wählen Sie mit diesem Link.',
-    key_replaced: 'Sie haben auf einem anderen Gerät weitergemacht, deshalb zählt dieser Stimmzettel nicht. Wählen Sie dort, oder beginnen Sie hier neu.',
-    unknown_election: 'Eine solche Wahl gibt es nicht.',
-    unknown_ballot: 'Ein solcher Stimmzettel ist nicht verzeichnet.',
-    already_voted: 'Sie haben schon gewählt. Der erste Stimmzettel zählt.',
-    stale_sequence: 'Ein neuerer Stimmzettel von Ihnen ist verzeichnet. Laden Sie die Seite neu.',
-    wrong_phase: 'Die Wahl ist dafür nicht offen.',
-    just_closed: 'Die Wahl endete, bevor Ihr Stimmzettel verzeichnet war.',
-    wrong_context: 'Die Wahl wurde geändert. Laden Sie die Seite neu und wählen Sie neu aus.',
-    no_quorum: 'Der Wahldienst hat nicht rechtzeitig entschieden.',
-    queue_full: 'Gerade wählen viele. Wir versuchen es von selbst noch einmal.',
-    queue_unavailable: 'Gerade können keine Stimmen angenommen werden. Wir versuchen es von selbst noch einmal.',
-    store_unavailable: 'Konten können gerade nicht gelesen werden.',
-    internal: 'Ein Fehler dieses Servers. Die Wahlurne ist nicht betroffen.',
-    timeout: 'Das dauerte zu lange und wurde aufgegeben.',
-  },
-};
+  problems,
+} satisfies typeof en;

@@ -1,5 +1,7 @@
 /** The English base catalogue. It defines the keys for all languages. */
-export const en = {
+import problems from './problems.en';
+
+export default {
   common: {
     product: 'Voting',
     skip: 'Skip to the content',
@@ -488,46 +490,5 @@ export const en = {
     time: 'Recorded',
     more: 'Show more',
   },
-  problems: {
-    network: 'The voting service cannot be reached. Check your connection.',
-    timed_out: 'The voting service did not answer in time.',
-    not_understood: 'The voting service answered something that we do not understand.',
-    not_a_receipt: 'This file is not a receipt.',
-    invalid_access_code: 'There is a typing mistake in the code. Compare it with your letter or mail, letter by letter.',
-    unknown_access_code: 'Nobody has this access code. Ask whoever invited you to vote.',
-    invalid_voter_key: 'There is a mistake in the link, or a part of it is missing. Open it from the mail, or copy all of it.',
-    unknown_voter_key: 'Your link does not belong to this election. Ask whoever sent it to you.',
-    access_code_replaced: 'You have been sent a newer link since. Use the newest mail or letter.',
-    invalid_credentials: 'E-mail address or password is not right.',
-    too_many_requests: 'Too many attempts. Please wait {seconds} seconds.',
-    invalid_setup_link: 'This link was used, is older than a day, or was replaced by a newer one.',
-    invalid_person: 'The address or the name is not right.',
-    account_exists: 'There is an account with this address already.',
-    last_administrator: 'Nobody would be left who can sign in as administrator. Make somebody else one first.',
-    not_an_organiser: 'Nobody with the role “Organiser” has this address. An administrator can invite them.',
-    no_mail: 'This service sends no mail. Ask an administrator for a new link.',
-    not_signed_in: 'You are not signed in.',
-    session_ended: 'Your session has ended.',
-    forbidden: 'You are not allowed to do this.',
-    role_required: 'Your account does not have the role for this.',
-    not_on_roll: 'You are not on the list of voters of this election.',
-    cancelled: 'The election was cancelled. It has no result.',
-    results_hidden: 'You see the result once you have voted.',
-    key_not_certified: 'This browser is not admitted to this election yet. Load the page again.',
-    key_already_certified: 'You were sent a link for this election. Vote with that link.',
-    key_replaced: 'You went on voting on another device, so this ballot does not count. Vote there, or start again here.',
-    unknown_election: 'There is no such election.',
-    unknown_ballot: 'No such ballot is recorded.',
-    already_voted: 'You have voted already. The first ballot counts.',
-    stale_sequence: 'A newer ballot of yours is recorded. Load the page again.',
-    wrong_phase: 'The election is not open for this.',
-    just_closed: 'The election closed before your ballot was recorded.',
-    wrong_context: 'The election was changed. Load the page again and choose anew.',
-    no_quorum: 'The voting service has not decided in time.',
-    queue_full: 'Many are voting right now. We try again by ourselves.',
-    queue_unavailable: 'Votes cannot be taken right now. We try again by ourselves.',
-    store_unavailable: 'Accounts cannot be read right now.',
-    internal: 'A fault of this server. The ballot box is not affected.',
-    timeout: 'This took too long and was given up.',
-  },
-} as const;
+  problems,
+};

@@ -1,7 +1,7 @@
 /** German texts for the mail pages. */
-import type { Messages } from '.';
+import type en from './mail.en';
 
-export const mailDe: Messages['mail'] = {
+export default {
   title: 'Mail an die Wähler',
   back: 'Die Wahl',
   noServer: {
@@ -96,4 +96,4 @@ export const mailDe: Messages['mail'] = {
     replyTo: 'Antworten gehen an',
     at: 'Zeit',
   },
-};
+} satisfies typeof en;

@@ -1,5 +1,5 @@
 /** English texts for the mail pages. */
-export const mailEn = {
+export default {
   title: 'Mail to the voters',
   back: 'The election',
   noServer: {

@@ -1,7 +1,7 @@
 /** German texts for an election's minutes. */
-import type { Messages } from '.';
+import type en from './minutes.en';
 
-export const minutesDe: Messages['minutes'] = {
+export default {
   title: 'Niederschrift: {title}',
   back: 'Das Ergebnis',
   notYet: 'Eine Niederschrift gibt es, sobald das Ergebnis veröffentlicht ist.',
@@ -18,4 +18,4 @@ export const minutesDe: Messages['minutes'] = {
   place: 'Ort und Datum',
   chair: 'Wahlleitung',
   secretary: 'Schriftführung',
-};
+} satisfies typeof en;

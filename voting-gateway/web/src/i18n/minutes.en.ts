@@ -1,5 +1,5 @@
 /** English texts for an election's minutes. */
-export const minutesEn = {
+export default {
   title: 'Minutes: {title}',
   back: 'The result',
   notYet: 'There are minutes once the result is published.',

@@ -1,7 +1,7 @@
 /** German texts for the network dashboard. */
-import type { Messages } from '.';
+import type en from './network.en';
 
-export const network: Messages['network'] = {
+export default {
   title: 'Netz',
   live: 'Live · Stand {time}',
   old: 'Verbindung wird wiederhergestellt … Stand {time}',
@@ -121,4 +121,4 @@ export const network: Messages['network'] = {
     health: '{name}: {from} → {to}',
     leader: '{name} leitet Runde {view}.',
   },
-};
+} satisfies typeof en;

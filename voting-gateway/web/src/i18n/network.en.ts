@@ -1,5 +1,5 @@
 /** English texts for the network dashboard. */
-export const network = {
+export default {
   title: 'Network',
   live: 'Live · figures from {time}',
   old: 'Reconnecting … figures from {time}',
@@ -119,4 +119,4 @@ export const network = {
     health: '{name}: {from} → {to}',
     leader: '{name} leads view {view}.',
   },
-} as const;
+};

@@ -1,7 +1,7 @@
 /** German texts for accounts and roles. */
-import type { peopleEn } from './people.en';
+import type en from './people.en';
 
-export const peopleDe: typeof peopleEn = {
+export default {
   title: 'Personen',
   lead: 'Wer ein Konto hat und was sie dürfen. Wer nur wählt, braucht keines: Alle erhalten einen Link zu ihrem Stimmzettel.',
   toAdmin: 'Verwaltung',
@@ -66,4 +66,4 @@ export const peopleDe: typeof peopleEn = {
     emailHint: 'Die Adresse von jemandem mit der Rolle „Wahlleitung“.',
     removeOf: '{name} hilft nicht mehr',
   },
-};
+} satisfies typeof en;

@@ -1,5 +1,5 @@
 /** English texts for accounts and roles. */
-export const peopleEn = {
+export default {
   title: 'People',
   lead: 'Who has an account, and what they may do. Voters need none: each gets a link to their ballot.',
   toAdmin: 'Administration',

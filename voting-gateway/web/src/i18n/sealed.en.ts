@@ -1,5 +1,5 @@
 /** English texts for sealed ballots. */
-export const sealedEn = {
+export default {
   title: 'Sealed ballots',
   secret: 'Before the close nobody can know how the election stands, not even its administrators, unless {threshold, plural, one {a trustee breaks the rules} other {# trustees conspire}}.',
   decryptRule: 'After the close, {threshold} of {count, plural, one {1 trustee} other {# trustees}} decrypt the sums of all ballots, and no single one.',
@@ -79,11 +79,4 @@ export const sealedEn = {
     qr: 'Address at which another device recomputes this test',
     second: 'To be sure of this device, look at the test with another one: your telephone, or the computer of somebody else. The code leads to a page that computes anew what the ballot held.',
   },
-  problems: {
-    seal_differs: 'The gateway shows another key, or other trustees, than the authorities have certified for this election.',
-    seal_unproven: 'That ballots are sealed to the right key is not proved: {detail}.',
-    seal_no_key: 'The key of this election is not made yet.',
-    seal_failed: 'Your ballot could not be sealed: {detail}',
-    seal_other_network: 'This browser knows another network than the one that has certified this key.',
-  },
-} as const;
+};

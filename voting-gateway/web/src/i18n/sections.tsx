@@ -7,54 +7,14 @@ import { useEffect, useState, type ComponentType, type ReactNode } from 'react';
 import { IntlProvider, useLocale, useMessages } from 'use-intl';
 import { chosenLocale, type Locale } from '../preferences';
 import { Skeleton } from '../ui/Skeleton';
-import type { Messages } from '.';
+import { type Messages, type SectionName, SECTIONS } from './messages';
 
-export type SectionName = 'admin' | 'count' | 'mail' | 'minutes' | 'network' | 'people' | 'sealed' | 'trustee' | 'verify';
 type Words = Partial<Pick<Messages, SectionName>>;
-
-const LOADERS: Record<SectionName, Record<Locale, () => Promise<Words>>> = {
-  admin: {
-    en: async () => ({ admin: (await import('./admin.en')).adminEn }),
-    de: async () => ({ admin: (await import('./admin.de')).adminDe }),
-  },
-  count: {
-    en: async () => ({ count: (await import('./count.en')).countEn }),
-    de: async () => ({ count: (await import('./count.de')).countDe }),
-  },
-  mail: {
-    en: async () => ({ mail: (await import('./mail.en')).mailEn }),
-    de: async () => ({ mail: (await import('./mail.de')).mailDe }),
-  },
-  minutes: {
-    en: async () => ({ minutes: (await import('./minutes.en')).minutesEn }),
-    de: async () => ({ minutes: (await import('./minutes.de')).minutesDe }),
-  },
-  network: {
-    en: async () => ({ network: (await import('./network.en')).network }),
-    de: async () => ({ network: (await import('./network.de')).network }),
-  },
-  people: {
-    en: async () => ({ people: (await import('./people.en')).peopleEn }),
-    de: async () => ({ people: (await import('./people.de')).peopleDe }),
-  },
-  sealed: {
-    en: async () => ({ sealed: (await import('./sealed.en')).sealedEn }),
-    de: async () => ({ sealed: (await import('./sealed.de')).sealedDe }),
-  },
-  trustee: {
-    en: async () => ({ trustee: (await import('./trustee.en')).trusteeEn }),
-    de: async () => ({ trustee: (await import('./trustee.de')).trusteeDe }),
-  },
-  verify: {
-    en: async () => ({ verify: (await import('./verify.en')).verifyEn }),
-    de: async () => ({ verify: (await import('./verify.de')).verifyDe }),
-  },
-};
 
 const loaded = new Map<string, Words>();
 
 export async function loadWords(name: SectionName, locale: Locale): Promise<Words> {
-  const words = await LOADERS[name][locale]();
+  const words = { [name]: (await SECTIONS[name][locale]()).default };
   loaded.set(`${name}.${locale}`, words);
   return words;
 }

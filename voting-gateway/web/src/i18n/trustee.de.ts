@@ -1,7 +1,7 @@
 /** German texts for the trustees' pages. */
-import type { Messages } from '.';
+import type en from './trustee.en';
 
-export const trusteeDe: Messages['trustee'] = {
+export default {
   keyTitle: 'Schlüssel für Treuhänder',
   keyLead: 'Die Treuhänder einer versiegelten Wahl machen ihren Schlüssel gemeinsam und entschlüsseln nach dem Ende die Summen der Stimmzettel. Alles, was Sie dafür aufbewahren, ist eine Datei.',
   steps: { label: 'Schritte', make: 'Schlüssel machen', keep: 'Datei aufbewahren', prove: 'Kopie beweisen', hand: 'Weitergeben' },
@@ -116,4 +116,4 @@ export const trusteeDe: Messages['trustee'] = {
     cancelled: 'Die Wahl wurde abgesagt. Es gibt nichts zu entschlüsseln.',
     result: 'Zum Ergebnis',
   },
-};
+} satisfies typeof en;

@@ -1,5 +1,5 @@
 /** English texts for the trustees' pages. */
-export const trusteeEn = {
+export default {
   keyTitle: 'A trustee’s key',
   keyLead: 'Trustees of a sealed election make its key together, and decrypt the sums of its ballots after the close. All that you keep for it is one file.',
   steps: { label: 'Steps', make: 'Make the key', keep: 'Keep the file', prove: 'Prove the backup', hand: 'Hand it over' },
@@ -114,4 +114,4 @@ export const trusteeEn = {
     cancelled: 'The election was cancelled. There is nothing to decrypt.',
     result: 'To the result',
   },
-} as const;
+};

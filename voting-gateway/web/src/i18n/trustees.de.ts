@@ -1,7 +1,7 @@
 /** German texts for choosing trustees in the wizard. */
-import type { Messages } from '.';
+import type en from './trustees.en';
 
-export const trusteesDe: Messages['admin']['trustees'] = {
+export default {
   title: 'Wer das Ergebnis öffnet',
   hint: 'Niemand kann einen einzelnen Stimmzettel lesen. Nach dem Ende öffnen diese Personen gemeinsam die Summen, jede mit einem eigenen Schlüssel. Wählen Sie Menschen, die sich nicht miteinander absprechen.',
   office: 'Das tun die Treuhänder dieses Wahlbüros: {names}.',
@@ -31,4 +31,4 @@ export const trusteesDe: Messages['admin']['trustees'] = {
   minBallots: 'Wenigstens Stimmzettel',
   minBallotsHint: 'Summen von weniger werden nicht entschlüsselt.',
   summary: '{threshold} von {count, plural, one {1 Treuhänder} other {# Treuhändern}} entschlüsseln',
-};
+} satisfies typeof en;

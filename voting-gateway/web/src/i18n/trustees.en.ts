@@ -1,5 +1,5 @@
 /** English texts for choosing trustees in the wizard. */
-export const trusteesEn = {
+export default {
   title: 'Who opens the result',
   hint: 'Nobody can read a single ballot. After the end these people open the totals together, each with a key of their own. Choose people who do not plot with each other.',
   office: 'The trustees of this election office do it: {names}.',

@@ -1,7 +1,7 @@
 /** German texts for verifying an election. */
-import type { Messages } from '.';
+import type en from './verify.en';
 
-export const verifyDe: Messages['verify'] = {
+export default {
   title: 'Alles prüfen',
   lead: 'Dieser Browser holt die Liste und das Register dahinter und rechnet alles neu: Unterschriften, Schlüssel, {sealed, select, true {die Beweise jedes versiegelten Stimmzettels, die verschlüsselten Summen} other {jeden Stimmzettel, die Summen}}. Nichts wird geglaubt, nur weil der Zugang es sagt.',
   start: 'Alles prüfen',
@@ -90,4 +90,4 @@ export const verifyDe: Messages['verify'] = {
     decryption: 'Die Entschlüsselung stimmt nicht.',
     result: 'Das Ergebnis folgt nicht aus den Stimmzetteln.',
   },
-};
+} satisfies typeof en;

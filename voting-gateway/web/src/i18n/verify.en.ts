@@ -1,5 +1,5 @@
 /** English texts for verifying an election. */
-export const verifyEn = {
+export default {
   title: 'Verify everything',
   lead: 'This browser fetches the list and the ledger behind it and computes all of it anew: signatures, keys, {sealed, select, true {the proofs of every sealed ballot, the encrypted sums} other {every ballot, the sums}}. Nothing is believed because the gateway says so.',
   start: 'Verify everything',
@@ -88,4 +88,4 @@ export const verifyEn = {
     decryption: 'The decryption does not hold.',
     result: 'The result does not follow from the ballots.',
   },
-} as const;
+};

@@ -1,9 +1,8 @@
 /** The values that a sealed contest encrypts, and the ranges that its proofs cover (docs/SPEC.md, 20.2). */
+import { METHODS } from '../api/counting';
 import type { Selection } from '../ballot/ballot';
 import type { DefinedContest } from '../ballot/definition';
-
-/** Ways of counting that add up what is marked. */
-const MARKED: ReadonlySet<string> = new Set(['plurality', 'approval', 'dhondt', 'sainte-lague']);
+import { formOf, usesScores } from '../ballot/form';
 
 /** The rules of a contest of marks or of scores. */
 export interface SealedContest {
@@ -21,9 +20,10 @@ export interface SealedContest {
 
 /** Returns the sealing rules of a contest, or null if it cannot be sealed. */
 export function contestOf({ method, options, min, max, max_score, allow_blank, withdrawn }: DefinedContest): SealedContest | null {
+  if (!METHODS.includes(method)) return null;
   const shared = { options: options.length, allow_blank, withdrawn };
-  if (MARKED.has(method)) return { form: 'marks', max_value: 1, min, max, ...shared };
-  if (method !== 'score' || min > 1 || max < options.length) return null;
+  if (formOf(method) === 'marks') return { form: 'marks', max_value: 1, min, max, ...shared };
+  if (!usesScores(method) || min > 1 || max < options.length) return null;
   return { form: 'scores', max_value: max_score, min: 0, max: options.length * max_score, ...shared };
 }
 

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { ballotContent, type BallotContent, openBallot, type Selection, signBallot, signedBytes } from '../ballot/ballot';
 import { codeOfHash } from '../ballot/code';
 import { decode, encode, hex, Malformed, unhex } from '../ballot/codec';
-import { definition } from '../ballot/definition';
+import { type DefinedContest, definition } from '../ballot/definition';
 import { digest } from '../ballot/hash';
 import type { VoterKey } from '../ballot/key';
 import { ORDER } from '../ballot/sealed';
@@ -266,7 +266,7 @@ describe('elections', () => {
   });
 
   it('have contests that can be sealed, or cannot', () => {
-    const contest = {
+    const contest: DefinedContest = {
       title: 'Who?',
       method: 'plurality',
       seats: 1,
@@ -279,11 +279,11 @@ describe('elections', () => {
       options: [{ name: 'Ada' }, { name: 'Bob' }, { name: 'Cyd' }],
     };
     const marked = { form: 'marks', options: 3, max_value: 1, min: 1, max: 2, allow_blank: true, withdrawn: [1] };
-    for (const method of ['plurality', 'approval', 'dhondt', 'sainte-lague']) expect(contestOf({ ...contest, method })).toEqual(marked);
-    const scored = { ...contest, method: 'score', max_score: 5, max: 3 };
+    for (const method of ['plurality', 'approval', 'dhondt', 'sainte-lague'] as const) expect(contestOf({ ...contest, method })).toEqual(marked);
+    const scored: DefinedContest = { ...contest, method: 'score', max_score: 5, max: 3 };
     expect(contestOf(scored)).toEqual({ ...marked, form: 'scores', max_value: 5, min: 0, max: 15 });
     expect(contestOf({ ...scored, min: 2 })).toBeNull();
     expect(contestOf({ ...scored, max: 2 })).toBeNull();
-    for (const method of ['schulze', 'borda', 'meek-stv']) expect(contestOf({ ...contest, method })).toBeNull();
+    for (const method of ['schulze', 'borda', 'meek-stv'] as const) expect(contestOf({ ...contest, method })).toBeNull();
   });
 });

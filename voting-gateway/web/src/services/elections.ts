@@ -2,6 +2,7 @@
 import { queryOptions } from '@tanstack/react-query';
 import { api } from '../api/client';
 import { answered } from '../api/http';
+import { isOver } from '../api/phases';
 import type { Contest, Election, ElectionListItem, NewElection, Withdrawal } from '../api/types';
 
 /** Returns the elections that the caller may see. `eligible` marks those that the caller may vote in. */
@@ -33,17 +34,10 @@ export const askedOf = ({ contests, withdrawals }: Pick<Election, 'contests' | '
 
 export type Group = 'toVote' | 'upcoming' | 'voted' | 'closed' | 'others';
 
-const OVER = new Set(['closed', 'tallied', 'published', 'cancelled']);
-
 /** Returns the group of the election list that an election belongs in. */
 export function groupOf(election: Pick<ElectionListItem, 'phase' | 'hasVoted' | 'eligible'>): Group {
-  if (OVER.has(election.phase)) return 'closed';
+  if (isOver(election.phase)) return 'closed';
   if (election.hasVoted) return 'voted';
   if (!election.eligible) return 'others';
   return election.phase === 'open' ? 'toVote' : 'upcoming';
 }
-
-export const isOver = (phase: string): boolean => OVER.has(phase);
-
-/** Whether an election is cancelled. It then has no turnout and no result. */
-export const isCancelled = (phase: string): boolean => phase === 'cancelled';

@@ -1,12 +1,8 @@
 /** Reducers for the messages of the live channels. */
-import type { Contest, ContestResult, ElectionListItem, ElectionResult, ListedBallot } from '../api/types';
+import type { Contest, ContestResult, Election, ElectionListItem, ElectionResult, ListedBallot, Receipt } from '../api/types';
+import { usesScores } from '../ballot/form';
+import type { LiveMessage } from '../live/react';
 import { shareOf } from '../ui/share';
-
-export interface LiveMessage {
-  kind: 'snapshot' | 'event';
-  type?: string;
-  data: unknown;
-}
 
 /** An election in the `elections` channel. */
 export type LiveElection = Pick<ElectionListItem, 'id' | 'phase' | 'voted' | 'roll_size'>;
@@ -30,17 +26,12 @@ export function withLive(list: ElectionListItem[], live: LiveElection[] | undefi
   });
 }
 
-export interface Turnout {
-  voted: number;
-  roll_size: number;
-}
+export type Turnout = Pick<Election, 'voted' | 'roll_size'>;
 
 export const reduceTurnout = (_: Turnout | undefined, message: LiveMessage): Turnout => message.data as Turnout;
 
 /** The state of an election's `status` channel. */
-export interface Status {
-  phase?: string;
-  closes_at?: string;
+export interface Status extends Partial<Pick<Election, 'phase' | 'closes_at'>> {
   /** Number of options withdrawn since publication. */
   withdrawals?: number;
 }
@@ -52,7 +43,7 @@ export const reduceStatus = (state: Status | undefined, { data }: LiveMessage): 
 
 interface Tally {
   total_votes: number;
-  contests: { ballots: number; weight: number; blank: number; undervotes: number; votes: number[] }[];
+  contests: (Pick<ContestResult, 'ballots' | 'weight' | 'blank' | 'undervotes'> & { votes: number[] })[];
 }
 
 /** Returns the reducer of a `results` channel. `contests` must include withdrawals, which affect the shares. */
@@ -72,7 +63,7 @@ function baseOf({ share_of: before, roll }: ContestResult, { ballots, weight, bl
   // The roll is constant. But its size is no base once ballots show unequal weights and the total weight is unknown.
   if (rules?.thresholds.majority === 'absolute') return roll.weight === undefined && weight !== ballots ? undefined : before;
   // In a single-mark contest, a ballot for a withdrawn option is blank.
-  const emptied = rules?.max === 1 && rules.method !== 'score' ? rules.withdrawn.reduce((sum, option) => sum + (votes[option] ?? 0), 0) : 0;
+  const emptied = rules?.max === 1 && !usesScores(rules.method) ? rules.withdrawn.reduce((sum, option) => sum + (votes[option] ?? 0), 0) : 0;
   return (weight - blank - emptied) * Math.max(1, rules?.max_score ?? 1);
 }
 
@@ -105,11 +96,7 @@ export function reduceBoard(state: LiveBoard | undefined, message: LiveMessage):
   return { total: (state?.total ?? 0) + ballots.length, ballots: [...(state?.ballots ?? []), ...ballots] };
 }
 
-export interface OwnBallot {
-  election_id: string;
-  ballot_hash: string;
-  code: string;
-}
+export type OwnBallot = Pick<Receipt, 'election_id' | 'ballot_hash' | 'code'>;
 
 /** The caller's ballots that count, by election. */
 export function reduceMe(state: OwnBallot[] | undefined, message: LiveMessage): OwnBallot[] {

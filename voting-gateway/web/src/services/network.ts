@@ -5,6 +5,7 @@ import { problemFrom, problemOf } from '../api/problem';
 import type { Network } from '../api/types';
 import type { Trusted } from '../ballot';
 import { BASE, nameHere } from '../place';
+import { browserStorage } from '../storage';
 
 export const getNetwork = (): Promise<Network> => answered(publicApi.GET('/network'));
 
@@ -29,11 +30,7 @@ const PIN = nameHere('voting.genesis');
 
 /** Whether this is the pinned genesis. The first one seen is pinned, because a receipt from another network proves nothing here. */
 export function isKnownNetwork(genesis: string): boolean {
-  try {
-    const pinned = localStorage.getItem(PIN);
-    if (pinned === null) localStorage.setItem(PIN, genesis);
-    return pinned === null || pinned === genesis;
-  } catch {
-    return true;
-  }
+  const pinned = browserStorage.get(PIN);
+  if (pinned === null) browserStorage.set(PIN, genesis);
+  return pinned === null || pinned === genesis;
 }

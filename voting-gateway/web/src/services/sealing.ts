@@ -1,7 +1,7 @@
 /** API calls for election proofs, challenges, trustees and the key ceremony. */
 import { api } from '../api/client';
 import { answered, publicApi } from '../api/http';
-import type { TrusteeInvitation } from '../api/types';
+import type { Schemas, TrusteeInvitation } from '../api/types';
 import { unhex } from '../ballot/codec';
 import { parts } from '../ballot/hash';
 
@@ -25,7 +25,7 @@ export const leaveOutAwaited = async (id: string): Promise<void> => {
 };
 
 /** Fetches the ceremony's record. Replay it before trusting it. */
-export const getCeremony = (id: string): Promise<{ definition: string; record: string }> =>
+export const getCeremony = (id: string): Promise<Schemas['CeremonyModel']> =>
   answered(publicApi.GET('/elections/{id}/ceremony', { params: { path: { id } } }));
 
 /** Fetches the invitation behind a trustee's link. */

@@ -1,6 +1,7 @@
 /** The browser's implementation of the session's seams. */
 import { answered, done, publicApi } from '../api/http';
 import { nameHere } from '../place';
+import { browserStorage, tabStorage } from '../storage';
 import type { AuthApi, SessionSeams, TabMessage, VotingLink } from './session';
 
 const LOCK = nameHere('voting-session');
@@ -27,41 +28,22 @@ async function exclusive<T>(task: () => Promise<T>): Promise<T> {
 
 /** If storage is blocked, the user must sign in again after a reload. */
 const hint = {
-  get: (): boolean => {
-    try {
-      return localStorage.getItem(HINT) !== null;
-    } catch {
-      return false;
-    }
-  },
+  get: (): boolean => browserStorage.get(HINT) !== null,
   set: (value: boolean): void => {
-    try {
-      if (value) localStorage.setItem(HINT, '1');
-      else localStorage.removeItem(HINT);
-    } catch {
-      // See above.
-    }
+    if (value) browserStorage.set(HINT, '1');
+    else browserStorage.remove(HINT);
   },
 };
 
 /** Stores the voting link for this tab only. If storage is blocked, a reload loses it. */
 function linkOfTab(): SessionSeams['link'] {
-  let link: VotingLink | null = null;
-  try {
-    link = JSON.parse(sessionStorage.getItem(LINK) ?? 'null') as VotingLink | null;
-  } catch {
-    // See above.
-  }
+  let link = tabStorage.getJson<VotingLink>(LINK);
   return {
     get: () => link,
     set: (value) => {
       link = value;
-      try {
-        if (value) sessionStorage.setItem(LINK, JSON.stringify(value));
-        else sessionStorage.removeItem(LINK);
-      } catch {
-        // See above.
-      }
+      if (value) tabStorage.set(LINK, JSON.stringify(value));
+      else tabStorage.remove(LINK);
     },
   };
 }

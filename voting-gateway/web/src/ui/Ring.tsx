@@ -8,7 +8,7 @@ interface RingProps {
   filled: number | boolean[];
   size: number;
   /** `receipt` is reserved for casting and receipts. */
-  tone?: 'primary' | 'seal';
+  tone?: 'primary' | 'receipt';
   waiting?: boolean;
   children?: ReactNode;
 }
@@ -18,7 +18,7 @@ export function Ring({ arcs, filled, size, tone = 'primary', waiting = false, ch
   const isFilled = (index: number): boolean => (typeof filled === 'number' ? index < filled : filled[index] === true);
   return (
     <span
-      className={`ring${tone === 'seal' ? ' ring-seal' : ''}${waiting ? ' ring-waiting' : ''}`}
+      className={`ring${tone === 'receipt' ? ' ring-receipt' : ''}${waiting ? ' ring-waiting' : ''}`}
       style={{ width: size, height: size }}
       aria-hidden="true"
     >

@@ -1,7 +1,7 @@
 /** Displays a problem: the translation of its code, or else the gateway's text. */
 import { useTranslations } from 'use-intl';
 import { problemFrom, type Problem } from '../api/problem';
-import type { MessageKey } from '../routes';
+import type { MessageKey } from '../i18n/messages';
 import { Button } from './Button';
 import { useOnline } from './hooks';
 import { Notice } from './Notice';
@@ -9,9 +9,9 @@ import { Notice } from './Notice';
 export function useProblemText(): (problem: Problem) => string {
   const t = useTranslations();
   return (problem) => {
-    const key = `problems.${problem.code}` as MessageKey;
+    const key = `problems.common.${problem.code}` as MessageKey;
     if (t.has(key)) return t(key, { seconds: problem.retryAfter ?? 60 });
-    return problem.detail || problem.title || t('problems.not_understood');
+    return problem.detail || problem.title || t('problems.common.not_understood');
   };
 }
 

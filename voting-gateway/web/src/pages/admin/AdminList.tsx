@@ -3,9 +3,10 @@ import { useTranslations } from 'use-intl';
 import { Link } from 'wouter';
 import '../../styles/elections.css';
 import '../../styles/admin.css';
+import { isDraft, isOver } from '../../api/phases';
 import type { ElectionListItem } from '../../api/types';
 import { useLive } from '../../app/live';
-import { electionsQuery, isOver } from '../../services/elections';
+import { electionsQuery } from '../../services/elections';
 import { reduceElections, withLive } from '../../services/live';
 import { useAccount } from '../../session';
 import { ButtonLink } from '../../ui/Button';
@@ -19,7 +20,6 @@ import { Turnout } from '../elections/Turnout';
 const GROUPS = ['drafts', 'running', 'finished'] as const;
 type Group = (typeof GROUPS)[number];
 
-const isDraft = (phase: string): boolean => phase === 'draft' || phase === 'ready';
 const groupOf = (phase: string): Group => (isDraft(phase) ? 'drafts' : isOver(phase) ? 'finished' : 'running');
 
 /** Returns the elections of a group. Finished ones are listed newest first. */

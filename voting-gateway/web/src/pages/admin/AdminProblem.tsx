@@ -1,6 +1,6 @@
 import { useTranslations } from 'use-intl';
 import { problemFrom } from '../../api/problem';
-import type { MessageKey } from '../../routes';
+import type { MessageKey } from '../../i18n/messages';
 import { Button } from '../../ui/Button';
 import { Notice } from '../../ui/Notice';
 import { ProblemNotice } from '../../ui/problems';
@@ -19,7 +19,7 @@ export function AdminProblem({ error, onRetry, onFix }: AdminProblemProps) {
   const t = useTranslations();
   const problem = problemFrom(error);
   const step = stepOf(problem);
-  const key = `admin.problems.${problem.code}` as MessageKey;
+  const key = `problems.organiser.${problem.code}` as MessageKey;
   if (!t.has(key)) return <ProblemNotice error={problem} onRetry={onRetry} urgent />;
   return (
     <Notice tone="danger" title={t('common.failed')} urgent>

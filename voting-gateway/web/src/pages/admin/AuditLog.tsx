@@ -1,7 +1,7 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
-import type { MessageKey } from '../../routes';
+import type { MessageKey } from '../../i18n/messages';
 import { useAccount } from '../../session';
 import { formatMoment, formatNumber } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';

@@ -2,7 +2,8 @@ import { useTranslations } from 'use-intl';
 import { announce } from '../../ui/announcer';
 import { Button } from '../../ui/Button';
 import { Dialog } from '../../ui/Dialog';
-import { isChangeable, type Draft } from './draft';
+import { isChangeable } from './draft';
+import type { Draft } from './model';
 import type { Part } from './together';
 import type { DraftState, Overtaking } from './useDraft';
 

@@ -5,12 +5,14 @@ import { useTranslations } from 'use-intl';
 import { useParams } from 'wouter';
 import '../../styles/elections.css';
 import '../../styles/admin.css';
+import { revoteOf, timingOf, visibilityOf } from '../../api/enums';
+import { isCancelled, isDraft, isOver } from '../../api/phases';
 import type { Election } from '../../api/types';
 import { useLive } from '../../app/live';
 import { usePhaseNews } from '../../app/phaseNews';
 import { withWords } from '../../i18n/sections';
 import { HOME } from '../../place';
-import { electionQuery, isCancelled, isOver } from '../../services/elections';
+import { electionQuery } from '../../services/elections';
 import { reduceTurnout } from '../../services/live';
 import { getBundle } from '../../services/results';
 import { Button, ButtonLink } from '../../ui/Button';
@@ -28,7 +30,6 @@ import { LeftOut } from '../elections/LeftOut';
 import { SealingCard } from '../sealed';
 import { pollOf } from '../sealed/sealing';
 import { AdminProblem } from './AdminProblem';
-import { visibilityOf } from './draft';
 import { LateVoters } from './LateVoters';
 import { Roll } from './Roll';
 import { RollFreeze } from './RollFreeze';
@@ -48,8 +49,6 @@ export default function Overview() {
 }
 
 const Helpers = lazy(() => withWords('people', () => import('../people/Helpers')));
-
-const isDraft = (phase: string): boolean => phase === 'draft' || phase === 'ready';
 
 function Details({ election }: { election: Election }) {
   const t = useTranslations();
@@ -119,7 +118,7 @@ function Facts({ election }: { election: Election }) {
     <div className="card stack">
       <dl className="facts facts-narrow">
         <dt>{t('admin.dates.timing')}</dt>
-        <dd>{t(`admin.dates.timings.${election.timing === 'officer' ? 'officer' : 'fixed'}.name`)}</dd>
+        <dd>{t(`admin.dates.timings.${timingOf(election.timing)}.name`)}</dd>
         <dt>{t('admin.rules.secrecy')}</dt>
         <dd>{t(`admin.rules.secrecyOf.${election.sealing ? 'sealed' : 'open'}.name`)}</dd>
         {!isCancelled(phase) && (
@@ -127,7 +126,7 @@ function Facts({ election }: { election: Election }) {
             <dt>{t(election.sealing ? 'admin.rules.resultsSealed' : 'admin.rules.results')}</dt>
             <dd>{t(`admin.rules.resultsOf.${visibilityOf(election.results)}.name`)}</dd>
             <dt>{t('admin.rules.revote')}</dt>
-            <dd>{t(`admin.rules.revoteOf.${election.revote === 'last-counts' ? 'last-counts' : 'first-counts'}.name`)}</dd>
+            <dd>{t(`admin.rules.revoteOf.${revoteOf(election.revote)}.name`)}</dd>
           </>
         )}
         {!isDraft(phase) && (

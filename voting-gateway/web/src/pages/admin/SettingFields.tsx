@@ -1,6 +1,6 @@
 import { useTranslations } from 'use-intl';
 import type { Method } from '../../api/types';
-import type { MessageKey } from '../../routes';
+import type { MessageKey } from '../../i18n/messages';
 import { SelectField } from './fields';
 import { settingsOf, type SaidSettings } from './settings';
 

@@ -1,8 +1,9 @@
 /** Validates a draft for saving and for publication. */
+import { usesScores } from '../../ballot/form';
 import { distinctPart } from '../../ballot/text';
-import type { Draft, QuestionDraft } from './draft';
 import { contestOf, isSealed } from './draft';
 import { mostOptions, mostSeats } from './methods';
+import type { Draft, QuestionDraft } from './model';
 import { utcOf } from './moment';
 import { awaitedOf, minBallotsOf, trusteeIssues, trusteesOf, type TrusteeIssue } from './trustees';
 
@@ -66,9 +67,9 @@ function questionIssues(draft: QuestionDraft, question: number): Issue[] {
   if (!isWhole(contest.min, 1, contest.max) || !isWhole(contest.max, 1, names.length)) add('limits', names.length);
   const seats = mostSeats(contest.method, names.length);
   if (!isWhole(contest.seats, 1, seats)) add('seats', seats);
-  if (contest.method === 'score' && !isWhole(contest.max_score, 1, 100)) add('score');
+  if (usesScores(contest.method) && !isWhole(contest.max_score, 1, 100)) add('score');
   if (!isWhole(contest.thresholds.quorum_percent, 0, 100)) add('quorum');
-  if (found.length === 0 && !isReachable(contest)) add(contest.method === 'score' && contest.majority === 'absolute' ? 'majorityScores' : 'majoritySeats');
+  if (found.length === 0 && !isReachable(contest)) add(usesScores(contest.method) && contest.majority === 'absolute' ? 'majorityScores' : 'majoritySeats');
   return found;
 }
 
@@ -79,7 +80,7 @@ function questionIssues(draft: QuestionDraft, question: number): Issue[] {
 function isReachable({ method, majority, seats, max }: ReturnType<typeof contestOf>): boolean {
   if (majority === 'most-votes') return true;
   if (majority === 'two-thirds') return 2 * seats <= 3 * max;
-  return seats < 2 * max && !(method === 'score' && majority === 'absolute');
+  return seats < 2 * max && !(usesScores(method) && majority === 'absolute');
 }
 
 /** Returns the issues that the API would refuse. The draft is not saved until they are fixed. */

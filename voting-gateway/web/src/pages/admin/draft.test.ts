@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Election } from '../../api/types';
 import { draftIssues, publishIssues } from './checklist';
-import { contestOf, draftFrom, isSame, isSealed, moved, newDraft, newOption, toApi, whyOpen, type Draft, type QuestionDraft } from './draft';
+import { contestOf, draftFrom, isSame, isSealed, moved, newDraft, newOption, toApi, whyOpen } from './draft';
+import type { Draft, QuestionDraft } from './model';
 import { newTrustee, trusteesOf } from './trustees';
 import { METHODS } from '../../api/counting';
 import { settable } from './methods';

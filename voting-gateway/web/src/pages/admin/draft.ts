@@ -1,14 +1,17 @@
 /** Creates drafts, and converts them to and from the API's form. */
-import type { Contest, Election, Method, NewElection, QuorumBase, TieRule } from '../../api/types';
+import { revoteOf, timingOf, visibilityOf } from '../../api/enums';
+import { isDraft } from '../../api/phases';
+import type { Contest, Election, NewContest, NewElection, TieRule } from '../../api/types';
+import { usesScores } from '../../ballot/form';
 import { asksAQuestion, usualTies } from '../elections/answers';
-import { kindOf, RULES, type Kind } from './kinds';
+import { kindOf, RULES } from './kinds';
 import { settable, unsealable, usualMax } from './methods';
-import { fitting, settingsFrom, settingsToApi, type SaidSettings } from './settings';
-import { atWall, exactly, utcOf, type Moment } from './moment';
-import { minBallotsOf, sealingDraft, thresholdOf, trusteesOf, type Office, type TrusteeDraft } from './trustees';
+import type { Draft, Kind, OptionDraft, QuestionDraft } from './model';
+import { fitting, settingsFrom, settingsToApi } from './settings';
+import { atWall, exactly, utcOf } from './moment';
+import { minBallotsOf, sealingDraft, thresholdOf, trusteesOf, type Office } from './trustees';
 import { toWall } from './zones';
 
-type NewContest = NonNullable<NewElection['contests']>[number];
 /** Contest fields that stay optional, because some methods refuse them. */
 type Settings = 'unranked' | 'earlier_stages' | 'tie_order';
 /**
@@ -17,63 +20,6 @@ type Settings = 'unranked' | 'earlier_stages' | 'tie_order';
  */
 type SaidElection = Required<Omit<NewElection, 'candidates' | 'sealing'>> & Pick<NewElection, 'sealing'>;
 type SaidContest = Required<Omit<NewContest, Settings>> & Pick<NewContest, Settings>;
-export type Majority = NonNullable<NewContest['majority']>;
-
-export interface OptionDraft {
-  key: string;
-  name: string;
-  description: string;
-  /** Only other clients set this. The wizard preserves it. */
-  withdrawn: boolean;
-}
-
-/** A contest in the wizard. A null number means the default. */
-export interface QuestionDraft {
-  key: string;
-  title: string;
-  /** The chosen preset; null if a count method was chosen directly. Not sent to the API. */
-  kind: Kind | null;
-  method: Method;
-  options: OptionDraft[];
-  seats: number | null;
-  min: number | null;
-  max: number | null;
-  maxScore: number | null;
-  allowBlank: boolean;
-  majority: Majority;
-  quorum: number | null;
-  quorumOf: QuorumBase;
-  /** Null for the default, which depends on the options; `listed` if their order decides. */
-  ties: TieRule | 'listed' | null;
-  /** The method's non-default settings. */
-  settings: SaidSettings;
-  /** Whether options appear as listed, or in a random order for each voter. */
-  order: Contest['order'];
-}
-
-/** The rules for who sees the result before publication, in display order. */
-export const VISIBILITIES = ['after-close', 'voters', 'public'] as const;
-export type Visibility = (typeof VISIBILITIES)[number];
-/** Parses the API's value. An unknown value becomes the most restrictive one. */
-export const visibilityOf = (word: string): Visibility => VISIBILITIES.find((one) => one === word) ?? 'after-close';
-
-export interface Draft {
-  title: string;
-  description: string;
-  questions: QuestionDraft[];
-  opens: Moment;
-  closes: Moment;
-  /** The time zone for showing and entering times. */
-  zone: string;
-  timing: 'fixed' | 'officer';
-  results: Visibility;
-  revote: 'first-counts' | 'last-counts';
-  /** The requested secrecy. An election with rankings is open regardless. */
-  secrecy: 'open' | 'sealed';
-  trustees: TrusteeDraft[];
-  threshold: number | null;
-  minBallots: number | null;
-}
 
 let keys = 0;
 const newKey = (): string => `k${++keys}`;
@@ -146,7 +92,7 @@ function questionFrom(contest: Contest): QuestionDraft {
     seats: unless(contest.seats, 1),
     min: unless(contest.min, 1),
     max: unless(contest.max, usualMax(method, options.length)),
-    maxScore: method === 'score' ? unless(contest.max_score, 5) : null,
+    maxScore: usesScores(method) ? unless(contest.max_score, 5) : null,
     allowBlank: contest.allow_blank,
     majority: thresholds.majority,
     quorum: unless(thresholds.quorum_percent, 0),
@@ -159,7 +105,7 @@ function questionFrom(contest: Contest): QuestionDraft {
 }
 
 /** Whether an election can still be changed. */
-export const isChangeable = ({ phase }: Pick<Election, 'phase'>): boolean => phase === 'draft' || phase === 'ready';
+export const isChangeable = ({ phase }: Pick<Election, 'phase'>): boolean => isDraft(phase);
 
 export function draftFrom(election: Election, zone: string, office?: Office): Draft {
   const { sealing } = election;
@@ -170,9 +116,9 @@ export function draftFrom(election: Election, zone: string, office?: Office): Dr
     opens: exactly(election.start_date),
     closes: exactly(election.end_date),
     zone,
-    timing: election.timing === 'officer' ? 'officer' : 'fixed',
+    timing: timingOf(election.timing),
     results: visibilityOf(election.results),
-    revote: election.revote === 'last-counts' ? 'last-counts' : 'first-counts',
+    revote: revoteOf(election.revote),
     secrecy: sealing ? 'sealed' : 'open',
     ...sealingDraft(sealing ?? office),
   };

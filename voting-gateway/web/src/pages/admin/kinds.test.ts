@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Election } from '../../api/types';
 import { draftIssues } from './checklist';
-import { asKind, contestOf, draftLike, newDraft, newOption, newQuestion, type QuestionDraft } from './draft';
-import { KINDS, kindOf } from './kinds';
+import { asKind, contestOf, draftLike, newDraft, newOption, newQuestion } from './draft';
+import { kindOf } from './kinds';
+import { KINDS, type QuestionDraft } from './model';
 import { optionsIn } from './steps/OptionsEditor';
 
 const ANSWERS = ['Yes', 'No'];

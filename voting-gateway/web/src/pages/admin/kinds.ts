@@ -1,10 +1,7 @@
 /** Presets for common kinds of question, for organisers who do not know the count methods. */
 import type { Contest } from '../../api/types';
 import { asksAQuestion } from '../elections/answers';
-import type { QuestionDraft } from './draft';
-
-export const KINDS = ['motion', 'post', 'seats', 'date', 'lists'] as const;
-export type Kind = (typeof KINDS)[number];
+import type { Kind, QuestionDraft } from './model';
 
 type Rules = Pick<QuestionDraft, 'method' | 'seats' | 'min' | 'max' | 'maxScore' | 'allowBlank' | 'majority' | 'ties'>;
 

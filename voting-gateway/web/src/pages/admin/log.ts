@@ -2,6 +2,7 @@
 import { queryOptions } from '@tanstack/react-query';
 import { api } from '../../api/client';
 import { answered } from '../../api/http';
+import type { Schemas } from '../../api/types';
 import { fromBase64 } from '../../ballot/base64';
 import { hex } from '../../ballot/codec';
 import { sha256 } from '../../ballot/hash';
@@ -26,14 +27,7 @@ export interface LogPage {
   changed: number | null;
 }
 
-/** What the gateway answers: lines after so many, and how far the log is, signed. */
-interface Answer {
-  lines: string[];
-  size: number;
-  head: string;
-}
-
-const ask = (after: number, limit: number): Promise<Answer> => answered(api.GET('/audit', { params: { query: { after, limit } } }));
+const ask = (after: number, limit: number): Promise<Schemas['AuditPage']> => answered(api.GET('/audit', { params: { query: { after, limit } } }));
 
 /** Queries the page that ends at line `end`, or at the newest line if null. */
 export const logQuery = (end: number | null) =>
@@ -48,7 +42,7 @@ export const logQuery = (end: number | null) =>
   });
 
 /** Parses and checks the lines after line `first`, up to `end` if given. */
-export async function readLog(first: number, { lines: texts, size, head }: Answer, end: number | null): Promise<LogPage> {
+export async function readLog(first: number, { lines: texts, size, head }: Schemas['AuditPage'], end: number | null): Promise<LogPage> {
   const read = texts.map((text) => JSON.parse(text) as LogLine & { previous: string });
   const names = read.slice(1).map(({ previous }) => previous);
   if (first + texts.length === size) names.push(hex(fromBase64(head.split('\n')[2] ?? '', HASH_BYTES)));

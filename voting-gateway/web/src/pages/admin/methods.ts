@@ -1,6 +1,6 @@
 /** The rules and limits that each count method supports. */
 import type { Contest, Method } from '../../api/types';
-import { factsOf, formOf, isOfLists } from '../../ballot/form';
+import { factsOf, formOf, hasThresholds, isOfLists, usesScores } from '../../ballot/form';
 
 export interface Settable {
   seats: boolean;
@@ -16,8 +16,8 @@ export interface Settable {
 export const settable = (method: Method): Settable => ({
   seats: !factsOf(method).oneSeat,
   limits: !isOfLists(method),
-  maxScore: method === 'score',
-  thresholds: formOf(method) !== 'ranking' && !isOfLists(method),
+  maxScore: usesScores(method),
+  thresholds: hasThresholds(method),
   ties: !isOfLists(method),
 });
 

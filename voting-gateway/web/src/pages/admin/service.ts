@@ -2,8 +2,7 @@
 import { queryOptions } from '@tanstack/react-query';
 import { api } from '../../api/client';
 import { answered, done } from '../../api/http';
-import type { components } from '../../api/schema';
-import type { Election, LateRequest, ListPreview, NewElection, VoterFacts, VoterItem, VotersAdded, WithdrawalRequest } from '../../api/types';
+import type { Election, LateRequest, ListPreview, NewElection, Schemas, VoterFacts, VoterItem, VotersAdded, WithdrawalRequest } from '../../api/types';
 import { getElectionDetails } from '../../services/elections';
 import type { VoterList } from './voterList';
 
@@ -13,7 +12,7 @@ const LATE_MS = 10_000;
 const path = (id: string) => ({ params: { path: { id } } });
 
 /** How many voters get their link by each channel. */
-export type Reach = components['schemas']['VoterReach'];
+export type Reach = Schemas['VoterReach'];
 
 export const reachQuery = (id: string) =>
   queryOptions({ queryKey: ['reach', id], queryFn: () => answered(api.GET('/elections/{id}/reach', path(id))) });
@@ -62,8 +61,8 @@ export const answerLateRequest = (id: string, number: number, agrees: boolean): 
 };
 
 /** Requests a withdrawal, which a second organiser must approve. */
-export const askToLeaveOut = (id: string, gone: { contest: number; option: number; reason: string }): Promise<WithdrawalRequest> =>
-  answered(api.POST('/elections/{id}/withdrawals', { ...path(id), body: gone }));
+export const askToLeaveOut = (id: string, body: Schemas['NewWithdrawal']): Promise<WithdrawalRequest> =>
+  answered(api.POST('/elections/{id}/withdrawals', { ...path(id), body }));
 
 export const withdrawalsQuery = (id: string) =>
   queryOptions({

@@ -1,5 +1,7 @@
 /** Computes an election's task list, from its questions to its result. */
+import { isCancelled, type Phase, phaseIndex } from '../../api/phases';
 import type { Election, Sealing } from '../../api/types';
+import type { Messages } from '../../i18n/messages';
 import type { Mailing, Mailings } from '../mail/service';
 import { hasAwaited, hasTooFew, stepOf } from '../sealed/sealing';
 import type { Issue, Step } from './checklist';
@@ -15,45 +17,7 @@ export type TaskState = 'done' | 'todo' | 'going' | 'later';
 /** An action that a task offers the organiser. */
 export type Deed = 'trustees' | 'edit' | 'check' | 'ceremony' | 'write' | 'remind' | 'letters' | 'lettersOut' | 'lettersBack' | 'open' | 'close' | 'certify' | 'publish';
 
-export type Say =
-  | 'questions'
-  | 'dates'
-  | 'voters'
-  | 'votersByLetter'
-  | 'keyFirst'
-  | 'keyDone'
-  | 'check'
-  | 'public'
-  | 'inviteLater'
-  | 'invite'
-  | 'inviteGoing'
-  | 'inviteStopped'
-  | 'inviteMissed'
-  | 'inviteRefused'
-  | 'sent'
-  | 'lettersLater'
-  | 'letters'
-  | 'lettersMore'
-  | 'lettersOut'
-  | 'opensAlone'
-  | 'opensByHand'
-  | 'until'
-  | 'untilReminded'
-  | 'voted'
-  | 'closesAlone'
-  | 'closesByHand'
-  | 'closeAll'
-  | 'closeDue'
-  | 'decryptLater'
-  | 'decrypt'
-  | 'decryptEnough'
-  | 'tooFew'
-  | 'decrypted'
-  | 'certify'
-  | 'alone'
-  | 'publish'
-  | 'discloses'
-  | 'tell';
+export type Say = 'dates' | keyof Messages['admin']['tasks']['say'];
 
 export interface Note {
   say?: Say;
@@ -87,10 +51,8 @@ export interface Known {
   now: number;
 }
 
-const PHASES = ['draft', 'ready', 'scheduled', 'open', 'closed', 'tallied', 'published'];
-
 /** Whether `phase` is `other` or a later phase. */
-const isPast = (phase: string, other: string): boolean => PHASES.indexOf(phase) >= PHASES.indexOf(other);
+const isPast = (phase: string, other: Phase): boolean => !isCancelled(phase) && phaseIndex(phase) >= phaseIndex(other);
 
 const task = (name: TaskName, state: TaskState, note: Note = {}, deeds: Deed[] = [], issues: Issue[] = []): Task => ({ name, state, note, deeds, issues });
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { newDraft, newOption, newQuestion, toApi, type Draft, type QuestionDraft } from './draft';
+import { newDraft, newOption, newQuestion, toApi } from './draft';
+import type { Draft, QuestionDraft } from './model';
 import { atWall } from './moment';
 import { changedByBoth, together, type Sides } from './together';
 import { newTrustee } from './trustees';

@@ -1,5 +1,6 @@
 /** Three-way merge of two organisers' concurrent changes to a draft. */
-import { contestOf, type Draft, type QuestionDraft } from './draft';
+import { contestOf } from './draft';
+import type { Draft, QuestionDraft } from './model';
 import { utcOf } from './moment';
 import { minBallotsOf, thresholdOf, trusteesOf, withNewKeys } from './trustees';
 

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { newDraft, type Draft } from './draft';
+import { newDraft } from './draft';
+import type { Draft } from './model';
 import { awaitedOf, newTrustee, sealingDraft, trusteeIssues, trusteesOf, withNewKeys } from './trustees';
 
 const [ANNS, BENS] = ['a'.repeat(64), 'b'.repeat(64)];

@@ -1,18 +1,10 @@
 /** Converts and validates the trustees of a draft. */
-import type { Network } from '../../api/types';
+import type { Network, Schemas, Trustee } from '../../api/types';
 import { distinctPart } from '../../ballot/text';
-import type { Draft } from './draft';
-
-export interface TrusteeDraft {
-  /** The React key of the row. */
-  key: string;
-  name: string;
-  /** Empty if the trustee will create a key through an invitation link. */
-  publicKey: string;
-}
+import type { Draft, TrusteeDraft } from './model';
 
 /** The API's trustees. If `awaited` is set, `key` is a placeholder. */
-type Said = Omit<NonNullable<Network['trustees']>, 'trustees'> & { trustees: { name: string; key?: string; awaited?: boolean }[] };
+type Said = Omit<Schemas['NewSealing'], 'trustees'> & { trustees: (Schemas['NewTrustee'] & Pick<Trustee, 'awaited'>)[] };
 
 /** The gateway's default trustees for new drafts, if it has any. */
 export type Office = Network['trustees'];
@@ -46,7 +38,7 @@ const keyIn = (text: string): string => text.replace(/\s/g, '').toLowerCase();
 export const isKey = (text: string): boolean => /^[0-9a-f]{64}$/.test(keyIn(text));
 
 /** Returns the trustees in the API's form, without empty rows. */
-export const trusteesOf = ({ trustees }: Pick<Draft, 'trustees'>): { name: string; key?: string }[] =>
+export const trusteesOf = ({ trustees }: Pick<Draft, 'trustees'>): Schemas['NewTrustee'][] =>
   trustees
     .map(({ name, publicKey }) => ({ name: name.trim(), key: keyIn(publicKey) }))
     .filter(({ name, key }) => name !== '' || key !== '')

@@ -2,8 +2,9 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import type { Contest, Election, NewElection } from '../../api/types';
 import { METHODS } from '../../api/counting';
-import { draftFrom, toApi, type Draft } from './draft';
+import { draftFrom, toApi } from './draft';
 import { settable } from './methods';
+import type { Draft } from './model';
 import { settingsOf } from './settings';
 import { keepWish, withWish } from './wish';
 

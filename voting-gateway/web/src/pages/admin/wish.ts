@@ -3,7 +3,9 @@
  * is lost, the checklist and the publish dialog show that ballots are open.
  */
 import type { Election } from '../../api/types';
-import { whyOpen, type Draft } from './draft';
+import { browserStorage } from '../../storage';
+import { whyOpen } from './draft';
+import type { Draft } from './model';
 import { trusteesOf } from './trustees';
 
 /** The preference applies to one version of a draft: another organiser's change overrides it. */
@@ -15,20 +17,12 @@ const ANY = '1';
 
 /** Stores the preference if the saved draft cannot express it, and removes it otherwise. */
 export function keepWish({ id, context }: Saved, draft: Draft): void {
-  try {
-    const isUntold = draft.secrecy === 'sealed' && (trusteesOf(draft).length === 0 || whyOpen(draft) !== null);
-    if (isUntold) localStorage.setItem(keyOf(id), context);
-    else localStorage.removeItem(keyOf(id));
-  } catch {
-    // A browser that keeps nothing forgets it.
-  }
+  const isUntold = draft.secrecy === 'sealed' && (trusteesOf(draft).length === 0 || whyOpen(draft) !== null);
+  if (isUntold) browserStorage.set(keyOf(id), context);
+  else browserStorage.remove(keyOf(id));
 }
 
 export function withWish({ id, context }: Saved, draft: Draft): Draft {
-  try {
-    const wished = localStorage.getItem(keyOf(id));
-    return wished === context || wished === ANY ? { ...draft, secrecy: 'sealed' } : draft;
-  } catch {
-    return draft;
-  }
+  const wished = browserStorage.get(keyOf(id));
+  return wished === context || wished === ANY ? { ...draft, secrecy: 'sealed' } : draft;
 }

@@ -34,7 +34,7 @@ export function Stub({ receipt, election }: { receipt: Receipt; election: Electi
         <div className="stack">
           <p className="stub-title">{title}</p>
           <div className="stack-tight">
-            <p className="seal-label">{t('code')}</p>
+            <p className="code-label">{t('code')}</p>
             <BallotCode code={receipt.code} />
           </div>
           <p>

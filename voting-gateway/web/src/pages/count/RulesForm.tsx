@@ -2,15 +2,16 @@
 import { useTranslations } from 'use-intl';
 import type { Method } from '../../api/types';
 import { METHODS } from '../../api/counting';
-import { factsOf, formOf } from '../../ballot/form';
-import type { MessageKey } from '../../routes';
+import { factsOf, formOf, hasThresholds } from '../../ballot/form';
+import type { MessageKey } from '../../i18n/messages';
 import { Button } from '../../ui/Button';
 import { Details } from '../../ui/Details';
 import { Field } from '../../ui/Field';
 import { NumberField, SelectField } from '../admin/fields';
 import { mostSeats } from '../admin/methods';
 import { SettingFields } from '../admin/SettingFields';
-import { CHOICES, takesQuorum, usualMethod, type Asked, type Told } from './asked';
+import { useMethodHint } from '../admin/useMethodHint';
+import { CHOICES, usualMethod, type Asked, type Told } from './asked';
 import { CheckList, namesAt, placesOf } from './CheckList';
 
 interface MethodFieldProps {
@@ -23,13 +24,14 @@ interface MethodFieldProps {
 /** Selects a method. Those that fit the ballots come first. */
 export function MethodField({ value, fits, onChange }: MethodFieldProps) {
   const t = useTranslations();
+  const hintOf = useMethodHint();
   const isFit = (method: Method): boolean => fits === undefined || formOf(method) === formOf(fits);
   const option = (method: Method) => ({ value: method, label: t(`methods.${method}`) });
   const others = METHODS.filter((method) => !isFit(method)).map(option);
   return (
     <SelectField<Method | ''>
       label={t('count.settings.method')}
-      hint={fits && value && t(`admin.questions.explain.${value}`)}
+      hint={fits && value && hintOf(value)}
       value={value ?? ''}
       options={[...(value ? [] : [{ value: '' as const, label: t('count.pick') }]), ...METHODS.filter(isFit).map(option)]}
       more={others.length > 0 ? { label: t('count.otherMethods'), options: others } : undefined}
@@ -99,7 +101,7 @@ export function RulesForm({ told, fits, asked, isBusy, onChange, onCount }: Rule
             />
           ))}
           <SettingFields method={method} onPaper said={asked.settings ?? {}} onChange={(settings) => set({ settings })} />
-          {takesQuorum(method) && (
+          {hasThresholds(method) && (
             <>
               <NumberField
                 label={t('settings.quorum')}

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { METHODS, STATUTES } from '../../api/counting';
-import { adminDe } from '../../i18n/admin.de';
-import { adminEn } from '../../i18n/admin.en';
-import { countDe } from '../../i18n/count.de';
-import { countEn } from '../../i18n/count.en';
+import adminDe from '../../i18n/admin.de';
+import adminEn from '../../i18n/admin.en';
+import countDe from '../../i18n/count.de';
+import countEn from '../../i18n/count.en';
 import { settingsOf } from '../admin/settings';
 import { columnName, complete, plainly, stemOf, usualMethod, type Told } from './asked';
 

@@ -1,7 +1,8 @@
 /** The JSON messages between the page and the WebAssembly counter, with helpers to build them. */
-import type { Method } from '../../api/types';
+import { MAJORITIES, TIE_RULES } from '../../api/enums';
+import type { Decision, Method } from '../../api/types';
 import { STATUTES } from '../../api/counting';
-import { formOf, isOfLists } from '../../ballot/form';
+import { formOf, hasThresholds, isOfLists } from '../../ballot/form';
 import { fitting, type SaidSettings } from '../admin/settings';
 
 /** Options for parsing and counting a file; omitted ones have defaults. The `counter/` crate reads the same fields. */
@@ -57,8 +58,7 @@ export interface Report {
 }
 
 /** An option that resolves an ambiguity in a file. */
-export const SETTINGS = ['method', 'candidates', 'candidate-columns', 'rank-columns', 'weight-column', 'sheet', 'contest'] as const;
-export type Setting = (typeof SETTINGS)[number];
+export type Setting = 'method' | 'candidates' | 'candidate-columns' | 'rank-columns' | 'weight-column' | 'sheet' | 'contest';
 
 /** Why a file was not read or counted. */
 export interface Refusal {
@@ -79,7 +79,7 @@ export interface Counted {
   title: string;
   method: Method;
   seats: number;
-  decision: 'elected' | 'no_quorum' | 'no_majority' | 'tied' | 'no_votes';
+  decision: Decision;
   elected: string[];
   ballots: { heads?: string; total: string; valid: string; blank: string; invalid: string };
   options: { name: string; seats: number }[];
@@ -97,17 +97,12 @@ export interface Choice {
 
 const statutes = (method: Method): string[] => Object.entries(STATUTES).flatMap(([name, carriesOut]) => (carriesOut === method ? [name] : []));
 
-const hasThresholds = (method: Method): boolean => formOf(method) !== 'ranking' && !isOfLists(method);
-
 /** Rules other than the method's settings. A new one needs a line here, its texts, and a field in the `counter/` crate. */
 export const CHOICES: readonly Choice[] = [
   { name: 'rules', values: (method) => ['none', ...statutes(method)] },
-  { name: 'majority', values: (method) => ['most-votes', ...(hasThresholds(method) ? ['simple', 'two-thirds', 'absolute'] : [])] },
-  { name: 'ties', values: (method) => ['usual', ...(isOfLists(method) ? [] : ['lot', 'fail'])] },
+  { name: 'majority', values: (method) => (hasThresholds(method) ? MAJORITIES : ['most-votes']) },
+  { name: 'ties', values: (method) => ['usual', ...(isOfLists(method) ? [] : TIE_RULES)] },
 ];
-
-/** Whether a method can demand that enough have voted. */
-export const takesQuorum = hasThresholds;
 
 /** Returns the default method. Rankings for several seats get a proportional one. */
 export function usualMethod(told: Told, seats: number): Method {
@@ -121,7 +116,7 @@ export function complete(asked: Asked, method: Method): Asked {
   for (const { name, values } of CHOICES) if (!values(method).slice(1).includes(String(said[name]))) delete said[name];
   said.settings = fitting(method, asked.settings ?? {}, true);
   if (Object.keys(said.settings).length === 0) delete said.settings;
-  if (!takesQuorum(method)) {
+  if (!hasThresholds(method)) {
     delete said.quorum_percent;
     delete said.roll;
   }

@@ -1,6 +1,6 @@
 /** Adapts the library's messages to this page. */
 import { useTranslations } from 'use-intl';
-import type { MessageKey } from '../../routes';
+import type { MessageKey } from '../../i18n/messages';
 import { plainly } from './asked';
 
 /** Returns a function that rewrites a library message with this page's field labels. */

@@ -1,6 +1,6 @@
 import { useTranslations } from 'use-intl';
 import type { Contest } from '../../api/types';
-import { formOf, isOfLists } from '../../ballot/form';
+import { hasThresholds, usesScores } from '../../ballot/form';
 import { asksAQuestion } from './answers';
 
 /** Lists a contest's majority, turnout quorum and tie rules. */
@@ -8,12 +8,12 @@ export function RuleLines({ contest }: { contest: Pick<Contest, 'method' | 'opti
   const t = useTranslations('election.rules');
   const { method, options, thresholds, unranked, tie_order: order } = contest;
   const { majority, quorum_percent: percent, quorum_of: of, ties } = thresholds;
-  const isCountedOnce = formOf(method) !== 'ranking' && !isOfLists(method);
+  const isCountedOnce = hasThresholds(method);
   const fails = ties === 'fail';
   const tie = order ? 'listed' : !fails ? 'lot' : asksAQuestion(options.map(({ name }) => name)) ? 'motion' : 'nobody';
   return (
     <ul className="muted small">
-      {majority !== 'most-votes' && <li>{t(`majority.${majority}`, { points: String(method === 'score') })}</li>}
+      {majority !== 'most-votes' && <li>{t(`majority.${majority}`, { points: String(usesScores(method)) })}</li>}
       {percent > 0 && <li>{t(of === 'weight' ? 'quorum.weight' : 'quorum.voters', { percent })}</li>}
       {/* A multi-round count breaks most ties by earlier rounds. */}
       {(isCountedOnce || fails || order) && <li>{t(`ties.${tie}`)}</li>}

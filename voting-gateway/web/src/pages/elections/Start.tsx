@@ -1,8 +1,8 @@
 import { useEffect, useRef } from 'react';
 import { useTranslations } from 'use-intl';
+import { isCancelled, isOver } from '../../api/phases';
 import type { Election } from '../../api/types';
 import { loginPath } from '../../app/Guard';
-import { isCancelled, isOver } from '../../services/elections';
 import { announce } from '../../ui/announcer';
 import { ButtonLink } from '../../ui/Button';
 import { Notice } from '../../ui/Notice';

@@ -5,7 +5,7 @@ import { useTranslations } from 'use-intl';
 import { useParams } from 'wouter';
 import '../../styles/admin.css';
 import '../../styles/receipt.css';
-import type { Election } from '../../api/types';
+import type { Election, VotingLink } from '../../api/types';
 import { HOME } from '../../place';
 import { electionQuery } from '../../services/elections';
 import { Button } from '../../ui/Button';
@@ -13,7 +13,7 @@ import { LoadedPage } from '../../ui/Loaded';
 import { Page } from '../../ui/Page';
 import { BothZones } from '../../ui/TimeText';
 import { QrCode } from '../check/QrCode';
-import { getLinks, needsLetter, type VotingLink } from './service';
+import { getLinks, needsLetter } from './service';
 
 export default function Letters() {
   const { id = '' } = useParams();

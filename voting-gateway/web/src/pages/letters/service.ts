@@ -1,9 +1,7 @@
 /** Fetches an election's voting links, for printing letters. */
 import { api } from '../../api/client';
 import { answered } from '../../api/http';
-import type { components } from '../../api/schema';
-
-export type VotingLink = components['schemas']['VotingLink'];
+import type { VotingLink } from '../../api/types';
 
 /** Returns all links, sorted by name. */
 export async function getLinks(id: string): Promise<VotingLink[]> {

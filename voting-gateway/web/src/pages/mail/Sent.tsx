@@ -2,6 +2,7 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
+import type { Messages } from '../../i18n/messages';
 import { Button } from '../../ui/Button';
 import { formatNumber } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
@@ -26,7 +27,7 @@ export function Sent({ id, mailings }: { id: string; mailings: readonly Mailing[
   );
 }
 
-type State = 'planned' | 'going' | 'stopped' | 'done';
+type State = keyof Messages['mail']['sent']['states'];
 
 function One({ id, mailing }: { id: string; mailing: Mailing }) {
   const t = useTranslations('mail.sent');
@@ -123,7 +124,7 @@ function Missed({ id, number }: { id: string; number: number }) {
   );
 }
 
-type Reason = 'waiting' | 'refused' | 'no-address' | 'undeliverable' | 'own-key' | 'voted' | 'struck-out';
+type Reason = keyof Messages['mail']['sent']['reasons'];
 
 function Why({ voter }: { voter: MailedVoter }) {
   const t = useTranslations('mail.sent.reasons');

@@ -2,7 +2,9 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
-import type { Election } from '../../api/types';
+import { MAIL_LANGUAGES } from '../../api/enums';
+import { isDraft } from '../../api/phases';
+import type { Election, MailLanguage, Schemas } from '../../api/types';
 import { Button } from '../../ui/Button';
 import { Dialog } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
@@ -10,9 +12,8 @@ import { Loaded } from '../../ui/Loaded';
 import { Notice } from '../../ui/Notice';
 import { ProblemNotice } from '../../ui/problems';
 import { SelectField, TextArea } from '../admin/fields';
-import { preview, send, test, wordsQuery, type Kind, type Language, type Mailings, type UsualWords } from './service';
+import { preview, send, test, wordsQuery, type Kind, type Mailings, type UsualWords } from './service';
 
-const LANGUAGES = ['en', 'de'] as const;
 /** When a reminder can be sent, in hours before the end; 0 means now. */
 const HOURS = ['0', '24', '48', '72', '168'] as const;
 
@@ -26,7 +27,7 @@ export function Write({ election, mails }: { election: Election; mails: Mailings
   const t = useTranslations('mail.write');
   const words = useQuery(wordsQuery);
   const kinds = kindsIn(election.phase);
-  const isEarly = election.phase === 'draft' || election.phase === 'ready';
+  const isEarly = isDraft(election.phase);
   return (
     <section className="stack" aria-labelledby="write">
       <h2 id="write" className="h3">
@@ -42,10 +43,7 @@ export function Write({ election, mails }: { election: Election; mails: Mailings
   );
 }
 
-interface Words {
-  subject: string;
-  text: string;
-}
+type Words = Omit<Schemas['MailWords'], 'language'>;
 
 interface FormProps {
   election: Election;
@@ -57,15 +55,15 @@ interface FormProps {
 function Form({ election: { id }, kinds, usual, mails: { settings, mailings } }: FormProps) {
   const t = useTranslations('mail');
   const [kind, setKind] = useState<Kind>(kinds[0] ?? 'invitation');
-  const [language, setLanguage] = useState<Language>(settings.language);
+  const [language, setLanguage] = useState<MailLanguage>(settings.language);
   const [hours, setHours] = useState<(typeof HOURS)[number]>('0');
-  const [changed, setChanged] = useState<Partial<Record<`${Kind}.${Language}`, Words>>>({});
+  const [changed, setChanged] = useState<Partial<Record<`${Kind}.${MailLanguage}`, Words>>>({});
   const [asks, setAsks] = useState(false);
   const queries = useQueryClient();
 
   const known = usual.find((one) => one.kind === kind);
-  const usualIn = (of: Language): Words => known?.words.find((one) => one.language === of) ?? { subject: '', text: '' };
-  const own = LANGUAGES.flatMap((of) => {
+  const usualIn = (of: MailLanguage): Words => known?.words.find((one) => one.language === of) ?? { subject: '', text: '' };
+  const own = MAIL_LANGUAGES.flatMap((of) => {
     const words = changed[`${kind}.${of}`];
     return words ? [{ language: of, ...words }] : [];
   });
@@ -104,10 +102,10 @@ function Form({ election: { id }, kinds, usual, mails: { settings, mailings } }:
       <SelectField
         label={t('write.language')}
         value={language}
-        options={LANGUAGES.map((value) => ({ value, label: t(`write.languages.${value}`) }))}
+        options={MAIL_LANGUAGES.map((value) => ({ value, label: t(`write.languages.${value}`) }))}
         onChange={(value) => (setLanguage(value), forget())}
       />
-      {LANGUAGES.map((of) => {
+      {MAIL_LANGUAGES.map((of) => {
         const key = `${kind}.${of}` as const;
         const words = changed[key] ?? usualIn(of);
         const change = (part: Partial<Words>): void => (setChanged({ ...changed, [key]: { ...words, ...part } }), forget());

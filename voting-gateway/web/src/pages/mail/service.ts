@@ -2,9 +2,8 @@
 import { queryOptions } from '@tanstack/react-query';
 import { api } from '../../api/client';
 import { answered } from '../../api/http';
-import type { components } from '../../api/schema';
+import type { Schemas } from '../../api/types';
 
-type Schemas = components['schemas'];
 export type Mailings = Schemas['Mailings'];
 export type Mailing = Schemas['MailingModel'];
 export type NewMailing = Schemas['NewMailing'];
@@ -12,8 +11,8 @@ export type MailDraft = Schemas['MailDraft'];
 export type MailedVoter = Schemas['MailedVoter'];
 export type MailSettings = Schemas['MailSettingsModel'];
 export type UsualWords = Schemas['UsualWords'];
-export type Kind = 'invitation' | 'reminder' | 'result';
-export type Language = Schemas['MailLanguage'];
+/** The kinds of mail that the form offers. */
+export type Kind = Exclude<Schemas['MailKind'], 'correction'>;
 
 /** Poll interval while mail is being sent. */
 const LOOK_MS = 2_000;

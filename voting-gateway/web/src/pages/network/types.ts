@@ -1,7 +1,5 @@
 /** Short names for the API's network types. */
-import type { components } from '../../api/schema';
-
-type Schemas = components['schemas'];
+import type { Schemas } from '../../api/types';
 
 export type Status = Schemas['NetworkStatus'];
 export type Authority = Schemas['AuthorityStatus'];

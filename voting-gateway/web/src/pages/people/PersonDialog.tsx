@@ -2,11 +2,12 @@ import { useMutation } from '@tanstack/react-query';
 import { useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
 import '../../styles/vote.css';
+import type { Role } from '../../api/types';
 import { Button } from '../../ui/Button';
 import { Dialog } from '../../ui/Dialog';
 import { Field, FieldError } from '../../ui/Field';
 import { ProblemNotice } from '../../ui/problems';
-import { addPerson, changePerson, newLink, type Person, type Role, type SetupLink } from './service';
+import { addPerson, changePerson, newLink, type Person, type SetupLink } from './service';
 
 /** The roles that can be granted here. A person's other roles are preserved. */
 const OFFERED: readonly Role[] = ['organiser', 'admin', 'auditor', 'voter'];

@@ -2,12 +2,11 @@
 import { queryOptions } from '@tanstack/react-query';
 import { api } from '../../api/client';
 import { answered, done, publicApi } from '../../api/http';
-import type { components } from '../../api/schema';
+import type { Role, Schemas } from '../../api/types';
 
-export type Person = components['schemas']['Person'];
-export type Role = components['schemas']['Role'];
-export type SetupLink = components['schemas']['SetupLink'];
-export type Team = components['schemas']['Team'];
+export type Person = Schemas['Person'];
+export type SetupLink = Schemas['SetupLink'];
+export type Team = Schemas['Team'];
 
 /** People shown at first, and with each press on “more”. */
 export const PEOPLE_PAGE = 100;
@@ -23,7 +22,7 @@ const path = (id: string) => ({ params: { path: { id } } });
 export const addPerson = (email: string, name: string, roles: Role[]): Promise<SetupLink> =>
   answered(api.POST('/people', { body: { email, roles, ...(name === '' ? {} : { name }) } }));
 /** Sends only the changed fields, to preserve concurrent changes to the others. */
-export const changePerson = (id: string, change: { name?: string; roles?: Role[] }): Promise<Person> =>
+export const changePerson = (id: string, change: Schemas['PersonChange']): Promise<Person> =>
   answered(api.PUT('/people/{id}', { ...path(id), body: change }));
 export const newLink = (id: string): Promise<SetupLink> => answered(api.POST('/people/{id}/link', path(id)));
 export const removePerson = (id: string): Promise<void> => done(api.POST('/people/{id}/remove', path(id)));

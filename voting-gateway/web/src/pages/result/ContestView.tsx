@@ -3,7 +3,7 @@ import { useTranslations } from 'use-intl';
 import type { CandidateResult, Contest, ContestResult } from '../../api/types';
 import { Bars } from '../../ui/Bars';
 import { formatDecimal, formatNumber, formatShare } from '../../ui/format';
-import { formOf, isOfLists } from '../../ballot/form';
+import { formOf, isOfLists, usesScores } from '../../ballot/form';
 import { asksAQuestion } from '../elections/answers';
 import { DecisionFigures, DecisionNotice } from './Decision';
 import { baseOf, placeOf, toldTies } from './explain';
@@ -26,7 +26,7 @@ export function ContestView({ contest, definition, final }: ContestViewProps) {
   const t = useTranslations();
   const locale = useRegion();
   const id = useId();
-  const score = contest.method === 'score';
+  const score = usesScores(contest.method);
   const ranked = formOf(contest.method) === 'ranking';
   const lists = isOfLists(contest.method);
   const votesWord = t(score ? 'result.points' : ranked ? 'result.firstPreferences' : 'result.votes');

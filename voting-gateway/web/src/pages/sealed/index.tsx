@@ -4,9 +4,9 @@
  * A page's content waits for the chunk (ui/Page.tsx), to avoid layout shifts.
  */
 import { lazy } from 'react';
+import { isCancelled } from '../../api/phases';
 import type { Election } from '../../api/types';
 import { withWords } from '../../i18n/sections';
-import { isCancelled } from '../../services/elections';
 import type { PartName } from './Part';
 
 const Part = lazy(() => withWords('sealed', () => import('./Part')));

@@ -4,6 +4,7 @@ import type { Election } from '../../api/types';
 import type { Definition } from '../../ballot/definition';
 import { formatDigits } from '../../ui/format';
 import { Fingerprint } from '../sealed/Fingerprint';
+import type { TrusteeState } from '../sealed/sealing';
 import type { Attended } from './tasks';
 
 const SHOWN_OF_TRANSCRIPT = 32;
@@ -56,8 +57,6 @@ export function ElectionFacts({ attended, election }: ElectionFactsProps) {
     </>
   );
 }
-
-type TrusteeState = 'awaited' | 'done' | 'out' | 'decrypted' | 'missing' | 'part';
 
 /** Returns a trustee's state. The ceremony is replayed locally; the decryption status comes from the gateway. */
 function stateOf(number: number, { active, missing, phase }: Attended, election: Election | undefined): TrusteeState {

@@ -1,6 +1,7 @@
 /** The page's handle to the worker that holds a trustee's key. */
 import { useEffect, useState } from 'react';
 import { bytesAt } from '../../api/client';
+import type { Schemas } from '../../api/types';
 import { answerOf } from '../../audit/asking';
 import type { Asked, Progress } from '../../audit/everything';
 import type { Trusted } from '../../ballot/finality';
@@ -15,7 +16,7 @@ export class Keeping {
   load = (file: File): Promise<Loaded> => this.withFile(file, (bytes) => this.do<Loaded>({ do: 'load', file: bytes }));
   compare = (file: File): Promise<'same' | 'other' | 'none'> => this.withFile(file, (bytes) => this.do({ do: 'compare', file: bytes }));
   check = (file: File): Promise<number | null> => this.withFile(file, (bytes) => this.do({ do: 'check', file: bytes }));
-  attend = (id: string, { definition, record }: { definition: string; record: string }, trusted: Trusted): Promise<Attended> =>
+  attend = (id: string, { definition, record }: Schemas['CeremonyModel'], trusted: Trusted): Promise<Attended> =>
     this.do({ do: 'attend', id, definition, record, trusted });
   verify = (asked: Asked, onProgress: (progress: Progress) => void): Promise<Summed> => this.do({ do: 'verify', asked }, onProgress);
   decrypt = (): Promise<string> => this.do({ do: 'decrypt' });

@@ -56,8 +56,8 @@ function Outcome({ id, code }: { id: string; code: string }) {
   const retry = (): void => setTries(tries + 1);
   return (
     <div className="stack-wide">
-      <div className="seal-box">
-        <p className="seal-label">{t('sealed.vote.testedCode')}</p>
+      <div className="code-box">
+        <p className="code-label">{t('sealed.vote.testedCode')}</p>
         <BallotCode code={code} />
       </div>
       {state.at === 'running' && <ProgressBar progress={state.progress} />}

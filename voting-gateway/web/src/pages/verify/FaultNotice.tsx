@@ -1,6 +1,6 @@
 import { useTranslations } from 'use-intl';
 import type { Fault } from '../../audit/fault';
-import type { MessageKey } from '../../routes';
+import type { MessageKey } from '../../i18n/messages';
 import { BallotCode } from '../../ui/BallotCode';
 import { Notice } from '../../ui/Notice';
 

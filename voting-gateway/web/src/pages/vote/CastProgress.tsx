@@ -34,9 +34,9 @@ function ProgressView({ cast, news }: { cast: CastState; news: BallotNews | null
   const names = [t('signed'), t('received'), t('agree', { agreed, all, quorum }), t('recorded')];
   return (
     <div className="stack">
-      <Ring arcs={all} filled={agreed} size={112} tone="seal" waiting={cast.at === 'sending'}>
+      <Ring arcs={all} filled={agreed} size={112} tone="receipt" waiting={cast.at === 'sending'}>
         {stages[2] === 'done' ? (
-          <span className="progress-seal">
+          <span className="progress-done">
             <Icon name="check" />
           </span>
         ) : null}
@@ -78,8 +78,8 @@ function Outcome({ election, cast, onCheckAgain }: CastProgressProps) {
             {t(cast.checking ? 'checking' : 'checkAgain')}
           </Button>
         </Notice>
-        <div className="seal-box">
-          <p className="seal-label">{t('code')}</p>
+        <div className="code-box">
+          <p className="code-label">{t('code')}</p>
           <BallotCode code={cast.ballot.code} />
         </div>
       </div>

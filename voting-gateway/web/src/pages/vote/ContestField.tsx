@@ -1,21 +1,13 @@
 import { useId, useState } from 'react';
 import { useTranslations } from 'use-intl';
-import type { Contest } from '../../api/types';
 import { Field, FieldError } from '../../ui/Field';
 import { MarkOptions } from './MarkOptions';
+import type { OptionsProps } from './optionsProps';
 import { RankOptions } from './RankOptions';
 import { ScoreOptions } from './ScoreOptions';
 import { formOf } from '../../ballot/form';
-import { EMPTY, named, type Draft, type Issue } from './selection';
+import { EMPTY, named, type Issue } from './selection';
 import { useRule } from './words';
-
-export interface OptionsProps {
-  contest: Contest;
-  draft: Draft;
-  onChange: (draft: Draft) => void;
-  /** Whether the search filter hides an option. */
-  isHidden: (option: number) => boolean;
-}
 
 interface ContestFieldProps extends Omit<OptionsProps, 'isHidden'> {
   issue: Issue | null;

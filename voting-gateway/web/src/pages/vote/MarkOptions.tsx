@@ -1,7 +1,7 @@
 import { useId, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { announce } from '../../ui/announcer';
-import type { OptionsProps } from './ContestField';
+import type { OptionsProps } from './optionsProps';
 import { OptionWords } from './OptionWords';
 import { placesOf, toggle } from './selection';
 

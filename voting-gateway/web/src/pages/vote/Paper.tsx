@@ -73,7 +73,7 @@ export function Paper({ election, draftOf, onChange }: Pick<ReviewProps, 'electi
 export function useSealAgain(cast: CastState, run: CastRun): void {
   const { status } = useSession();
   const before = useRef(status);
-  const failed = cast.at === 'unsealed';
+  const failed = cast.at === 'unprepared';
   useEffect(() => {
     const again = (): void => run.dispatch({ type: 'review' });
     if (before.current === 'expired' && status === 'signedIn' && failed) again();

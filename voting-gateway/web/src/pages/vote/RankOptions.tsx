@@ -3,9 +3,9 @@ import { useTranslations } from 'use-intl';
 import { announce } from '../../ui/announcer';
 import { Button } from '../../ui/Button';
 import { Icon } from '../../ui/Icon';
-import type { OptionsProps } from './ContestField';
 import { mayShareRanks } from '../../ballot/form';
 import { CALM_MS } from './calm';
+import type { OptionsProps } from './optionsProps';
 import { OptionWords } from './OptionWords';
 import { append, move, named, place, placesOf, rankOf, share, unrank, type Draft } from './selection';
 

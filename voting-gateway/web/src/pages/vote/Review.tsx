@@ -21,7 +21,7 @@ export function Review({ election, draftOf, cast, run, onChange, problemNotice, 
   return (
     <div className="stack-wide">
       <Paper election={election} draftOf={draftOf} onChange={onChange} />
-      {cast.at === 'unsealed' ? (
+      {cast.at === 'unprepared' ? (
         (problemNotice?.(cast.problem, retry) ?? <ProblemNotice error={cast.problem} onRetry={retry} urgent />)
       ) : (
         <div className="stack">
@@ -29,7 +29,7 @@ export function Review({ election, draftOf, cast, run, onChange, problemNotice, 
             {t(election.hasVoted ? 'vote.replaces' : once ? 'vote.once' : 'vote.revote')}{' '}
             {t(election.sealing ? 'election.secrecySealed' : 'election.secrecyOpen')}
           </p>
-          <CastButton ready={cast.at === 'sealed'} isSlow={election.sealing !== undefined} onCast={() => run.dispatch({ type: 'confirm' })} />
+          <CastButton ready={cast.at === 'prepared'} isSlow={election.sealing !== undefined} onCast={() => run.dispatch({ type: 'confirm' })} />
         </div>
       )}
       {children}

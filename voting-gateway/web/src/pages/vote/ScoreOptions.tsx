@@ -1,5 +1,5 @@
 import { useId } from 'react';
-import type { OptionsProps } from './ContestField';
+import type { OptionsProps } from './optionsProps';
 import { OptionWords } from './OptionWords';
 import { placesOf, score } from './selection';
 

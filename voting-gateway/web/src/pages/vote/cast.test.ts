@@ -21,31 +21,31 @@ function run(events: CastEvent[], from: CastState = { at: 'idle' }): { state: Ca
   return { state, effects };
 }
 
-const sealed: CastEvent[] = [{ type: 'review' }, { type: 'sealed', ballot }];
-const confirmed: CastEvent[] = [...sealed, { type: 'confirm' }];
+const prepared: CastEvent[] = [{ type: 'review' }, { type: 'prepared', ballot }];
+const confirmed: CastEvent[] = [...prepared, { type: 'confirm' }];
 
 describe('casting', () => {
   it('goes from review to recorded', () => {
     const { state, effects } = run([...confirmed, { type: 'answered', cast: { outcome: 'recorded', receipt } }, { type: 'verified', check }]);
     expect(state.at).toBe('recorded');
-    expect(effects).toEqual(['seal', 'forget', 'save', 'send', 'verify', 'keepReceipt', 'clear']);
+    expect(effects).toEqual(['prepare', 'forget', 'save', 'send', 'verify', 'keepReceipt', 'clear']);
   });
 
   it('sends nothing without the decision', () => {
     const without: CastEvent[][] = [
-      sealed,
-      [{ type: 'review' }, { type: 'confirm' }, { type: 'sealed', ballot }],
-      [...sealed, { type: 'edit' }, { type: 'confirm' }],
+      prepared,
+      [{ type: 'review' }, { type: 'confirm' }, { type: 'prepared', ballot }],
+      [...prepared, { type: 'edit' }, { type: 'confirm' }],
       [{ type: 'confirm' }],
     ];
     for (const events of without) expect(run(events).effects).not.toContain('send');
   });
 
   it('never sends a ballot whose seal was tested', () => {
-    const opened: CastEvent[] = [...sealed, { type: 'test' }, { type: 'opened', tested: { held: [], holds: true } }];
-    expect(run(opened)).toMatchObject({ state: { at: 'tested' }, effects: ['seal', 'open'] });
-    const failing: CastEvent[] = [...sealed, { type: 'test' }, { type: 'openFailed', problem: offline }];
-    for (const before of [opened, failing, [...sealed, { type: 'test' } as CastEvent]]) {
+    const opened: CastEvent[] = [...prepared, { type: 'test' }, { type: 'opened', tested: { held: [], holds: true } }];
+    expect(run(opened)).toMatchObject({ state: { at: 'tested' }, effects: ['prepare', 'open'] });
+    const failing: CastEvent[] = [...prepared, { type: 'test' }, { type: 'openFailed', problem: offline }];
+    for (const before of [opened, failing, [...prepared, { type: 'test' } as CastEvent]]) {
       for (const type of ['confirm', 'checkAgain', 'review'] as const) {
         const { state, effects } = run([...before, { type }, { type: 'confirm' }]);
         expect(effects).not.toContain('send');
@@ -53,10 +53,10 @@ describe('casting', () => {
       }
     }
     // Only another ballot can be cast.
-    const again = run([...opened, { type: 'again' }, { type: 'sealed', ballot }, { type: 'confirm' }]);
-    expect(again.effects).toEqual(['seal', 'open', 'seal', 'forget', 'save', 'send']);
-    expect(run([...failing, { type: 'test' }]).effects).toEqual(['seal', 'open', 'open']);
-    expect(run([...sealed, { type: 'test' }, { type: 'test' }]).effects).toEqual(['seal', 'open']);
+    const again = run([...opened, { type: 'again' }, { type: 'prepared', ballot }, { type: 'confirm' }]);
+    expect(again.effects).toEqual(['prepare', 'open', 'prepare', 'forget', 'save', 'send']);
+    expect(run([...failing, { type: 'test' }]).effects).toEqual(['prepare', 'open', 'open']);
+    expect(run([...prepared, { type: 'test' }, { type: 'test' }]).effects).toEqual(['prepare', 'open']);
   });
 
   it('sends once however often one presses', () => {
@@ -101,11 +101,11 @@ describe('casting', () => {
 
   it('takes up a ballot of before by asking first', () => {
     expect(run([{ type: 'resume', ballot }])).toMatchObject({ state: { at: 'unknown', checking: true }, effects: ['askStatus'] });
-    expect(run([...sealed, { type: 'resume', ballot }]).state.at).toBe('sealed');
+    expect(run([...prepared, { type: 'resume', ballot }]).state.at).toBe('prepared');
   });
 
   it('warns about leaving only while a ballot is under way', () => {
-    expect(isUnderWay(run(sealed).state)).toBe(false);
+    expect(isUnderWay(run(prepared).state)).toBe(false);
     expect(isUnderWay(run(confirmed).state)).toBe(true);
     expect(isUnderWay(run([...confirmed, { type: 'late' }]).state)).toBe(false);
     expect(isCast(run([...confirmed, { type: 'late' }]).state)).toBe(true);

@@ -26,9 +26,9 @@ export interface Tested {
 
 export type CastState =
   | { at: 'idle' }
-  | { at: 'sealing' }
-  | { at: 'unsealed'; problem: Problem }
-  | { at: 'sealed'; ballot: SealedBallot }
+  | { at: 'preparing' }
+  | { at: 'unprepared'; problem: Problem }
+  | { at: 'prepared'; ballot: SealedBallot }
   /** In a sealed election: opened instead of cast. */
   | { at: 'opening'; ballot: SealedBallot; problem: Problem | null }
   | { at: 'tested'; ballot: SealedBallot; tested: Tested }
@@ -43,8 +43,8 @@ export type CastState =
 export type CastEvent =
   | { type: 'review' }
   | { type: 'edit' }
-  | { type: 'sealed'; ballot: SealedBallot }
-  | { type: 'sealFailed'; problem: Problem }
+  | { type: 'prepared'; ballot: SealedBallot }
+  | { type: 'prepareFailed'; problem: Problem }
   | { type: 'test' }
   | { type: 'opened'; tested: Tested }
   | { type: 'openFailed'; problem: Problem }
@@ -62,7 +62,7 @@ export type CastEvent =
   | { type: 'checkAgain' };
 
 export type Effect =
-  | { do: 'seal' }
+  | { do: 'prepare' }
   | { do: 'open'; ballot: SealedBallot }
   /** Discards the choices and the opening. */
   | { do: 'forget' }
@@ -92,24 +92,24 @@ export function step(state: CastState, event: CastEvent): Step {
   const stay: Step = [state, []];
   switch (event.type) {
     case 'review':
-      return state.at === 'idle' || state.at === 'unsealed' ? [{ at: 'sealing' }, [{ do: 'seal' }]] : stay;
+      return state.at === 'idle' || state.at === 'unprepared' ? [{ at: 'preparing' }, [{ do: 'prepare' }]] : stay;
     case 'edit':
       return isCast(state) ? stay : [{ at: 'idle' }, []];
-    case 'sealed':
-      return state.at === 'sealing' ? [{ at: 'sealed', ballot: event.ballot }, []] : stay;
-    case 'sealFailed':
-      return state.at === 'sealing' ? [{ at: 'unsealed', problem: event.problem }, []] : stay;
+    case 'prepared':
+      return state.at === 'preparing' ? [{ at: 'prepared', ballot: event.ballot }, []] : stay;
+    case 'prepareFailed':
+      return state.at === 'preparing' ? [{ at: 'unprepared', problem: event.problem }, []] : stay;
     case 'confirm':
-      return state.at === 'sealed' ? send(state.ballot, [{ do: 'forget' }, { do: 'save', ballot: state.ballot }]) : stay;
+      return state.at === 'prepared' ? send(state.ballot, [{ do: 'forget' }, { do: 'save', ballot: state.ballot }]) : stay;
     case 'test':
-      if (state.at === 'sealed') return [{ at: 'opening', ballot: state.ballot, problem: null }, [{ do: 'open', ballot: state.ballot }]];
+      if (state.at === 'prepared') return [{ at: 'opening', ballot: state.ballot, problem: null }, [{ do: 'open', ballot: state.ballot }]];
       return state.at === 'opening' && state.problem ? [{ ...state, problem: null }, [{ do: 'open', ballot: state.ballot }]] : stay;
     case 'opened':
       return state.at === 'opening' ? [{ at: 'tested', ballot: state.ballot, tested: event.tested }, []] : stay;
     case 'openFailed':
       return state.at === 'opening' ? [{ ...state, problem: event.problem }, []] : stay;
     case 'again':
-      return state.at === 'tested' || (state.at === 'opening' && state.problem) ? [{ at: 'sealing' }, [{ do: 'seal' }]] : stay;
+      return state.at === 'tested' || (state.at === 'opening' && state.problem) ? [{ at: 'preparing' }, [{ do: 'prepare' }]] : stay;
     case 'resume':
       return state.at === 'idle' || state.at === 'unknown' ? ask(event.ballot) : stay;
     default:

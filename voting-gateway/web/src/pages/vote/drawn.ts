@@ -3,6 +3,7 @@
  * a voter by it.
  */
 import type { Contest, Election } from '../../api/types';
+import { browserStorage } from '../../storage';
 
 /** Matches options such as "none of the above", which keep their position (voting-core/src/order.rs). */
 export const NOBODY =
@@ -33,17 +34,11 @@ const known = new Map<string, Seen>();
 
 /** Returns the stored orders, or draws and stores new ones. */
 function ordersOf(key: string, contests: readonly Contest[]): Seen['orders'] {
-  try {
-    return JSON.parse(localStorage.getItem(key) ?? '') as Seen['orders'];
-  } catch {
-    const orders = contests.map((contest) => (contest.order === 'drawn' ? draw(contest) : null));
-    try {
-      localStorage.setItem(key, JSON.stringify(orders));
-    } catch {
-      // Then it stays as long as the page does.
-    }
-    return orders;
-  }
+  const stored = browserStorage.getJson<Seen['orders']>(key);
+  if (stored) return stored;
+  const orders = contests.map((contest) => (contest.order === 'drawn' ? draw(contest) : null));
+  browserStorage.set(key, JSON.stringify(orders));
+  return orders;
 }
 
 /** Returns the election with this voter's option orders. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Receipt } from '../../api/types';
 import type { ReceiptCheck, SealedBallot } from '../../ballot';
-import type { LiveMessage } from '../../services/live';
+import type { LiveMessage } from '../../live/react';
 import type { CastState } from './cast';
 import { ballotChannel, isOnItsWay, progressOf, reduceBallot, type BallotNews } from './progress';
 
@@ -71,6 +71,6 @@ describe('the progress of a ballot', () => {
     expect([sending, verifying].every(isOnItsWay)).toBe(true);
     const unknown: CastState = { at: 'unknown', ballot, checking: false, problem: null };
     expect(isOnItsWay(unknown)).toBe(true);
-    expect([recorded, { at: 'idle' } as CastState, { at: 'sealed', ballot } as CastState].some(isOnItsWay)).toBe(false);
+    expect([recorded, { at: 'idle' } as CastState, { at: 'prepared', ballot } as CastState].some(isOnItsWay)).toBe(false);
   });
 });

@@ -15,7 +15,8 @@ const POLL_MS = 1_500;
 const RECHECK_MS = 10_000;
 
 export interface CastSeams {
-  seal(): Promise<SealedBallot>;
+  /** Builds and signs the ballot. In a sealed election it encrypts the selections first. */
+  prepare(): Promise<SealedBallot>;
   /** Opens the ballot that was sealed last, which voids it. */
   open(ballot: SealedBallot): Promise<Tested>;
   forget(): void;
@@ -92,8 +93,8 @@ export class CastRun {
   private perform(effect: Effect): void {
     const { seams } = this;
     switch (effect.do) {
-      case 'seal':
-        return this.turn(seams.seal(), (ballot) => ({ type: 'sealed', ballot }), (problem) => ({ type: 'sealFailed', problem }));
+      case 'prepare':
+        return this.turn(seams.prepare(), (ballot) => ({ type: 'prepared', ballot }), (problem) => ({ type: 'prepareFailed', problem }));
       case 'open':
         return this.turn(seams.open(effect.ballot), (tested) => ({ type: 'opened', tested }), (problem) => ({ type: 'openFailed', problem }));
       case 'forget':

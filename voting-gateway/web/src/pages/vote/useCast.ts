@@ -51,7 +51,7 @@ export function useCast(accountId: string, election: Election, selections: () =>
     // Load this before casting, so that verifying the receipt needs no further request.
     const judge = () => import('../../ballot/receipt');
     return new CastRun({
-      seal: async () => {
+      prepare: async () => {
         const { election } = latest;
         void judge();
         if (election.sealing) {

@@ -2,7 +2,7 @@ import { useTranslations } from 'use-intl';
 import { Field } from '../../../ui/Field';
 import { asKind } from '../draft';
 import { ChoiceField, TextArea } from '../fields';
-import { KINDS } from '../kinds';
+import { KINDS } from '../model';
 import type { DraftState } from '../useDraft';
 
 interface BasicsStepProps {

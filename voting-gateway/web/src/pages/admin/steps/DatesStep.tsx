@@ -1,5 +1,6 @@
 import { useMemo } from 'react';
 import { useTranslations } from 'use-intl';
+import { TIMINGS } from '../../../api/enums';
 import { ChoiceField, SelectField } from '../fields';
 import { useErrorOf } from '../IssueList';
 import type { DraftState } from '../useDraft';
@@ -28,7 +29,7 @@ export function DatesStep({ state: { draft, issues, change } }: { state: DraftSt
       <ChoiceField
         legend={t('timing')}
         value={draft.timing}
-        choices={(['fixed', 'officer'] as const).map((value) => ({
+        choices={TIMINGS.map((value) => ({
           value,
           name: t(`timings.${value}.name`),
           hint: t(`timings.${value}.hint`),

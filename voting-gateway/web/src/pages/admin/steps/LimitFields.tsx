@@ -1,13 +1,13 @@
 import { useId } from 'react';
 import { useTranslations } from 'use-intl';
+import { MAJORITIES, OPTION_ORDERS, QUORUM_BASES, TIE_RULES } from '../../../api/enums';
 import { NumberField, SelectField } from '../fields';
-import { contestOf, takesOrder, tiesOf, type Majority, type QuestionDraft } from '../draft';
+import { contestOf, takesOrder, tiesOf } from '../draft';
 import type { useErrorOf } from '../IssueList';
 import { ASKED } from '../kinds';
 import { mostSeats, settable, usualMax } from '../methods';
+import type { QuestionDraft } from '../model';
 import { SettingFields } from '../SettingFields';
-
-const MAJORITIES: readonly Majority[] = ['most-votes', 'simple', 'two-thirds', 'absolute'];
 
 interface LimitFieldsProps {
   question: QuestionDraft;
@@ -79,7 +79,7 @@ export function LimitFields({ question, errorOf, onChange }: LimitFieldsProps) {
           label={t('order')}
           hint={t('orderHint')}
           value={question.order}
-          options={(['listed', 'drawn'] as const).map((value) => ({ value, label: t(`orders.${value}`) }))}
+          options={OPTION_ORDERS.map((value) => ({ value, label: t(`orders.${value}`) }))}
           onChange={(order) => onChange({ order })}
         />
       )}
@@ -92,7 +92,7 @@ export function WinnerFields({ question, errorOf, onChange }: LimitFieldsProps) 
   const t = useTranslations('admin.questions');
   const takes = settable(question.method);
   const ties = question.ties === 'fail' && !takes.ties ? 'lot' : tiesOf(question);
-  const rules = (['lot', 'fail', 'listed'] as const).filter((rule) => takes.ties || rule !== 'fail');
+  const rules = ([...TIE_RULES, 'listed'] as const).filter((rule) => takes.ties || rule !== 'fail');
   return (
     <fieldset className="stack">
       <legend className="field-legend">{t('winners')}</legend>
@@ -121,7 +121,7 @@ export function WinnerFields({ question, errorOf, onChange }: LimitFieldsProps) 
             <SelectField
               label={t('quorumOf')}
               value={question.quorumOf}
-              options={(['voters', 'weight'] as const).map((value) => ({ value, label: t(`quorumBases.${value}`) }))}
+              options={QUORUM_BASES.map((value) => ({ value, label: t(`quorumBases.${value}`) }))}
               onChange={(quorumOf) => onChange({ quorumOf })}
             />
           )}

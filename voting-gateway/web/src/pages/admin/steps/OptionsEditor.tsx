@@ -2,7 +2,8 @@ import { useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { announce } from '../../../ui/announcer';
 import { Button } from '../../../ui/Button';
-import { moved, newOption, type OptionDraft } from '../draft';
+import { moved, newOption } from '../draft';
+import type { OptionDraft } from '../model';
 import { MoveButtons } from '../MoveButtons';
 import { useRefocus } from '../useRefocus';
 

@@ -2,7 +2,8 @@ import { useId, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { ContestField } from '../../vote/ContestField';
 import { EMPTY } from '../../vote/selection';
-import { contestOf, type QuestionDraft } from '../draft';
+import { contestOf } from '../draft';
+import type { QuestionDraft } from '../model';
 
 /** An interactive preview of a question on the ballot. */
 export function Preview({ question }: { question: QuestionDraft }) {

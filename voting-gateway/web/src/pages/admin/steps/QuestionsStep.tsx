@@ -5,13 +5,14 @@ import { METHODS } from '../../../api/counting';
 import { announce } from '../../../ui/announcer';
 import { Button } from '../../../ui/Button';
 import { Field } from '../../../ui/Field';
-import { asKind, moved, newQuestion, type QuestionDraft } from '../draft';
+import { asKind, moved, newQuestion } from '../draft';
 import type { Issue } from '../checklist';
 import { SelectField } from '../fields';
-import { KINDS, type Kind } from '../kinds';
 import { useErrorOf } from '../IssueList';
+import { type Kind, KINDS, type QuestionDraft } from '../model';
 import { MoveButtons } from '../MoveButtons';
 import type { DraftState } from '../useDraft';
+import { useMethodHint } from '../useMethodHint';
 import { useRefocus } from '../useRefocus';
 import { LimitFields, WinnerFields } from './LimitFields';
 import { OptionsEditor } from './OptionsEditor';
@@ -135,6 +136,7 @@ function QuestionCard({ question, place, count, issues, onChange, onMove, onRemo
 /** Selects a preset or a count method. */
 function KindFields({ question, onChange }: Pick<QuestionCardProps, 'question' | 'onChange'>) {
   const t = useTranslations();
+  const hintOf = useMethodHint();
   const { kind, method, seats } = question;
   const choose = (chosen: Kind | Method): void => {
     const known = KINDS.find((one) => one === chosen);
@@ -145,7 +147,7 @@ function KindFields({ question, onChange }: Pick<QuestionCardProps, 'question' |
     <>
       <SelectField<Kind | Method>
         label={t('admin.questions.kind')}
-        hint={kind ? t(`admin.questions.kinds.${kind}.hint`) : t(`admin.questions.explain.${method}`)}
+        hint={kind ? t(`admin.questions.kinds.${kind}.hint`) : hintOf(method)}
         value={kind ?? method}
         options={KINDS.map((value) => ({ value, label: t(`admin.questions.kinds.${value}.name`) }))}
         more={{ label: t('admin.questions.otherWays'), options: METHODS.map((value) => ({ value, label: t(`methods.${value}`) })) }}
@@ -154,7 +156,7 @@ function KindFields({ question, onChange }: Pick<QuestionCardProps, 'question' |
       {kind === 'seats' && (
         <SelectField
           label={t('admin.questions.choosing')}
-          hint={method === 'plurality' ? undefined : t(`admin.questions.explain.${method}`)}
+          hint={method === 'plurality' ? undefined : hintOf(method)}
           value={method === 'plurality' ? 'mark' : 'rank'}
           options={(['mark', 'rank'] as const).map((value) => ({ value, label: t(`admin.questions.choosingBy.${value}`) }))}
           onChange={(way) => onChange(way === 'mark' ? { method: 'plurality', max: seats } : { method: 'scottish-stv', max: null })}

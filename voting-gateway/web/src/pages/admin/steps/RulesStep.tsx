@@ -1,8 +1,13 @@
 import { useTranslations } from 'use-intl';
-import { isSealed, VISIBILITIES, whyOpen } from '../draft';
+import { ordered, REVOTES } from '../../../api/enums';
+import type { Visibility } from '../../../api/types';
+import { isSealed, whyOpen } from '../draft';
 import { ChoiceField } from '../fields';
 import type { DraftState } from '../useDraft';
 import { TrusteesEditor } from './TrusteesEditor';
+
+/** The most restrictive comes first. */
+const VISIBILITY_CHOICES = ordered<Visibility>({ 'after-close': 0, voters: 1, public: 2 });
 
 export function RulesStep({ state: { draft, office, saved, issues, change } }: { state: DraftState }) {
   const t = useTranslations('admin.rules');
@@ -23,7 +28,7 @@ export function RulesStep({ state: { draft, office, saved, issues, change } }: {
       <ChoiceField
         legend={t(sealed ? 'resultsSealed' : 'results')}
         value={draft.results}
-        choices={VISIBILITIES.map((value) => ({
+        choices={VISIBILITY_CHOICES.map((value) => ({
           value,
           name: t(`resultsOf.${value}.name`),
           hint: t(sealed ? `resultsSealedOf.${value}` : `resultsOf.${value}.hint`),
@@ -33,7 +38,7 @@ export function RulesStep({ state: { draft, office, saved, issues, change } }: {
       <ChoiceField
         legend={t('revote')}
         value={draft.revote}
-        choices={(['first-counts', 'last-counts'] as const).map((value) => ({
+        choices={REVOTES.map((value) => ({
           value,
           name: t(`revoteOf.${value}.name`),
           hint: t(`revoteOf.${value}.hint`),

@@ -6,12 +6,12 @@ import { Button } from '../../../ui/Button';
 import { Field } from '../../../ui/Field';
 import { Icon } from '../../../ui/Icon';
 import type { Issue } from '../checklist';
-import type { Draft } from '../draft';
 import { NumberField } from '../fields';
 import { useErrorOf } from '../IssueList';
+import type { Draft, TrusteeDraft } from '../model';
 import { TrusteeLinks } from '../TrusteeLinks';
 import { hasAwaited } from '../../sealed/sealing';
-import { isKey, MAX_TRUSTEES, newTrustee, trusteesOf, USUAL_MIN_BALLOTS, usualThreshold, type Office, type TrusteeDraft } from '../trustees';
+import { isKey, MAX_TRUSTEES, newTrustee, trusteesOf, USUAL_MIN_BALLOTS, usualThreshold, type Office } from '../trustees';
 import { useRefocus } from '../useRefocus';
 
 interface TrusteesEditorProps {

@@ -6,8 +6,8 @@ import '../../../styles/receipt.css';
 import type { Election } from '../../../api/types';
 import type { Problem } from '../../../api/problem';
 import type { SealedBallot } from '../../../ballot';
+import type { MessageKey } from '../../../i18n/messages';
 import { HOME } from '../../../place';
-import type { MessageKey } from '../../../routes';
 import { BallotCode } from '../../../ui/BallotCode';
 import { Button } from '../../../ui/Button';
 import { Details } from '../../../ui/Details';
@@ -32,7 +32,7 @@ export default function SealedReview({ certified, ...props }: SealedReviewProps)
   }
   return (
     <Review {...props} problemNotice={(problem, onRetry) => <SealProblem problem={problem} onRetry={onRetry} />}>
-      {cast.at === 'sealed' && <Honesty ballot={cast.ballot} certified={certified} onTest={() => run.dispatch({ type: 'test' })} />}
+      {cast.at === 'prepared' && <Honesty ballot={cast.ballot} certified={certified} onTest={() => run.dispatch({ type: 'test' })} />}
     </Review>
   );
 }
@@ -43,7 +43,7 @@ const UNREADY: ReadonlySet<string> = new Set(['seal_no_key', 'seal_failed']);
 /** Shows a sealing problem. If it suggests tampering, it warns the voter not to vote here. */
 function SealProblem({ problem, onRetry }: { problem: Problem; onRetry: () => void }) {
   const t = useTranslations();
-  const key = `sealed.problems.${problem.code}` as MessageKey;
+  const key = `problems.sealing.${problem.code}` as MessageKey;
   if (!t.has(key)) return <ProblemNotice error={problem} onRetry={onRetry} urgent />;
   const isUnready = UNREADY.has(problem.code);
   return (
@@ -134,8 +134,8 @@ function SealTest({ election, cast, onRetry, onAgain }: SealTestProps) {
           {t('again')}
         </Button>
       )}
-      <div className="seal-box">
-        <p className="seal-label">{t('testedCode')}</p>
+      <div className="code-box">
+        <p className="code-label">{t('testedCode')}</p>
         <BallotCode code={cast.ballot.code} />
         {cast.at === 'tested' && <SecondDevice id={election.id} code={cast.ballot.code} />}
       </div>

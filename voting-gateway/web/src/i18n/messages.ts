@@ -1,0 +1,31 @@
+/** The table of sections, and the types of all texts, which derive from the English files. */
+import type { MessageKeys, NestedKeyOf } from 'use-intl';
+import type { Locale } from '../preferences';
+import type { Catalogue } from './catalogues';
+
+/** Texts that load only with the pages that need them. */
+export const SECTIONS = {
+  admin: { en: () => import('./admin.en'), de: () => import('./admin.de') },
+  count: { en: () => import('./count.en'), de: () => import('./count.de') },
+  mail: { en: () => import('./mail.en'), de: () => import('./mail.de') },
+  minutes: { en: () => import('./minutes.en'), de: () => import('./minutes.de') },
+  network: { en: () => import('./network.en'), de: () => import('./network.de') },
+  people: { en: () => import('./people.en'), de: () => import('./people.de') },
+  sealed: { en: () => import('./sealed.en'), de: () => import('./sealed.de') },
+  trustee: { en: () => import('./trustee.en'), de: () => import('./trustee.de') },
+  verify: { en: () => import('./verify.en'), de: () => import('./verify.de') },
+};
+
+export type SectionName = keyof typeof SECTIONS;
+
+/** All texts. At run time a page has only the base catalogue and its own sections. */
+export type Messages = Catalogue & { [Name in SectionName]: Awaited<ReturnType<(typeof SECTIONS)[Name]['en']>>['default'] };
+
+export type MessageKey = MessageKeys<Messages, NestedKeyOf<Messages>>;
+
+declare module 'use-intl' {
+  interface AppConfig {
+    Locale: Locale;
+    Messages: Messages;
+  }
+}
