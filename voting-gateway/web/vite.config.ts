@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import react from '@vitejs/plugin-react';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
@@ -8,8 +9,10 @@ const gateway = process.env.VOTING_URL ?? 'http://localhost:8100';
 /** The name of the chunk that renders pages. */
 const APPLICATION = 'application';
 
-/** Paths of the API; everything else belongs to the application. */
-const API = ['/auth', '/ballots', '/board', '/elections', '/genesis', '/network', '/openapi.json', '/user', '/version', '/votes'];
+const openapi = JSON.parse(readFileSync(new URL('../openapi.json', import.meta.url), 'utf8')) as { paths: object };
+
+/** The path prefixes that the development server forwards to the gateway. */
+const API = ['/board', '/genesis', '/openapi.json', '/version', ...Object.keys(openapi.paths).map((path) => `/${path.split('/')[1]}`)];
 
 /** Preloads the application chunk from index.html. The entry script would request it one round trip later. */
 const preloadApplication: Plugin = {
@@ -40,7 +43,7 @@ export default defineConfig({
           groups: [
             { name: 'begin', tags: ['$initial'], priority: 3 },
             { name: APPLICATION, test: /\/src\/(app\/start|ui\/|services\/(elections|live)|pages\/elections\/(Grouped|PhaseChip|Turnout))/, priority: 2 },
-            { name: 'ballot', test: /\/src\/(app\/phaseNews|pages\/elections|ballot\/(key|code|definition|hash|pending)|pages\/vote\/(ContestField|Paper|words)|services\/(votes|receipts|sealing))/, priority: 1 },
+            { name: 'ballot', test: /\/src\/(app\/electionUpdates|pages\/elections|ballot\/(key|code|definition|hash|pending)|pages\/vote\/(ContestField|Paper|words)|services\/(votes|receipts|sealing))/, priority: 1 },
           ],
         },
       },

@@ -4,14 +4,14 @@ import { Suspense, useEffect, useRef } from 'react';
 import { Redirect, Route, Router, Switch, useLocation } from 'wouter';
 import { ErrorBoundary } from './app/ErrorBoundary';
 import { Guard } from './app/Guard';
-import { aroundNav } from './app/leaving';
+import { aroundNav } from './app/leavePrompt';
 import { LiveProvider } from './app/live';
 import { queries } from './app/queries';
 import { ReLogin } from './app/ReLogin';
 import { Shell } from './app/Shell';
 import { Languages } from './i18n';
 import { NotFound } from './pages/NotFound';
-import { BASE } from './place';
+import { BASE } from './basePath';
 import { routes } from './routes';
 import { forgetDrafts } from './services/drafts';
 import { useSession } from './session';
@@ -21,19 +21,19 @@ import { Skeleton } from './ui/Skeleton';
 function useQueriesFollowSession(): void {
   const state = useSession();
   const { status } = state;
-  const who = status === 'signedIn' || status === 'expired' ? state.account.id : status;
-  const before = useRef({ who, status });
+  const user = status === 'signedIn' || status === 'expired' ? state.account.id : status;
+  const before = useRef({ who: user, status });
   useEffect(() => {
     const earlier = before.current;
-    before.current = { who, status };
+    before.current = { who: user, status };
     // No query runs while the session is starting.
-    if (earlier.status === 'starting' || (earlier.who === who && earlier.status === status)) return;
-    if (earlier.who !== who) {
+    if (earlier.status === 'starting' || (earlier.who === user && earlier.status === status)) return;
+    if (earlier.who !== user) {
       queries.clear();
       if (earlier.status !== 'anonymous') forgetDrafts();
     }
     if (status === 'signedIn') void queries.invalidateQueries();
-  }, [who, status]);
+  }, [user, status]);
 }
 
 function Pages() {

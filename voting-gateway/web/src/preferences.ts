@@ -3,7 +3,7 @@ import { useSyncExternalStore } from 'react';
 import { browserStorage } from './storage';
 
 export const THEMES = ['system', 'light', 'dark', 'contrast'] as const;
-export type Theme = (typeof THEMES)[number];
+type Theme = (typeof THEMES)[number];
 
 export const LOCALES = ['en', 'de'] as const;
 export type Locale = (typeof LOCALES)[number];
@@ -12,7 +12,7 @@ const oneOf = <T extends string>(values: readonly T[], value: string | null): T 
   values.find((candidate) => candidate === value);
 
 /** Returns the stored language, or else the browser's first supported one. */
-export function preferredLocale(languages: readonly string[]): Locale {
+function preferredLocale(languages: readonly string[]): Locale {
   const matches = languages.map((language) => oneOf(LOCALES, language.slice(0, 2).toLowerCase()));
   return oneOf(LOCALES, browserStorage.get('voting.locale')) ?? matches.find((match) => match !== undefined) ?? 'en';
 }
@@ -26,7 +26,7 @@ const subscribe = (listener: () => void): (() => void) => {
   return () => listeners.delete(listener);
 };
 
-const tell = (): void => {
+const notify = (): void => {
   for (const listener of listeners) listener();
 };
 
@@ -34,13 +34,13 @@ export function setTheme(value: Theme): void {
   theme = value;
   browserStorage.set('voting.theme', value);
   document.documentElement.dataset.theme = value;
-  tell();
+  notify();
 }
 
 export function setLocale(value: Locale): void {
   locale = value;
   browserStorage.set('voting.locale', value);
-  tell();
+  notify();
 }
 
 export const useTheme = (): Theme => useSyncExternalStore(subscribe, () => theme);

@@ -5,14 +5,14 @@
  */
 import { lazy, type ComponentType, type LazyExoticComponent } from 'react';
 import type { Role } from './api/types';
-import { readyOr } from './app/ready';
+import { preloadedOr } from './app/preload';
 import type { MessageKey } from './i18n/messages';
-import { withWords } from './i18n/sections';
+import { withTexts } from './i18n/sections';
 
 /** `public`: everyone. `member`: any signed-in user. A role: its holders and administrators. */
 export type Access = 'public' | 'member' | Role;
 
-export interface AppRoute {
+interface AppRoute {
   path: string;
   access: Access;
   page: LazyExoticComponent<ComponentType>;
@@ -23,34 +23,34 @@ export interface AppRoute {
 }
 
 export const routes: readonly AppRoute[] = [
-  { path: '/vote', access: 'public', page: lazy(readyOr('Enter', () => import('./pages/Enter'))) },
-  { path: '/vote/:id', access: 'public', page: lazy(readyOr('Enter', () => import('./pages/Enter'))) },
+  { path: '/vote', access: 'public', page: lazy(preloadedOr('Enter', () => import('./pages/Enter'))) },
+  { path: '/vote/:id', access: 'public', page: lazy(preloadedOr('Enter', () => import('./pages/Enter'))) },
   { path: '/app/login', access: 'public', page: lazy(() => import('./pages/Login')) },
-  { path: '/app/password', access: 'public', page: lazy(() => withWords('people', () => import('./pages/people/SetPassword'))) },
-  { path: '/app/forgotten', access: 'public', page: lazy(() => withWords('people', () => import('./pages/people/Forgotten'))) },
-  { path: '/app/elections', access: 'public', page: lazy(readyOr('Elections', () => import('./pages/Elections'))), nav: 'nav.elections' },
+  { path: '/app/password', access: 'public', page: lazy(() => withTexts('people', () => import('./pages/people/SetPassword'))) },
+  { path: '/app/forgotten', access: 'public', page: lazy(() => withTexts('people', () => import('./pages/people/Forgotten'))) },
+  { path: '/app/elections', access: 'public', page: lazy(preloadedOr('Elections', () => import('./pages/Elections'))), nav: 'nav.elections' },
   { path: '/app/elections/:id', access: 'public', page: lazy(() => import('./pages/Election')) },
-  { path: '/app/elections/:id/vote', access: 'member', page: lazy(readyOr('Vote', () => import('./pages/vote/Vote'))) },
+  { path: '/app/elections/:id/vote', access: 'member', page: lazy(preloadedOr('Vote', () => import('./pages/vote/Vote'))) },
   { path: '/app/elections/:id/receipt', access: 'member', page: lazy(() => import('./pages/Receipt')) },
   { path: '/app/elections/:id/result', access: 'public', page: lazy(() => import('./pages/result/Result')) },
-  { path: '/app/elections/:id/minutes', access: 'public', page: lazy(() => withWords('minutes', () => import('./pages/result/Minutes'))) },
+  { path: '/app/elections/:id/minutes', access: 'public', page: lazy(() => withTexts('minutes', () => import('./pages/result/Minutes'))) },
   { path: '/app/elections/:id/board', access: 'public', page: lazy(() => import('./pages/Board')) },
   { path: '/app/results', access: 'member', page: lazy(() => import('./pages/Results')), nav: 'nav.results' },
   { path: '/app/check', access: 'public', page: lazy(() => import('./pages/check/Check')), nav: 'nav.check' },
-  { path: '/app/check-seal/:id/:code', access: 'public', page: lazy(() => withWords('sealed', () => withWords('verify', () => import('./pages/verify/CheckSeal')))) },
-  { path: '/count', access: 'public', page: lazy(() => withWords('admin', () => withWords('count', () => import('./pages/count/Count')))) },
-  { path: '/app/admin', access: 'organiser', page: lazy(() => withWords('admin', () => import('./pages/admin/AdminList'))), nav: 'nav.admin' },
-  { path: '/app/admin/new', access: 'organiser', page: lazy(() => withWords('admin', () => import('./pages/admin/Wizard'))) },
-  { path: '/app/admin/:id', access: 'organiser', page: lazy(() => withWords('admin', () => import('./pages/admin/Overview'))) },
-  { path: '/app/admin/:id/letters', access: 'organiser', page: lazy(() => withWords('admin', () => import('./pages/letters/Letters'))) },
-  { path: '/app/admin/:id/edit', access: 'organiser', page: lazy(() => withWords('admin', () => import('./pages/admin/Wizard'))) },
-  { path: '/app/admin/:id/mail', access: 'organiser', page: lazy(() => withWords('mail', () => import('./pages/mail/Mail'))) },
-  { path: '/app/outbox', access: 'admin', page: lazy(() => withWords('mail', () => import('./pages/mail/Outbox'))) },
-  { path: '/app/outbox/:mail', access: 'admin', page: lazy(() => withWords('mail', () => import('./pages/mail/OutboxMail'))) },
-  { path: '/app/people', access: 'admin', page: lazy(() => withWords('people', () => import('./pages/people/People'))) },
-  { path: '/app/log', access: 'auditor', page: lazy(() => withWords('admin', () => import('./pages/admin/AuditLog'))), nav: 'nav.log' },
-  { path: '/app/trustee', access: 'public', page: lazy(() => withWords('trustee', () => import('./pages/trustee/NewKey'))) },
-  { path: '/app/trustee/:id', access: 'public', page: lazy(() => withWords('trustee', () => withWords('sealed', () => withWords('verify', () => import('./pages/trustee/Trustee'))))) },
-  { path: '/app/network', access: 'public', page: lazy(() => withWords('network', () => import('./pages/network/Network'))), nav: 'nav.network', navFor: 'organiser' },
+  { path: '/app/check-seal/:id/:code', access: 'public', page: lazy(() => withTexts('sealed', () => withTexts('verify', () => import('./pages/verify/CheckSeal')))) },
+  { path: '/count', access: 'public', page: lazy(() => withTexts('admin', () => withTexts('count', () => import('./pages/count/Count')))) },
+  { path: '/app/admin', access: 'organiser', page: lazy(() => withTexts('admin', () => import('./pages/admin/AdminList'))), nav: 'nav.admin' },
+  { path: '/app/admin/new', access: 'organiser', page: lazy(() => withTexts('admin', () => import('./pages/admin/Wizard'))) },
+  { path: '/app/admin/:id', access: 'organiser', page: lazy(() => withTexts('admin', () => import('./pages/admin/Overview'))) },
+  { path: '/app/admin/:id/letters', access: 'organiser', page: lazy(() => withTexts('admin', () => import('./pages/letters/Letters'))) },
+  { path: '/app/admin/:id/edit', access: 'organiser', page: lazy(() => withTexts('admin', () => import('./pages/admin/Wizard'))) },
+  { path: '/app/admin/:id/mail', access: 'organiser', page: lazy(() => withTexts('mail', () => import('./pages/mail/Mail'))) },
+  { path: '/app/outbox', access: 'admin', page: lazy(() => withTexts('mail', () => import('./pages/mail/Outbox'))) },
+  { path: '/app/outbox/:mail', access: 'admin', page: lazy(() => withTexts('mail', () => import('./pages/mail/OutboxMail'))) },
+  { path: '/app/people', access: 'admin', page: lazy(() => withTexts('people', () => import('./pages/people/People'))) },
+  { path: '/app/log', access: 'auditor', page: lazy(() => withTexts('admin', () => import('./pages/admin/AuditLog'))), nav: 'nav.log' },
+  { path: '/app/trustee', access: 'public', page: lazy(() => withTexts('trustee', () => import('./pages/trustee/NewKey'))) },
+  { path: '/app/trustee/:id', access: 'public', page: lazy(() => withTexts('trustee', () => withTexts('sealed', () => withTexts('verify', () => import('./pages/trustee/Trustee'))))) },
+  { path: '/app/network', access: 'public', page: lazy(() => withTexts('network', () => import('./pages/network/Network'))), nav: 'nav.network', navFor: 'organiser' },
   { path: '/app/keyboard', access: 'public', page: lazy(() => import('./pages/Keyboard')) },
 ];

@@ -2,13 +2,13 @@
 import createClient, { type Client } from 'openapi-fetch';
 import { problemFrom, problemOf } from './problem';
 import type { paths } from './schema';
-import { HOME } from '../place';
+import { HOME } from '../basePath';
 
 /** Slightly above the gateway's own timeout of 30 s. */
-const ANSWER_MS = 31_000;
+const TIMEOUT_MS = 31_000;
 
-export type Fetch = (request: Request) => Promise<Response>;
-export type Api = Client<paths>;
+type Fetch = (request: Request) => Promise<Response>;
+type Api = Client<paths>;
 
 export function createApi(fetcher: Fetch): Api {
   return createClient<paths>({ baseUrl: HOME, fetch: fetcher });
@@ -16,20 +16,20 @@ export function createApi(fetcher: Fetch): Api {
 
 /** Sends a request with a timeout. */
 export function send(request: Request): Promise<Response> {
-  return fetch(request, { signal: AbortSignal.any([request.signal, AbortSignal.timeout(ANSWER_MS)]) });
+  return fetch(request, { signal: AbortSignal.any([request.signal, AbortSignal.timeout(TIMEOUT_MS)]) });
 }
 
 /** Requests that need no session: signing in, public data, and casting a signed ballot. */
 export const publicApi = createApi(send);
 
-interface Answer<T> {
+interface CallResult<T> {
   data?: T;
   error?: unknown;
   response: Response;
 }
 
 /** Returns the response body. Throws `Problem` on an error response or a network failure. */
-export async function answered<T>(call: Promise<Answer<T>>): Promise<NonNullable<T>> {
+export async function responseBody<T>(call: Promise<CallResult<T>>): Promise<NonNullable<T>> {
   const answer = await call.catch((error: unknown) => {
     throw problemFrom(error);
   });
@@ -38,7 +38,7 @@ export async function answered<T>(call: Promise<Answer<T>>): Promise<NonNullable
 }
 
 /** Waits for a call that has no response body. Throws `Problem` if it fails. */
-export async function done(call: Promise<Answer<unknown>>): Promise<void> {
+export async function expectSuccess(call: Promise<CallResult<unknown>>): Promise<void> {
   const answer = await call.catch((error: unknown) => {
     throw problemFrom(error);
   });

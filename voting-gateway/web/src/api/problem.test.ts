@@ -12,12 +12,12 @@ describe('problems', () => {
       recorded_at: '2030-01-01T00:00:00Z',
       ballot_hash: 'ab',
     });
-    expect(problem).toMatchObject({ code: 'already_voted', status: 409, requestId: 'r1', ballotHash: 'ab', isPassing: false });
+    expect(problem).toMatchObject({ code: 'already_voted', status: 409, requestId: 'r1', ballotHash: 'ab', isTransient: false });
     expect(problem.recordedAt).toBe('2030-01-01T00:00:00Z');
   });
 
   it('makes something of an answer that is none of ours', () => {
-    expect(problemOf(answer(502), '<html>')).toMatchObject({ code: 'not_understood', status: 502, isPassing: true });
+    expect(problemOf(answer(502), '<html>')).toMatchObject({ code: 'not_understood', status: 502, isTransient: true });
     expect(problemOf(answer(500), { code: 7 })).toMatchObject({ code: 'not_understood' });
     expect(problemOf(answer(500), null).lines).toEqual([]);
   });

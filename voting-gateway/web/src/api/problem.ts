@@ -2,7 +2,7 @@
 import type { LineError } from './types';
 
 /** Codes that the client adds to those of the API. */
-export type LocalCode = 'network' | 'timed_out' | 'not_understood';
+type LocalCode = 'network' | 'timed_out' | 'not_understood';
 
 interface ProblemFields {
   code: string;
@@ -49,7 +49,7 @@ export class Problem extends Error {
   }
 
   /** Whether the same request may succeed later. */
-  get isPassing(): boolean {
+  get isTransient(): boolean {
     return this.status === 0 || this.status === 408 || this.status === 429 || this.status >= 500;
   }
 }

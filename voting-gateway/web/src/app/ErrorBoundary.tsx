@@ -2,32 +2,32 @@ import { Component, useEffect, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '../ui/Button';
 import { Page } from '../ui/Page';
-import { reloadWhenBack } from './comeBack';
+import { reloadWhenOnline } from './reload';
 
 interface State {
   failed: 'fault' | 'unloaded' | null;
 }
 
 /** Matches the errors that browsers and Vite throw when a script or stylesheet fails to load. */
-const UNLOADED = /dynamically imported module|module script failed|unable to preload/i;
+const LOAD_ERROR = /dynamically imported module|module script failed|unable to preload/i;
 
 /** Catches a page's render and load errors, so that the rest of the application keeps working. */
 export class ErrorBoundary extends Component<{ children: ReactNode }, State> {
   override state: State = { failed: null };
 
   static getDerivedStateFromError(error: unknown): State {
-    return { failed: UNLOADED.test(String(error)) ? 'unloaded' : 'fault' };
+    return { failed: LOAD_ERROR.test(String(error)) ? 'unloaded' : 'fault' };
   }
 
   override render(): ReactNode {
     const { failed } = this.state;
-    return failed ? <Failed isUnloaded={failed === 'unloaded'} /> : this.props.children;
+    return failed ? <ErrorPage isUnloaded={failed === 'unloaded'} /> : this.props.children;
   }
 }
 
-function Failed({ isUnloaded }: { isUnloaded: boolean }) {
+function ErrorPage({ isUnloaded }: { isUnloaded: boolean }) {
   const t = useTranslations();
-  useEffect(() => (isUnloaded ? reloadWhenBack() : undefined), [isUnloaded]);
+  useEffect(() => (isUnloaded ? reloadWhenOnline() : undefined), [isUnloaded]);
   return (
     <Page title={t(isUnloaded ? 'offline.unloaded' : 'fault.title')} lead={t(isUnloaded ? 'offline.body' : 'fault.lead')} narrow>
       <div className="row">

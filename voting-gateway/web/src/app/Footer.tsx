@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Link } from 'wouter';
-import { BASE } from '../place';
+import { BASE } from '../basePath';
 import { networkQuery } from '../services/network';
 import { Details } from '../ui/Details';
 import { shortHash } from '../ui/format';

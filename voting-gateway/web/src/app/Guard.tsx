@@ -13,7 +13,7 @@ export function mayOpen(access: Access, roles: readonly string[] | null): boolea
 }
 
 /** Whether the navigation lists a page. Administrators reach the auditors' pages through the administration instead. */
-export const isFor = (access: Access, roles: readonly string[] | null): boolean =>
+export const isInNavigation = (access: Access, roles: readonly string[] | null): boolean =>
   mayOpen(access, roles) && (access !== 'auditor' || roles?.includes('auditor') === true);
 
 /** Renders its children if the user has access. Otherwise redirects to the sign-in page or shows `Forbidden`. */

@@ -9,8 +9,8 @@ import { Icon } from '../ui/Icon';
 import { useProblemText } from '../ui/problems';
 import { Ring } from '../ui/Ring';
 import { toast } from '../ui/toasts';
-import { isFor, loginPath } from './Guard';
-import { leave } from './leaving';
+import { isInNavigation, loginPath } from './Guard';
+import { leave } from './leavePrompt';
 import { Preferences } from './Preferences';
 
 function Nav({ className, label }: { className: string; label: string }) {
@@ -21,7 +21,7 @@ function Nav({ className, label }: { className: string; label: string }) {
     <nav className={`nav ${className}`} aria-label={label}>
       <ul>
         {routes.map(({ path, access, nav, navFor = access }) =>
-          nav && isFor(navFor, account?.roles ?? null) ? (
+          nav && isInNavigation(navFor, account?.roles ?? null) ? (
             <li key={path}>
               <Link href={path} aria-current={location === path ? 'page' : undefined}>
                 {t(nav)}

@@ -9,7 +9,7 @@ import { ShortcutTable } from './ShortcutTable';
 /** Longest pause between `g` and its letter. */
 const CHORD_MS = 1_500;
 
-const PLACES: Record<string, string> = { e: '/app/elections', r: '/app/results', c: '/app/check' };
+const DESTINATIONS: Record<string, string> = { e: '/app/elections', r: '/app/results', c: '/app/check' };
 
 const isTyping = (target: EventTarget | null): boolean =>
   target instanceof HTMLElement && (target.isContentEditable || /^(INPUT|SELECT|TEXTAREA)$/.test(target.tagName));
@@ -24,7 +24,7 @@ export function Shortcuts() {
     const pressed = (event: KeyboardEvent): void => {
       if (event.ctrlKey || event.metaKey || event.altKey || isTyping(event.target)) return;
       if (document.querySelector('dialog[open]')) return;
-      const place = PLACES[event.key];
+      const place = DESTINATIONS[event.key];
       if (event.key === '?') setOpen(true);
       else if (event.key === 'g') chord.current = event.timeStamp;
       else if (place && event.timeStamp - chord.current < CHORD_MS) navigate(place);

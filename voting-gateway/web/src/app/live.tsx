@@ -2,7 +2,7 @@
 import { useEffect, useRef, type ReactNode } from 'react';
 import { createLive } from '../live';
 import { LiveProvider as Provider } from '../live/react';
-import { HOME } from '../place';
+import { HOME } from '../basePath';
 import { session, useSession } from '../session';
 
 export { useLive } from '../live/react';
@@ -21,11 +21,11 @@ async function renew(spent: string | null): Promise<void> {
 
 export function LiveProvider({ children }: { children: ReactNode }) {
   const state = useSession();
-  const who = state.status === 'signedIn' ? state.account.id : state.status;
-  const before = useRef(who);
+  const user = state.status === 'signedIn' ? state.account.id : state.status;
+  const before = useRef(user);
   useEffect(() => {
-    if (before.current !== who && before.current !== 'starting') live.restart();
-    before.current = who;
-  }, [who]);
+    if (before.current !== user && before.current !== 'starting') live.restart();
+    before.current = user;
+  }, [user]);
   return <Provider client={live}>{children}</Provider>;
 }

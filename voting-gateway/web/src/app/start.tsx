@@ -2,7 +2,7 @@
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { App } from '../App';
-import { watchHistory } from './leaving';
+import { watchHistory } from './leavePrompt';
 
 export function start(): void {
   watchHistory();

@@ -11,10 +11,10 @@ import { leafOf, rootOf } from './hashing';
 const TILE_WIDTH = 256;
 const HASH_BYTES = 32;
 /** Type 01: a signature over the text of the note. */
-const OF_TEXT = 1;
+const SIGNATURE_TYPE = 1;
 const ID_BYTES = 4;
 const SIGNATURE_BYTES = 64;
-const MAX_LOG = 1 << 24;
+const MAX_LOG_ENTRIES = 1 << 24;
 
 export interface Checkpoint {
   size: number;
@@ -25,11 +25,11 @@ export interface Checkpoint {
 }
 
 /** Fetches a path from the gateway. Returns null if access is denied. */
-export type Ask = (path: string) => Promise<Uint8Array | null>;
+export type FetchBytes = (path: string) => Promise<Uint8Array | null>;
 
 /** The id of an authority's key for a log. */
 export function keyId(origin: string, key: Uint8Array): Uint8Array {
-  return sha256(concat(new TextEncoder().encode(`${origin}\n`), Uint8Array.of(OF_TEXT), key)).subarray(0, ID_BYTES);
+  return sha256(concat(new TextEncoder().encode(`${origin}\n`), Uint8Array.of(SIGNATURE_TYPE), key)).subarray(0, ID_BYTES);
 }
 
 /** Reads a checkpoint of this log; a quorum of the authorities must have signed it. */
@@ -40,10 +40,10 @@ export function readCheckpoint(note: string, origin: string, { authorities, quor
   const text = note.slice(0, at + 1);
   const [named, digits = '', root = ''] = text.split('\n');
   if (named !== origin) throw wrong('wrong_log');
-  if (!/^(0|[1-9]\d{0,7})$/.test(digits) || Number(digits) > MAX_LOG || !/^[A-Za-z0-9+/]{43}=$/.test(root)) throw wrong('malformed_checkpoint');
+  if (!/^(0|[1-9]\d{0,7})$/.test(digits) || Number(digits) > MAX_LOG_ENTRIES || !/^[A-Za-z0-9+/]{43}=$/.test(root)) throw wrong('malformed_checkpoint');
   const signatures = note.slice(at + 2, -1).split('\n').flatMap((line) => {
     const [, name, content] = /^— (\S+) (\S+)$/.exec(line) ?? [];
-    return name === origin && content !== undefined ? [signatureIn(content)] : [];
+    return name === origin && content !== undefined ? [decodeSignature(content)] : [];
   });
   const signed = new TextEncoder().encode(text);
   const signers = authorities.filter(({ key }) => {
@@ -55,7 +55,7 @@ export function readCheckpoint(note: string, origin: string, { authorities, quor
 }
 
 /** Decodes a signature. Returns null for other signature types. */
-function signatureIn(content: string): Uint8Array | null {
+function decodeSignature(content: string): Uint8Array | null {
   try {
     const bytes = fromBase64(content, 256);
     return bytes.length === ID_BYTES + SIGNATURE_BYTES ? bytes : null;
@@ -78,10 +78,10 @@ const tilesOf = (size: number): [number, number][] =>
   Array.from({ length: Math.ceil(size / TILE_WIDTH) }, (_, index) => [index, Math.min(TILE_WIDTH, size - index * TILE_WIDTH)]);
 
 /** The hashes of all entries, in order, and whether they lead to the checkpoint's root. */
-export async function readHashes(ask: Ask, board: string, { size, root }: Checkpoint): Promise<{ hashes: Uint8Array[]; holds: boolean }> {
+export async function readHashes(fetchBytes: FetchBytes, board: string, { size, root }: Checkpoint): Promise<{ hashes: Uint8Array[]; holds: boolean }> {
   const hashes: Uint8Array[] = [];
   for (const [index, width] of tilesOf(size)) {
-    const bytes = await ask(`${board}/${tilePath('0', index, width)}`);
+    const bytes = await fetchBytes(`${board}/${tilePath('0', index, width)}`);
     require(bytes !== null && bytes.length === width * HASH_BYTES, 'board', 'wrong_tile', { detail: tilePath('0', index, width) });
     for (let at = 0; at < width; at += 1) hashes.push(bytes.slice(at * HASH_BYTES, (at + 1) * HASH_BYTES));
   }
@@ -96,10 +96,10 @@ export interface Entries {
 }
 
 /** Fetches the entries and compares each with its hash. Returns null if access is denied. */
-export async function readEntries(ask: Ask, board: string, hashes: readonly Uint8Array[], onRead: (done: number) => Promise<void>): Promise<Entries | null> {
+export async function readEntries(fetchBytes: FetchBytes, board: string, hashes: readonly Uint8Array[], onRead: (done: number) => Promise<void>): Promise<Entries | null> {
   const entries: Uint8Array[] = [];
   for (const [index, width] of tilesOf(hashes.length)) {
-    const bytes = await ask(`${board}/${tilePath('entries', index, width)}`);
+    const bytes = await fetchBytes(`${board}/${tilePath('entries', index, width)}`);
     if (bytes === null) return null;
     for (const entry of split(bytes)) {
       const at = entries.length;

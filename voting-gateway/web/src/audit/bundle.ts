@@ -8,7 +8,7 @@ import { type Certificate, certificate, type Header, header } from '../ballot/le
 import { MAX_ENTRY_BYTES, phase } from './entries';
 import { report, type Report } from './report';
 
-export interface Opening {
+interface Opening {
   genesis: Genesis;
   partition: number;
   handovers: Handover[];
@@ -16,7 +16,7 @@ export interface Opening {
 }
 
 /** The hash of another election's entry, or an entry of this one. */
-export type Item = { foreign: string } | { own: Uint8Array };
+type Item = { foreign: string } | { own: Uint8Array };
 
 export interface BundleBlock {
   header: Header;
@@ -25,7 +25,7 @@ export interface BundleBlock {
   items: Item[];
 }
 
-export interface Manifest {
+interface Manifest {
   blocks: bigint;
   certificates: bigint;
   foreign: bigint;
@@ -38,7 +38,7 @@ export interface Manifest {
   phase: Phase;
 }
 
-export interface Closing {
+interface Closing {
   manifest: Manifest;
   path: PathStep[];
   report: Report | null;

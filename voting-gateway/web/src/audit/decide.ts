@@ -5,17 +5,17 @@
 import { encode, u16, unhex } from '../ballot/codec';
 import type { DefinedContest } from '../ballot/definition';
 import { usesScores } from '../ballot/form';
-import { partsOf } from './hashing';
+import { digestOfParts } from './hashing';
 import type { ContestReport } from './report';
 import type { Sums } from './selection';
 
-export interface Roll {
+interface Roll {
   voters: bigint;
   /** Total weight, if the ledger states it. */
   weight: bigint | null;
 }
 
-export interface Decided {
+export interface Decision {
   elected: ReadonlySet<number>;
   decidedByLot: number[];
   verdict: ContestReport['verdict'];
@@ -25,19 +25,19 @@ export interface Decided {
 export const isDecidedBySums = (method: string): boolean => ['plurality', 'approval', 'score'].includes(method);
 
 /** Returns `whole * of / parts`, rounded up. */
-const part = (whole: bigint, of: bigint, parts: bigint): bigint => (whole * of + parts - 1n) / parts;
+const fractionCeil = (whole: bigint, of: bigint, parts: bigint): bigint => (whole * of + parts - 1n) / parts;
 
 /** Removes the votes for withdrawn options. In a single-mark contest, those ballots become blank. */
-function struck({ method, max, withdrawn }: DefinedContest, sums: Sums): Sums {
+function withoutWithdrawn({ method, max, withdrawn }: DefinedContest, sums: Sums): Sums {
   const emptied = !usesScores(method) && max === 1 ? withdrawn.reduce((sum, option) => sum + (sums.options[option] ?? 0n), 0n) : 0n;
   return { ...sums, options: sums.options.map((votes, option) => (withdrawn.includes(option) ? 0n : votes)), blank: sums.blank + emptied };
 }
 
 /** Decides a contest. `seed` is for drawing lots; `place` is the contest's index. */
-export function decide(contest: DefinedContest, all: Sums, roll: Roll, seed: string, place: number): Decided {
-  const sums = struck(contest, all);
+export function decide(contest: DefinedContest, all: Sums, roll: Roll, seed: string, place: number): Decision {
+  const sums = withoutWithdrawn(contest, all);
   const { elected, decidedByLot } = mostVotes(contest, sums, seed, place);
-  const verdict = judge(contest, sums, roll);
+  const verdict = thresholdVerdict(contest, sums, roll);
   const reaches = (option: number): boolean => {
     if (verdict === null) return true;
     return verdict.ballots >= verdict.quorum && verdict.needed !== null && (sums.options[option] ?? 0n) >= verdict.needed;
@@ -55,12 +55,12 @@ function mostVotes({ seats, withdrawn, thresholds, tie_order: order }: DefinedCo
   if (thresholds.ties === 'fail') return { elected: above, decidedByLot: [] };
   const tied = candidates.filter((option) => votes(option) === line);
   if (order) return { elected: [...above, ...tied.slice(0, seats - above.length)], decidedByLot: [] };
-  const rank = new Map(tied.map((option) => [option, partsOf('voting/lot/v1', unhex(seed), encode(u16, place), encode(u16, option))]));
+  const rank = new Map(tied.map((option) => [option, digestOfParts('voting/lot/v1', unhex(seed), encode(u16, place), encode(u16, option))]));
   const drawn = [...tied].sort((one, other) => ((rank.get(one) ?? '') < (rank.get(other) ?? '') ? -1 : 1));
   return { elected: [...above, ...drawn.slice(0, seats - above.length)], decidedByLot: tied };
 }
 
-function judge({ thresholds, max_score }: DefinedContest, { ballots, weight, blank }: Sums, roll: Roll): Decided['verdict'] {
+function thresholdVerdict({ thresholds, max_score }: DefinedContest, { ballots, weight, blank }: Sums, roll: Roll): Decision['verdict'] {
   const { majority, quorum_percent: percent, quorum_of: of } = thresholds;
   if (majority === 'most-votes' && percent === 0) return null;
   // Without a stated weight, assume weight 1 per voter, unless the ballots contradict that.
@@ -70,9 +70,9 @@ function judge({ thresholds, max_score }: DefinedContest, { ballots, weight, bla
   const needed = {
     'most-votes': 0n,
     simple: attainable / 2n + 1n,
-    'two-thirds': part(attainable, 2n, 3n),
+    'two-thirds': fractionCeil(attainable, 2n, 3n),
     absolute: rollWeight === null ? null : (rollWeight * score) / 2n + 1n,
   }[majority];
   const [whole, cast] = of === 'weight' ? [rollWeight ?? 0n, weight] : [roll.voters, ballots];
-  return { needed: needed ?? null, quorum: part(whole, BigInt(percent), 100n), ballots: cast };
+  return { needed: needed ?? null, quorum: fractionCeil(whole, BigInt(percent), 100n), ballots: cast };
 }

@@ -15,20 +15,20 @@ import { sealedSelections } from '../sealing/ballot';
 import { Ceremony, CeremonyRefusal, type TrusteeKey } from '../sealing/ceremony';
 import type { PartialDecryption } from '../sealing/decrypt';
 import { MAX_TOTAL } from '../sealing/dlog';
-import type { Act, Certification, Entry, Extension, Gone, KeyReplacement, TrusteeAct } from './entries';
+import type { Act, Certification, Entry, RollExtension, Withdrawal, KeyReplacement, TrusteeAct } from './entries';
 import { Fault, require } from './fault';
-import { digestOf, leafOf, partsOf, rootOf } from './hashing';
+import { digestOf, leafOf, digestOfParts, rootOf } from './hashing';
 import { checkSelection } from './selection';
 
-const MOST_CHALLENGES = 20;
-const MOST_VOTERS_AT_ONCE = 800;
-const MOST_WEIGHT = 1_000_000_000n;
-const MOST_REASON = 1_000;
+const MAX_CHALLENGES = 20;
+const MAX_VOTERS_PER_ENTRY = 800;
+const MAX_WEIGHT = 1_000_000_000n;
+const MAX_REASON_BYTES = 1_000;
 /** How often the key of a voter who was certified while voting was open can be replaced. */
-const MOST_REPLACEMENTS = 20;
-const SEEN_DIGITS = 32;
+const MAX_REPLACEMENTS = 20;
+const CIPHERTEXT_PREFIX_DIGITS = 32;
 
-export interface Voter {
+interface Voter {
   pseudonym: string;
   weight: bigint;
   /** How many more times the key can be replaced. */
@@ -38,19 +38,19 @@ export interface Voter {
 }
 
 /** The key of a sealed election, and the trustees' keys that verify partial decryptions. */
-export interface Seal {
+export interface ElectionKeys {
   sealing: Sealing;
   trustees: TrusteeKey[];
 }
 
 /** The block being replayed. */
-interface Place {
+interface BlockInfo {
   height: bigint;
   time: bigint;
   epoch: Epoch;
 }
 
-const FOLLOWING: Partial<Record<Phase, Phase>> = { draft: 'ready', ready: 'scheduled', scheduled: 'open', open: 'closed', tallied: 'published' };
+const NEXT_PHASE: Partial<Record<Phase, Phase>> = { draft: 'ready', ready: 'scheduled', scheduled: 'open', open: 'closed', tallied: 'published' };
 
 export class ElectionReplay {
   definition: Definition | null = null;
@@ -69,7 +69,7 @@ export class ElectionReplay {
   report: string | null = null;
   /** The seed for lots: the hash of the block that closed the election. */
   seed: string | null = null;
-  seal: Seal | null = null;
+  seal: ElectionKeys | null = null;
   ceremony: Ceremony | null = null;
   /** The selections of challenged ballots, by ballot hash. */
   challenged = new Map<string, Selection[]>();
@@ -85,7 +85,7 @@ export class ElectionReplay {
   private closedAt: bigint | null = null;
   private seen = new Set<string>();
   private challenges = new Map<string, number>();
-  private place: Place | null = null;
+  private place: BlockInfo | null = null;
 
   constructor(
     private readonly id: string,
@@ -94,7 +94,7 @@ export class ElectionReplay {
     private readonly partition: { number: number; of: number },
   ) {}
 
-  begin(place: Place, parent: string): void {
+  begin(place: BlockInfo, parent: string): void {
     this.place = place;
     if (this.closedAt !== null && this.closedAt === place.height - 1n) this.seed ??= parent;
   }
@@ -115,12 +115,12 @@ export class ElectionReplay {
         this.cast(entry.content);
         break;
       case 'trustee':
-        this.trusteeActs(entry.content);
+        this.applyTrusteeAct(entry.content);
         break;
       case 'challenge':
         this.challenge(entry.content);
     }
-    this.log = partsOf('voting/election-log/v1', unhex(this.log), unhex(entryHash));
+    this.log = digestOfParts('voting/election-log/v1', unhex(this.log), unhex(entryHash));
   }
 
   get voted(): Voter[] {
@@ -164,10 +164,10 @@ export class ElectionReplay {
         this.define(act.definition);
         break;
       case 'roll':
-        this.stateRoll(act.size, null);
+        this.setRoll(act.size, null);
         break;
       case 'weigh roll':
-        this.stateRoll(act.roll.size, act.roll.weight);
+        this.setRoll(act.roll.size, act.roll.weight);
         break;
       case 'extend roll':
         this.extendRoll(act.by);
@@ -184,10 +184,10 @@ export class ElectionReplay {
         break;
       }
       case 'freeze roll':
-        this.mayChangeRoll();
+        this.requireRollChangeable();
         require(this.voters.size > 0, 'life', 'empty_roll');
         [this.rollSize, this.frozen] = [BigInt(this.voters.size), true];
-        if (this.rollWeight !== null) this.rollWeight = this.weights();
+        if (this.rollWeight !== null) this.rollWeight = this.totalWeight();
         break;
       case 'advance':
         this.advance(act.to);
@@ -195,7 +195,7 @@ export class ElectionReplay {
       case 'close ceremony phase': {
         const { ceremony } = this;
         require(this.phase === 'ready' && ceremony !== null && ceremony.phase !== 'done', 'life', 'wrong_phase');
-        accepted(() => ceremony.close());
+        runCeremonyStep(() => ceremony.close());
         break;
       }
       case 'tally':
@@ -209,43 +209,43 @@ export class ElectionReplay {
     this.acts += 1;
   }
 
-  private stateRoll(size: bigint, weight: bigint | null): void {
-    this.mayChangeRoll();
+  private setRoll(size: bigint, weight: bigint | null): void {
+    this.requireRollChangeable();
     require(size >= BigInt(this.voters.size) && (size > 0n || this.phase === 'draft'), 'life', 'roll_below_certified');
     [this.rollSize, this.rollWeight] = [size, weight];
     require(!this.isOutweighed(), 'life', 'roll_below_weight');
-    require(weight === null || !this.defined.sealing || weight <= this.mostWeight(), 'life', 'sealed_weight');
+    require(weight === null || !this.defined.sealing || weight <= this.maxTotalWeight(), 'life', 'sealed_weight');
   }
 
-  private extendRoll({ voters, weight, reason }: Extension): void {
+  private extendRoll({ voters, weight, reason }: RollExtension): void {
     require(this.phase === 'scheduled' || this.phase === 'open', 'life', 'wrong_phase');
     require(!this.frozen, 'life', 'roll_frozen');
-    require(reason.trim() !== '' && new TextEncoder().encode(reason).length <= MOST_REASON, 'life', 'invalid_reason');
-    require(weight >= voters && weight <= voters * MOST_WEIGHT, 'life', 'extension_weight');
+    require(reason.trim() !== '' && new TextEncoder().encode(reason).length <= MAX_REASON_BYTES, 'life', 'invalid_reason');
+    require(weight >= voters && weight <= voters * MAX_WEIGHT, 'life', 'extension_weight');
     this.rollSize += voters;
     if (this.rollWeight === null) return;
     this.rollWeight += weight;
-    require(!this.defined.sealing || this.rollWeight <= this.mostWeight(), 'life', 'sealed_weight');
+    require(!this.defined.sealing || this.rollWeight <= this.maxTotalWeight(), 'life', 'sealed_weight');
   }
 
-  private withdraw({ contest, option, reason }: Gone): void {
+  private withdraw({ contest, option, reason }: Withdrawal): void {
     require(this.phase === 'scheduled' || this.phase === 'open' || this.phase === 'closed', 'life', 'wrong_phase');
     const rules = this.rules ?? this.defined;
-    const asked = rules.contests[contest];
-    require(asked !== undefined && option < asked.options.length, 'life', 'unknown_option');
-    require(!asked.withdrawn.includes(option), 'life', 'option_withdrawn');
-    const withdrawn = [...asked.withdrawn, option].sort((one, other) => one - other);
-    require(asked.options.length - withdrawn.length >= (this.phase === 'closed' ? 1 : asked.min), 'life', 'too_few_stand');
-    require(reason.trim() !== '' && new TextEncoder().encode(reason).length <= MOST_REASON, 'life', 'invalid_reason');
+    const target = rules.contests[contest];
+    require(target !== undefined && option < target.options.length, 'life', 'unknown_option');
+    require(!target.withdrawn.includes(option), 'life', 'option_withdrawn');
+    const withdrawn = [...target.withdrawn, option].sort((one, other) => one - other);
+    require(target.options.length - withdrawn.length >= (this.phase === 'closed' ? 1 : target.min), 'life', 'too_few_stand');
+    require(reason.trim() !== '' && new TextEncoder().encode(reason).length <= MAX_REASON_BYTES, 'life', 'invalid_reason');
     this.rules = { ...rules, contests: rules.contests.map((own, at) => (at === contest ? { ...own, withdrawn } : own)) };
   }
 
   /** Whether the total weight exceeds the stated one, assuming weight 1 for each uncertified voter. */
   private isOutweighed(): boolean {
-    return this.rollWeight !== null && this.weights() + this.rollSize - BigInt(this.voters.size) > this.rollWeight;
+    return this.rollWeight !== null && this.totalWeight() + this.rollSize - BigInt(this.voters.size) > this.rollWeight;
   }
 
-  private mayChangeRoll(): void {
+  private requireRollChangeable(): void {
     require(['draft', 'ready', 'scheduled'].includes(this.phase), 'life', 'wrong_phase');
     require(!this.frozen, 'life', 'roll_frozen');
   }
@@ -256,21 +256,21 @@ export class ElectionReplay {
     require(this.voters.size === 0 || definition.registrar === this.definition?.registrar, 'life', 'wrong_phase');
     [this.definition, this.phase, this.ceremony, this.closes] = [definition, 'draft', null, definition.end_date];
     this.rules = definition;
-    this.context = partsOf('voting/election-context/v1', unhex(this.chain), unhex(digestOf('voting/election/v1', definitionCodec, definition)));
+    this.context = digestOfParts('voting/election-context/v1', unhex(this.chain), unhex(digestOf('voting/election/v1', definitionCodec, definition)));
   }
 
   private advance(to: Phase): void {
     const { timing, start_date: opens, sealing } = this.defined;
     const time = this.place?.time ?? 0n;
-    require(FOLLOWING[this.phase] === to, 'life', 'wrong_phase');
+    require(NEXT_PHASE[this.phase] === to, 'life', 'wrong_phase');
     if (to === 'ready') {
       require(this.rollSize > 0n, 'life', 'empty_roll');
       const needsWeight = this.defined.contests.some(({ thresholds }) => thresholds.quorum_of === 'weight' && thresholds.quorum_percent > 0);
       require(this.rollWeight !== null || !needsWeight, 'life', 'roll_not_weighed');
-      require(this.rollWeight === null || !sealing || this.rollWeight <= this.mostWeight(), 'life', 'sealed_weight');
-      if (sealing) this.ceremony = this.begunCeremony();
+      require(this.rollWeight === null || !sealing || this.rollWeight <= this.maxTotalWeight(), 'life', 'sealed_weight');
+      if (sealing) this.ceremony = this.startCeremony();
     }
-    if (to === 'scheduled' && sealing) this.seal = this.fixedSeal();
+    if (to === 'scheduled' && sealing) this.seal = this.deriveKeys();
     const tooEarly = (due: string): boolean => timing === 'fixed' && time < BigInt(Date.parse(due));
     if (to === 'open') require(!tooEarly(opens), 'life', 'too_early');
     if (to === 'closed') {
@@ -281,17 +281,17 @@ export class ElectionReplay {
   }
 
   /** Starts a ceremony. Its attempt number is the sequence number of the current act. */
-  private begunCeremony(): Ceremony {
+  private startCeremony(): Ceremony {
     const { threshold = 0, trustees = [] } = this.defined.sealing ?? {};
     const setup = { parameters: { trustees: trustees.length, threshold }, context: this.context, attempt: this.acts + 1, trustees: trustees.map(({ key }) => key) };
-    return accepted(() => new Ceremony(setup));
+    return runCeremonyStep(() => new Ceremony(setup));
   }
 
   /** H_E covers definition, key, ceremony, the voters certified so far and the authorities. */
-  private fixedSeal(): Seal {
+  private deriveKeys(): ElectionKeys {
     const outcome = this.ceremony?.outcome();
     require(outcome !== undefined && outcome !== null, 'seals', 'ceremony_unfinished');
-    require(this.weights() <= this.mostWeight(), 'voters', 'sealed_weight');
+    require(this.totalWeight() <= this.maxTotalWeight(), 'voters', 'sealed_weight');
     const voters = [...this.voters].sort(([, one], [, other]) => (one.pseudonym < other.pseudonym ? -1 : 1));
     const leaves = voters.map(([key, { pseudonym, weight }]) => leafOf(concat(unhex(pseudonym), unhex(key), encode(u64, weight))));
     const authorities = this.place ? digestOf('voting/epoch/v1', epochCodec, this.place.epoch) : '';
@@ -302,10 +302,10 @@ export class ElectionReplay {
     return { sealing: { id: this.id, electionHash: hash, key, contests: contests as SealedContest[] }, trustees: outcome.trustees };
   }
 
-  private weights = (): bigint => [...this.voters.values()].reduce((sum, { weight }) => sum + weight, 0n);
+  private totalWeight = (): bigint => [...this.voters.values()].reduce((sum, { weight }) => sum + weight, 0n);
 
   /** Returns the largest total weight whose sums can still be decrypted, given the highest score. */
-  private mostWeight(): bigint {
+  private maxTotalWeight(): bigint {
     return MAX_TOTAL / this.defined.contests.reduce((most, { max_score: score }) => (BigInt(score) > most ? BigInt(score) : most), 1n);
   }
 
@@ -315,19 +315,19 @@ export class ElectionReplay {
     require(['draft', 'ready', 'scheduled', 'open'].includes(this.phase), 'voters', 'wrong_phase');
     require(registrar === named, 'voters', 'not_the_registrar');
     require(!this.frozen, 'voters', 'roll_frozen');
-    require(voters.length >= 1 && voters.length <= MOST_VOTERS_AT_ONCE, 'voters', 'certification_size');
+    require(voters.length >= 1 && voters.length <= MAX_VOTERS_PER_ENTRY, 'voters', 'certification_size');
     require(BigInt(this.voters.size + voters.length) <= this.rollSize, 'voters', 'roll_full');
     for (const { pseudonym, key, weight } of voters) {
       require(partitionOf(pseudonym, of) === number, 'voters', 'other_partition');
-      require(weight >= 1n && weight <= MOST_WEIGHT, 'voters', 'invalid_weight');
+      require(weight >= 1n && weight <= MAX_WEIGHT, 'voters', 'invalid_weight');
       require(isUsableKey(unhex(key)), 'voters', 'invalid_key');
       require(!this.pseudonyms.has(pseudonym), 'voters', 'already_certified');
       require(!this.voters.has(key) && !this.replaced.has(key), 'voters', 'key_in_use');
       this.pseudonyms.add(pseudonym);
-      this.voters.set(key, { pseudonym, weight, replaceable: this.phase === 'open' ? MOST_REPLACEMENTS : 0, counted: null });
+      this.voters.set(key, { pseudonym, weight, replaceable: this.phase === 'open' ? MAX_REPLACEMENTS : 0, counted: null });
     }
     require(!this.isOutweighed(), 'voters', 'roll_outweighed');
-    if (sealing) require(this.weights() <= this.mostWeight(), 'voters', 'sealed_weight');
+    if (sealing) require(this.totalWeight() <= this.maxTotalWeight(), 'voters', 'sealed_weight');
     this.certifications += 1;
   }
 
@@ -369,7 +369,7 @@ export class ElectionReplay {
     }
     if (this.seal) {
       require(!this.challenged.has(hash), 'tests', 'ballot_voided', about);
-      this.see(ballot, about);
+      this.recordCiphertexts(ballot, about);
     } else {
       require(ballot.selections.length === contests.length, 'ballots', 'wrong_contests', about);
       for (const [at, contest] of contests.entries()) {
@@ -382,11 +382,11 @@ export class ElectionReplay {
   }
 
   /** Records a ballot's ciphertexts, and refuses any that appeared before. */
-  private see(ballot: BallotContent, about: { ballot: string }): void {
+  private recordCiphertexts(ballot: BallotContent, about: { ballot: string }): void {
     const sealed = sealedSelections(ballot);
     require(Array.isArray(sealed), 'seals', 'sealed_open', about);
     for (const { ciphertext } of sealed.flatMap(({ options }) => options)) {
-      const alpha = ciphertext.alpha.slice(0, SEEN_DIGITS);
+      const alpha = ciphertext.alpha.slice(0, CIPHERTEXT_PREFIX_DIGITS);
       require(!this.seen.has(alpha), 'ballots', 'ciphertext_seen', about);
       this.seen.add(alpha);
     }
@@ -400,9 +400,9 @@ export class ElectionReplay {
     const { seal } = this;
     require(seal !== null, 'tests', 'not_sealed', about);
     require(!this.challenged.has(hash), 'tests', 'ballot_voided', about);
-    this.see(ballot, about);
+    this.recordCiphertexts(ballot, about);
     const made = (this.challenges.get(ballot.voter) ?? 0) + 1;
-    require(made <= MOST_CHALLENGES, 'tests', 'too_many_challenges', about);
+    require(made <= MAX_CHALLENGES, 'tests', 'too_many_challenges', about);
     try {
       this.challenged.set(hash, open(seal.sealing, ballot, opening));
     } catch (error) {
@@ -413,7 +413,7 @@ export class ElectionReplay {
   }
 
   /** Applies a ceremony step, or stores a partial decryption to verify once the sums are known. */
-  private trusteeActs({ trustee: key, step }: TrusteeAct): void {
+  private applyTrusteeAct({ trustee: key, step }: TrusteeAct): void {
     const { sealing } = this.defined;
     const number = (sealing?.trustees.findIndex((known) => known.key === key) ?? -1) + 1;
     require(number > 0, 'life', 'not_a_trustee');
@@ -421,7 +421,7 @@ export class ElectionReplay {
       const { ceremony } = this;
       require(this.phase === 'ready' && ceremony !== null, 'seals', 'wrong_phase', { trustee: number });
       require(step.message.message.trustee === number, 'seals', 'not_a_trustee', { trustee: number });
-      accepted(() => ceremony.apply(step.message));
+      runCeremonyStep(() => ceremony.apply(step.message));
       return;
     }
     require(this.phase === 'closed', 'decryption', 'wrong_phase', { trustee: number });
@@ -431,7 +431,7 @@ export class ElectionReplay {
 }
 
 /** Runs a ceremony operation, and converts its refusal to a `Fault`. */
-function accepted<T>(act: () => T): T {
+function runCeremonyStep<T>(act: () => T): T {
   try {
     return act();
   } catch (error) {
@@ -441,10 +441,10 @@ function accepted<T>(act: () => T): T {
 }
 
 function partitionOf(pseudonym: string, partitions: number): number {
-  const digits = partsOf('voting/partition/v1', unhex(pseudonym)).slice(0, 16);
+  const digits = digestOfParts('voting/partition/v1', unhex(pseudonym)).slice(0, 16);
   return Number(BigInt(`0x${digits}`) % BigInt(partitions));
 }
 
 /** The chain of a partition. */
-export const chainOf = (genesisDigest: string, partition: number): string => partsOf('voting/chain/v1', unhex(genesisDigest), encode(u16, partition));
+export const chainOf = (genesisDigest: string, partition: number): string => digestOfParts('voting/chain/v1', unhex(genesisDigest), encode(u16, partition));
 

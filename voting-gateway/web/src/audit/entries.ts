@@ -19,25 +19,25 @@ export type Act =
   | { do: 'close ceremony phase' }
   | { do: 'freeze roll' }
   | { do: 'weigh roll'; roll: { size: bigint; weight: bigint } }
-  | { do: 'extend roll'; by: Extension }
+  | { do: 'extend roll'; by: RollExtension }
   | { do: 'prolong'; until: string }
-  | { do: 'withdraw'; gone: Gone };
+  | { do: 'withdraw'; gone: Withdrawal };
 
 /** An addition to the roll after the election was published. */
-export interface Extension {
+export interface RollExtension {
   voters: bigint;
   weight: bigint;
   reason: string;
 }
 
 /** An option withdrawn after the election was published. Indices start at 0. */
-export interface Gone {
+export interface Withdrawal {
   contest: number;
   option: number;
   reason: string;
 }
 
-export interface OfficerAct {
+interface OfficerAct {
   chain: string;
   election: string;
   sequence: number;
@@ -45,7 +45,7 @@ export interface OfficerAct {
   officer: string;
 }
 
-export interface CertifiedVoter {
+interface CertifiedVoter {
   pseudonym: string;
   key: string;
   weight: bigint;
@@ -108,9 +108,9 @@ const anyAct: Codec<Act> = enumeration<Act>(
     constant<Act>({ do: 'close ceremony phase' }),
     constant<Act>({ do: 'freeze roll' }),
     act('weigh roll', 'roll', struct<{ size: bigint; weight: bigint }>({ size: u64, weight: u64 })),
-    act('extend roll', 'by', struct<Extension>({ voters: u64, weight: u64, reason: text })),
+    act('extend roll', 'by', struct<RollExtension>({ voters: u64, weight: u64, reason: text })),
     act('prolong', 'until', time),
-    act('withdraw', 'gone', struct<Gone>({ contest: u16, option: u16, reason: text })),
+    act('withdraw', 'gone', struct<Withdrawal>({ contest: u16, option: u16, reason: text })),
   ],
   (value) => ACTS.indexOf(value.do),
 );
@@ -129,7 +129,7 @@ const step: Codec<TrusteeStep> = enumeration<TrusteeStep>(
   [struct<{ message: SignedMessage }>({ message: signedMessage }), struct<{ part: PartialDecryption }>({ part: partialDecryption })] as unknown as Codec<TrusteeStep>[],
   (value) => ('message' in value ? 0 : 1),
 );
-export const trusteeAct: Codec<TrusteeAct> = struct<TrusteeAct>({ chain, election, step, trustee: fixed(32) });
+const trusteeAct: Codec<TrusteeAct> = struct<TrusteeAct>({ chain, election, step, trustee: fixed(32) });
 
 function signed<K extends Entry['kind'], T>(kind: K, content: Codec<T>): Codec<Entry> {
   const inner = struct<Signed<T>>({ content, signature: fixed(64) });
@@ -140,7 +140,7 @@ function signed<K extends Entry['kind'], T>(kind: K, content: Codec<T>): Codec<E
 }
 
 /** Refuses a network-level entry, which cannot belong to an election. */
-const ofNone: Codec<Entry> = {
+const networkEntry: Codec<Entry> = {
   read: () => {
     throw new Malformed('an entry of no election');
   },
@@ -157,9 +157,9 @@ export const entryCodec: Codec<Entry> = enumeration<Entry>(
     signed('act', officerAct),
     signed('certify', certification),
     signed('cast', ballotContent),
-    ofNone,
-    ofNone,
-    ofNone,
+    networkEntry,
+    networkEntry,
+    networkEntry,
     signed('trustee', trusteeAct),
     signed('challenge', challengeCodec),
     signed('replace', keyReplacement),

@@ -7,17 +7,17 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { codeOfHash } from '../ballot/code';
 import { encode, hex, unhex } from '../ballot/codec';
 import { genesis as genesisCodec } from '../ballot/genesis';
-import { reliedOn } from '../ballot/testing';
+import { trustRootOf } from '../ballot/testing';
 import { ballotHash } from '../sealing';
 import { type Bundle, readBundle, writeBundle } from './bundle';
 import { decodeEntry, entryCodec } from './entries';
-import { type Asked, type Progress, verifyEverything } from './everything';
+import { type AuditRequest, type Progress, verifyEverything } from './everything';
 import { Fault } from './fault';
 import { digestOf, leafOf } from './hashing';
 import { ballotsIn, codeIn, replayLedger } from './ledger';
 import { addUp } from './selection';
 import { compareReport } from './result';
-import { openedBallot } from './opened';
+import { findChallengedBallot } from './challenged';
 import { countedWorld, definitionOf, entriesTile, World } from './testing';
 
 let world: World;
@@ -27,9 +27,9 @@ beforeAll(async () => {
 
 const quiet = async (): Promise<void> => undefined;
 const ID = '7a'.repeat(16);
-const verified = (exchanged: Record<string, Uint8Array | null> = {}, asked: Partial<Asked> = {}, of = world) =>
-  verifyEverything({ ...of.asked(), ...asked }, of.ask(exchanged), quiet);
-const faultOf = async (exchanged: Record<string, Uint8Array | null> = {}, asked: Partial<Asked> = {}, of = world): Promise<Fault> => {
+const verified = (exchanged: Record<string, Uint8Array | null> = {}, asked: Partial<AuditRequest> = {}, of = world) =>
+  verifyEverything({ ...of.request(), ...asked }, of.gateway(exchanged), quiet);
+const faultOf = async (exchanged: Record<string, Uint8Array | null> = {}, asked: Partial<AuditRequest> = {}, of = world): Promise<Fault> => {
   const fault = await verified(exchanged, asked, of).then(() => null, (error: unknown) => error);
   if (!(fault instanceof Fault)) throw fault ?? new Error('nothing was wrong');
   return fault;
@@ -52,7 +52,7 @@ const castBlocks = (bundle: Bundle) => bundle.blocks.filter(({ items }) => items
 describe('an election that was counted', () => {
   it('holds, with what was found told, and progress on the way', async () => {
     const steps: Progress[] = [];
-    const { verified: found, sums } = await verifyEverything(world.asked(), world.ask(), async (progress) => void steps.push(progress));
+    const { verified: found, sums } = await verifyEverything(world.request(), world.gateway(), async (progress) => void steps.push(progress));
     expect(found).toEqual({
       genesis: world.genesisDigest,
       signers: ['authority-0', 'authority-1', 'authority-2'],
@@ -165,7 +165,7 @@ describe('a board that lies', () => {
     expect(told(await faultOf({ [CHECKPOINT]: text(note.replace('\n4\n', '\n3\n')) }))).toEqual(['board', 'checkpoint_quorum', []]);
     expect(told(await faultOf({ [tile('0')]: new Uint8Array(5) }))).toEqual(['board', 'wrong_tile', []]);
     const stranger = { ...world.genesis, network: 'other' };
-    expect((await faultOf({}, { trusted: reliedOn(encode(genesisCodec, stranger)) })).code).toBe('other_network');
+    expect((await faultOf({}, { trusted: trustRootOf(encode(genesisCodec, stranger)) })).code).toBe('other_network');
   });
 });
 
@@ -366,7 +366,7 @@ describe('a ledger that breaks the rules', () => {
 });
 
 describe('a test of the seal', () => {
-  const asked = (of: World, code: string) => ({ id: ID, code, trusted: of.asked().trusted });
+  const asked = (of: World, code: string) => ({ id: ID, code, trusted: of.request().trusted });
 
   it('is found by its code, and what the ballot held is computed anew', async () => {
     const of = await new World().open();
@@ -374,18 +374,18 @@ describe('a test of the seal', () => {
     await of.append(opened, cast);
     if (opened.kind !== 'challenge' || cast.kind !== 'cast') throw new Error('other entries');
     const code = codeOfHash(ballotHash(opened.content.ballot));
-    const found = await openedBallot(asked(of, code), of.ask(), quiet);
+    const found = await findChallengedBallot(asked(of, code), of.gateway(), quiet);
     expect(found).toMatchObject({ genesis: of.genesisDigest, title: 'Shed', held: [{ marks: [1] }] });
     expect(found.contests).toEqual(of.definition.contests.map((contest) => ({ ...contest, options: contest.options.map(({ name }) => ({ name, description: '' })) })));
-    expect((await openedBallot(asked(of, codeOfHash(ballotHash(cast.content))), of.ask(), quiet)).held).toBe('cast');
-    expect((await openedBallot(asked(of, codeOfHash('00'.repeat(32))), of.ask(), quiet)).held).toBe('unknown');
+    expect((await findChallengedBallot(asked(of, codeOfHash(ballotHash(cast.content))), of.gateway(), quiet)).held).toBe('cast');
+    expect((await findChallengedBallot(asked(of, codeOfHash('00'.repeat(32))), of.gateway(), quiet)).held).toBe('unknown');
     // A gateway that exchanges what opens it shows another ledger than the one certified.
     const bundle = readBundle(writeBundle(of.bundle()));
     const last = bundle.blocks.at(-1)?.items[0];
     if (last && 'own' in last) last.own[last.own.length - 70] = (last.own.at(-70) ?? 0) ^ 1;
-    const lie = openedBallot(asked(of, code), of.ask({ [BUNDLE]: writeBundle(bundle) }), quiet);
+    const lie = findChallengedBallot(asked(of, code), of.gateway({ [BUNDLE]: writeBundle(bundle) }), quiet);
     await expect(lie).rejects.toThrow('other_entries');
-    await expect(openedBallot({ ...asked(of, code), trusted: reliedOn(new Uint8Array(2)) }, of.ask(), quiet)).rejects.toThrow('other_network');
+    await expect(findChallengedBallot({ ...asked(of, code), trusted: trustRootOf(new Uint8Array(2)) }, of.gateway(), quiet)).rejects.toThrow('other_network');
   });
 });
 

@@ -5,34 +5,34 @@
 import { phaseIndex } from '../api/phases';
 import { hex, Malformed } from '../ballot/codec';
 import { definition as definitionCodec, type Definition } from '../ballot/definition';
-import type { Trusted } from '../ballot/finality';
+import type { TrustRoot } from '../ballot/finality';
 import type { Epoch } from '../ballot/genesis';
 import type { Aggregate } from '../sealing/tally';
-import { type Ask, type Checkpoint, type Entries, readCheckpoint, readEntries, readHashes } from './board';
+import { type FetchBytes, type Checkpoint, type Entries, readCheckpoint, readEntries, readHashes } from './board';
 import { type Bundle, readBundle } from './bundle';
 import type { ElectionReplay } from './election';
 import { type Check, Fault, require } from './fault';
 import { digestOf } from './hashing';
 import { ballotsIn, codeIn, replayLedger } from './ledger';
-import { relied } from './relied';
-import { comparePublished, compareReport, type Published } from './result';
+import { trustedEpochs } from './trust';
+import { comparePublished, compareReport, type PublishedResult } from './result';
 import { addUpSealed, decryptionOf, sumsOf } from './seals';
 import { addUp, type Sums } from './selection';
 
 /** The largest height, which selects the current epoch. */
-const NOW = (1n << 64n) - 1n;
+const MAX_HEIGHT = (1n << 64n) - 1n;
 /** Ballots can arrive while the board is read, so it may take several reads. */
-const TRIES = 3;
+const MAX_BOARD_READS = 3;
 
 /** The election to verify. */
-export interface Asked {
+export interface AuditRequest {
   id: string;
   chain: string;
   /** The definition shown to the user. The ledger must have the same one. */
   definition: Definition;
   /** The phase shown to the user. */
   phase: string;
-  trusted: Trusted;
+  trusted: TrustRoot;
 }
 
 export interface Progress {
@@ -42,10 +42,10 @@ export interface Progress {
 }
 
 /** Reports progress and yields to other tasks. */
-export type Tell = (progress: Progress) => Promise<void>;
+export type OnProgress = (progress: Progress) => Promise<void>;
 
 /** The summary of a successful verification. */
-export interface Verified {
+export interface AuditSummary {
   /** Digest of the trusted genesis. */
   genesis: string;
   /** The authorities that signed the checkpoint. */
@@ -53,10 +53,10 @@ export interface Verified {
   authorities: number;
   onBoard: number;
   /** Null if the user may not see the ballots. */
-  ledger: VerifiedLedger | null;
+  ledger: LedgerSummary | null;
 }
 
-export interface VerifiedLedger {
+export interface LedgerSummary {
   phase: string;
   blocks: number;
   voters: number;
@@ -73,46 +73,46 @@ export interface VerifiedLedger {
 }
 
 /** The summary, and the state that a trustee needs for decrypting. */
-export interface Outcome {
-  verified: Verified;
+interface AuditOutcome {
+  verified: AuditSummary;
   replay: ElectionReplay | null;
   sums: Aggregate | null;
 }
 
-export async function verifyEverything(asked: Asked, ask: Ask, tell: Tell): Promise<Outcome> {
-  const { genesis, epochs } = await relied(asked.trusted, 'board');
-  require(epochs.chains.includes(asked.chain), 'board', 'other_network');
-  const epoch = epochs.at(NOW);
-  const step = (check: Check, done: number, of: number): Promise<void> => tell({ check, done, of });
-  let board = await readBoard(asked, ask, epoch, step);
-  const said = { genesis, authorities: epoch.authorities.length };
-  const verified = (ledger: VerifiedLedger | null): Verified => ({ ...said, signers: board.checkpoint.signers, onBoard: board.checkpoint.size, ledger });
-  const hashesOnly: Outcome = { verified: verified(null), replay: null, sums: null };
+export async function verifyEverything(request: AuditRequest, fetchBytes: FetchBytes, onProgress: OnProgress): Promise<AuditOutcome> {
+  const { genesis, epochs } = await trustedEpochs(request.trusted, 'board');
+  require(epochs.chains.includes(request.chain), 'board', 'other_network');
+  const epoch = epochs.at(MAX_HEIGHT);
+  const step = (check: Check, done: number, of: number): Promise<void> => onProgress({ check, done, of });
+  let board = await readBoard(request, fetchBytes, epoch, step);
+  const network = { genesis, authorities: epoch.authorities.length };
+  const verified = (ledger: LedgerSummary | null): AuditSummary => ({ ...network, signers: board.checkpoint.signers, onBoard: board.checkpoint.size, ledger });
+  const hashesOnly: AuditOutcome = { verified: verified(null), replay: null, sums: null };
   // Sealed ballots are public, so a gateway has no excuse to withhold them.
-  const isSealed = asked.definition.sealing !== undefined;
+  const isSealed = request.definition.sealing !== undefined;
   if (board.entries === null) {
     require(!isSealed, 'board', 'wrong_tile');
     return hashesOnly;
   }
 
   await step('ledger', 0, 1);
-  const bytes = await ask(`/elections/${asked.id}/bundle?short=true`);
+  const bytes = await fetchBytes(`/elections/${request.id}/bundle?short=true`);
   if (bytes === null && !isSealed && board.checkpoint.size === 0) return hashesOnly;
   require(bytes !== null, 'ledger', 'no_bundle');
-  const bundle = parsed(bytes);
-  const shown = ballotsIn(bundle);
-  for (let tries = 1; tries < TRIES && board.fault === null && board.checkpoint.size < shown.length; tries += 1) board = await readBoard(asked, ask, epoch, step);
-  if (board.fault) throw named(board.fault, wrongOn(board, shown));
+  const bundle = parseBundle(bytes);
+  const ballots = ballotsIn(bundle);
+  for (let tries = 1; tries < MAX_BOARD_READS && board.fault === null && board.checkpoint.size < ballots.length; tries += 1) board = await readBoard(request, fetchBytes, epoch, step);
+  if (board.fault) throw withBallotCodes(board.fault, firstWrongBallot(board, ballots));
 
   // If board and bundle differ, the certificates show which one is wrong.
-  const replay = await replayLedger(bundle, { id: asked.id, chain: asked.chain, genesis }, (done, of) => step('ledger', done, of)).catch((error: unknown) => {
-    throw error instanceof Fault ? named(error, missingIn(shown, board)) : error;
+  const replay = await replayLedger(bundle, { id: request.id, chain: request.chain, genesis }, (done, of) => step('ledger', done, of)).catch((error: unknown) => {
+    throw error instanceof Fault ? withBallotCodes(error, missingFromBundle(ballots, board)) : error;
   });
-  require(phaseIndex(replay.phase) >= phaseIndex(asked.phase), 'ledger', 'older_bundle', { detail: replay.phase });
-  compareBoard(board, shown);
-  if (replay.phase !== 'open' && board.checkpoint.size > shown.length) throw named(new Fault('complete', 'not_in_ledger'), missingIn(shown, board));
+  require(phaseIndex(replay.phase) >= phaseIndex(request.phase), 'ledger', 'older_bundle', { detail: replay.phase });
+  compareBoard(board, ballots);
+  if (replay.phase !== 'open' && board.checkpoint.size > ballots.length) throw withBallotCodes(new Fault('complete', 'not_in_ledger'), missingFromBundle(ballots, board));
   const { definition } = replay;
-  require(definition !== null && sameDefinition(definition, asked.definition), 'life', 'other_definition');
+  require(definition !== null && sameDefinition(definition, request.definition), 'life', 'other_definition');
   const { sums, tally, parts } = await counted(replay, definition, step);
   const isCertified = replay.report !== null;
   let compared = false;
@@ -121,11 +121,11 @@ export async function verifyEverything(asked: Asked, ask: Ask, tell: Tell): Prom
     require(tally !== null, 'decryption', 'not_decrypted');
     require(bundle.closing.report !== null, 'result', 'no_report');
     compareReport(bundle.closing.report, replay, replay.rules ?? definition, tally);
-    const published = await ask(`/elections/${asked.id}/results`);
-    if (published) comparePublished(publishedIn(published), replay, definition, tally);
+    const published = await fetchBytes(`/elections/${request.id}/results`);
+    if (published) comparePublished(parsePublished(published), replay, definition, tally);
     compared = published !== null;
   } else require(bundle.closing.report === null, 'result', 'early_report');
-  const ledger: VerifiedLedger = {
+  const ledger: LedgerSummary = {
     phase: replay.phase,
     blocks: bundle.blocks.length,
     voters: replay.voters.size,
@@ -149,21 +149,21 @@ interface Board {
   fault: Fault | null;
 }
 
-async function readBoard({ id, chain }: Asked, ask: Ask, epoch: Epoch, step: (check: Check, done: number, of: number) => Promise<void>): Promise<Board> {
+async function readBoard({ id, chain }: AuditRequest, fetchBytes: FetchBytes, epoch: Epoch, step: (check: Check, done: number, of: number) => Promise<void>): Promise<Board> {
   await step('board', 0, 1);
   const board = `/board/${id}`;
-  const note = await ask(`${board}/checkpoint`);
+  const note = await fetchBytes(`${board}/checkpoint`);
   require(note !== null, 'board', 'no_checkpoint');
   const checkpoint = readCheckpoint(new TextDecoder().decode(note), `voting/${chain}/${id}`, epoch);
-  const { hashes, holds } = await readHashes(ask, board, checkpoint);
-  const entries = await readEntries(ask, board, hashes, (done) => step('board', done, checkpoint.size));
+  const { hashes, holds } = await readHashes(fetchBytes, board, checkpoint);
+  const entries = await readEntries(fetchBytes, board, hashes, (done) => step('board', done, checkpoint.size));
   const fault = !holds ? new Fault('board', 'wrong_root') : entries && entries.wrong !== null ? new Fault('board', 'wrong_entry', { detail: String(entries.wrong + 1) }) : null;
   if (fault && entries === null) throw fault;
   return { checkpoint, hashes: hashes.map(hex), entries, fault };
 }
 
 /** Parses a bundle without verifying it. */
-export function parsed(bytes: Uint8Array): Bundle {
+export function parseBundle(bytes: Uint8Array): Bundle {
   try {
     return readBundle(bytes);
   } catch (error) {
@@ -172,33 +172,33 @@ export function parsed(bytes: Uint8Array): Bundle {
   }
 }
 
-type Shown = { leaf: string; code: string }[];
+type BundleBallots = { leaf: string; code: string }[];
 
 /** Returns the code of the bundle's ballot at the first position where the board is wrong. */
-function wrongOn({ hashes, entries }: Board, shown: Shown): string[] {
-  const at = entries?.wrong ?? hashes.findIndex((hash, place) => hash !== shown[place]?.leaf);
-  return shown[at] ? [shown[at].code] : [];
+function firstWrongBallot({ hashes, entries }: Board, ballots: BundleBallots): string[] {
+  const at = entries?.wrong ?? hashes.findIndex((hash, place) => hash !== ballots[place]?.leaf);
+  return ballots[at] ? [ballots[at].code] : [];
 }
 
 /** Checks that the board starts with the ledger's ballots, in order. Newer ballots may follow. */
-function compareBoard(board: Board, shown: Shown): void {
+function compareBoard(board: Board, ballots: BundleBallots): void {
   const { hashes } = board;
   const known = new Set(hashes);
-  const missing = shown.filter(({ leaf }) => !known.has(leaf));
-  if (missing.length > 0) throw named(new Fault('board', 'left_out', { detail: String(missing.length) }), missing.map(({ code }) => code));
-  const at = shown.findIndex(({ leaf }, place) => leaf !== hashes[place]);
+  const missing = ballots.filter(({ leaf }) => !known.has(leaf));
+  if (missing.length > 0) throw withBallotCodes(new Fault('board', 'left_out', { detail: String(missing.length) }), missing.map(({ code }) => code));
+  const at = ballots.findIndex(({ leaf }, place) => leaf !== hashes[place]);
   if (at < 0) return;
-  const extra = missingIn(shown, board);
-  throw named(new Fault('complete', 'not_in_ledger'), extra.length > 0 ? extra : [shown[at]?.code ?? '']);
+  const extra = missingFromBundle(ballots, board);
+  throw withBallotCodes(new Fault('complete', 'not_in_ledger'), extra.length > 0 ? extra : [ballots[at]?.code ?? '']);
 }
 
 /** Returns the codes of ballots that are on the board but not in the bundle. */
-function missingIn(shown: Shown, { entries, hashes }: Board): string[] {
-  const known = new Set(shown.map(({ leaf }) => leaf));
+function missingFromBundle(ballots: BundleBallots, { entries, hashes }: Board): string[] {
+  const known = new Set(ballots.map(({ leaf }) => leaf));
   return (entries?.entries ?? []).flatMap((entry, at) => (known.has(hashes[at] ?? '') ? [] : [codeIn(entry)]));
 }
 
-function named(fault: Fault, codes: readonly string[]): Fault {
+function withBallotCodes(fault: Fault, codes: readonly string[]): Fault {
   fault.ballots = [...new Set([...fault.ballots, ...codes])].filter((code) => code !== '');
   return fault;
 }
@@ -212,14 +212,14 @@ function sameDefinition(one: Definition, other: Definition): boolean {
   }
 }
 
-interface Counted {
+interface RecomputedTally {
   sums: Aggregate | null;
   /** The plaintext sums; null until they are decrypted. */
   tally: Sums[] | null;
   parts: number;
 }
 
-async function counted(replay: ElectionReplay, definition: Definition, step: (check: Check, done: number, of: number) => Promise<void>): Promise<Counted> {
+async function counted(replay: ElectionReplay, definition: Definition, step: (check: Check, done: number, of: number) => Promise<void>): Promise<RecomputedTally> {
   const { seal } = replay;
   if (!definition.sealing) {
     await step('sums', 0, 1);
@@ -233,9 +233,9 @@ async function counted(replay: ElectionReplay, definition: Definition, step: (ch
   return { sums, tally: decryption && sumsOf(definition, sums, decryption), parts: replay.parts.length };
 }
 
-function publishedIn(bytes: Uint8Array): Published {
+function parsePublished(bytes: Uint8Array): PublishedResult {
   try {
-    return JSON.parse(new TextDecoder().decode(bytes)) as Published;
+    return JSON.parse(new TextDecoder().decode(bytes)) as PublishedResult;
   } catch {
     throw new Fault('result', 'shown_report');
   }

@@ -6,7 +6,7 @@ import { prefix, tagged } from '../ballot/hash';
 
 export const digestOf = <T>(tag: string, codec: Codec<T>, value: T): string => hex(sha256(tagged(tag, codec, value)));
 
-export function partsOf(tag: string, ...pieces: readonly Uint8Array[]): string {
+export function digestOfParts(tag: string, ...pieces: readonly Uint8Array[]): string {
   return hex(sha256(concat(prefix(tag), ...pieces)));
 }
 

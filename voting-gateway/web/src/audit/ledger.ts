@@ -2,7 +2,7 @@
 import { codeOfHash } from '../ballot/code';
 import { hex, Malformed, unhex } from '../ballot/codec';
 import { stateRoot } from '../ballot/election';
-import { Epochs, finalizes, NotProved, signatureFault } from '../ballot/epochs';
+import { Epochs, finalizes, InvalidHandover, signatureFault } from '../ballot/epochs';
 import { genesis as genesisCodec } from '../ballot/genesis';
 import { blockHash, follows, type Header } from '../ballot/ledger';
 import { verify as verifySignature } from '../ballot/strict';
@@ -11,29 +11,29 @@ import type { Bundle, BundleBlock } from './bundle';
 import { chainOf, ElectionReplay } from './election';
 import { decodeEntry, type Entry, signatureOf } from './entries';
 import { Fault, require } from './fault';
-import { digestOf, leafOf, partsOf, rootOf } from './hashing';
+import { digestOf, leafOf, digestOfParts, rootOf } from './hashing';
 
 /** Called after each block. */
-export type OnBlock = (done: number, of: number) => Promise<void>;
+type OnBlock = (done: number, of: number) => Promise<void>;
 
 /** The network and election that the bundle must belong to. */
-export interface Expected {
+interface ExpectedElection {
   id: string;
   chain: string;
   genesis: string;
 }
 
 /** Replays the election of a bundle. Throws a {@link Fault} at the first failed check. */
-export async function replayLedger({ opening, blocks, closing }: Bundle, expected: Expected, onBlock: OnBlock): Promise<ElectionReplay> {
+export async function replayLedger({ opening, blocks, closing }: Bundle, expected: ExpectedElection, onBlock: OnBlock): Promise<ElectionReplay> {
   const genesis = digestOf('voting/genesis/v1', genesisCodec, opening.genesis);
   require(genesis === expected.genesis, 'ledger', 'other_network');
   require(opening.election === expected.id && chainOf(genesis, opening.partition) === expected.chain, 'ledger', 'other_election');
-  const epochs = await provedEpochs(opening, genesis);
+  const epochs = await verifyEpochs(opening, genesis);
   const officers = new Set(opening.genesis.officers.map(({ key }) => key));
   const replay = new ElectionReplay(expected.id, expected.chain, officers, { number: opening.partition, of: opening.genesis.partitions });
-  let last: Linked | null = null;
+  let last: HashedHeader | null = null;
   for (const [at, block] of blocks.entries()) {
-    last = await link(block, last, expected.chain, epochs);
+    last = await checkBlock(block, last, expected.chain, epochs);
     const { header, certificate } = block;
     if (at === blocks.length - 1) require(certificate !== null, 'ledger', 'no_certificate', { height: header.height });
     // Parent hashes bind each block to the last one of its epoch, so only that certificate needs verifying.
@@ -45,27 +45,27 @@ export async function replayLedger({ opening, blocks, closing }: Bundle, expecte
     for (const own of ownEntries(block)) applyEntry(replay, own, expected, header);
     await onBlock(at + 1, blocks.length);
   }
-  await complete(replay, closing.path, last?.header);
-  counted(replay, closing.manifest);
+  await checkComplete(replay, closing.path, last?.header);
+  checkManifest(replay, closing.manifest);
   return replay;
 }
 
-interface Linked {
+interface HashedHeader {
   header: Header;
   hash: string;
 }
 
-async function provedEpochs({ genesis, handovers }: Bundle['opening'], digest: string): Promise<Epochs> {
+async function verifyEpochs({ genesis, handovers }: Bundle['opening'], digest: string): Promise<Epochs> {
   try {
-    return await Epochs.proved(genesis, digest, handovers);
+    return await Epochs.verify(genesis, digest, handovers);
   } catch (error) {
-    if (error instanceof NotProved) throw new Fault('ledger', 'invalid_genesis', { detail: error.message });
+    if (error instanceof InvalidHandover) throw new Fault('ledger', 'invalid_genesis', { detail: error.message });
     throw error;
   }
 }
 
 /** Checks that a block follows its parent, and that its header commits to its entries. */
-async function link({ header, certificate, tail, items }: BundleBlock, before: Linked | null, chain: string, epochs: Epochs): Promise<Linked> {
+async function checkBlock({ header, certificate, tail, items }: BundleBlock, before: HashedHeader | null, chain: string, epochs: Epochs): Promise<HashedHeader> {
   const at = { height: header.height };
   require(header.chain === chain && header.epoch === epochs.at(header.height).number, 'ledger', 'other_chain', at);
   if (before) require(follows(header, before.header, before.hash), 'ledger', 'broken_link', at);
@@ -79,10 +79,10 @@ async function link({ header, certificate, tail, items }: BundleBlock, before: L
 }
 
 const ownEntries = ({ items }: BundleBlock): Uint8Array[] => items.flatMap((item) => ('own' in item ? [item.own] : []));
-const entryHashOf = (bytes: Uint8Array): string => partsOf('voting/entry/v1', bytes);
+const entryHashOf = (bytes: Uint8Array): string => digestOfParts('voting/entry/v1', bytes);
 
-function applyEntry(replay: ElectionReplay, bytes: Uint8Array, { id, chain }: Expected, { height }: Header): void {
-  const entry = read(bytes, height);
+function applyEntry(replay: ElectionReplay, bytes: Uint8Array, { id, chain }: ExpectedElection, { height }: Header): void {
+  const entry = parseEntry(bytes, height);
   const about = { height, ...(entry.kind === 'cast' ? { ballot: codeOfHash(ballotHash(entry.content)) } : {}) };
   const signed = signatureOf(entry);
   const check = { act: 'life', certify: 'voters', cast: 'ballots', trustee: 'seals', challenge: 'tests', replace: 'voters' } as const;
@@ -92,7 +92,7 @@ function applyEntry(replay: ElectionReplay, bytes: Uint8Array, { id, chain }: Ex
   replay.apply(entry, entryHashOf(bytes));
 }
 
-function read(bytes: Uint8Array, height: bigint): Entry {
+function parseEntry(bytes: Uint8Array, height: bigint): Entry {
   try {
     return decodeEntry(bytes);
   } catch (error) {
@@ -102,11 +102,11 @@ function read(bytes: Uint8Array, height: bigint): Entry {
 }
 
 /** Checks the replayed state against the certified root, which proves that no entry is missing or reordered. */
-async function complete(replay: ElectionReplay, path: Bundle['closing']['path'], last: Header | undefined): Promise<void> {
+async function checkComplete(replay: ElectionReplay, path: Bundle['closing']['path'], last: Header | undefined): Promise<void> {
   require((await stateRoot(replay.summary(), path)) === last?.stateRoot, 'complete', 'other_state');
 }
 
-function counted(replay: ElectionReplay, manifest: Bundle['closing']['manifest']): void {
+function checkManifest(replay: ElectionReplay, manifest: Bundle['closing']['manifest']): void {
   const voted = BigInt(replay.voted.length);
   const same =
     manifest.acts === BigInt(replay.acts) &&

@@ -16,7 +16,7 @@ interface Amount {
   decimals: number;
 }
 
-export interface OptionLine {
+interface OptionLine {
   option: number;
   name: string;
   votes: bigint;

@@ -2,9 +2,9 @@
 import { codeOfHash } from '../ballot/code';
 import type { Definition } from '../ballot/definition';
 import { BallotRefusal, verifyBatch } from '../sealing';
-import { combine, type Decryption, DecryptionError, judgeParts, PartialRefusal } from '../sealing/decrypt';
+import { combine, type Decryption, DecryptionError, verifyParts, PartialRefusal } from '../sealing/decrypt';
 import { Aggregate } from '../sealing/tally';
-import type { ElectionReplay, Seal } from './election';
+import type { ElectionReplay, ElectionKeys } from './election';
 import { Fault } from './fault';
 import type { Sums } from './selection';
 
@@ -12,7 +12,7 @@ import type { Sums } from './selection';
 const BATCH = 16;
 
 /** Verifies every ballot, including replaced ones, and adds up those that count. */
-export async function addUpSealed(replay: ElectionReplay, { sealing }: Seal, onDone: (done: number, of: number) => Promise<void>): Promise<Aggregate> {
+export async function addUpSealed(replay: ElectionReplay, { sealing }: ElectionKeys, onDone: (done: number, of: number) => Promise<void>): Promise<Aggregate> {
   const aggregate = new Aggregate(sealing.electionHash, sealing.contests);
   const weights = new Map(replay.voted.map(({ counted, weight }) => [counted?.hash, weight]));
   const all = [...replay.ballots];
@@ -31,9 +31,9 @@ export async function addUpSealed(replay: ElectionReplay, { sealing }: Seal, onD
 }
 
 /** Verifies and combines the partial decryptions. Returns null below the threshold. */
-export function decryptionOf(replay: ElectionReplay, { trustees, sealing }: Seal, { threshold, min_ballots: least }: NonNullable<Definition['sealing']>, aggregate: Aggregate): Decryption | null {
+export function decryptionOf(replay: ElectionReplay, { trustees, sealing }: ElectionKeys, { threshold, min_ballots: least }: NonNullable<Definition['sealing']>, aggregate: Aggregate): Decryption | null {
   try {
-    const { good, refused } = judgeParts(trustees, aggregate, replay.parts);
+    const { good, refused } = verifyParts(trustees, aggregate, replay.parts);
     for (const refusal of refused) throw refusal;
     return good.length < threshold ? null : combine(threshold, sealing.contests, aggregate, good, least);
   } catch (error) {

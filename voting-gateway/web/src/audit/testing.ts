@@ -5,18 +5,18 @@ import type { Definition } from '../ballot/definition';
 import { genesis as genesisCodec, type Genesis } from '../ballot/genesis';
 import { blockHash, type Header } from '../ballot/ledger';
 import { publicKey, sign } from '../ballot/strict';
-import { certify, network, reliedOn } from '../ballot/testing';
+import { certify, network, trustRootOf } from '../ballot/testing';
 import { Ceremony, Dealer } from '../sealing/ceremony';
 import { decrypt } from '../sealing/decrypt';
 import { Sealer } from '../sealing/seal';
 import { draws } from '../sealing/testing';
-import { type Ask, keyId } from './board';
+import { type FetchBytes, keyId } from './board';
 import { type Bundle, writeBundle } from './bundle';
 import { chainOf, ElectionReplay } from './election';
 import { type Act, type Entry, entryCodec, signatureOf } from './entries';
 import { decide } from './decide';
-import type { Asked } from './everything';
-import { digestOf, leafOf, partsOf, rootOf } from './hashing';
+import type { AuditRequest } from './everything';
+import { digestOf, leafOf, digestOfParts, rootOf } from './hashing';
 import { type Report, reportDigest } from './report';
 import { addUpSealed, decryptionOf, sumsOf } from './seals';
 
@@ -77,7 +77,7 @@ export class World {
     const height = BigInt(this.blocks.length + 1);
     this.replay.begin({ height, time: 2_000_000_000_000n + height, epoch: this.genesis.epoch }, this.parent.hash);
     const items = entries.map((entry) => ({ own: encode(entryCodec, entry) }));
-    const hashes = items.map(({ own }) => partsOf('voting/entry/v1', own));
+    const hashes = items.map(({ own }) => digestOfParts('voting/entry/v1', own));
     for (const [at, entry] of entries.entries()) this.replay.apply(entry, hashes[at] ?? '');
     for (const [at, entry] of entries.entries()) if (entry.kind === 'cast') this.ballots.push(items[at]?.own ?? new Uint8Array());
     const header: Header = {
@@ -265,7 +265,7 @@ export class World {
   }
 
   /** Returns a fake gateway. `exchanged` overrides its responses by path. */
-  ask(exchanged: Record<string, Uint8Array | null> = {}): Ask {
+  gateway(exchanged: Record<string, Uint8Array | null> = {}): FetchBytes {
     const width = this.ballots.length;
     const tile = (level: string) => `/board/${ID}/tile/${level}/000.p/${width}`;
     const answers: Record<string, Uint8Array | null> = {
@@ -283,8 +283,8 @@ export class World {
     };
   }
 
-  asked(): Asked {
-    return { id: ID, chain: this.chain, definition: this.definition, phase: this.replay.phase, trusted: reliedOn(encode(genesisCodec, this.genesis)) };
+  request(): AuditRequest {
+    return { id: ID, chain: this.chain, definition: this.definition, phase: this.replay.phase, trusted: trustRootOf(encode(genesisCodec, this.genesis)) };
   }
 }
 

@@ -1,7 +1,7 @@
 // @vitest-environment node
 import { describe, expect, it } from 'vitest';
 
-import { type BallotContext, entryHash, makeBallot, openBallot, type Selection } from './ballot';
+import { type BallotContext, entryHash, makeBallot, parseSignedBallot, type Selection } from './ballot';
 import { Malformed, decode, hex, unhex } from './codec';
 import { definition } from './definition';
 import type { VoterKey } from './key';
@@ -34,7 +34,7 @@ const make = (...selections: Selection[]) => makeBallot(context, key, selections
 describe('ballots.json', () => {
   it.each(ballots.map((vector) => [vector.name, vector] as const))('%s', async (name, vector) => {
     const { election, context, voter, sequence, selections } = vector.value.ballot;
-    const opened = await openBallot(unhex(vector.hex), 'then');
+    const opened = await parseSignedBallot(unhex(vector.hex), 'then');
     expect(opened).toMatchObject({
       electionId: election,
       hash: vector.hash,
@@ -176,7 +176,7 @@ describe('bytes that are no ballot', () => {
     const random = numbers(1);
     for (let round = 0; round < 2_000; round += 1) {
       const bytes = Uint8Array.from({ length: Math.floor(random() * 300) }, () => Math.floor(random() * 256));
-      await expect(openBallot(bytes, '')).rejects.toBeInstanceOf(Malformed);
+      await expect(parseSignedBallot(bytes, '')).rejects.toBeInstanceOf(Malformed);
     }
   });
 
@@ -187,12 +187,12 @@ describe('bytes that are no ballot', () => {
     };
     const bytes = unhex(whole);
     for (let length = 0; length < bytes.length; length += 1) {
-      await expect(openBallot(bytes.subarray(0, length), '')).rejects.toBeInstanceOf(Malformed);
+      await expect(parseSignedBallot(bytes.subarray(0, length), '')).rejects.toBeInstanceOf(Malformed);
     }
     for (let bit = 0; bit < 8 * (bytes.length - 64); bit += 1) {
       const changed = bytes.slice();
       changed[bit >> 3] = (changed[bit >> 3] ?? 0) ^ (1 << (bit & 7));
-      const opened = await openBallot(changed, '').catch((error: unknown) => error);
+      const opened = await parseSignedBallot(changed, '').catch((error: unknown) => error);
       if (opened instanceof Error) expect(opened).toBeInstanceOf(Malformed);
       else expect(opened).not.toMatchObject({ hash });
     }

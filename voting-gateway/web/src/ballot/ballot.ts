@@ -19,7 +19,7 @@ import {
   vec,
 } from './codec';
 import { contextOf, type Definition } from './definition';
-import { digest, parts, tagged } from './hash';
+import { digest, digestParts, tagged } from './hash';
 import type { VoterKey } from './key';
 import { type SealedSelection, sealedSelection } from './sealed';
 
@@ -27,7 +27,7 @@ import { type SealedSelection, sealedSelection } from './sealed';
 export type Selection = 'blank' | { marks: number[] } | { scores: [number, number][] } | { ranking: number[][] };
 
 /** A selection on a ballot: plain or encrypted. */
-export type Said = Selection | { sealed: SealedSelection };
+export type BallotSelection = Selection | { sealed: SealedSelection };
 
 /** The election and sequence number that a ballot is bound to. */
 export interface BallotContext {
@@ -49,11 +49,11 @@ export interface BallotContent {
   context: string;
   voter: string;
   sequence: number;
-  selections: Said[];
+  selections: BallotSelection[];
 }
 
 /** A signed ballot. Resending it is safe: the same bytes count once. */
-export interface SealedBallot {
+export interface SignedBallot {
   electionId: string;
   /** The encoded content, followed by the signature. */
   bytes: Uint8Array;
@@ -62,7 +62,7 @@ export interface SealedBallot {
   hash: string;
   /** The short form of the hash that voters note down. */
   code: string;
-  selections: Said[];
+  selections: BallotSelection[];
   /** The key that signed it. */
   voter: string;
   madeAt: string;
@@ -82,7 +82,7 @@ export class BallotError extends Error {
 
 const TAG = 'voting/ballot/v1';
 /** Longest ballot in bytes. */
-export const MAX_BALLOT_BYTES = 61_440;
+const MAX_BALLOT_BYTES = 61_440;
 const SIGNATURE_BYTES = 64;
 const MAX_CONTESTS = 50;
 /** Set where an option shares the rank of the one before it. */
@@ -102,8 +102,8 @@ const ranking: Codec<number[][]> = {
     return tiers;
   },
   write(to, tiers) {
-    const said = tiers.slice(0, tiers.findLastIndex((tier) => tier.length > 0) + 1);
-    const entries = said.map((tier) => [...tier].sort((one, other) => one - other));
+    const value = tiers.slice(0, tiers.findLastIndex((tier) => tier.length > 0) + 1);
+    const entries = value.map((tier) => [...tier].sort((one, other) => one - other));
     vec(u16).write(
       to,
       entries.flatMap((tier) =>
@@ -121,7 +121,7 @@ const score: Codec<[number, number]> = {
   },
 };
 
-const selection: Codec<Said> = enumeration<Said>(
+const selection: Codec<BallotSelection> = enumeration<BallotSelection>(
   [
     constant('blank'),
     struct<{ marks: number[] }>({ marks: vec(u16) }),
@@ -129,7 +129,7 @@ const selection: Codec<Said> = enumeration<Said>(
     struct<{ ranking: number[][] }>({ ranking }),
     struct<{ sealed: SealedSelection }>({ sealed: sealedSelection }),
   ],
-  (said) => (said === 'blank' ? 0 : 'marks' in said ? 1 : 'scores' in said ? 2 : 'ranking' in said ? 3 : 4),
+  (value) => (value === 'blank' ? 0 : 'marks' in value ? 1 : 'scores' in value ? 2 : 'ranking' in value ? 3 : 4),
 );
 
 export const ballotContent: Codec<BallotContent> = struct<BallotContent>({
@@ -145,7 +145,7 @@ export async function makeBallot(
   context: BallotContext,
   key: VoterKey,
   selections: Selection[],
-): Promise<SealedBallot> {
+): Promise<SignedBallot> {
   await checkContext(context);
   if (selections.length < 1 || selections.length > MAX_CONTESTS) {
     throw new BallotError(
@@ -169,35 +169,35 @@ export async function makeBallot(
 export const signedBytes = (content: BallotContent): Uint8Array<ArrayBuffer> => tagged(TAG, ballotContent, content);
 
 /** Signs a ballot. `key` must be the key that the content names. */
-export async function signBallot(content: BallotContent, key: VoterKey): Promise<SealedBallot> {
+export async function signBallot(content: BallotContent, key: VoterKey): Promise<SignedBallot> {
   if (content.voter !== key.publicKey)
     throw new BallotError('invalid_context', 'the ballot is made for another key than the one that signs it');
   const bytes = encode(ballotContent, content);
   if (bytes.length > MAX_BALLOT_BYTES)
     throw new BallotError('too_large', `${bytes.length} bytes, at most ${MAX_BALLOT_BYTES} are allowed`);
   const signature = await key.sign(signedBytes(content));
-  return openBallot(concat(bytes, signature), new Date().toISOString());
+  return parseSignedBallot(concat(bytes, signature), new Date().toISOString());
 }
 
 /** Parses a signed ballot without verifying the signature. Throws `Malformed`. */
-export async function openBallot(bytes: Uint8Array, madeAt: string): Promise<SealedBallot> {
-  const said = decode(ballotContent, bytes.subarray(0, Math.max(0, bytes.length - SIGNATURE_BYTES)), MAX_BALLOT_BYTES);
-  const hash = await digest(TAG, ballotContent, said);
+export async function parseSignedBallot(bytes: Uint8Array, madeAt: string): Promise<SignedBallot> {
+  const value = decode(ballotContent, bytes.subarray(0, Math.max(0, bytes.length - SIGNATURE_BYTES)), MAX_BALLOT_BYTES);
+  const hash = await digest(TAG, ballotContent, value);
   return {
-    electionId: said.election,
+    electionId: value.election,
     bytes,
     base64: toBase64(bytes),
     hash,
     code: codeOfHash(hash),
-    selections: said.selections,
-    voter: said.voter,
+    selections: value.selections,
+    voter: value.voter,
     madeAt,
   };
 }
 
 /** Hash of the ledger's entry that casts a signed ballot. */
 export function entryHash(signedBallot: Uint8Array): Promise<string> {
-  return parts('voting/entry/v1', Uint8Array.of(2), signedBallot);
+  return digestParts('voting/entry/v1', Uint8Array.of(2), signedBallot);
 }
 
 async function checkContext({ electionId, context, chain, sequence, definition }: BallotContext): Promise<void> {
@@ -217,22 +217,22 @@ async function checkContext({ electionId, context, chain, sequence, definition }
 }
 
 /** Returns the canonical form of a selection. */
-function canonical(said: Selection): Selection {
-  if (said === 'blank') return said;
-  if ('marks' in said) return { marks: options(said.marks) };
-  if ('scores' in said) {
-    const scores = [...said.scores].sort(([one], [other]) => one - other);
-    options(scores.map(([option]) => option));
+function canonical(value: Selection): Selection {
+  if (value === 'blank') return value;
+  if ('marks' in value) return { marks: sortedOptions(value.marks) };
+  if ('scores' in value) {
+    const scores = [...value.scores].sort(([one], [other]) => one - other);
+    sortedOptions(scores.map(([option]) => option));
     if (!scores.every(([, points]) => isU16(points)))
       throw new BallotError('invalid_selection', 'a score is no whole number');
     return { scores };
   }
-  options(said.ranking.flat());
-  return { ranking: said.ranking.map(options) };
+  sortedOptions(value.ranking.flat());
+  return { ranking: value.ranking.map(sortedOptions) };
 }
 
 /** Sorts option indices, and checks that they are valid and distinct. */
-function options(named: number[]): number[] {
+function sortedOptions(named: number[]): number[] {
   const ascending = [...named].sort((one, other) => one - other);
   if (ascending.length === 0)
     throw new BallotError('invalid_selection', 'nothing is named; blank is written as blank, and no rank is skipped');

@@ -2,6 +2,7 @@
  * The code of a ballot that people note down: the first 20 bytes of its hash in Crockford's base 32, eight groups of four.
  */
 import { unhex } from './codec';
+import { normalizeInput } from './input';
 
 const DIGITS = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
 const CODE_BYTES = 20;
@@ -22,11 +23,7 @@ export function codeOfHash(hash: string): string {
 /** Normalizes a typed code, or returns null. Ignores case, dashes and spaces, and reads O, I and L as digits. */
 export function normalizeCode(text: string): string | null {
   if (text.length > 200) return null;
-  const typed = text
-    .replace(/[\s\p{Pd}]/gu, '')
-    .toUpperCase()
-    .replaceAll('O', '0')
-    .replace(/[IL]/g, '1');
+  const typed = normalizeInput(text);
   return /^[0-9A-HJKMNP-TV-Z]{32}$/.test(typed) ? grouped(typed) : null;
 }
 

@@ -32,7 +32,7 @@ export class Reader {
 }
 
 /** Collects bytes. */
-export class Writer {
+class Writer {
   private buffer = new Uint8Array(256);
   private length = 0;
 

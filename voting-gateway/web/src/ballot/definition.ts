@@ -6,12 +6,12 @@ import { MAJORITIES, OPTION_ORDERS, QUORUM_BASES, REVOTES, TIE_RULES, TIMINGS, V
 import type { Contest, Election, Sealing, Trustee } from '../api/types';
 import { bool, type Codec, constant, enumeration, fixed, names, struct, text, u16, u64, u8, unhex, vec } from './codec';
 import { METHODS } from '../api/counting';
-import { digest, parts } from './hash';
+import { digest, digestParts } from './hash';
 
 type Optional<T, K extends keyof T> = Omit<T, K> & Partial<Pick<T, K>>;
 
 /** The API's thresholds. Decoding omits the rules that have their default. */
-export type Thresholds = Optional<Contest['thresholds'], 'ties' | 'quorum_of'>;
+type Thresholds = Optional<Contest['thresholds'], 'ties' | 'quorum_of'>;
 
 /** The API's contest, all of which is signed. Decoding omits the rules that have their default. */
 export interface DefinedContest extends Optional<Omit<Contest, 'thresholds' | 'options'>, 'order'> {
@@ -20,7 +20,7 @@ export interface DefinedContest extends Optional<Omit<Contest, 'thresholds' | 'o
 }
 
 /** The signed part of a sealed election's trustee settings. */
-export type Trustees = Pick<Sealing, 'threshold' | 'min_ballots'> & { trustees: Pick<Trustee, 'name' | 'key'>[] };
+type Trustees = Pick<Sealing, 'threshold' | 'min_ballots'> & { trustees: Pick<Trustee, 'name' | 'key'>[] };
 
 /** The signed fields of the API's election. */
 export interface Definition
@@ -44,7 +44,7 @@ const option: Codec<DefinedContest['options'][number]> = {
 };
 
 /** The rules stored as flags, from bit 2 upwards: the name, the default, and the value when the bit is set. */
-const BESIDE = [
+const FLAGS = [
   ['unranked', 'last', 'no-opinion'],
   ['earlier_stages', 'decide', 'ignore'],
   ['ties', ...TIE_RULES],
@@ -54,19 +54,19 @@ const BESIDE = [
 ] as const;
 
 /** Rules that are encoded with the thresholds, although the API has them on the contest. */
-type Beside = Pick<DefinedContest, 'order' | 'unranked' | 'earlier_stages'> & { ties_by?: string };
-type Rules = Thresholds & Beside;
+type ContestFlags = Pick<DefinedContest, 'order' | 'unranked' | 'earlier_stages'> & { ties_by?: string };
+type Rules = Thresholds & ContestFlags;
 
 /** The majority in two bits, six flags, then the turnout quorum. Decoding omits flags that have their default. */
 const thresholds: Codec<Rules> = {
   read(from) {
     const rules = u8.read(from);
     const majority = MAJORITIES[rules % 4] ?? 'most-votes';
-    const unusual = BESIDE.filter((_, bit) => (rules >> (2 + bit)) % 2).map(([rule, , word]) => [rule, word]);
+    const unusual = FLAGS.filter((_, bit) => (rules >> (2 + bit)) % 2).map(([rule, , word]) => [rule, word]);
     return { majority, quorum_percent: u8.read(from), ...(Object.fromEntries(unusual) as Partial<Rules>) };
   },
   write(to, rules) {
-    const bits = BESIDE.map(([rule, ...words]) => (words as string[]).indexOf(rules[rule] ?? words[0] ?? ''));
+    const bits = FLAGS.map(([rule, ...words]) => (words as string[]).indexOf(rules[rule] ?? words[0] ?? ''));
     const places = [MAJORITIES.indexOf(rules.majority), ...bits];
     // An unknown value becomes NaN, which `u8` refuses.
     u8.write(to, places.includes(-1) ? NaN : places.reduce((byte, place, at) => byte + (place << (at === 0 ? 0 : at + 1))));
@@ -74,7 +74,7 @@ const thresholds: Codec<Rules> = {
   },
 };
 
-const writtenContest = struct<Omit<DefinedContest, keyof Beside | 'tie_order' | 'thresholds'> & { thresholds: Rules }>({
+const encodedContest = struct<Omit<DefinedContest, keyof ContestFlags | 'tie_order' | 'thresholds'> & { thresholds: Rules }>({
   title: text,
   method: names(...METHODS),
   seats: u16,
@@ -89,19 +89,19 @@ const writtenContest = struct<Omit<DefinedContest, keyof Beside | 'tie_order' | 
 
 const contest: Codec<DefinedContest> = {
   read(from) {
-    const { thresholds: { order, unranked, earlier_stages, ties_by, ...thresholds }, ...asked } = writtenContest.read(from);
-    const tie_order = ties_by && asked.options.map(({ name }) => name);
-    return { ...asked, thresholds, order, unranked, earlier_stages, ...(tie_order && { tie_order }) };
+    const { thresholds: { order, unranked, earlier_stages, ties_by, ...thresholds }, ...rest } = encodedContest.read(from);
+    const tie_order = ties_by && rest.options.map(({ name }) => name);
+    return { ...rest, thresholds, order, unranked, earlier_stages, ...(tie_order && { tie_order }) };
   },
-  write(to, { order, unranked, earlier_stages, tie_order, thresholds, ...asked }) {
-    if (tie_order?.some((name, place) => name !== asked.options[place]?.name)) throw new RangeError('ties are decided by another order than the list');
+  write(to, { order, unranked, earlier_stages, tie_order, thresholds, ...rest }) {
+    if (tie_order?.some((name, place) => name !== rest.options[place]?.name)) throw new RangeError('ties are decided by another order than the list');
     const ties_by = tie_order ? 'list' : 'lot';
-    writtenContest.write(to, { ...asked, thresholds: { ...thresholds, order, unranked, earlier_stages, ties_by } });
+    encodedContest.write(to, { ...rest, thresholds: { ...thresholds, order, unranked, earlier_stages, ties_by } });
   },
 };
 
 /** A u64 that is small enough for a JavaScript number. */
-const count: Codec<number> = {
+const smallU64: Codec<number> = {
   read: (from) => Number(u64.read(from)),
   write: (to, value) => u64.write(to, BigInt(value)),
 };
@@ -111,16 +111,16 @@ const secrecy: Codec<'open' | Trustees> = enumeration<'open' | Trustees>(
     constant('open'),
     struct<Trustees>({
       threshold: u16,
-      min_ballots: count,
+      min_ballots: smallU64,
       trustees: vec(struct<Trustees['trustees'][number]>({ name: text, key: fixed(32) })),
     }),
   ],
   (value) => (value === 'open' ? 0 : 1),
 );
 
-type Written = Omit<Definition, 'secrecy' | 'sealing'> & { secrecy: 'open' | Trustees };
+type EncodedDefinition = Omit<Definition, 'secrecy' | 'sealing'> & { secrecy: 'open' | Trustees };
 
-const written: Codec<Written> = struct<Written>({
+const encodedDefinition: Codec<EncodedDefinition> = struct<EncodedDefinition>({
   id: fixed(16),
   title: text,
   description: text,
@@ -138,12 +138,12 @@ const written: Codec<Written> = struct<Written>({
 /** The encoding nests the trustees in `secrecy`; the API has them in `sealing`. */
 export const definition: Codec<Definition> = {
   read(from) {
-    const { secrecy, ...defined } = written.read(from);
+    const { secrecy, ...defined } = encodedDefinition.read(from);
     return secrecy === 'open' ? { ...defined, secrecy } : { ...defined, secrecy: 'sealed', sealing: secrecy };
   },
   write(to, { secrecy, sealing, ...defined }) {
     if (secrecy !== (sealing ? 'sealed' : 'open')) throw new RangeError('trustees and the rule of secrecy contradict each other');
-    written.write(to, { ...defined, secrecy: sealing ?? 'open' });
+    encodedDefinition.write(to, { ...defined, secrecy: sealing ?? 'open' });
   },
 };
 
@@ -151,7 +151,7 @@ export const definition: Codec<Definition> = {
 export async function contextOf(defined: Definition, chain: string): Promise<string | null> {
   try {
     const definitionDigest = await digest('voting/election/v1', definition, defined);
-    return await parts('voting/election-context/v1', unhex(chain), unhex(definitionDigest));
+    return await digestParts('voting/election-context/v1', unhex(chain), unhex(definitionDigest));
   } catch (error) {
     if (error instanceof RangeError) return null;
     throw error;

@@ -4,7 +4,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 
 import { toBase64 } from './base64';
 import { decode, encode, hex, unhex } from './codec';
-import { checkCurrent, checkElection, electionProof, type ElectionProof, stateRoot, type Summary, summary } from './election';
+import { checkElectionWithRefresh, checkElection, electionProof, type ElectionProof, stateRoot, type Summary, summary } from './election';
 import type { Genesis } from './genesis';
 import { digest } from './hash';
 import { leafHash, proofRoot } from './merkle';
@@ -73,7 +73,7 @@ describe('a proof of an election', () => {
     const asked: number[] = [];
     const judged = (held: Genesis, anew: Genesis) => {
       asked.length = 0;
-      return checkCurrent(text, async (staleTime) => {
+      return checkElectionWithRefresh(text, async (staleTime) => {
         asked.push(staleTime);
         return encodedGenesis(staleTime === 0 ? anew : held);
       });

@@ -6,7 +6,7 @@
 import { PHASES } from '../api/phases';
 import { fromBase64 } from './base64';
 import { type Codec, concat, decode, enumeration, fixed, names, struct, u32, u64, unhex, vec } from './codec';
-import { ends, type FinalityReason, linked, MAX_PROOF_BYTES, read, Refused, relyOn, signersOf, type Trusted, type TrustedSource } from './finality';
+import { firstAndLast, type FinalityReason, checkHeaderChain, MAX_PROOF_BYTES, decodeOrRefuse, InvalidProof, verifyTrustRoot, verifyCertificate, type TrustRoot, type TrustRootSource } from './finality';
 import { digest } from './hash';
 import { type Certificate, certificate, type Header, header } from './ledger';
 import { leafHash, nodeHash } from './merkle';
@@ -65,9 +65,9 @@ export const electionProof: Codec<ElectionProof> = struct<ElectionProof>({
   certificate,
 });
 
-export type ElectionReason = FinalityReason | 'malformed_proof';
+type ElectionReason = FinalityReason | 'malformed_proof';
 
-export interface ElectionCheck {
+interface ElectionCheck {
   verdict: 'certified' | 'invalid';
   reason?: ElectionReason;
   /** A technical explanation of `reason`. */
@@ -84,35 +84,35 @@ export interface ElectionCheck {
 }
 
 /** Verifies an election proof against the trusted authorities. */
-export async function checkElection(proofBase64: string, relied: Trusted): Promise<ElectionCheck> {
+export async function checkElection(proofBase64: string, trusted: TrustRoot): Promise<ElectionCheck> {
   const nothing = { electionId: '', context: '', phase: '', chain: '', signers: [], authorities: [], genesis: '' };
   try {
-    return { verdict: 'certified', ...(await judged(proofBase64, relied)) };
+    return { verdict: 'certified', ...(await verifyProof(proofBase64, trusted)) };
   } catch (error) {
-    if (error instanceof Refused) return { verdict: 'invalid', reason: error.reason as ElectionReason, detail: error.message, ...nothing };
+    if (error instanceof InvalidProof) return { verdict: 'invalid', reason: error.reason as ElectionReason, detail: error.message, ...nothing };
     throw error;
   }
 }
 
 /** Verifies a proof with the cached authorities, and on failure with freshly fetched ones: they may have changed. */
-export async function checkCurrent(proofBase64: string, trusted: TrustedSource): Promise<ElectionCheck> {
+export async function checkElectionWithRefresh(proofBase64: string, trusted: TrustRootSource): Promise<ElectionCheck> {
   const check = await checkElection(proofBase64, await trusted(Infinity));
   return check.verdict === 'certified' ? check : checkElection(proofBase64, await trusted(0));
 }
 
-async function judged(proofBase64: string, relied: Trusted): Promise<Omit<ElectionCheck, 'verdict'>> {
+async function verifyProof(proofBase64: string, trusted: TrustRoot): Promise<Omit<ElectionCheck, 'verdict'>> {
   let genesis = '';
-  const epochs = await relyOn(relied, (digest) => (genesis = digest));
-  const proof = read(() => decode(electionProof, fromBase64(proofBase64, MAX_PROOF_BYTES), MAX_PROOF_BYTES), 'malformed_proof');
-  const { summary: said, path, headers, certificate } = proof;
-  const [first, last] = ends(headers);
+  const epochs = await verifyTrustRoot(trusted, (digest) => (genesis = digest));
+  const proof = decodeOrRefuse(() => decode(electionProof, fromBase64(proofBase64, MAX_PROOF_BYTES), MAX_PROOF_BYTES), 'malformed_proof');
+  const { summary: certified, path, headers, certificate } = proof;
+  const [first, last] = firstAndLast(headers);
   const epoch = epochs.at(first.height);
-  const lastHash = await linked(headers, epochs, epoch);
-  if ((await stateRoot(said, path)) !== first.stateRoot) {
-    throw new Refused('not_included', 'the election is not in the state that the block’s header commits to');
+  const lastHash = await checkHeaderChain(headers, epochs, epoch);
+  if ((await stateRoot(certified, path)) !== first.stateRoot) {
+    throw new InvalidProof('not_included', 'the election is not in the state that the block’s header commits to');
   }
-  const signers = await signersOf(certificate, last, lastHash, epoch);
-  const { id: electionId, context, phase } = said;
+  const signers = await verifyCertificate(certificate, last, lastHash, epoch);
+  const { id: electionId, context, phase } = certified;
   return { electionId, context, phase, chain: first.chain, signers, authorities: epoch.authorities.map(({ name }) => name), genesis };
 }
 

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 
 import { toBase64 } from './base64';
 import { decode, encode, hex, unhex } from './codec';
-import { decodeHandover, Epochs, handover, NotProved } from './epochs';
+import { decodeHandover, Epochs, handover, InvalidHandover } from './epochs';
 import { decodeGenesis, genesisDigest } from './genesis';
 import { digest } from './hash';
 import { header } from './ledger';
@@ -20,7 +20,7 @@ const handovers = bytesOf('voting/handover/v1');
 const receipts = bytesOf('voting/receipt/v1');
 const proved = async (proofs: Uint8Array[]) => {
   const value = decodeGenesis(genesis);
-  return Epochs.proved(value, await genesisDigest(value), proofs.map(decodeHandover));
+  return Epochs.verify(value, await genesisDigest(value), proofs.map(decodeHandover));
 };
 
 describe('handovers of the vectors', () => {
@@ -50,7 +50,7 @@ describe('handovers of the vectors', () => {
   it('prove nothing in another order, or with one left out', async () => {
     const [one = new Uint8Array(), two = new Uint8Array()] = handovers;
     for (const wrong of [[two], [two, one], [one, one], [one, two, two]]) {
-      await expect(proved(wrong)).rejects.toThrow(NotProved);
+      await expect(proved(wrong)).rejects.toThrow(InvalidHandover);
     }
     await expect(proved([])).resolves.toBeInstanceOf(Epochs);
   });

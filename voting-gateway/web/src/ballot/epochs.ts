@@ -26,7 +26,7 @@ interface Term {
 }
 
 /** A handover is invalid. */
-export class NotProved extends Error {}
+export class InvalidHandover extends Error {}
 
 /** The verified epochs of a chain. */
 export class Epochs {
@@ -37,13 +37,13 @@ export class Epochs {
   ) {}
 
   /** Verifies handovers, starting from a genesis that the caller has validated. */
-  static async proved(genesis: Genesis, genesisDigest: string, handovers: Handover[]): Promise<Epochs> {
+  static async verify(genesis: Genesis, genesisDigest: string, handovers: Handover[]): Promise<Epochs> {
     const all: string[] = [];
     for (let partition = 0; partition < genesis.partitions; partition += 1) {
       all.push(await chainId(genesisDigest, partition));
     }
     const chain = handovers[0]?.headers[0]?.chain;
-    if (handovers.length > 0 && !all.includes(chain ?? '')) throw new NotProved('a handover is of another network');
+    if (handovers.length > 0 && !all.includes(chain ?? '')) throw new InvalidHandover('a handover is of another network');
     const epochs = new Epochs(chain === undefined ? all : [chain], [{ first: 1n, epoch: genesis.epoch }]);
     for (const one of handovers) await epochs.extend(one);
     return epochs;
@@ -58,7 +58,7 @@ export class Epochs {
   private async extend({ epoch, headers, certificate }: Handover): Promise<void> {
     const { first, epoch: before } = this.terms.at(-1) ?? never();
     const [last, ...tail] = headers;
-    const wrong = (what: string) => new NotProved(`the change to epoch ${epoch.number}: ${what}`);
+    const wrong = (what: string) => new InvalidHandover(`the change to epoch ${epoch.number}: ${what}`);
     if (epoch.number !== before.number + 1 || this.terms.length > MAX_CHANGES) throw wrong('not the next one');
     if (!(await isUsableEpoch(epoch))) throw wrong('the epoch breaks its own rules');
     if (!last || last.chain !== this.chains[0] || last.epoch !== before.number || last.height < first) {

@@ -4,7 +4,7 @@
  */
 import { fromBase64 } from './base64';
 import { Malformed } from './codec';
-import { decodeHandover, Epochs, NotProved, signatureFault } from './epochs';
+import { decodeHandover, Epochs, InvalidHandover, signatureFault } from './epochs';
 import { decodeGenesis, type Epoch, genesisDigest, isUsableGenesis } from './genesis';
 import { blockHash, type Certificate, follows, type Header } from './ledger';
 
@@ -24,7 +24,7 @@ export type FinalityReason =
   | 'other_statement'
   | 'invalid_certificate';
 
-export class Refused<Reason extends string = FinalityReason> extends Error {
+export class InvalidProof<Reason extends string = FinalityReason> extends Error {
   constructor(
     readonly reason: Reason | FinalityReason,
     detail: string,
@@ -34,66 +34,66 @@ export class Refused<Reason extends string = FinalityReason> extends Error {
 }
 
 /** The root of trust: the genesis, and all later handovers in order. */
-export interface Trusted {
+export interface TrustRoot {
   genesis: Uint8Array;
   handovers: string[];
 }
 
 /** Returns the root of trust, from the cache if it is at most `staleTime` milliseconds old. */
-export type TrustedSource = (staleTime: number) => Promise<Trusted>;
+export type TrustRootSource = (staleTime: number) => Promise<TrustRoot>;
 
 /** Runs a decoder, and converts `Malformed` to an invalid proof with this reason. */
-export function read<T, Reason extends string>(attempt: () => T, reason: Reason | FinalityReason): T {
+export function decodeOrRefuse<T, Reason extends string>(attempt: () => T, reason: Reason | FinalityReason): T {
   try {
     return attempt();
   } catch (error) {
-    if (error instanceof Malformed) throw new Refused<Reason>(reason, error.message);
+    if (error instanceof Malformed) throw new InvalidProof<Reason>(reason, error.message);
     throw error;
   }
 }
 
 /** Verifies the genesis and the handovers. Reports the genesis digest early, even if a handover then fails. */
-export async function relyOn({ genesis: bytes, handovers }: Trusted, told: (digest: string) => void): Promise<Epochs> {
-  const genesis = read(() => decodeGenesis(bytes), 'invalid_genesis');
-  if (!(await isUsableGenesis(genesis))) throw new Refused('invalid_genesis', 'the genesis breaks its own rules');
+export async function verifyTrustRoot({ genesis: bytes, handovers }: TrustRoot, onDigest: (digest: string) => void): Promise<Epochs> {
+  const genesis = decodeOrRefuse(() => decodeGenesis(bytes), 'invalid_genesis');
+  if (!(await isUsableGenesis(genesis))) throw new InvalidProof('invalid_genesis', 'the genesis breaks its own rules');
   const digest = await genesisDigest(genesis);
-  told(digest);
-  const proofs = read(
+  onDigest(digest);
+  const proofs = decodeOrRefuse(
     () => handovers.map((text) => decodeHandover(fromBase64(text, MAX_HANDOVER_BYTES))),
     'invalid_genesis',
   );
   try {
-    return await Epochs.proved(genesis, digest, proofs);
+    return await Epochs.verify(genesis, digest, proofs);
   } catch (error) {
-    if (error instanceof NotProved) throw new Refused('invalid_genesis', error.message);
+    if (error instanceof InvalidHandover) throw new InvalidProof('invalid_genesis', error.message);
     throw error;
   }
 }
 
 /** Checks the number of headers, and returns the first and the last. */
-export function ends(headers: Header[]): [first: Header, last: Header] {
+export function firstAndLast(headers: Header[]): [first: Header, last: Header] {
   const [first] = headers;
   const last = headers.at(-1);
   if (!first || !last || headers.length > MAX_HEADERS) {
-    throw new Refused('header_count', `${headers.length} headers, there must be between 1 and ${MAX_HEADERS}`);
+    throw new InvalidProof('header_count', `${headers.length} headers, there must be between 1 and ${MAX_HEADERS}`);
   }
   return [first, last];
 }
 
 /** Checks that the headers form a sequence within one chain and epoch. Returns the hash of the last. */
-export async function linked(headers: Header[], epochs: Epochs, epoch: Epoch): Promise<string> {
-  const [{ chain }] = ends(headers);
+export async function checkHeaderChain(headers: Header[], epochs: Epochs, epoch: Epoch): Promise<string> {
+  const [{ chain }] = firstAndLast(headers);
   if (!headers.every((header) => header.chain === chain && header.epoch === epoch.number)) {
-    throw new Refused('other_chain', 'a header belongs to another chain or epoch');
+    throw new InvalidProof('other_chain', 'a header belongs to another chain or epoch');
   }
   if (!epochs.chains.includes(chain)) {
-    throw new Refused('other_chain', 'the headers belong to another network or partition');
+    throw new InvalidProof('other_chain', 'the headers belong to another network or partition');
   }
   let before: { header: Header; hash: string } | null = null;
   let hash = '';
   for (const header of headers) {
     if (before && !follows(header, before.header, before.hash)) {
-      throw new Refused('broken_link', `the header at height ${header.height} does not follow the one before it`);
+      throw new InvalidProof('broken_link', `the header at height ${header.height} does not follow the one before it`);
     }
     hash = await blockHash(header);
     before = { header, hash };
@@ -102,12 +102,12 @@ export async function linked(headers: Header[], epochs: Epochs, epoch: Epoch): P
 }
 
 /** Checks that the certificate finalizes `last` with a quorum. Returns the signers' names. */
-export async function signersOf(certificate: Certificate, last: Header, hash: string, epoch: Epoch): Promise<string[]> {
+export async function verifyCertificate(certificate: Certificate, last: Header, hash: string, epoch: Epoch): Promise<string[]> {
   const { statement, signatures } = certificate;
   if (statement.kind !== 'finalize' || statement.view !== last.view || statement.block !== hash) {
-    throw new Refused('other_statement', 'the certificate does not finalize the last header');
+    throw new InvalidProof('other_statement', 'the certificate does not finalize the last header');
   }
   const fault = await signatureFault(certificate, last.chain, epoch);
-  if (fault) throw new Refused('invalid_certificate', fault);
+  if (fault) throw new InvalidProof('invalid_certificate', fault);
   return signatures.flatMap(({ authority }) => epoch.authorities[authority]?.name ?? []);
 }

@@ -1,9 +1,9 @@
 /** The properties of each count method, such as its ballot form (docs/SPEC.md, section 10). */
 import { FACTS } from '../api/counting';
 
-export type Form = 'marks' | 'scores' | 'ranking';
+type Form = 'marks' | 'scores' | 'ranking';
 
-interface Facts {
+interface MethodFacts {
   form: Form;
   /** Whether options are lists, which win several seats each. */
   lists: boolean;
@@ -12,15 +12,15 @@ interface Facts {
   oneSeat: boolean;
 }
 
-const KNOWN: Readonly<Record<string, Facts>> = FACTS;
+const FACTS_BY_NAME: Readonly<Record<string, MethodFacts>> = FACTS;
 /** A method from a later version is shown as marks. No ballot is cast with it, because its definition cannot be encoded. */
-const UNKNOWN: Facts = { form: 'marks', lists: false, equalRanks: false, oneSeat: false };
+const UNKNOWN: MethodFacts = { form: 'marks', lists: false, equalRanks: false, oneSeat: false };
 
-export const factsOf = (method: string): Facts => KNOWN[method] ?? UNKNOWN;
+export const factsOf = (method: string): MethodFacts => FACTS_BY_NAME[method] ?? UNKNOWN;
 export const formOf = (method: string): Form => factsOf(method).form;
-export const isOfLists = (method: string): boolean => factsOf(method).lists;
+export const isPartyList = (method: string): boolean => factsOf(method).lists;
 export const mayShareRanks = (method: string): boolean => factsOf(method).equalRanks;
 export const usesScores = (method: string): boolean => formOf(method) === 'scores';
 
 /** Whether a method supports a required majority and a turnout quorum. */
-export const hasThresholds = (method: string): boolean => formOf(method) !== 'ranking' && !isOfLists(method);
+export const hasThresholds = (method: string): boolean => formOf(method) !== 'ranking' && !isPartyList(method);

@@ -14,7 +14,7 @@ import {
   unhex,
   vec,
 } from './codec';
-import { digest, parts } from './hash';
+import { digest, digestParts } from './hash';
 import { distinctPart, isLine } from './text';
 
 const TAG = 'voting/genesis/v1';
@@ -23,14 +23,14 @@ const MAX_AUTHORITIES = 100;
 const MAX_OFFICERS = 64;
 const MAX_NAME_BYTES = 100;
 
-export interface NamedKey {
+interface NamedKey {
   name: string;
   key: string;
 }
 
-export type LeaderPolicy = 'fixed' | 'elected' | { term: number };
+type LeaderPolicy = 'fixed' | 'elected' | { term: number };
 
-export interface Timers {
+interface Timers {
   leaderTimeout: number;
   viewTimeout: number;
   timeoutMax: number;
@@ -90,7 +90,7 @@ export function genesisDigest(value: Genesis): Promise<string> {
 }
 
 export function chainId(genesisDigest: string, partition: number): Promise<string> {
-  return parts('voting/chain/v1', unhex(genesisDigest), encode(u16, partition));
+  return digestParts('voting/chain/v1', unhex(genesisDigest), encode(u16, partition));
 }
 
 const distinct = (values: string[]) => new Set(values).size === values.length;

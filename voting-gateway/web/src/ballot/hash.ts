@@ -24,6 +24,6 @@ export async function digest<T>(tag: string, codec: Codec<T>, value: T): Promise
 }
 
 /** Hash of parts of fixed length, or of a single one, in hexadecimal. */
-export async function parts(tag: string, ...pieces: readonly Uint8Array[]): Promise<string> {
+export async function digestParts(tag: string, ...pieces: readonly Uint8Array[]): Promise<string> {
   return hex(await sha256(concat(prefix(tag), ...pieces)));
 }

@@ -14,7 +14,7 @@ export interface VoterKey {
 }
 
 /** The record in IndexedDB. */
-type Kept =
+type StoredKey =
   | { storage: 'webcrypto'; publicKey: string; secret: CryptoKey }
   | { storage: 'software'; publicKey: string; seed: Uint8Array };
 
@@ -22,22 +22,22 @@ const ALGORITHM = 'Ed25519';
 
 /** Returns an account's key for an election, and creates it if there is none. */
 export async function voterKey(accountId: string, electionId: string): Promise<VoterKey> {
-  const place: StoreKey = [accountId, electionId];
-  const there = (await read('keys', place)) as Kept | undefined;
-  return usable(there ?? (await keepNew(place)));
+  const storeId: StoreKey = [accountId, electionId];
+  const existing = (await read('keys', storeId)) as StoredKey | undefined;
+  return toVoterKey(existing ?? (await createAndStore(storeId)));
 }
 
 /** The PKCS #8 prefix of an Ed25519 private key (RFC 8410). */
 const PKCS8 = '302e020100300506032b657004220420';
 
 /** Stores an imported key, replacing any existing one. */
-export async function keepKey(place: StoreKey, seed: Uint8Array<ArrayBuffer>, publicKey: string): Promise<void> {
-  const software: Kept = { storage: 'software', publicKey, seed };
-  const kept = await importKey(seed).then((secret): Kept => ({ storage: 'webcrypto', publicKey, secret }), () => software);
-  await write('keys', place, kept).catch((error: unknown) => {
+export async function storeKey(storeId: StoreKey, seed: Uint8Array<ArrayBuffer>, publicKey: string): Promise<void> {
+  const software: StoredKey = { storage: 'software', publicKey, seed };
+  const stored = await importKey(seed).then((secret): StoredKey => ({ storage: 'webcrypto', publicKey, secret }), () => software);
+  await write('keys', storeId, stored).catch((error: unknown) => {
     // Some browsers can import such a key but not store it.
     if (!(error instanceof StoreError && error.code === 'unstorable')) throw error;
-    return write('keys', place, software);
+    return write('keys', storeId, software);
   });
 }
 
@@ -45,25 +45,25 @@ const importKey = async (seed: Uint8Array<ArrayBuffer>): Promise<CryptoKey> =>
   crypto.subtle.importKey('pkcs8', concat(unhex(PKCS8), seed), ALGORITHM, false, ['sign']);
 
 /** Replaces a revoked key. Concurrent tabs all get the same new key. */
-export async function anotherKey(accountId: string, electionId: string, publicKey: string): Promise<VoterKey> {
-  await removeIf('keys', [accountId, electionId], (kept) => (kept as Kept).publicKey === publicKey);
+export async function replaceKey(accountId: string, electionId: string, publicKey: string): Promise<VoterKey> {
+  await removeIf('keys', [accountId, electionId], (stored) => (stored as StoredKey).publicKey === publicKey);
   return voterKey(accountId, electionId);
 }
 
-async function keepNew(place: StoreKey): Promise<Kept> {
+async function createAndStore(storeId: StoreKey): Promise<StoredKey> {
   const own = await newBrowserKey();
-  if (!own) return (await readOrAdd('keys', place, await newSoftwareKey())) as Kept;
+  if (!own) return (await readOrAdd('keys', storeId, await newSoftwareKey())) as StoredKey;
   try {
-    return (await readOrAdd('keys', place, own)) as Kept;
+    return (await readOrAdd('keys', storeId, own)) as StoredKey;
   } catch (error) {
     // Some browsers can generate such a key but not store it.
     if (!(error instanceof StoreError && error.code === 'unstorable')) throw error;
-    return (await readOrAdd('keys', place, await newSoftwareKey())) as Kept;
+    return (await readOrAdd('keys', storeId, await newSoftwareKey())) as StoredKey;
   }
 }
 
 /** Returns null if WebCrypto or its Ed25519 is unavailable. */
-async function newBrowserKey(): Promise<Kept | null> {
+async function newBrowserKey(): Promise<StoredKey | null> {
   const subtle = globalThis.crypto?.subtle as SubtleCrypto | undefined;
   if (!subtle) return null;
   try {
@@ -75,25 +75,25 @@ async function newBrowserKey(): Promise<Kept | null> {
   }
 }
 
-async function newSoftwareKey(): Promise<Kept> {
+async function newSoftwareKey(): Promise<StoredKey> {
   const { newSeed } = await import('./strict');
   const { seed, key } = newSeed();
   return { storage: 'software', publicKey: hex(key), seed };
 }
 
-function usable(kept: Kept): VoterKey {
-  const { storage, publicKey } = kept;
-  if (kept.storage === 'webcrypto') {
+function toVoterKey(stored: StoredKey): VoterKey {
+  const { storage, publicKey } = stored;
+  if (stored.storage === 'webcrypto') {
     return {
       storage,
       publicKey,
       sign: async (message) =>
-        new Uint8Array(await crypto.subtle.sign(ALGORITHM, kept.secret, new Uint8Array(message))),
+        new Uint8Array(await crypto.subtle.sign(ALGORITHM, stored.secret, new Uint8Array(message))),
     };
   }
   return {
     storage,
     publicKey,
-    sign: async (message) => (await import('./strict')).sign(kept.seed, message),
+    sign: async (message) => (await import('./strict')).sign(stored.seed, message),
   };
 }

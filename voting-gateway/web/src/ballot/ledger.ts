@@ -4,7 +4,7 @@
 import { type Codec, enumeration, fixed, opt, struct, u16, u32, u64, vec } from './codec';
 import { digest, tagged } from './hash';
 
-export interface Preference {
+interface Preference {
   term: number;
   leader: number;
   since: bigint;
@@ -28,7 +28,7 @@ export interface Header {
   successor: string | null;
 }
 
-export type Statement =
+type Statement =
   | { kind: 'notarize'; view: bigint; block: string }
   | { kind: 'skip'; view: bigint }
   | { kind: 'finalize'; view: bigint; block: string };
@@ -55,7 +55,7 @@ export const header: Codec<Header> = struct<Header>({
 });
 
 /** The variant number encodes `kind`, so this codec does not. */
-function said<K extends 'notarize' | 'finalize'>(kind: K): Codec<{ kind: K; view: bigint; block: string }> {
+function blockStatement<K extends 'notarize' | 'finalize'>(kind: K): Codec<{ kind: K; view: bigint; block: string }> {
   return {
     read: (from) => ({ kind, view: u64.read(from), block: hash.read(from) }),
     write(to, { view, block }) {
@@ -70,8 +70,8 @@ const skip: Codec<{ kind: 'skip'; view: bigint }> = {
   write: (to, { view }) => u64.write(to, view),
 };
 
-export const statement: Codec<Statement> = enumeration<Statement>(
-  [said('notarize'), skip, said('finalize')],
+const statement: Codec<Statement> = enumeration<Statement>(
+  [blockStatement('notarize'), skip, blockStatement('finalize')],
   ({ kind }) => ({ notarize: 0, skip: 1, finalize: 2 })[kind],
 );
 

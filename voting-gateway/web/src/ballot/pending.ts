@@ -1,25 +1,25 @@
 /** Stores signed ballots until their outcome is known. The bytes are enough, and resending them is always safe. */
-import { openBallot, type SealedBallot } from './ballot';
+import { parseSignedBallot, type SignedBallot } from './ballot';
 import { Malformed } from './codec';
 import { read, remove, write } from './store';
 
-interface Kept {
+interface StoredBallot {
   bytes: Uint8Array;
   madeAt: string;
 }
 
 export const pending = {
-  save(accountId: string, { electionId, bytes, madeAt }: SealedBallot): Promise<void> {
-    const kept: Kept = { bytes, madeAt };
-    return write('pending', [accountId, electionId], kept);
+  save(accountId: string, { electionId, bytes, madeAt }: SignedBallot): Promise<void> {
+    const stored: StoredBallot = { bytes, madeAt };
+    return write('pending', [accountId, electionId], stored);
   },
 
   /** Returns null unless a well-formed ballot of this election is stored. */
-  async load(accountId: string, electionId: string): Promise<SealedBallot | null> {
-    const kept = (await read('pending', [accountId, electionId])) as Kept | undefined;
-    if (!kept) return null;
+  async load(accountId: string, electionId: string): Promise<SignedBallot | null> {
+    const stored = (await read('pending', [accountId, electionId])) as StoredBallot | undefined;
+    if (!stored) return null;
     try {
-      const ballot = await openBallot(kept.bytes, kept.madeAt);
+      const ballot = await parseSignedBallot(stored.bytes, stored.madeAt);
       return ballot.electionId === electionId ? ballot : null;
     } catch (error) {
       if (error instanceof Malformed) return null;

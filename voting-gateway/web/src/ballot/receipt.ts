@@ -7,16 +7,16 @@
  * This proves the entry and its position. Linking the entry to a ballot needs the ballot's bytes. Without them, the election and
  * ballot hash are unverified claims, and `ballotChecked` is false.
  */
-import { entryHash, openBallot } from './ballot';
+import { entryHash, parseSignedBallot } from './ballot';
 import { fromBase64 } from './base64';
 import { codeOfHash } from './code';
 import { type Codec, decode, fixed, Malformed, struct, u32, u64, unhex, vec } from './codec';
 import type { Epochs } from './epochs';
-import { ends, type FinalityReason, linked, MAX_PROOF_BYTES, read, Refused, relyOn, signersOf, type Trusted } from './finality';
+import { firstAndLast, type FinalityReason, checkHeaderChain, MAX_PROOF_BYTES, decodeOrRefuse, InvalidProof, verifyTrustRoot, verifyCertificate, type TrustRoot } from './finality';
 import { type Certificate, certificate, type Header, header } from './ledger';
 import { type InclusionProof, inclusionProof, leafHash, proofRoot } from './merkle';
 
-export type { Trusted } from './finality';
+export type { TrustRoot } from './finality';
 
 /** The end of the year 9999, in Unix milliseconds. */
 const MAX_TIME = 253_402_300_799_999n;
@@ -24,7 +24,7 @@ const MAX_TIME = 253_402_300_799_999n;
 /** Why a receipt is invalid. `malformed_receipt`, `out_of_range` and `invalid_genesis` are not in the specification. */
 export type ReceiptReason = FinalityReason | 'malformed_receipt' | 'wrong_position' | 'other_ballot' | 'out_of_range';
 
-const refused = (reason: ReceiptReason, detail: string) => new Refused<ReceiptReason>(reason, detail);
+const refused = (reason: ReceiptReason, detail: string) => new InvalidProof<ReceiptReason>(reason, detail);
 
 export interface ReceiptCheck {
   verdict: 'recorded' | 'invalid';
@@ -74,7 +74,7 @@ export const receipt: Codec<Receipt> = struct<Receipt>({
  */
 export async function checkReceipt(
   proofBase64: string,
-  relied: Trusted,
+  trusted: TrustRoot,
   signedBallot?: Uint8Array,
 ): Promise<ReceiptCheck> {
   const check: ReceiptCheck = {
@@ -93,19 +93,19 @@ export async function checkReceipt(
     genesis: '',
   };
   try {
-    const epochs = await relyOn(relied, (digest) => (check.genesis = digest));
-    const claimed = claims(proofBase64, check);
-    await judge(claimed, epochs, check);
+    const epochs = await verifyTrustRoot(trusted, (digest) => (check.genesis = digest));
+    const claimed = parseClaims(proofBase64, check);
+    await verifyClaims(claimed, epochs, check);
     if (signedBallot) await compare(claimed, signedBallot);
     return { ...check, verdict: 'recorded', ballotChecked: signedBallot !== undefined };
   } catch (error) {
-    if (error instanceof Refused) return { ...check, reason: error.reason as ReceiptReason, detail: error.message };
+    if (error instanceof InvalidProof) return { ...check, reason: error.reason as ReceiptReason, detail: error.message };
     throw error;
   }
 }
 
-function claims(proofBase64: string, check: ReceiptCheck): Receipt {
-  const claimed = read(() => decode(receipt, fromBase64(proofBase64, MAX_PROOF_BYTES), MAX_PROOF_BYTES), 'malformed_receipt');
+function parseClaims(proofBase64: string, check: ReceiptCheck): Receipt {
+  const claimed = decodeOrRefuse(() => decode(receipt, fromBase64(proofBase64, MAX_PROOF_BYTES), MAX_PROOF_BYTES), 'malformed_receipt');
   check.electionId = claimed.election;
   check.ballotHash = claimed.ballot;
   check.code = codeOfHash(claimed.ballot);
@@ -114,16 +114,16 @@ function claims(proofBase64: string, check: ReceiptCheck): Receipt {
 }
 
 /** Runs the checks in the order of the specification. */
-async function judge(
+async function verifyClaims(
   { entry, position, proof, headers, certificate }: Receipt,
   epochs: Epochs,
   check: ReceiptCheck,
 ): Promise<void> {
-  const [first, last] = ends(headers);
+  const [first, last] = firstAndLast(headers);
   const epoch = epochs.at(first.height);
   check.authorities = epoch.authorities.map(({ name }) => name);
   check.quorum = epoch.quorum;
-  const lastHash = await linked(headers, epochs, epoch);
+  const lastHash = await checkHeaderChain(headers, epochs, epoch);
   if (
     position.height !== first.height ||
     proof.index !== BigInt(position.index) ||
@@ -132,9 +132,9 @@ async function judge(
     throw refused('wrong_position', 'position, inclusion proof and header do not speak of the same place');
   }
   if ((await proofRoot(proof, await leafHash(unhex(entry)))) !== first.payloadRoot) {
-    throw new Refused('not_included', 'the entry is not among those that the block’s header commits to');
+    throw new InvalidProof('not_included', 'the entry is not among those that the block’s header commits to');
   }
-  const names = await signersOf(certificate, last, lastHash, epoch);
+  const names = await verifyCertificate(certificate, last, lastHash, epoch);
   if (position.height > BigInt(Number.MAX_SAFE_INTEGER) || first.timestamp > MAX_TIME) {
     throw refused('out_of_range', 'the height or the time is larger than can be shown');
   }
@@ -145,7 +145,7 @@ async function judge(
 }
 
 async function compare({ election, ballot, entry }: Receipt, signedBallot: Uint8Array): Promise<void> {
-  const cast = await openBallot(signedBallot, '').catch((error: unknown) => {
+  const cast = await parseSignedBallot(signedBallot, '').catch((error: unknown) => {
     if (error instanceof Malformed) throw refused('other_ballot', error.message);
     throw error;
   });

@@ -7,14 +7,14 @@ import { describe, expect, it } from 'vitest';
 import { toBase64 } from './base64';
 import { unhex } from './codec';
 import { checkReceipt } from './receipt';
-import { genesisBytes, numbers, reliedOn, vectors, vectorsOf } from './testing';
+import { genesisBytes, numbers, trustRootOf, vectors, vectorsOf } from './testing';
 
 const pinnedReceipts = vectorsOf('receipts.json', 'voting/receipt/v1').map((vector) => unhex(vector.hex));
 const pinnedBallots = vectorsOf('entries.json', 'voting/entry/v1').filter(({ name }) => name.startsWith('ballot at'));
 const ballotAt = (place: string) =>
   unhex(pinnedBallots.find(({ name }) => name === `ballot at ${place}`)?.hex ?? '').subarray(1);
 const bytesOfGenesis = genesisBytes();
-const genesis = reliedOn(bytesOfGenesis);
+const genesis = trustRootOf(bytesOfGenesis);
 /** Election and ballot hash: the issuer's word where no ballot is at hand. */
 const WORD_BYTES = 16 + 32;
 
@@ -115,7 +115,7 @@ describe('hostile input', () => {
     for (let round = 0; round < 1_000; round += 1) {
       const bytes = Uint8Array.from({ length: Math.floor(random() * 2_000) }, () => Math.floor(random() * 256));
       expect(await checkReceipt(toBase64(bytes), genesis)).toMatchObject(refused);
-      expect(await checkReceipt(toBase64(bytes), reliedOn(bytes))).toMatchObject({
+      expect(await checkReceipt(toBase64(bytes), trustRootOf(bytes))).toMatchObject({
         verdict: 'invalid',
         reason: 'invalid_genesis',
       });
@@ -134,7 +134,7 @@ describe('hostile input', () => {
     for (let at = 0; at + 4 <= bytesOfGenesis.length; at += 1) {
       const changed = bytesOfGenesis.slice();
       changed.fill(255, at, at + 4);
-      expect((await checkReceipt(toBase64(whole), reliedOn(changed))).verdict).toBe('invalid');
+      expect((await checkReceipt(toBase64(whole), trustRootOf(changed))).verdict).toBe('invalid');
     }
   });
 
@@ -143,7 +143,7 @@ describe('hostile input', () => {
     for (let bit = 0; bit < 8 * bytesOfGenesis.length; bit += 1) {
       const changed = bytesOfGenesis.slice();
       changed[bit >> 3] = (changed[bit >> 3] ?? 0) ^ (1 << (bit & 7));
-      const { verdict, reason } = await checkReceipt(whole, reliedOn(changed));
+      const { verdict, reason } = await checkReceipt(whole, trustRootOf(changed));
       expect([verdict, ['invalid_genesis', 'other_chain'].includes(reason ?? '')]).toEqual(['invalid', true]);
     }
   });

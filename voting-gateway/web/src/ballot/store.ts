@@ -8,7 +8,7 @@ const VERSION = 1;
 /** Opening takes milliseconds, but hangs forever in some browser modes. */
 const OPEN_MS_MAX = 5_000;
 
-export type StoreName = 'keys' | 'pending';
+type StoreName = 'keys' | 'pending';
 /** Account and election. */
 export type StoreKey = readonly [accountId: string, electionId: string];
 
@@ -37,25 +37,25 @@ export async function remove(store: StoreName, key: StoreKey): Promise<void> {
 }
 
 /** Atomically removes a value if it matches the predicate. */
-export async function removeIf(store: StoreName, key: StoreKey, isMeant: (value: unknown) => boolean): Promise<void> {
+export async function removeIf(store: StoreName, key: StoreKey, matches: (value: unknown) => boolean): Promise<void> {
   await inTransaction(store, 'readwrite', (objects) => {
-    const there = objects.get([...key]);
-    there.onsuccess = () => {
-      if (there.result !== undefined && isMeant(there.result)) objects.delete([...key]);
+    const existing = objects.get([...key]);
+    existing.onsuccess = () => {
+      if (existing.result !== undefined && matches(existing.result)) objects.delete([...key]);
     };
-    return there;
+    return existing;
   });
 }
 
 /** Atomically stores a value unless one exists, and returns the stored one. Concurrent tabs get the same value. */
 export async function readOrAdd(store: StoreName, key: StoreKey, value: unknown): Promise<unknown> {
-  let kept = value;
+  let stored = value;
   let refused: unknown;
   const added = inTransaction(store, 'readwrite', (objects) => {
-    const there = objects.get([...key]);
-    there.onsuccess = () => {
-      if (there.result !== undefined) {
-        kept = there.result as unknown;
+    const existing = objects.get([...key]);
+    existing.onsuccess = () => {
+      if (existing.result !== undefined) {
+        stored = existing.result as unknown;
         return;
       }
       try {
@@ -65,12 +65,12 @@ export async function readOrAdd(store: StoreName, key: StoreKey, value: unknown)
         objects.transaction.abort();
       }
     };
-    return there;
+    return existing;
   });
   await added.catch((error: unknown) => {
-    throw named(refused ?? error);
+    throw toStoreError(refused ?? error);
   });
-  return kept;
+  return stored;
 }
 
 function open(): Promise<IDBDatabase> {
@@ -82,7 +82,7 @@ function open(): Promise<IDBDatabase> {
     try {
       request = factory.open(DATABASE, VERSION);
     } catch (error) {
-      reject(named(error));
+      reject(toStoreError(error));
       return;
     }
     let tooLate = false;
@@ -115,24 +115,24 @@ function open(): Promise<IDBDatabase> {
 async function inTransaction<T>(
   store: StoreName,
   mode: IDBTransactionMode,
-  ask: (objects: IDBObjectStore) => IDBRequest<T>,
+  makeRequest: (objects: IDBObjectStore) => IDBRequest<T>,
 ): Promise<T> {
   const database = await open();
   try {
     return await new Promise<T>((resolve, reject) => {
       const transaction = database.transaction(store, mode);
-      const request = ask(transaction.objectStore(store));
+      const request = makeRequest(transaction.objectStore(store));
       transaction.oncomplete = () => resolve(request.result);
       transaction.onabort = () => reject(transaction.error ?? new Error('given up by the browser'));
     });
   } catch (error) {
-    throw named(error);
+    throw toStoreError(error);
   } finally {
     database.close();
   }
 }
 
-function named(error: unknown): StoreError {
+function toStoreError(error: unknown): StoreError {
   if (error instanceof StoreError) return error;
   const { name, message } = error instanceof Error ? error : { name: '', message: String(error) };
   if (name === 'QuotaExceededError') return new StoreError('full', 'the browser has no room left for this page');

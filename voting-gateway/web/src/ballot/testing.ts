@@ -7,7 +7,7 @@ import { encode, hex, unhex } from './codec';
 import { chainId, type Genesis, genesis as genesisCodec, genesisDigest } from './genesis';
 import { blockHash, type Certificate, type Header, voteBytes } from './ledger';
 import { leafHash } from './merkle';
-import { type Receipt, receipt as receiptCodec, type Trusted } from './receipt';
+import { type Receipt, receipt as receiptCodec, type TrustRoot } from './receipt';
 import { publicKey, sign } from './strict';
 
 const VECTORS = join(import.meta.dirname, '../../../../voting-core/tests/vectors');
@@ -106,6 +106,6 @@ export function certify(chain: string, statement: Certificate['statement'], sign
 }
 
 /** Returns a root of trust without handovers. */
-export const reliedOn = (genesis: Uint8Array): Trusted => ({ genesis, handovers: [] });
-export const encodedGenesis = (genesis: Genesis): Trusted => reliedOn(encode(genesisCodec, genesis));
+export const trustRootOf = (genesis: Uint8Array): TrustRoot => ({ genesis, handovers: [] });
+export const encodedGenesis = (genesis: Genesis): TrustRoot => trustRootOf(encode(genesisCodec, genesis));
 export const encodedReceipt = (receipt: Receipt): string => toBase64(encode(receiptCodec, receipt));

@@ -4,12 +4,12 @@
  */
 import { describe, expect, it } from 'vitest';
 
-import { openBallot } from './ballot';
+import { parseSignedBallot } from './ballot';
 import { codeOfHash } from './code';
 import { type Codec, decode, encode, hex, unhex } from './codec';
 import { contextOf, type Definition, definition } from './definition';
 import { chainId, type Genesis, genesis, isUsableGenesis } from './genesis';
-import { digest, parts } from './hash';
+import { digest, digestParts } from './hash';
 import { certificate, type Header, header, voteBytes, type Certificate } from './ledger';
 import { inclusionProof, leafHash, proofRoot } from './merkle';
 import { receipt } from './receipt';
@@ -80,7 +80,7 @@ describe('vectors', () => {
       } else if (vector.name.startsWith('chain id')) {
         expect(await chainId(vector.genesis ?? '', vector.partition)).toBe(vector.chain);
       } else if (vector.name === 'context') {
-        expect(await parts('voting/election-context/v1', bytes('chain'), bytes('definition'))).toBe(vector.context);
+        expect(await digestParts('voting/election-context/v1', bytes('chain'), bytes('definition'))).toBe(vector.context);
         const [defined] = vectorsOf('entries.json', 'voting/election/v1');
         const shown = decode(definition, unhex(defined?.hex ?? ''), 61_440);
         expect(await contextOf(shown, vector.chain ?? '')).toBe(vector.context);
@@ -188,7 +188,7 @@ describe('vectors', () => {
   it('signed ballots of entries.json', async () => {
     const [signed] = vectorsOf('entries.json', 'voting/signed-ballot/v1');
     const [content] = vectorsOf('entries.json', 'voting/ballot/v1');
-    const opened = await openBallot(unhex(signed?.hex ?? ''), '');
+    const opened = await parseSignedBallot(unhex(signed?.hex ?? ''), '');
     expect(opened.hash).toBe(content?.digest);
     expect(opened.selections).toEqual((content?.value as { selections: unknown }).selections);
   });

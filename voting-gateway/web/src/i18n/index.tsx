@@ -1,19 +1,19 @@
 /** Provides the texts of the chosen language. Switching languages keeps the page's state. */
 import { useEffect, useState, type ReactNode } from 'react';
 import { IntlProvider } from 'use-intl';
-import { reloadWhenBack } from '../app/comeBack';
+import { reloadWhenOnline } from '../app/reload';
 import { useChosenLocale, type Locale } from '../preferences';
 import { localZone } from '../ui/format';
 import { type Catalogue, catalogueOf } from './catalogues';
 
-interface Loaded {
+interface LoadedCatalogue {
   locale: Locale;
   messages: Catalogue;
 }
 
 export function Languages({ children }: { children: ReactNode }) {
   const chosen = useChosenLocale();
-  const [loaded, setLoaded] = useState<Loaded | null>(null);
+  const [loaded, setLoaded] = useState<LoadedCatalogue | null>(null);
 
   useEffect(() => {
     let current = true;
@@ -24,7 +24,7 @@ export function Languages({ children }: { children: ReactNode }) {
       setLoaded({ locale: chosen, messages });
     }, () => {
       // Without texts, not even an error page can be shown.
-      if (current) stop = reloadWhenBack();
+      if (current) stop = reloadWhenOnline();
     });
     return () => {
       current = false;

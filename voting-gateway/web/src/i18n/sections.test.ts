@@ -5,7 +5,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import type { Locale } from '../preferences';
 import de from './de';
 import en from './en';
-import { loadWords, Section, withWords } from './sections';
+import { loadTexts, Section, withTexts } from './sections';
 
 vi.stubGlobal('IS_REACT_ACT_ENVIRONMENT', true);
 
@@ -37,13 +37,13 @@ function render() {
 }
 
 it('a page of a section has its words at once, and stays while those of another language come', async () => {
-  const { default: Page } = await withWords('network', async () => ({ default: Probe }));
+  const { default: Page } = await withTexts('network', async () => ({ default: Probe }));
   const { box, show } = render();
   await show('en', createElement(Page));
   const first = made;
   expect(box.textContent).toBe(`${first}: Network, Cancel`);
   await show('de', createElement(Page));
-  await act(() => loadWords('network', 'de'));
+  await act(() => loadTexts('network', 'de'));
   expect(box.textContent).toBe(`${first}: Netz, Abbrechen`);
 });
 

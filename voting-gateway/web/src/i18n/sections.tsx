@@ -9,17 +9,17 @@ import { chosenLocale, type Locale } from '../preferences';
 import { Skeleton } from '../ui/Skeleton';
 import { type Messages, type SectionName, SECTIONS } from './messages';
 
-type Words = Partial<Pick<Messages, SectionName>>;
+type SectionTexts = Partial<Pick<Messages, SectionName>>;
 
-const loaded = new Map<string, Words>();
+const loaded = new Map<string, SectionTexts>();
 
-export async function loadWords(name: SectionName, locale: Locale): Promise<Words> {
-  const words = { [name]: (await SECTIONS[name][locale]()).default };
-  loaded.set(`${name}.${locale}`, words);
-  return words;
+export async function loadTexts(name: SectionName, locale: Locale): Promise<SectionTexts> {
+  const texts = { [name]: (await SECTIONS[name][locale]()).default };
+  loaded.set(`${name}.${locale}`, texts);
+  return texts;
 }
 
-interface Shown {
+interface ActiveTexts {
   locale: Locale;
   messages: Messages;
 }
@@ -27,9 +27,9 @@ interface Shown {
 export function Section({ name, children }: { name: SectionName; children: ReactNode }) {
   const locale = useLocale();
   const base = useMessages() as Messages;
-  const [shown, setShown] = useState<Shown | null>(() => {
-    const words = loaded.get(`${name}.${locale}`);
-    return words ? { locale, messages: { ...base, ...words } } : null;
+  const [shown, setShown] = useState<ActiveTexts | null>(() => {
+    const texts = loaded.get(`${name}.${locale}`);
+    return texts ? { locale, messages: { ...base, ...texts } } : null;
   });
 
   const isShown = shown?.locale === locale;
@@ -37,7 +37,7 @@ export function Section({ name, children }: { name: SectionName; children: React
     if (isShown) return;
     let current = true;
     // On failure, keep the current texts. The next language switch retries.
-    void loadWords(name, locale).then((words) => current && setShown({ locale, messages: { ...base, ...words } }), () => undefined);
+    void loadTexts(name, locale).then((texts) => current && setShown({ locale, messages: { ...base, ...texts } }), () => undefined);
     return () => {
       current = false;
     };
@@ -56,8 +56,8 @@ interface PageModule<P> {
 }
 
 /** Loads a component and a section's texts in parallel, and provides the texts to the component. */
-export async function withWords<P extends object = object>(name: SectionName, load: () => Promise<PageModule<P>>): Promise<PageModule<P>> {
-  const [{ default: Page }] = await Promise.all([load(), loadWords(name, chosenLocale())]);
+export async function withTexts<P extends object = object>(name: SectionName, load: () => Promise<PageModule<P>>): Promise<PageModule<P>> {
+  const [{ default: Page }] = await Promise.all([load(), loadTexts(name, chosenLocale())]);
   return {
     default: (props: P) => (
       <Section name={name}>

@@ -56,12 +56,12 @@ export class Channel {
   }
 
   /** Whether a `subscribe` frame must be sent. */
-  get needsAsking(): boolean {
+  get needsSubscribe(): boolean {
     return !this.subscribed || (!this.snapshotComing && !this.allReady);
   }
 
   /** Marks the channel as subscribed. Returns the position to resume from, or null to request a snapshot. */
-  ask(): Position | null {
+  markSubscribed(): Position | null {
     const after = this.resumePosition;
     this.subscribed = true;
     this.snapshotComing ||= after === null;
@@ -74,7 +74,7 @@ export class Channel {
   }
 
   /** Handles a frame. Returns whether to subscribe again. */
-  take(frame: Exclude<ChannelFrame, { t: 'error' }>, now: number): boolean {
+  handleFrame(frame: Exclude<ChannelFrame, { t: 'error' }>, now: number): boolean {
     if (frame.t === 'reset') {
       this.last = null;
       this.snapshotComing = true;
@@ -88,20 +88,20 @@ export class Channel {
     }
     // Skip duplicates, and events that the pending snapshot will cover.
     if (!this.last || !isAfter(frame.pos, this.last)) return false;
-    if (isAfter(frame.prev, this.last)) return this.gap(now);
+    if (isAfter(frame.prev, this.last)) return this.handleGap(now);
     this.advance(frame.pos, (listener) => listener.event(frame.type, frame.data, frame.pos.text));
     return false;
   }
 
   /** Handles a refused subscription. Returns whether to retry at once with a snapshot. */
-  refused(code: string, detail: string): boolean {
+  handleRefusal(code: string, detail: string): boolean {
     this.subscribed = false;
     this.snapshotComing = false;
     if (code === 'invalid_cursor' && this.last) {
       this.last = null;
       return true;
     }
-    each(this.listeners.keys(), (listener) => listener.error?.(code, detail));
+    notifyAll(this.listeners.keys(), (listener) => listener.error?.(code, detail));
     return false;
   }
 
@@ -123,18 +123,18 @@ export class Channel {
     return [...this.listeners.values()].every(({ ready }) => ready);
   }
 
-  private advance(pos: Position, tell: (listener: Listener) => void): void {
+  private advance(pos: Position, notify: (listener: Listener) => void): void {
     this.last = pos;
     this.gapSince = null;
     const ready = [...this.listeners].filter(([, state]) => state.ready);
-    each(
+    notifyAll(
       ready.map(([listener]) => listener),
-      tell,
+      notify,
     );
   }
 
   /** Handles missed events: resume from the last position, and request a snapshot if the gap persists. */
-  private gap(now: number): boolean {
+  private handleGap(now: number): boolean {
     if (this.gapSince !== null && now - this.gapSince < GAP_MS_MAX) return false;
     if (this.gapSince !== null) this.last = null;
     this.gapSince = now;
@@ -144,11 +144,11 @@ export class Channel {
 }
 
 /** Notifies every listener, then rethrows the first error. */
-function each(listeners: Iterable<Listener>, tell: (listener: Listener) => void): void {
+function notifyAll(listeners: Iterable<Listener>, notify: (listener: Listener) => void): void {
   const failures: unknown[] = [];
   for (const listener of [...listeners]) {
     try {
-      tell(listener);
+      notify(listener);
     } catch (error) {
       failures.push(error);
     }

@@ -18,7 +18,7 @@ const STABLE_MS = 5_000;
 /** An unused socket stays open this long, so that it survives navigation between pages. */
 const IDLE_MS = 5_000;
 /** Delay before retrying a subscription that was refused temporarily. */
-const REFUSED_MS = 5_000;
+const RESUBSCRIBE_MS = 5_000;
 
 const GOING_AWAY = 1001;
 const SESSION_ENDED = 4401;
@@ -51,7 +51,7 @@ class Live {
     this.openSocket = socket;
     this.current = { state: 'stopped', since: now() };
     globalThis.addEventListener('online', this.wake);
-    document.addEventListener('visibilitychange', this.seen);
+    document.addEventListener('visibilitychange', this.onVisibilityChange);
   }
 
   subscribe(name: string, on: Listener): () => void {
@@ -66,7 +66,7 @@ class Live {
     };
     channel.join(listener);
     this.seams.timers.clearTimeout(this.idleTimer);
-    if (this.current.state === 'live') this.ask(channel);
+    if (this.current.state === 'live') this.sendSubscribe(channel);
     else if (this.current.state === 'stopped' && this.over === 'no') this.connect();
     return () => this.unsubscribe(channel, listener);
   }
@@ -89,16 +89,16 @@ class Live {
     this.disconnect();
     for (const channel of this.channels.values()) channel.forget();
     if (this.channels.size > 0) this.connect();
-    else this.become('stopped');
+    else this.setState('stopped');
   }
 
   stop(): void {
     this.over = 'stopped';
     globalThis.removeEventListener('online', this.wake);
-    document.removeEventListener('visibilitychange', this.seen);
+    document.removeEventListener('visibilitychange', this.onVisibilityChange);
     this.disconnect();
     this.channels.clear();
-    this.become('stopped');
+    this.setState('stopped');
     this.watchers.clear();
   }
 
@@ -113,7 +113,7 @@ class Live {
   private idle(): void {
     const close = () => {
       this.disconnect();
-      this.become('stopped');
+      this.setState('stopped');
     };
     if (this.current.state === 'waiting') close();
     else this.idleTimer = this.seams.timers.setTimeout(close, IDLE_MS);
@@ -131,7 +131,7 @@ class Live {
   private connect(): void {
     this.disconnect();
     const { attempt } = this;
-    this.become('connecting');
+    this.setState('connecting');
     this.options.token().then(
       (token) => {
         if (attempt === this.attempt) this.open(token);
@@ -153,41 +153,41 @@ class Live {
     this.connection = new Connection(socket, token, this.seams, {
       hello: () => helloFrame(token, this.channels.values()),
       welcome: () => {
-        this.become('live');
-        for (const channel of this.channels.values()) this.ask(channel);
+        this.setState('live');
+        for (const channel of this.channels.values()) this.sendSubscribe(channel);
       },
-      frame: (frame) => this.take(frame),
+      frame: (frame) => this.handleFrame(frame),
       ended: (code, lastKnown, token) => this.ended(code, lastKnown, token),
     });
   }
 
-  private ask(channel: Channel): void {
-    if (!channel.needsAsking) return;
-    const after = channel.ask();
+  private sendSubscribe(channel: Channel): void {
+    if (!channel.needsSubscribe) return;
+    const after = channel.markSubscribed();
     this.connection?.send({ t: 'subscribe', id: channel.id, ch: channel.name, ...(after && { after: after.text }) });
   }
 
-  private take(frame: ChannelFrame): void {
-    const channel = frame.t === 'error' && frame.ch === undefined ? this.asked(frame.id) : this.channels.get(frame.ch ?? '');
+  private handleFrame(frame: ChannelFrame): void {
+    const channel = frame.t === 'error' && frame.ch === undefined ? this.channelById(frame.id) : this.channels.get(frame.ch ?? '');
     if (!channel) return;
     if (frame.t === 'error') {
-      if (channel.refused(frame.code, frame.detail)) this.ask(channel);
-      else if (frame.retry) this.askLater(channel);
-    } else if (channel.take(frame, this.seams.now())) {
-      this.ask(channel);
+      if (channel.handleRefusal(frame.code, frame.detail)) this.sendSubscribe(channel);
+      else if (frame.retry) this.resubscribeLater(channel);
+    } else if (channel.handleFrame(frame, this.seams.now())) {
+      this.sendSubscribe(channel);
     }
   }
 
   /** Finds a channel by its request id. */
-  private asked(id: string | undefined): Channel | undefined {
+  private channelById(id: string | undefined): Channel | undefined {
     return [...this.channels.values()].find((channel) => channel.id === id);
   }
 
-  private askLater(channel: Channel): void {
+  private resubscribeLater(channel: Channel): void {
     const retry = this.seams.timers.setTimeout(() => {
       this.retries.delete(retry);
-      if (this.channels.get(channel.name) === channel) this.ask(channel);
-    }, REFUSED_MS);
+      if (this.channels.get(channel.name) === channel) this.sendSubscribe(channel);
+    }, RESUBSCRIBE_MS);
     this.retries.add(retry);
   }
 
@@ -198,11 +198,11 @@ class Live {
     this.disconnect();
     if (code === SESSION_ENDED) {
       this.over = 'session';
-      this.become('stopped', lastKnown);
+      this.setState('stopped', lastKnown);
       this.options.onSessionEnded(token);
     } else if (code === GOING_AWAY && this.backoff.isFresh && this.channels.size > 0) {
       this.backoff.next();
-      this.become('connecting', lastKnown);
+      this.setState('connecting', lastKnown);
       this.connect();
     } else {
       this.wait(lastKnown);
@@ -212,12 +212,12 @@ class Live {
   private wait(lastKnown?: number): void {
     if (this.channels.size === 0) {
       this.disconnect();
-      this.become('stopped', lastKnown);
+      this.setState('stopped', lastKnown);
       return;
     }
     const delay = this.backoff.next();
     this.retryTimer = this.seams.timers.setTimeout(() => this.connect(), delay);
-    this.become('waiting', lastKnown, this.seams.now() + delay);
+    this.setState('waiting', lastKnown, this.seams.now() + delay);
   }
 
   private readonly wake = (): void => {
@@ -225,15 +225,15 @@ class Live {
     else if (this.current.state !== 'stopped' && this.channels.size > 0) this.connect();
   };
 
-  private readonly seen = (): void => {
+  private readonly onVisibilityChange = (): void => {
     if (document.visibilityState === 'visible') this.wake();
   };
 
-  private become(state: LiveStatus['state'], lastKnown = this.seams.now(), retryAt?: number): void {
+  private setState(state: LiveStatus['state'], lastKnown = this.seams.now(), retryAt?: number): void {
     const before = this.current;
-    const goesOn =
+    const continues =
       before.state === state || (state !== 'live' && (before.state === 'connecting' || before.state === 'waiting'));
-    const since = goesOn ? before.since : lastKnown;
+    const since = continues ? before.since : lastKnown;
     this.current = { state, since, ...(retryAt !== undefined && { retryAt }) };
     for (const watcher of [...this.watchers]) watcher(this.current);
   }

@@ -20,7 +20,7 @@ export interface ConnectionSeams {
   token(): Promise<string | null>;
 }
 
-export interface ConnectionEvents {
+interface ConnectionEvents {
   /** Builds the first frame when the socket opens. */
   hello(): ClientFrame;
   welcome(): void;
@@ -43,8 +43,8 @@ const SECOND_MS = 1_000;
 
 export class Connection {
   private live = false;
-  private over = false;
-  private lastHeard: number;
+  private closed = false;
+  private lastReceived: number;
   private watch: unknown;
   private pacing: unknown = null;
   private renewal: unknown;
@@ -57,12 +57,12 @@ export class Connection {
     private readonly seams: ConnectionSeams,
     private readonly events: ConnectionEvents,
   ) {
-    this.lastHeard = seams.now();
+    this.lastReceived = seams.now();
     this.watch = seams.timers.setTimeout(() => this.end(0), WELCOME_MS_MAX);
     socket.onopen = () => this.send(events.hello());
-    socket.onmessage = ({ data }: MessageEvent<unknown>) => this.heard(data);
+    socket.onmessage = ({ data }: MessageEvent<unknown>) => this.receive(data);
     socket.onclose = ({ code }) => {
-      this.lastHeard = seams.now();
+      this.lastReceived = seams.now();
       this.end(code);
     };
   }
@@ -75,13 +75,13 @@ export class Connection {
   /** Finds out whether the gateway is still there: the machine may have slept, or changed its network. */
   probe(): void {
     if (!this.live) return;
-    if (this.seams.now() - this.lastHeard > QUIET_MS_MAX + PONG_MS_MAX) this.end(0);
-    else this.ask();
+    if (this.seams.now() - this.lastReceived > QUIET_MS_MAX + PONG_MS_MAX) this.end(0);
+    else this.ping();
   }
 
   /** Closes the socket without calling `ended`. */
   close(): void {
-    this.over = true;
+    this.closed = true;
     const { timers } = this.seams;
     for (const timer of [this.watch, this.pacing, this.renewal]) timers.clearTimeout(timer);
     this.socket.onopen = this.socket.onmessage = this.socket.onclose = null;
@@ -89,14 +89,14 @@ export class Connection {
   }
 
   private end(code: number): void {
-    if (this.over) return;
+    if (this.closed) return;
     this.close();
-    this.events.ended(code, this.lastHeard, this.token);
+    this.events.ended(code, this.lastReceived, this.token);
   }
 
-  private heard(data: unknown): void {
-    this.lastHeard = this.seams.now();
-    if (this.live) this.watchFor(QUIET_MS_MAX, () => this.ask());
+  private receive(data: unknown): void {
+    this.lastReceived = this.seams.now();
+    if (this.live) this.watchFor(QUIET_MS_MAX, () => this.ping());
     const frame = parseFrame(data);
     if (!frame || frame.t === 'pong') return;
     if (frame.t === 'token_expiring') {
@@ -106,12 +106,12 @@ export class Connection {
       this.events.frame(frame);
     } else if (!this.live) {
       this.live = true;
-      this.watchFor(QUIET_MS_MAX, () => this.ask());
+      this.watchFor(QUIET_MS_MAX, () => this.ping());
       this.events.welcome();
     }
   }
 
-  private ask(): void {
+  private ping(): void {
     this.watchFor(PONG_MS_MAX, () => this.end(0));
     this.send({ t: 'ping' });
   }
@@ -123,13 +123,13 @@ export class Connection {
 
   /** Retries until there is a new token, and sends it. Otherwise the gateway disconnects when the old one expires. */
   private renew(): void {
-    const again = () => {
-      if (!this.over) this.renewal = this.seams.timers.setTimeout(() => this.renew(), TOKEN_RETRY_MS);
+    const retry = () => {
+      if (!this.closed) this.renewal = this.seams.timers.setTimeout(() => this.renew(), TOKEN_RETRY_MS);
     };
     this.seams.token().then((token) => {
-      if (token === this.token) again();
-      else if (token !== null && !this.over) this.authenticate(token);
-    }, again);
+      if (token === this.token) retry();
+      else if (token !== null && !this.closed) this.authenticate(token);
+    }, retry);
   }
 
   private authenticate(token: string): void {

@@ -8,7 +8,7 @@ export type ClientFrame =
   | { t: 'auth'; token: string }
   | { t: 'ping' };
 
-export type ServerFrame =
+type ServerFrame =
   | { t: 'welcome' }
   | { t: 'snapshot'; ch: string; pos: Position; data: unknown }
   | { t: 'event'; ch: string; prev: Position; pos: Position; type: string; data: unknown }

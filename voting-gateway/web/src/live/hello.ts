@@ -13,7 +13,7 @@ export function helloFrame(token: string | null, channels: Iterable<Channel>): C
     if (!after) continue;
     const longer = { ...frame, resume: { ...frame.resume, [channel.name]: after.text } };
     if (new TextEncoder().encode(writeFrame(longer)).length > MAX_BYTES) break;
-    channel.ask();
+    channel.markSubscribed();
     frame = longer;
   }
   return frame;

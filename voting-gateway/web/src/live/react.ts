@@ -22,7 +22,7 @@ const LOST_MS = 30_000;
 
 export type LiveMessage = { kind: 'snapshot'; data: unknown } | { kind: 'event'; type: string; data: unknown };
 
-export interface LiveError {
+interface LiveError {
   code: string;
   detail: string;
 }
@@ -71,7 +71,7 @@ function useStaleness(wanted: boolean): Staleness {
   return { stale: age >= STALE_MS, lost: age >= LOST_MS, since: state === 'live' ? undefined : since };
 }
 
-interface Held<T> {
+interface ChannelData<T> {
   /** The source subscription, so that data from a previous channel is never shown. */
   of: object;
   data: T | undefined;
@@ -86,15 +86,15 @@ export function useLive<T>(
   const client = useContext(Context);
   const staleness = useStaleness(channel !== null);
   const subscription = useMemo(() => ({ client, channel }), [client, channel]);
-  const [held, setHeld] = useState<Held<T>>({ of: subscription, data: undefined });
+  const [held, setHeld] = useState<ChannelData<T>>({ of: subscription, data: undefined });
   const latest = useRef(reduce);
   useEffect(() => {
     latest.current = reduce;
   });
   useEffect(() => {
     if (!subscription.client || subscription.channel === null) return;
-    let current: Held<T> = { of: subscription, data: undefined };
-    const show = (next: Held<T>) => {
+    let current: ChannelData<T> = { of: subscription, data: undefined };
+    const show = (next: ChannelData<T>) => {
       current = next;
       setHeld(next);
     };
@@ -112,6 +112,6 @@ export function useLive<T>(
       error: (code, detail) => show({ ...current, error: { code, detail } }),
     });
   }, [subscription]);
-  const shown: Held<T> = held.of === subscription ? held : { of: subscription, data: undefined };
+  const shown: ChannelData<T> = held.of === subscription ? held : { of: subscription, data: undefined };
   return { data: shown.data, ...(shown.error && { error: shown.error }), ...staleness };
 }

@@ -4,7 +4,7 @@ import { onTestFinished, vi } from 'vitest';
 import { createLive } from './client';
 import type { LiveOptions } from './types';
 
-export type Sent = {
+type Sent = {
   v: number;
   t: string;
   id?: string;
@@ -15,7 +15,7 @@ export type Sent = {
 };
 
 /** The gateway's side of one socket. */
-export class FakeSocket {
+class FakeSocket {
   onopen: (() => void) | null = null;
   onmessage: ((event: { data: unknown }) => void) | null = null;
   onclose: ((event: { code: number }) => void) | null = null;

@@ -6,7 +6,7 @@ import '../styles/board.css';
 import { isCancelled } from '../api/phases';
 import type { Election, ListedBallot } from '../api/types';
 import { useLive } from '../app/live';
-import { BASE } from '../place';
+import { BASE } from '../basePath';
 import { electionQuery } from '../services/elections';
 import { reduceBoard } from '../services/live';
 import { getBallots } from '../services/results';

@@ -4,24 +4,24 @@ import { useTranslations } from 'use-intl';
 import { Link, useParams } from 'wouter';
 import '../styles/elections.css';
 import type { Contest, Election as ElectionModel } from '../api/types';
-import { usePhaseNews } from '../app/phaseNews';
-import { askedOf, electionQuery } from '../services/elections';
+import { useRefetchOnChange } from '../app/electionUpdates';
+import { currentContests, electionQuery } from '../services/elections';
 import { Details } from '../ui/Details';
 import { LoadedPage } from '../ui/Loaded';
 import { Page } from '../ui/Page';
-import { AddedLater } from './elections/AddedLater';
+import { RollExtensions } from './elections/RollExtensions';
 import { Facts } from './elections/Facts';
 import { FrozenRoll } from './elections/FrozenRoll';
-import { LeftOut } from './elections/LeftOut';
+import { WithdrawnOptions } from './elections/WithdrawnOptions';
 import { RuleLines } from './elections/RuleLines';
 import { Start } from './elections/Start';
 import { SealingCard } from './sealed';
-import { pollOf } from './sealed/sealing';
+import { pollInterval } from './sealed/sealing';
 
 export default function Election() {
   const { id = '' } = useParams();
   const t = useTranslations('election');
-  const query = useQuery({ ...electionQuery(id), refetchInterval: ({ state }) => pollOf(state.data) });
+  const query = useQuery({ ...electionQuery(id), refetchInterval: ({ state }) => pollInterval(state.data) });
   return (
     <LoadedPage query={query} title={t('title')}>
       {(election) => <About election={election} />}
@@ -32,7 +32,7 @@ export default function Election() {
 function About({ election }: { election: ElectionModel }) {
   const t = useTranslations();
   const path = `/app/elections/${election.id}`;
-  usePhaseNews(election);
+  useRefetchOnChange(election);
   return (
     <Page title={election.title} lead={election.description} back={{ to: '/app/elections', label: t('nav.elections') }} narrow>
       <Start election={election} path={path} />
@@ -40,14 +40,14 @@ function About({ election }: { election: ElectionModel }) {
         <h2 id="questions" className="h3">
           {t('election.questions')}
         </h2>
-        {askedOf(election).map((contest, place) => (
+        {currentContests(election).map((contest, place) => (
           <Question key={place} contest={contest} isNamed={contest.title !== election.title} />
         ))}
       </section>
       {election.roll_extensions.length + election.withdrawals.length > 0 && (
         <dl className="facts">
-          <LeftOut withdrawals={election.withdrawals} />
-          <AddedLater extensions={election.roll_extensions} />
+          <WithdrawnOptions withdrawals={election.withdrawals} />
+          <RollExtensions extensions={election.roll_extensions} />
         </dl>
       )}
       <div>

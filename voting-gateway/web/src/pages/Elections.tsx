@@ -80,7 +80,7 @@ function Item({ election, group }: { election: ElectionListItem; group: Group })
         {election.description && <p className="election-text">{election.description}</p>}
         <div className="row small muted">
           <p>
-            <When election={election} group={group} />
+            <RelevantDate election={election} group={group} />
           </p>
           {group !== 'upcoming' && !isCancelled(election.phase) && (
             <p>{t('turnout', { voted: formatNumber(election.voted, region), roll: formatNumber(election.roll_size, region) })}</p>
@@ -93,7 +93,7 @@ function Item({ election, group }: { election: ElectionListItem; group: Group })
 }
 
 /** The opening or closing date, depending on the phase. */
-function When({ election, group }: { election: ElectionListItem; group: Group }) {
+function RelevantDate({ election, group }: { election: ElectionListItem; group: Group }) {
   const t = useTranslations('elections');
   if (isCancelled(election.phase)) return <>{t('cancelled')}</>;
   if (group === 'closed') {

@@ -3,7 +3,7 @@ import { useEffect, useRef, useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
 import { useLocation, useParams } from 'wouter';
 import { problemFrom, type Problem } from '../api/problem';
-import { givenKey, isKey } from '../ballot/given';
+import { parseLinkKey, isKey } from '../ballot/linkKey';
 import { session } from '../session';
 import { secretOfLink } from '../session/link';
 import { Button } from '../ui/Button';
@@ -13,7 +13,7 @@ import { ProblemNotice, useProblemText } from '../ui/problems';
 import { Skeleton } from '../ui/Skeleton';
 
 /** Whether the code caused the problem. The error is then shown beside the field. */
-const isOfTheCode = ({ status }: Problem): boolean => status >= 400 && status < 500 && status !== 429;
+const isCodeError = ({ status }: Problem): boolean => status >= 400 && status < 500 && status !== 429;
 
 export default function Enter() {
   const t = useTranslations('enter');
@@ -30,9 +30,9 @@ export default function Enter() {
     setBusy(true);
     setProblem(null);
     try {
-      const key = isKey(code) ? await givenKey(code, electionId) : null;
+      const key = isKey(code) ? await parseLinkKey(code, electionId) : null;
       const voter = await session.enter({ electionId, code: key?.proof ?? code });
-      await key?.keep(voter.id);
+      await key?.store(voter.id);
       // If the voter cannot vote now, the ballot page redirects to the election page, which explains why.
       navigate(`/app/elections/${voter.election_id}/vote`, { replace: true });
     } catch (error) {
@@ -58,12 +58,12 @@ export default function Enter() {
   return (
     <Page title={t('title')} lead={t('lead')} narrow>
       <form className="stack" onSubmit={submit}>
-        {problem && !isOfTheCode(problem) && <ProblemNotice error={problem} urgent />}
+        {problem && !isCodeError(problem) && <ProblemNotice error={problem} urgent />}
         {/* Announces the error, wherever the focus is. */}
         <div aria-live="polite">
           <Field
             label={t('code')}
-            error={problem && isOfTheCode(problem) ? problemText(problem) : undefined}
+            error={problem && isCodeError(problem) ? problemText(problem) : undefined}
             mono
             required
             autoFocus

@@ -11,7 +11,7 @@ import { Button } from '../ui/Button';
 import { Page } from '../ui/Page';
 
 /** Returns the path to open after signing in. Only paths below `/app/` are accepted, to prevent open redirects. */
-export function backPath(search: string): string {
+function backPath(search: string): string {
   const back = new URLSearchParams(search).get('back') ?? '';
   return /^\/app\/[\w/?=&.-]*$/.test(back) ? back : '/app/elections';
 }

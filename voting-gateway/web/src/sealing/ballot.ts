@@ -31,7 +31,7 @@ export const ballotHash = (ballot: BallotContent): string => hex(sha256(signedBy
 
 /** Returns the sealed selections by contest, or the index of the first unencrypted one. */
 export function sealedSelections({ selections }: BallotContent): SealedSelection[] | { open: number } {
-  const open = selections.findIndex((said) => said === 'blank' || !('sealed' in said));
+  const open = selections.findIndex((selection) => selection === 'blank' || !('sealed' in selection));
   if (open >= 0) return { open };
-  return selections.flatMap((said) => (said !== 'blank' && 'sealed' in said ? [said.sealed] : []));
+  return selections.flatMap((selection) => (selection !== 'blank' && 'sealed' in selection ? [selection.sealed] : []));
 }

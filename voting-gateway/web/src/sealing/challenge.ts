@@ -1,12 +1,12 @@
 /** Recomputes the selections of a challenged ballot from its opening (docs/SPEC.md, 20.2). */
 import type { BallotContent, Selection } from '../ballot/ballot';
 import { type Opening, sealedSelections } from './ballot';
-import { ciphertexts, selectionOf, valuesOf } from './contest';
+import { numCiphertexts, selectionOf, valuesOf } from './contest';
 import { keyOf, type Sealing } from './election';
 import { encodePoint, Point, timesPublic, toBigInt } from './group';
 import { ballotContext } from './params';
 
-export type OpeningCode = 'sealed_election' | 'sealed_opening_form' | 'sealed_opening' | 'sealed_selection';
+type OpeningCode = 'sealed_election' | 'sealed_opening_form' | 'sealed_opening' | 'sealed_selection';
 
 /** Why an opening does not open a ballot. */
 export class OpeningError extends Error {
@@ -32,7 +32,7 @@ export function open(election: Sealing, ballot: BallotContent, opening: Opening)
     throw new OpeningError('sealed_opening_form');
   return contests.map((rules, contest) => {
     const [sealed, opened] = [selections[contest]?.options ?? [], opening[contest] ?? []];
-    if (sealed.length !== opened.length || sealed.length !== ciphertexts(rules))
+    if (sealed.length !== opened.length || sealed.length !== numCiphertexts(rules))
       throw new OpeningError('sealed_opening_form', contest);
     for (const [option, { value, randomness }] of opened.entries()) {
       const r = toBigInt(randomness);

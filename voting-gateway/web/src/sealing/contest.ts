@@ -34,7 +34,7 @@ export interface Range {
 }
 
 /** Returns the number of ciphertexts: one per option, and one for blank if allowed. */
-export const ciphertexts = ({ options, allow_blank }: SealedContest): number => options + (allow_blank ? 1 : 0);
+export const numCiphertexts = ({ options, allow_blank }: SealedContest): number => options + (allow_blank ? 1 : 0);
 
 const isBlank = (contest: SealedContest, place: number): boolean => contest.allow_blank && place === contest.options;
 
@@ -55,7 +55,7 @@ export function limitOf({ options, max_value, min, max, allow_blank }: SealedCon
 
 /** The values that a selection encrypts; null if the contest does not accept it. */
 export function valuesOf(contest: SealedContest, selection: Selection): number[] | null {
-  const values = Array.from({ length: ciphertexts(contest) }, () => 0);
+  const values = Array.from({ length: numCiphertexts(contest) }, () => 0);
   if (selection === 'blank') {
     if (!contest.allow_blank) return null;
     values[contest.options] = 1;

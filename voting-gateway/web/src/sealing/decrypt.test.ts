@@ -5,10 +5,10 @@ import { describe, expect, it } from 'vitest';
 import { ballotContent } from '../ballot/ballot';
 import { decode, encode, hex, unhex } from '../ballot/codec';
 import type { Ciphertext } from '../ballot/sealed';
-import { decodeRecord, type ShareOfKey, type TrusteeKey } from './ceremony';
+import { decodeRecord, type KeyShare, type TrusteeKey } from './ceremony';
 import { Ceremony, type CeremonyOutcome } from './ceremony/state';
 import type { SealedContest } from './contest';
-import { combine, decodePart, decrypt, DecryptionError, encodePart, judgeParts, type PartialDecryption, PartialRefusal, verifyPartial } from './decrypt';
+import { combine, decodePart, decrypt, DecryptionError, encodePart, verifyParts, type PartialDecryption, PartialRefusal, verifyPartial } from './decrypt';
 import { DiscreteLog, MAX_TOTAL } from './dlog';
 import { encodePoint, Point, timesPublic, toBigInt, toScalar } from './group';
 import { sumOf, type Term } from './multiply';
@@ -41,12 +41,12 @@ const { contests, election, trustees } = vector;
 /** The ceremony that the key of the vectors comes from. */
 const ceremony = sealedVectors<CeremonyVector>('ceremony').find(({ outcome }) => JSON.stringify(outcome.trustees) === JSON.stringify(trustees));
 const key = ceremony?.outcome.key ?? '';
-const shares: ShareOfKey[] = (ceremony?.shares ?? []).map((share, at) => ({
+const shares: KeyShare[] = (ceremony?.shares ?? []).map((share, at) => ({
   index: at + 1,
   secret: toBigInt(share.slice(-64)),
   public: trustees[at]?.public ?? '',
 }));
-const share = (index: number): ShareOfKey => shares[index - 1] as ShareOfKey;
+const share = (index: number): KeyShare => shares[index - 1] as KeyShare;
 
 function added(): Aggregate {
   const aggregate = new Aggregate(election, contests);
@@ -62,7 +62,7 @@ const sums = (): Aggregate => all;
 const parts = vector.parts.map((bytes) => decodePart(unhex(bytes)));
 const totals = vector.totals.map((contest) => contest.map(BigInt));
 const combined = (given: readonly PartialDecryption[], threshold = 2, least = 1) => {
-  const { good, refused } = judgeParts(trustees, sums(), given);
+  const { good, refused } = verifyParts(trustees, sums(), given);
   return { ...combine(threshold, contests, sums(), good, least), refused };
 };
 const codeOf = (act: () => unknown): string | undefined => {
@@ -153,7 +153,7 @@ describe('decryption', () => {
   });
 
   it('by a key of another ceremony holds for nobody', () => {
-    const other: ShareOfKey = { ...share(1), secret: 12_345n };
+    const other: KeyShare = { ...share(1), secret: 12_345n };
     expect(codeOf(() => verifyPartial(sums(), decrypt(other, sums(), 1), trustees[0] as TrusteeKey))).toBe('sealed_decryption_proof');
   });
 

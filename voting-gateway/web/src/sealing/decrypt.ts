@@ -1,8 +1,8 @@
 /** Threshold decryption of a closed election's sums (docs/SPEC.md, 20.4). */
 import { type Codec, decode, encode, fixed, struct, u16, vec } from '../ballot/codec';
 import { littleEndian, ORDER, point, scalar } from '../ballot/sealed';
-import type { ShareOfKey, TrusteeKey } from './ceremony';
-import { maxValue, ciphertexts, type SealedContest } from './contest';
+import type { KeyShare, TrusteeKey } from './ceremony';
+import { maxValue, numCiphertexts, type SealedContest } from './contest';
 import { DiscreteLog } from './dlog';
 import { decodePoint, type Element, encodePoint, isIdentity, modulo, Point, times, timesPublic, toBigInt, toScalar } from './group';
 import { browserRandom } from './random';
@@ -10,7 +10,7 @@ import type { Aggregate } from './tally';
 import { challenge, number16 } from './transcript';
 
 /** M_l = z_l A for one sum, and the proof that log_G Z_l = log_A M_l. */
-export interface DecryptionShare {
+interface DecryptionShare {
   share: string;
   a: string;
   b: string;
@@ -34,7 +34,7 @@ const MAX_PART_BYTES = 60 * 1024;
 export const decodePart = (bytes: Uint8Array): PartialDecryption => decode(partialDecryption, bytes, MAX_PART_BYTES);
 export const encodePart = (part: PartialDecryption): Uint8Array<ArrayBuffer> => encode(partialDecryption, part);
 
-export type PartialCode = 'sealed_decryption_trustee' | 'sealed_decryption_twice' | 'sealed_decryption_sums' | 'sealed_decryption_proof';
+type PartialCode = 'sealed_decryption_trustee' | 'sealed_decryption_twice' | 'sealed_decryption_sums' | 'sealed_decryption_proof';
 
 /** Why a trustee's part is refused. */
 export class PartialRefusal extends Error {
@@ -66,20 +66,20 @@ function checkGroupSize({ ballots }: Aggregate, least: number): void {
   if (ballots < BigInt(least)) throw new DecryptionError('too_few_ballots', `${ballots} ballots are in the sums, at least ${least} must be`);
 }
 
-function challengeOf(aggregate: Aggregate, [contest, option]: readonly [number, number], trustee: TrusteeKey, said: Omit<DecryptionShare, 'response'>, sum: readonly [string, string]): bigint {
+function challengeOf(aggregate: Aggregate, [contest, option]: readonly [number, number], trustee: TrusteeKey, proof: Omit<DecryptionShare, 'response'>, sum: readonly [string, string]): bigint {
   const place = [number16(contest), number16(option), number16(trustee.index)];
-  return challenge('voting/sealed-decryption-proof/v1', aggregate.electionHash, ...place, trustee.public, ...sum, said.share, said.a, said.b);
+  return challenge('voting/sealed-decryption-proof/v1', aggregate.electionHash, ...place, trustee.public, ...sum, proof.share, proof.a, proof.b);
 }
 
 /** Computes a trustee's partial decryption of locally computed sums, with a random u for each sum. */
-export function decrypt(key: ShareOfKey, aggregate: Aggregate, least: number, random = browserRandom): PartialDecryption {
+export function decrypt(key: KeyShare, aggregate: Aggregate, least: number, random = browserRandom): PartialDecryption {
   checkGroupSize(aggregate, least);
   const contests = aggregate.sums.map((sums, contest) =>
     sums.map(([a, b], option): DecryptionShare => {
       const u = littleEndian(random(64)) % ORDER;
-      const said = { share: encodePoint(times(a, key.secret)), a: encodePoint(times(Point.BASE, u)), b: encodePoint(times(a, u)) };
-      const c = challengeOf(aggregate, [contest, option], key, said, [encodePoint(a), encodePoint(b)]);
-      return { ...said, response: toScalar(u - c * key.secret) };
+      const proof = { share: encodePoint(times(a, key.secret)), a: encodePoint(times(Point.BASE, u)), b: encodePoint(times(a, u)) };
+      const c = challengeOf(aggregate, [contest, option], key, proof, [encodePoint(a), encodePoint(b)]);
+      return { ...proof, response: toScalar(u - c * key.secret) };
     }),
   );
   return { aggregate: aggregate.hash(), trustee: key.index, contests };
@@ -93,12 +93,12 @@ export function verifyPartial(aggregate: Aggregate, part: PartialDecryption, tru
   return aggregate.sums.map((sums, contest) =>
     sums.map(([a, b], option) => {
       const wrong = new PartialRefusal('sealed_decryption_proof', part.trustee, contest, option);
-      const said = part.contests[contest]?.[option];
-      if (!said || !known) throw wrong;
-      const [m, onG, onA] = [said.share, said.a, said.b].map(decodePoint);
+      const proof = part.contests[contest]?.[option];
+      if (!proof || !known) throw wrong;
+      const [m, onG, onA] = [proof.share, proof.a, proof.b].map(decodePoint);
       if (!m || !onG || !onA) throw wrong;
-      const c = challengeOf(aggregate, [contest, option], trustee, said, [encodePoint(a), encodePoint(b)]);
-      const v = toBigInt(said.response);
+      const c = challengeOf(aggregate, [contest, option], trustee, proof, [encodePoint(a), encodePoint(b)]);
+      const v = toBigInt(proof.response);
       const holds =
         timesPublic(Point.BASE, v).add(timesPublic(known, c)).equals(onG) && timesPublic(a, v).add(timesPublic(m, c)).equals(onA);
       if (!holds) throw wrong;
@@ -108,20 +108,20 @@ export function verifyPartial(aggregate: Aggregate, part: PartialDecryption, tru
 }
 
 /** M_l of a trustee, by contest and option. */
-export interface GivenShares {
+interface TrusteeShares {
   trustee: number;
   shares: Element[][];
 }
 
 /** The valid parts, at most one per trustee, and the refusals of the others. */
-export interface JudgedParts {
-  good: GivenShares[];
+interface VerifiedParts {
+  good: TrusteeShares[];
   refused: PartialRefusal[];
 }
 
 /** Verifies partial decryptions, and separates the valid from the invalid. */
-export function judgeParts(trustees: readonly TrusteeKey[], aggregate: Aggregate, parts: readonly PartialDecryption[]): JudgedParts {
-  const good: GivenShares[] = [];
+export function verifyParts(trustees: readonly TrusteeKey[], aggregate: Aggregate, parts: readonly PartialDecryption[]): VerifiedParts {
+  const good: TrusteeShares[] = [];
   const refused: PartialRefusal[] = [];
   for (const part of parts) {
     try {
@@ -145,13 +145,13 @@ export interface Decryption {
 }
 
 /** Combines t verified partial decryptions. */
-export function combine(threshold: number, contests: readonly SealedContest[], aggregate: Aggregate, good: readonly GivenShares[], least: number): Decryption {
+export function combine(threshold: number, contests: readonly SealedContest[], aggregate: Aggregate, good: readonly TrusteeShares[], least: number): Decryption {
   checkGroupSize(aggregate, least);
   if (good.length < threshold) throw new DecryptionError('too_few_parts', `${good.length} trustees gave parts that hold, ${threshold} are needed`);
   const used = [...good].sort((one, other) => one.trustee - other.trustee).slice(0, threshold);
   const indices = used.map(({ trustee }) => trustee);
   const coefficients = indices.map((index) => lagrange(index, indices));
-  const highest = Math.max(...contests.flatMap((rules) => Array.from({ length: ciphertexts(rules) }, (_, place) => maxValue(rules, place))));
+  const highest = Math.max(...contests.flatMap((rules) => Array.from({ length: numCiphertexts(rules) }, (_, place) => maxValue(rules, place))));
   const table = new DiscreteLog(aggregate.weight * BigInt(highest));
   const totals = aggregate.sums.map((sums, contest) =>
     sums.map(([, b], option) => {

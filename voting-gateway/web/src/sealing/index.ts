@@ -10,19 +10,10 @@
  *
  * `electionHash` computes H_E without trusting the server, and `ballotContext` derives the ballots' context from it.
  */
-export {
-  ballotHash,
-  type Challenge,
-  challengeBytes,
-  challengeCodec,
-  MAX_SEALED_BALLOT_BYTES,
-  type Opening,
-  openingCodec,
-} from './ballot';
+export { ballotHash, type Challenge, challengeBytes, challengeCodec } from './ballot';
 export { open, OpeningError } from './challenge';
 export { contestOf, type SealedContest } from './contest';
 export type { Sealing } from './election';
-export { ballotContext, electionHash, type SealedElection } from './params';
-export type { Random } from './random';
-export { PreparedBallot, seal, SealError } from './seal';
+export { ballotContext, electionHash } from './params';
+export { PreparedBallot, seal } from './seal';
 export { BallotRefusal, verify, verifyBatch } from './verify';

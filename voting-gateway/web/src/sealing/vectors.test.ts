@@ -2,7 +2,7 @@
 /** Sealed ballots byte for byte: what this program seals, hashes, verifies and refuses is what the vectors pin. */
 import { describe, expect, it } from 'vitest';
 
-import { ballotContent, type BallotContent, openBallot, type Selection, signBallot, signedBytes } from '../ballot/ballot';
+import { ballotContent, type BallotContent, parseSignedBallot, type Selection, signBallot, signedBytes } from '../ballot/ballot';
 import { codeOfHash } from '../ballot/code';
 import { decode, encode, hex, Malformed, unhex } from '../ballot/codec';
 import { type DefinedContest, definition } from '../ballot/definition';
@@ -138,7 +138,7 @@ describe('ballots', () => {
       expect(hex(sign(seed, signedBytes(ballot)))).toBe(vector.signature);
       const signed = await signBallot(ballot, key);
       expect(hex(signed.bytes)).toBe(vector.hex + vector.signature);
-      const { electionId, hash, code, voter, selections } = await openBallot(signed.bytes, signed.madeAt);
+      const { electionId, hash, code, voter, selections } = await parseSignedBallot(signed.bytes, signed.madeAt);
       const { id, selections: _, ...pinned } = vector;
       expect({ electionId, hash, code, voter }).toEqual({ electionId: id, hash: pinned.hash, code: pinned.code, voter: pinned.voter });
       expect(selections).toEqual(ballot.selections);

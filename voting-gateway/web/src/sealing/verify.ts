@@ -2,7 +2,7 @@
 import type { BallotContent } from '../ballot/ballot';
 import { type Branch, littleEndian, type SealedSelection } from '../ballot/sealed';
 import { sealedSelections } from './ballot';
-import { ciphertexts, limitOf, limitWeight, maxValue, type SealedContest } from './contest';
+import { numCiphertexts, limitOf, limitWeight, maxValue, type SealedContest } from './contest';
 import { keyOf, type Sealing } from './election';
 import { decodePoint, type Element, isIdentity, modulo, Point, timesPublic, toBigInt } from './group';
 import { sumOf, type Term } from './multiply';
@@ -11,7 +11,7 @@ import { browserRandom, type Random } from './random';
 import { limitStatement, optionStatement, type Statement } from './statements';
 import type { Pairs } from './tally';
 
-export type BallotCode =
+type BallotCode =
   | 'sealed_election'
   | 'sealed_contests'
   | 'sealed_open'
@@ -38,7 +38,7 @@ export class BallotRefusal extends Error {
 
 type Pair = [Element, Element];
 
-interface Decoded {
+interface DecodedProof {
   refusal: BallotRefusal;
   /** The weighted ciphertexts whose sum the proof covers. */
   about: readonly (readonly [Pair, bigint])[];
@@ -49,7 +49,7 @@ interface Decoded {
 /** A ballot whose form, points and challenges are right. */
 interface DecodedBallot {
   pairs: Pair[][];
-  proofs: Decoded[];
+  proofs: DecodedProof[];
 }
 
 /** Verifies all proofs of a ballot, and returns its ciphertexts as points. Throws a {@link BallotRefusal}. */
@@ -60,7 +60,7 @@ export function verify(election: Sealing, ballot: BallotContent): Pairs {
 }
 
 /** A failed batch of at most this size is verified ballot by ballot. */
-const SINGLY = 2;
+const MIN_BATCH = 2;
 
 /**
  * Verifies many ballots, with the same verdicts as {@link verify}. It multiplies each equation by 128 random bits and adds them
@@ -85,15 +85,15 @@ function verdictOf<T>(judge: () => T): T | BallotRefusal {
   }
 }
 
-interface Weighed {
+interface WeightedBallot {
   ballot: DecodedBallot;
   terms: Term[];
 }
 
 /** Finds the invalid ballots of a batch by bisection. */
-function search(key: Element, batch: readonly Weighed[], refused: Map<DecodedBallot, BallotRefusal>): void {
+function search(key: Element, batch: readonly WeightedBallot[], refused: Map<DecodedBallot, BallotRefusal>): void {
   if (batch.length === 0 || sumOf(batch.flatMap(({ terms }) => terms)).is0()) return;
-  if (batch.length <= SINGLY) {
+  if (batch.length <= MIN_BATCH) {
     for (const { ballot } of batch) {
       const verdict = verdictOf(() => checkEach(key, ballot.proofs));
       if (verdict instanceof BallotRefusal) refused.set(ballot, verdict);
@@ -106,7 +106,7 @@ function search(key: Element, batch: readonly Weighed[], refused: Map<DecodedBal
 }
 
 /** Returns the randomly weighted terms of a ballot's equations. They sum to zero if all equations hold. */
-function weigh(key: Element, proofs: readonly Decoded[], random: Random): Term[] {
+function weigh(key: Element, proofs: readonly DecodedProof[], random: Random): Term[] {
   const terms: Term[] = [];
   const onPoints = new Map<Element, bigint>();
   const plus = (point: Element, scalar: bigint): void => void onPoints.set(point, (onPoints.get(point) ?? 0n) + scalar);
@@ -136,15 +136,15 @@ function decodeBallot(election: Sealing, ballot: BallotContent): DecodedBallot {
   if (ballot.selections.length !== contests.length) throw new BallotRefusal('sealed_contests');
   const selections = sealedSelections(ballot);
   if (!Array.isArray(selections)) throw new BallotRefusal('sealed_open', selections.open);
-  const said = contests.map((rules, at) => [rules, selections[at] as SealedSelection] as const);
-  for (const [at, [rules, selection]] of said.entries()) checkForm(at, rules, selection);
+  const answers = contests.map((rules, at) => [rules, selections[at] as SealedSelection] as const);
+  for (const [at, [rules, selection]] of answers.entries()) checkForm(at, rules, selection);
   const hash = proofHash(election.electionHash, ballot.voter, ballot.sequence);
-  const decoded = said.map(([rules, selection], at) => decodeContest(hash, key, at, rules, selection));
+  const decoded = answers.map(([rules, selection], at) => decodeContest(hash, key, at, rules, selection));
   return { pairs: decoded.map(({ pairs }) => pairs), proofs: decoded.flatMap(({ proofs }) => proofs) };
 }
 
 function checkForm(contest: number, rules: SealedContest, { options, limit }: SealedSelection): void {
-  if (options.length !== ciphertexts(rules)) throw new BallotRefusal('sealed_options', contest);
+  if (options.length !== numCiphertexts(rules)) throw new BallotRefusal('sealed_options', contest);
   for (const [place, { range }] of options.entries())
     if (range.length !== maxValue(rules, place) + 1) throw new BallotRefusal('sealed_form', contest, place);
   const range = limitOf(rules);
@@ -157,9 +157,9 @@ function decodeContest(
   contest: number,
   rules: SealedContest,
   { options, limit }: SealedSelection,
-): { pairs: Pair[]; proofs: Decoded[] } {
+): { pairs: Pair[]; proofs: DecodedProof[] } {
   const pairs: Pair[] = [];
-  const proofs = options.map(({ ciphertext, range }, place): Decoded => {
+  const proofs = options.map(({ ciphertext, range }, place): DecodedProof => {
     const pair = [ciphertext.alpha, ciphertext.beta].map((point) => {
       const element = decoded(point, contest, place);
       if (isIdentity(point)) throw new BallotRefusal('sealed_identity', contest, place);
@@ -186,7 +186,7 @@ function decoded(point: string, contest?: number, option?: number): Element {
 }
 
 /** Rule 1: the challenges add up to the hash of statement and commitments. */
-function decodeProof(proof: readonly Branch[], statement: Statement, refusal: BallotRefusal): Decoded['branches'] {
+function decodeProof(proof: readonly Branch[], statement: Statement, refusal: BallotRefusal): DecodedProof['branches'] {
   const branches = proof.map(({ a, b, challenge, response }) => ({
     a: decoded(a, refusal.contest, refusal.option),
     b: decoded(b, refusal.contest, refusal.option),
@@ -198,12 +198,12 @@ function decodeProof(proof: readonly Branch[], statement: Statement, refusal: Ba
   return branches;
 }
 
-function checkEach(key: Element, proofs: readonly Decoded[]): void {
+function checkEach(key: Element, proofs: readonly DecodedProof[]): void {
   for (const proof of proofs) checkEquations(key, proof);
 }
 
 /** Rule 2: a = vG + cα and b = vK + c(β − jG) for every value j. */
-function checkEquations(key: Element, { refusal, about, low, branches }: Decoded): void {
+function checkEquations(key: Element, { refusal, about, low, branches }: DecodedProof): void {
   const [alpha, beta] = ([0, 1] as const).map((part) =>
     about.reduce((sum, [pair, weight]) => sum.add(weight === 1n ? pair[part] : timesPublic(pair[part], weight)), Point.ZERO),
   ) as Pair;

@@ -4,11 +4,11 @@ import { tabStorage } from '../storage';
 const PREFIX = 'voting.draft.';
 const keyOf = (accountId: string, electionId: string): string => `${PREFIX}${accountId}.${electionId}`;
 
-export function keepDraft(accountId: string, electionId: string, draft: unknown): void {
+export function storeDraft(accountId: string, electionId: string, draft: unknown): void {
   tabStorage.set(keyOf(accountId, electionId), JSON.stringify(draft));
 }
 
-export function keptDraft(accountId: string, electionId: string): unknown {
+export function loadDraft(accountId: string, electionId: string): unknown {
   return tabStorage.getJson(keyOf(accountId, electionId));
 }
 

@@ -1,21 +1,21 @@
 /** Lists, fetches and creates elections. */
 import { queryOptions } from '@tanstack/react-query';
 import { api } from '../api/client';
-import { answered } from '../api/http';
+import { responseBody } from '../api/http';
 import { isOver } from '../api/phases';
 import type { Contest, Election, ElectionListItem, NewElection, Withdrawal } from '../api/types';
 
 /** Returns the elections that the caller may see. `eligible` marks those that the caller may vote in. */
-export const getElections = (): Promise<ElectionListItem[]> => answered(api.GET('/elections'));
+const getElections = (): Promise<ElectionListItem[]> => responseBody(api.GET('/elections'));
 
-/** Elections that the caller is entitled to vote in. */
+/** Returns the elections that the caller may vote in. No page calls it, but R8.2 of docs/requirements.md requires it. */
 export const getEligibleElections = async (): Promise<ElectionListItem[]> =>
   (await getElections()).filter((election) => election.eligible);
 
 export const getElectionDetails = (id: string): Promise<Election> =>
-  answered(api.GET('/elections/{id}', { params: { path: { id } } }));
+  responseBody(api.GET('/elections/{id}', { params: { path: { id } } }));
 
-export const createElection = (election: NewElection): Promise<Election> => answered(api.POST('/elections', { body: election }));
+export const createElection = (election: NewElection): Promise<Election> => responseBody(api.POST('/elections', { body: election }));
 
 export const electionsQuery = queryOptions({ queryKey: ['elections'], queryFn: getElections });
 
@@ -23,10 +23,10 @@ export const electionQuery = (id: string) =>
   queryOptions({ queryKey: ['election', id], queryFn: () => getElectionDetails(id) });
 
 /** A contest, with its withdrawals since publication. */
-export type Asked = Contest & { gone?: Withdrawal[] };
+export type CurrentContest = Contest & { gone?: Withdrawal[] };
 
 /** Returns the contests with later withdrawals applied. The ballot context is computed from the unchanged `contests`. */
-export const askedOf = ({ contests, withdrawals }: Pick<Election, 'contests' | 'withdrawals'>): Asked[] =>
+export const currentContests = ({ contests, withdrawals }: Pick<Election, 'contests' | 'withdrawals'>): CurrentContest[] =>
   contests.map((contest, place) => {
     const gone = withdrawals.filter(({ contest: of }) => of === place);
     return gone.length === 0 ? contest : { ...contest, withdrawn: [...contest.withdrawn, ...gone.map(({ option }) => option)], gone };

@@ -5,28 +5,28 @@ import type { LiveMessage } from '../live/react';
 import { shareOf } from '../ui/share';
 
 /** An election in the `elections` channel. */
-export type LiveElection = Pick<ElectionListItem, 'id' | 'phase' | 'voted' | 'roll_size'>;
+type LiveElection = Pick<ElectionListItem, 'id' | 'phase' | 'voted' | 'roll_size'>;
 
 export function reduceElections(state: LiveElection[] | undefined, message: LiveMessage): LiveElection[] {
   if (message.kind === 'snapshot') return (message.data as { elections: LiveElection[] }).elections;
-  const { election_id: id, ...news } = message.data as { election_id: string } & Partial<LiveElection>;
+  const { election_id: id, ...update } = message.data as { election_id: string } & Partial<LiveElection>;
   const known = state ?? [];
   if (!known.some((election) => election.id === id)) {
-    return [...known, { phase: 'scheduled', voted: 0, roll_size: 0, ...news, id }];
+    return [...known, { phase: 'scheduled', voted: 0, roll_size: 0, ...update, id }];
   }
-  return known.map((election) => (election.id === id ? { ...election, ...news, id } : election));
+  return known.map((election) => (election.id === id ? { ...election, ...update, id } : election));
 }
 
 /** Updates the phase and turnout in a list from live data. */
 export function withLive(list: ElectionListItem[], live: LiveElection[] | undefined): ElectionListItem[] {
   const byId = new Map(live?.map((election) => [election.id, election]));
   return list.map((election) => {
-    const news = byId.get(election.id);
-    return news ? { ...election, phase: news.phase, voted: news.voted, roll_size: news.roll_size } : election;
+    const update = byId.get(election.id);
+    return update ? { ...election, phase: update.phase, voted: update.voted, roll_size: update.roll_size } : election;
   });
 }
 
-export type Turnout = Pick<Election, 'voted' | 'roll_size'>;
+type Turnout = Pick<Election, 'voted' | 'roll_size'>;
 
 export const reduceTurnout = (_: Turnout | undefined, message: LiveMessage): Turnout => message.data as Turnout;
 
@@ -69,10 +69,10 @@ function baseOf({ share_of: before, roll }: ContestResult, { ballots, weight, bl
 
 function withTally(result: ElectionResult, tally: Tally, rules: readonly Contest[]): ElectionResult {
   const contests = result.contests.map((contest, place): ContestResult => {
-    const news = tally.contests[place];
-    if (!news) return contest;
-    const { votes, ...counts } = news;
-    const base = baseOf(contest, news, rules[place]);
+    const update = tally.contests[place];
+    if (!update) return contest;
+    const { votes, ...counts } = update;
+    const base = baseOf(contest, update, rules[place]);
     const isOut = ({ id }: { id: string }): boolean => rules[place]?.withdrawn.includes(placeOf(id)) ?? false;
     const options = contest.options.map((option) => {
       const now = votes[placeOf(option.id)] ?? option.votes;
@@ -85,7 +85,7 @@ function withTally(result: ElectionResult, tally: Tally, rules: readonly Contest
   return { ...result, total_votes: tally.total_votes, contests, candidates: contests.flatMap((contest) => contest.options) };
 }
 
-export interface LiveBoard {
+interface LiveBoard {
   total: number;
   ballots: ListedBallot[];
 }
@@ -96,7 +96,7 @@ export function reduceBoard(state: LiveBoard | undefined, message: LiveMessage):
   return { total: (state?.total ?? 0) + ballots.length, ballots: [...(state?.ballots ?? []), ...ballots] };
 }
 
-export type OwnBallot = Pick<Receipt, 'election_id' | 'ballot_hash' | 'code'>;
+type OwnBallot = Pick<Receipt, 'election_id' | 'ballot_hash' | 'code'>;
 
 /** The caller's ballots that count, by election. */
 export function reduceMe(state: OwnBallot[] | undefined, message: LiveMessage): OwnBallot[] {

@@ -1,13 +1,13 @@
 /** The network behind the gateway, and the genesis that everything is checked against. */
 import { queryOptions } from '@tanstack/react-query';
-import { answered, publicApi } from '../api/http';
+import { responseBody, publicApi } from '../api/http';
 import { problemFrom, problemOf } from '../api/problem';
 import type { Network } from '../api/types';
-import type { Trusted } from '../ballot';
-import { BASE, nameHere } from '../place';
+import type { TrustRoot } from '../ballot';
+import { BASE, scopedName } from '../basePath';
 import { browserStorage } from '../storage';
 
-export const getNetwork = (): Promise<Network> => answered(publicApi.GET('/network'));
+const getNetwork = (): Promise<Network> => responseBody(publicApi.GET('/network'));
 
 export const networkQuery = queryOptions({ queryKey: ['network'], queryFn: getNetwork, staleTime: 60_000 });
 
@@ -21,12 +21,12 @@ export async function getGenesis(): Promise<Uint8Array> {
 }
 
 /** Fetches the root of trust: the genesis and the handovers. */
-export async function getTrusted(genesis: () => Promise<Uint8Array> = getGenesis): Promise<Trusted> {
-  const [bytes, { epochs }] = await Promise.all([genesis(), answered(publicApi.GET('/network/epochs'))]);
+export async function getTrustRoot(genesis: () => Promise<Uint8Array> = getGenesis): Promise<TrustRoot> {
+  const [bytes, { epochs }] = await Promise.all([genesis(), responseBody(publicApi.GET('/network/epochs'))]);
   return { genesis: bytes, handovers: epochs.flatMap(({ handover }) => handover ?? []) };
 }
 
-const PIN = nameHere('voting.genesis');
+const PIN = scopedName('voting.genesis');
 
 /** Whether this is the pinned genesis. The first one seen is pinned, because a receipt from another network proves nothing here. */
 export function isKnownNetwork(genesis: string): boolean {

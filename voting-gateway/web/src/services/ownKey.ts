@@ -1,7 +1,7 @@
 /** Gets this browser's voter key certified. */
 import { problemFrom } from '../api/problem';
 import type { Election } from '../api/types';
-import { anotherKey, voterKey, type VoterKey } from '../ballot/key';
+import { replaceKey, voterKey, type VoterKey } from '../ballot/key';
 import { certifyKey } from './votes';
 
 /**
@@ -18,7 +18,7 @@ export async function certifiedKey(accountId: string, { id: electionId, my_key: 
     if (code === 'not_on_roll' && known === key.publicKey) return key;
     if (code !== 'key_replaced') throw error;
   }
-  const next = await anotherKey(accountId, electionId, key.publicKey);
+  const next = await replaceKey(accountId, electionId, key.publicKey);
   await certifyKey(electionId, next.publicKey);
   return next;
 }

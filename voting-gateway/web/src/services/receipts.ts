@@ -4,10 +4,10 @@ import { browserStorage } from '../storage';
 
 const keyOf = (accountId: string, electionId: string): string => `voting.receipt.${accountId}.${electionId}`;
 
-export function keepReceipt(accountId: string, receipt: Receipt): void {
+export function storeReceipt(accountId: string, receipt: Receipt): void {
   browserStorage.set(keyOf(accountId, receipt.election_id), JSON.stringify(receipt));
 }
 
-export function keptReceipt(accountId: string, electionId: string): Receipt | null {
+export function loadReceipt(accountId: string, electionId: string): Receipt | null {
   return browserStorage.getJson<Receipt>(keyOf(accountId, electionId));
 }

@@ -1,18 +1,18 @@
 /** Fetches results, the public ballot list and bundles. */
 import { queryOptions } from '@tanstack/react-query';
 import { api } from '../api/client';
-import { answered } from '../api/http';
+import { responseBody } from '../api/http';
 import type { ElectionListItem, ElectionResult, ListedBallot } from '../api/types';
 
-export const getResults = (id: string): Promise<ElectionResult> =>
-  answered(api.GET('/elections/{id}/results', { params: { path: { id } } }));
+const getResults = (id: string): Promise<ElectionResult> =>
+  responseBody(api.GET('/elections/{id}/results', { params: { path: { id } } }));
 
-export const getVotedElections = (): Promise<ElectionListItem[]> => answered(api.GET('/user/voted-elections'));
+const getVotedElections = (): Promise<ElectionListItem[]> => responseBody(api.GET('/user/voted-elections'));
 
 /** Events per request. Not every event is a ballot. */
 const EVENTS_PAGE = 200;
 
-export interface BallotPage {
+interface BallotPage {
   ballots: ListedBallot[];
   /** The cursor of the next page; null at the end. */
   next: string | null;
@@ -21,14 +21,14 @@ export interface BallotPage {
 /** A page of the public ballot list, in the order of the ledger. */
 export async function getBallots(id: string, after: string | null): Promise<BallotPage> {
   const query = { limit: EVENTS_PAGE, ...(after === null ? {} : { after }) };
-  const page = await answered(api.GET('/elections/{id}/events', { params: { path: { id }, query } }));
+  const page = await responseBody(api.GET('/elections/{id}/events', { params: { path: { id }, query } }));
   const ballots = page.events.flatMap((event) => ('ballot_hash' in event ? [event] : []));
   return { ballots, next: page.events.length < EVENTS_PAGE ? null : page.next };
 }
 
 /** Fetches the bundle for offline verification. It requires access to the result. */
 export const getBundle = (id: string): Promise<Blob> =>
-  answered(api.GET('/elections/{id}/bundle', { params: { path: { id }, query: { short: true } }, parseAs: 'blob' })) as Promise<Blob>;
+  responseBody(api.GET('/elections/{id}/bundle', { params: { path: { id }, query: { short: true } }, parseAs: 'blob' })) as Promise<Blob>;
 
 export const resultsQuery = (id: string) => queryOptions({ queryKey: ['results', id], queryFn: () => getResults(id) });
 

@@ -1,42 +1,42 @@
 /** API calls for election proofs, challenges, trustees and the key ceremony. */
 import { api } from '../api/client';
-import { answered, publicApi } from '../api/http';
+import { responseBody, publicApi } from '../api/http';
 import type { Schemas, TrusteeInvitation } from '../api/types';
 import { unhex } from '../ballot/codec';
-import { parts } from '../ballot/hash';
+import { digestParts } from '../ballot/hash';
 
 /** Short form of a key, to compare. */
 export async function fingerprintOf(key: string): Promise<string> {
-  return (await parts('voting/fingerprint/v1', unhex(key))).slice(0, 16);
+  return (await digestParts('voting/fingerprint/v1', unhex(key))).slice(0, 16);
 }
 
 /** Returns the proof that a quorum has certified an election, in base64. */
 export const getElectionProof = async (id: string): Promise<string> =>
-  (await answered(api.GET('/elections/{id}/proof', { params: { path: { id } } }))).proof;
+  (await responseBody(api.GET('/elections/{id}/proof', { params: { path: { id } } }))).proof;
 
 /** Opens a ballot instead of casting it: it is void from then on. */
 export const postChallenge = async (id: string, entry: string): Promise<void> => {
-  await answered(api.POST('/elections/{id}/challenges', { params: { path: { id } }, body: { entry } }));
+  await responseBody(api.POST('/elections/{id}/challenges', { params: { path: { id } }, body: { entry } }));
 };
 
 /** Excludes the trustees that the ceremony waits for. */
-export const leaveOutAwaited = async (id: string): Promise<void> => {
-  await answered(api.POST('/elections/{id}/ceremony/close', { params: { path: { id } } }));
+export const excludeMissingTrustees = async (id: string): Promise<void> => {
+  await responseBody(api.POST('/elections/{id}/ceremony/close', { params: { path: { id } } }));
 };
 
 /** Fetches the ceremony's record. Replay it before trusting it. */
 export const getCeremony = (id: string): Promise<Schemas['CeremonyModel']> =>
-  answered(publicApi.GET('/elections/{id}/ceremony', { params: { path: { id } } }));
+  responseBody(publicApi.GET('/elections/{id}/ceremony', { params: { path: { id } } }));
 
 /** Fetches the invitation behind a trustee's link. */
 export const getTrusteeInvitation = (id: string, code: string): Promise<TrusteeInvitation> =>
-  answered(publicApi.POST('/elections/{id}/trustees/invitation', { params: { path: { id } }, body: { code } }));
+  responseBody(publicApi.POST('/elections/{id}/trustees/invitation', { params: { path: { id } }, body: { code } }));
 
 /** Sends a trustee's public key, authorized by the code of their link. */
 export const sendTrusteeKey = (id: string, code: string, key: string): Promise<TrusteeInvitation> =>
-  answered(publicApi.PUT('/elections/{id}/trustees/key', { params: { path: { id } }, body: { code, key } }));
+  responseBody(publicApi.PUT('/elections/{id}/trustees/key', { params: { path: { id } }, body: { code, key } }));
 
 /** Sends a ceremony step or a partial decryption. Its signature authenticates it. */
 export const postTrusteeStep = async (id: string, entry: string): Promise<void> => {
-  await answered(publicApi.POST('/elections/{id}/trustees', { params: { path: { id } }, body: { entry } }));
+  await responseBody(publicApi.POST('/elections/{id}/trustees', { params: { path: { id } }, body: { entry } }));
 };

@@ -1,28 +1,28 @@
 /** Casts ballots, and fetches their status and receipts. Casting needs no session: the signature authenticates it. */
 import { api } from '../api/client';
-import { answered, publicApi } from '../api/http';
+import { responseBody, publicApi } from '../api/http';
 import { Problem, problemFrom, problemOf } from '../api/problem';
 import type { BallotStatus, Receipt } from '../api/types';
-import type { SealedBallot } from '../ballot';
+import type { SignedBallot } from '../ballot';
 
 /** After this timeout the outcome is unknown, and the caller must query the status. */
-const ANSWER_MS = 15_000;
+const CAST_TIMEOUT_MS = 15_000;
 
 /** After `pending`, query the status or resend the same bytes. */
 export type Cast = { outcome: 'recorded'; receipt: Receipt } | { outcome: 'pending' };
 
 /** Has the voter's key certified for an election. Repeating it with the same key changes nothing. */
 export async function certifyKey(electionId: string, publicKey: string): Promise<void> {
-  await answered(api.POST('/elections/{id}/key', { params: { path: { id: electionId } }, body: { key: publicKey } }));
+  await responseBody(api.POST('/elections/{id}/key', { params: { path: { id: electionId } }, body: { key: publicKey } }));
 }
 
 /** Casts a ballot. The same bytes count once however often they are sent. */
-export async function submitVote(electionId: string, ballot: SealedBallot): Promise<Cast> {
+export async function submitVote(electionId: string, ballot: SignedBallot): Promise<Cast> {
   const call = publicApi.PUT('/votes/{election_id}', {
     params: { path: { election_id: electionId } },
     // Repeat open selections, so that the gateway can compare them with the bytes.
-    body: { ballot: ballot.base64, ...(ballot.selections.some((said) => said !== 'blank' && 'sealed' in said) ? {} : { selections: ballot.selections }) },
-    signal: AbortSignal.timeout(ANSWER_MS),
+    body: { ballot: ballot.base64, ...(ballot.selections.some((selection) => selection !== 'blank' && 'sealed' in selection) ? {} : { selections: ballot.selections }) },
+    signal: AbortSignal.timeout(CAST_TIMEOUT_MS),
   });
   const { data, error, response } = await call.catch((thrown: unknown) => {
     throw problemFrom(thrown);
@@ -33,11 +33,11 @@ export async function submitVote(electionId: string, ballot: SealedBallot): Prom
 
 /** Fetches a ballot's status by hash or code. */
 export const getBallotStatus = (ballot: string): Promise<BallotStatus> =>
-  answered(publicApi.GET('/ballots/{hash}', { params: { path: { hash: ballot } } }));
+  responseBody(publicApi.GET('/ballots/{hash}', { params: { path: { hash: ballot } } }));
 
 /** The receipt of a recorded ballot, by hash or code. */
 export const getReceipt = (ballot: string): Promise<Receipt> =>
-  answered(publicApi.GET('/ballots/{hash}/receipt', { params: { path: { hash: ballot } } }));
+  responseBody(publicApi.GET('/ballots/{hash}/receipt', { params: { path: { hash: ballot } } }));
 
 /** Parses a receipt file written by this application or by `voting`. Throws `Problem`. */
 export function parseReceipt(text: string): Receipt {

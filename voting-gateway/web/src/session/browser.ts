@@ -1,20 +1,20 @@
 /** The browser's implementation of the session's seams. */
-import { answered, done, publicApi } from '../api/http';
-import { nameHere } from '../place';
+import { responseBody, expectSuccess, publicApi } from '../api/http';
+import { scopedName } from '../basePath';
 import { browserStorage, tabStorage } from '../storage';
 import type { AuthApi, SessionSeams, TabMessage, VotingLink } from './session';
 
-const LOCK = nameHere('voting-session');
-const HINT = nameHere('voting.signed-in');
-const LINK = nameHere('voting.link');
+const LOCK = scopedName('voting-session');
+const HINT = scopedName('voting.signed-in');
+const LINK = scopedName('voting.link');
 
 const api: AuthApi = {
-  login: (email, password) => answered(publicApi.POST('/auth/login', { body: { email, password } })),
+  login: (email, password) => responseBody(publicApi.POST('/auth/login', { body: { email, password } })),
   // `keepalive` ensures that the new cookie is stored even if the user leaves the page.
-  refresh: () => answered(publicApi.POST('/auth/refresh', { body: {}, keepalive: true })),
-  enter: ({ code, electionId }) => answered(publicApi.POST('/auth/link', { body: { code, election_id: electionId } })),
+  refresh: () => responseBody(publicApi.POST('/auth/refresh', { body: {}, keepalive: true })),
+  enter: ({ code, electionId }) => responseBody(publicApi.POST('/auth/link', { body: { code, election_id: electionId } })),
   logout: (token, everywhere) =>
-    done(
+    expectSuccess(
       publicApi.POST(everywhere ? '/auth/logout-everywhere' : '/auth/logout', { headers: { authorization: `Bearer ${token}` } }),
     ),
 };

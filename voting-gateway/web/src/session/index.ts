@@ -4,8 +4,6 @@ import type { Account } from '../api/types';
 import { browserSeams } from './browser';
 import { SessionService, type SessionState } from './session';
 
-export type { SessionState } from './session';
-
 export const session = new SessionService(browserSeams());
 
 export function useSession(): SessionState {

@@ -1,5 +1,5 @@
 /** A labelled bar chart that illustrates an adjacent table. */
-export interface Bar {
+interface Bar {
   id: string;
   label: string;
   value: string;

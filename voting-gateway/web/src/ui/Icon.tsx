@@ -15,7 +15,7 @@ const PATHS = {
   download: 'M12 4v11M7 10.500l5 5 5-5M5 20h14',
 } as const;
 
-export type IconName = keyof typeof PATHS;
+type IconName = keyof typeof PATHS;
 
 export function Icon({ name }: { name: IconName }) {
   return (

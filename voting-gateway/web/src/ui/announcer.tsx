@@ -2,9 +2,9 @@
 import { useEffect, useState } from 'react';
 
 /** Time that a screen reader needs to notice a message before the next replaces it. */
-const APART_MS = 900;
+const MESSAGE_GAP_MS = 900;
 /** A message is cleared after this, so that reading through the page does not repeat it. */
-const KEPT_MS = 3_000;
+const CLEAR_AFTER_MS = 3_000;
 
 const queue: string[] = [];
 let speak: (() => void) | null = null;
@@ -23,11 +23,11 @@ export function Announcer() {
       timer = null;
       const first = queue.shift();
       if (first === undefined) {
-        old = setTimeout(() => setMessage(''), KEPT_MS - APART_MS);
+        old = setTimeout(() => setMessage(''), CLEAR_AFTER_MS - MESSAGE_GAP_MS);
         return;
       }
       setMessage(first);
-      timer = setTimeout(next, APART_MS);
+      timer = setTimeout(next, MESSAGE_GAP_MS);
     };
     speak = () => {
       clearTimeout(old);

@@ -91,12 +91,12 @@ function Item({ election, group }: { election: ElectionListItem; group: Group })
         </div>
         {election.description && <p className="election-text">{election.description}</p>}
         <p className="small muted">
-          {group === 'drafts' ? t('draftHint') : <When election={election} over={group === 'finished'} />}
+          {group === 'drafts' ? t('draftHint') : <RelevantDate election={election} over={group === 'finished'} />}
         </p>
       </div>
       <div className="election-end">
         {group !== 'drafts' && <Turnout phase={election.phase} voted={election.voted} roll={election.roll_size} />}
-        <Next election={election} />
+        <NextButton election={election} />
         {group === 'finished' && (
           <ButtonLink to={`/app/admin/new?from=${election.id}`} label={t('templateOf', { title: election.title })}>
             {t('template')}
@@ -107,7 +107,7 @@ function Item({ election, group }: { election: ElectionListItem; group: Group })
   );
 }
 
-function When({ election, over }: { election: ElectionListItem; over: boolean }) {
+function RelevantDate({ election, over }: { election: ElectionListItem; over: boolean }) {
   const t = useTranslations('admin.list');
   if (over) {
     return (
@@ -124,15 +124,15 @@ function When({ election, over }: { election: ElectionListItem; over: boolean })
   );
 }
 
-const NEXT: Record<string, 'edit' | 'certify' | 'publish'> = { draft: 'edit', closed: 'certify', tallied: 'publish' };
+const NEXT_ACTION: Record<string, 'edit' | 'certify' | 'publish'> = { draft: 'edit', closed: 'certify', tallied: 'publish' };
 
 /** Returns the next action for an election, or `manage` if none is due. */
 export function nextOf({ phase, secrecy }: Pick<ElectionListItem, 'phase' | 'secrecy'>): 'edit' | 'certify' | 'publish' | 'manage' {
   // A closed sealed election waits for its trustees.
-  return phase === 'closed' && secrecy === 'sealed' ? 'manage' : (NEXT[phase] ?? 'manage');
+  return phase === 'closed' && secrecy === 'sealed' ? 'manage' : (NEXT_ACTION[phase] ?? 'manage');
 }
 
-function Next({ election }: { election: ElectionListItem }) {
+function NextButton({ election }: { election: ElectionListItem }) {
   const t = useTranslations('admin.list');
   const { id, title } = election;
   const next = nextOf(election);

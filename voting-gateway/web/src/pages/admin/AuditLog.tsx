@@ -54,13 +54,13 @@ const cellsOf = ({ number, at, who, what, about, outcome, times }: LogLine, regi
   <time key="at" dateTime={at}>
     {formatMoment(at, region)}
   </time>,
-  <Known key="what" group="events" word={what} more={about} />,
-  <Known key="outcome" group="outcomes" word={outcome} more={times === undefined ? undefined : `× ${formatNumber(times, region)}`} />,
+  <LogTerm key="what" group="events" word={what} more={about} />,
+  <LogTerm key="outcome" group="outcomes" word={outcome} more={times === undefined ? undefined : `× ${formatNumber(times, region)}`} />,
   who ?? '',
 ];
 
 /** A log term: translated if possible, and verbatim otherwise. */
-function Known({ group, word, more }: { group: 'events' | 'outcomes'; word: string; more?: string }) {
+function LogTerm({ group, word, more }: { group: 'events' | 'outcomes'; word: string; more?: string }) {
   const t = useTranslations();
   const key = `admin.log.${group}.${word}` as MessageKey;
   const isKnown = /^[a-z]+$/.test(word) && t.has(key);

@@ -3,9 +3,9 @@ import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Link } from 'wouter';
 import type { Election, Sealing } from '../../api/types';
-import { HOME } from '../../place';
+import { HOME } from '../../basePath';
 import { getElectionDetails } from '../../services/elections';
-import { leaveOutAwaited } from '../../services/sealing';
+import { excludeMissingTrustees } from '../../services/sealing';
 import { Button } from '../../ui/Button';
 import { CopyButton } from '../../ui/CopyButton';
 import { toast } from '../../ui/toasts';
@@ -23,7 +23,7 @@ interface CeremonyActionsProps {
 export function CeremonyActions({ election, sealing, onChanged }: CeremonyActionsProps) {
   const t = useTranslations('admin.ceremony');
   const queries = useQueryClient();
-  const [asked, setAsked] = useState<'announce' | 'leaveOut' | null>(null);
+  const [dialog, setDialog] = useState<'announce' | 'leaveOut' | null>(null);
   const { id, context, roll_size: count } = election;
   const trustees = `/app/trustee/${id}`;
   const step = stepOf(sealing);
@@ -31,13 +31,13 @@ export function CeremonyActions({ election, sealing, onChanged }: CeremonyAction
   const left = sealing.trustees.filter(({ active, number }) => active && !sealing.waits_for.includes(number)).length;
   // Enough trustees must remain to decrypt.
   const canLeaveOut = step !== null && step !== 'sign' && sealing.waits_for.length > 0 && left >= sealing.threshold;
-  const done = (said: 'announced' | 'leftOut') => (answer: Election) => {
-    setAsked(null);
+  const done = (message: 'announced' | 'leftOut') => (answer: Election) => {
+    setDialog(null);
     queries.setQueryData(['election', id], answer);
     onChanged();
-    toast(t(said));
+    toast(t(message));
   };
-  const common = { onFailed: onChanged, onLeave: () => setAsked(null) };
+  const common = { onFailed: onChanged, onLeave: () => setDialog(null) };
   return (
     <div className="stack">
       <p>{t(step === null ? 'done' : 'next')}</p>
@@ -52,29 +52,29 @@ export function CeremonyActions({ election, sealing, onChanged }: CeremonyAction
         </div>
       )}
       <div className="row">
-        <Button variant="primary" large aria-disabled={step !== null} onClick={() => setAsked('announce')}>
+        <Button variant="primary" large aria-disabled={step !== null} onClick={() => setDialog('announce')}>
           {t('announce')}
         </Button>
         {canLeaveOut && (
-          <Button className="danger-text" aria-label={t('leaveOutLabel', { names })} onClick={() => setAsked('leaveOut')}>
+          <Button className="danger-text" aria-label={t('leaveOutLabel', { names })} onClick={() => setDialog('leaveOut')}>
             {t('leaveOut')}
           </Button>
         )}
       </div>
       {step !== null && <p className="small muted">{t(step === 'sign' ? 'signHint' : 'notYet')}</p>}
       <p className="small muted">{t('editHint')}</p>
-      {asked === 'announce' && (
+      {dialog === 'announce' && (
         <ActionDialog {...common} title={t('announceTitle')} action={t('announce')} run={() => publishElection(id, context)} onDone={done('announced')}>
           <p>{t('announceBody', { count })}</p>
         </ActionDialog>
       )}
-      {asked === 'leaveOut' && (
+      {dialog === 'leaveOut' && (
         <ActionDialog
           {...common}
           title={t('leaveOutTitle')}
           action={t('leaveOut')}
           run={async () => {
-            await leaveOutAwaited(id);
+            await excludeMissingTrustees(id);
             return getElectionDetails(id);
           }}
           onDone={done('leftOut')}

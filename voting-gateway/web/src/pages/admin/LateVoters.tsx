@@ -8,9 +8,9 @@ import { Field } from '../../ui/Field';
 import { Notice } from '../../ui/Notice';
 import { toast } from '../../ui/toasts';
 import { AdminProblem } from './AdminProblem';
-import { ListEntry, useLooked } from './ListEntry';
-import { answerLateRequest, askToAddVoters, lateRequestsQuery } from './service';
-import { isWaiting, NO_LIST } from './voterList';
+import { ListEntry, useListPreview } from './ListEntry';
+import { answerLateRequest, requestLateVoters, lateRequestsQuery } from './service';
+import { hasContent, NO_LIST } from './voterList';
 
 /** The pending requests, and the form for a new one. */
 export function LateVoters({ id }: { id: string }) {
@@ -21,10 +21,10 @@ export function LateVoters({ id }: { id: string }) {
   return (
     <>
       {waiting.map((request) => (
-        <Waiting key={request.number} id={id} request={request} />
+        <PendingRequest key={request.number} id={id} request={request} />
       ))}
       {isAsking ? (
-        <Ask id={id} onLeave={() => setIsAsking(false)} />
+        <RequestForm id={id} onLeave={() => setIsAsking(false)} />
       ) : (
         <div>
           <Button onClick={() => setIsAsking(true)}>{t('ask')}</Button>
@@ -34,7 +34,7 @@ export function LateVoters({ id }: { id: string }) {
   );
 }
 
-function Waiting({ id, request }: { id: string; request: LateRequest }) {
+function PendingRequest({ id, request }: { id: string; request: LateRequest }) {
   const t = useTranslations('admin.late');
   const queries = useQueryClient();
   const answering = useMutation({
@@ -71,21 +71,21 @@ function Waiting({ id, request }: { id: string; request: LateRequest }) {
   );
 }
 
-function Ask({ id, onLeave }: { id: string; onLeave: () => void }) {
+function RequestForm({ id, onLeave }: { id: string; onLeave: () => void }) {
   const t = useTranslations('admin');
   const queries = useQueryClient();
   const [list, setList] = useState(NO_LIST);
   const [reason, setReason] = useState('');
-  const looked = useLooked(id, list);
+  const previewState = useListPreview(id, list);
   const asking = useMutation({
-    mutationFn: () => askToAddVoters(id, list, reason.trim()),
+    mutationFn: () => requestLateVoters(id, list, reason.trim()),
     onSuccess: () => {
       toast(t('late.askedSaid'));
       onLeave();
     },
     onSettled: () => void queries.invalidateQueries({ queryKey: ['voters', id] }),
   });
-  const canAsk = looked.isGood && looked.preview !== undefined && looked.preview.added > 0 && reason.trim() !== '';
+  const canAsk = previewState.isGood && previewState.preview !== undefined && previewState.preview.added > 0 && reason.trim() !== '';
   return (
     <div className="card stack">
       <p>{t('late.hint')}</p>
@@ -95,7 +95,7 @@ function Ask({ id, onLeave }: { id: string; onLeave: () => void }) {
           asking.reset();
           setList(changed);
         }}
-        looked={looked}
+        previewState={previewState}
         error={asking.error}
         onRetry={() => asking.mutate()}
       />
@@ -105,7 +105,7 @@ function Ask({ id, onLeave }: { id: string; onLeave: () => void }) {
           {t('late.send')}
         </Button>
         <Button variant="quiet" onClick={onLeave}>
-          {t(isWaiting(list) ? 'voters.discard' : 'voters.leave')}
+          {t(hasContent(list) ? 'voters.discard' : 'voters.leave')}
         </Button>
       </div>
     </div>

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useTranslations } from 'use-intl';
-import { askBeforeLeaving } from '../../app/leaving';
+import { askBeforeLeaving } from '../../app/leavePrompt';
 import { Button } from '../../ui/Button';
 import { Dialog } from '../../ui/Dialog';
 

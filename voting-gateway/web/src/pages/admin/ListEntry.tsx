@@ -9,64 +9,64 @@ import { AdminProblem } from './AdminProblem';
 import { TextArea } from './fields';
 import { previewVoters } from './service';
 import { ListPreview } from './steps/ListPreview';
-import { isWaiting, type VoterList } from './voterList';
+import { hasContent, type VoterList } from './voterList';
 
 /** Debounce delay before requesting a preview. */
-const TYPING_MS = 300;
+const DEBOUNCE_MS = 300;
 /** The accepted file types. */
-const KINDS = '.csv,.tsv,.txt,.xlsx,.xls,.xlsb,.ods,text/csv,text/plain';
+const FILE_TYPES = '.csv,.tsv,.txt,.xlsx,.xls,.xlsb,.ods,text/csv,text/plain';
 
 /** The state of the preview request. */
-interface Looked {
+interface PreviewState {
   preview: Preview | undefined;
   error: unknown;
-  again: () => void;
+  retry: () => void;
   /** Whether the list can be imported unchanged. */
   isGood: boolean;
 }
 
 /** Returns the list, debounced while the user types. */
-function useSettled(list: VoterList): VoterList {
+function useDebounced(list: VoterList): VoterList {
   const [settled, setSettled] = useState(list);
   useEffect(() => {
-    const timer = setTimeout(() => setSettled(list), list.text === settled.text ? 0 : TYPING_MS);
+    const timer = setTimeout(() => setSettled(list), list.text === settled.text ? 0 : DEBOUNCE_MS);
     return () => clearTimeout(timer);
   }, [list, settled.text]);
   return settled;
 }
 
 /** Requests a preview of a list. */
-export function useLooked(id: string, list: VoterList): Looked {
-  const settled = useSettled(list);
+export function useListPreview(id: string, list: VoterList): PreviewState {
+  const settled = useDebounced(list);
   const { file, text, columns } = settled;
-  const looking = useQuery({
+  const query = useQuery({
     queryKey: ['voters', id, 'preview', file && [file.name, file.size, file.lastModified], text, columns],
     queryFn: () => previewVoters(id, settled),
-    enabled: isWaiting(settled),
-    placeholderData: isWaiting(settled) ? keepPreviousData : undefined,
+    enabled: hasContent(settled),
+    placeholderData: hasContent(settled) ? keepPreviousData : undefined,
     retry: false,
     gcTime: 0,
   });
-  const isLooking = isWaiting(list) && (settled !== list || looking.isFetching);
-  const preview = isWaiting(list) && !looking.error ? looking.data : undefined;
+  const isLoading = hasContent(list) && (settled !== list || query.isFetching);
+  const preview = hasContent(list) && !query.error ? query.data : undefined;
   return {
     preview,
-    error: isWaiting(list) && !isLooking ? looking.error : null,
-    again: () => void looking.refetch(),
-    isGood: preview !== undefined && !isLooking && preview.problems === 0,
+    error: hasContent(list) && !isLoading ? query.error : null,
+    retry: () => void query.refetch(),
+    isGood: preview !== undefined && !isLoading && preview.problems === 0,
   };
 }
 
 interface ListEntryProps {
   list: VoterList;
   onList: (list: VoterList) => void;
-  looked: Looked;
+  previewState: PreviewState;
   /** The error of a failed import. */
   error: unknown;
   onRetry: () => void;
 }
 
-export function ListEntry({ list, onList, looked, error, onRetry }: ListEntryProps) {
+export function ListEntry({ list, onList, previewState, error, onRetry }: ListEntryProps) {
   const t = useTranslations('admin.voters');
   const fileId = useId();
   return (
@@ -90,7 +90,7 @@ export function ListEntry({ list, onList, looked, error, onRetry }: ListEntryPro
           id={fileId}
           className="input"
           type="file"
-          accept={KINDS}
+          accept={FILE_TYPES}
           onChange={(event) => {
             const file = event.target.files?.[0];
             if (file) onList({ text: '', file, columns: null });
@@ -100,8 +100,8 @@ export function ListEntry({ list, onList, looked, error, onRetry }: ListEntryPro
         />
       </div>
       {error != null && <AdminProblem error={error} onRetry={onRetry} />}
-      {error == null && looked.error != null && <Unreadable error={looked.error} onRetry={looked.again} />}
-      {looked.preview && <ListPreview preview={looked.preview} onColumns={(columns) => onList({ ...list, columns })} />}
+      {error == null && previewState.error != null && <Unreadable error={previewState.error} onRetry={previewState.retry} />}
+      {previewState.preview && <ListPreview preview={previewState.preview} onColumns={(columns) => onList({ ...list, columns })} />}
     </>
   );
 }

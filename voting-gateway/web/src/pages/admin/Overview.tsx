@@ -9,9 +9,9 @@ import { revoteOf, timingOf, visibilityOf } from '../../api/enums';
 import { isCancelled, isDraft, isOver } from '../../api/phases';
 import type { Election } from '../../api/types';
 import { useLive } from '../../app/live';
-import { usePhaseNews } from '../../app/phaseNews';
-import { withWords } from '../../i18n/sections';
-import { HOME } from '../../place';
+import { useRefetchOnChange } from '../../app/electionUpdates';
+import { withTexts } from '../../i18n/sections';
+import { HOME } from '../../basePath';
 import { electionQuery } from '../../services/elections';
 import { reduceTurnout } from '../../services/live';
 import { getBundle } from '../../services/results';
@@ -24,11 +24,11 @@ import { Page } from '../../ui/Page';
 import { saveFile } from '../../ui/saveFile';
 import { Forbidden } from '../Forbidden';
 import { PhaseChip } from '../elections/PhaseChip';
-import { AddedLater } from '../elections/AddedLater';
+import { RollExtensions } from '../elections/RollExtensions';
 import { FrozenRoll } from '../elections/FrozenRoll';
-import { LeftOut } from '../elections/LeftOut';
+import { WithdrawnOptions } from '../elections/WithdrawnOptions';
 import { SealingCard } from '../sealed';
-import { pollOf } from '../sealed/sealing';
+import { pollInterval } from '../sealed/sealing';
 import { AdminProblem } from './AdminProblem';
 import { LateVoters } from './LateVoters';
 import { Roll } from './Roll';
@@ -40,7 +40,7 @@ import { Withdrawals } from './Withdrawals';
 export default function Overview() {
   const { id = '' } = useParams();
   const t = useTranslations('admin.overview');
-  const query = useQuery({ ...electionQuery(id), refetchInterval: ({ state }) => pollOf(state.data) });
+  const query = useQuery({ ...electionQuery(id), refetchInterval: ({ state }) => pollInterval(state.data) });
   return (
     <LoadedPage query={query} title={t('title')}>
       {(election) => (election.managed ? <Details election={election} /> : <Forbidden />)}
@@ -48,11 +48,11 @@ export default function Overview() {
   );
 }
 
-const Helpers = lazy(() => withWords('people', () => import('../people/Helpers')));
+const Helpers = lazy(() => withTexts('people', () => import('../people/Helpers')));
 
 function Details({ election }: { election: Election }) {
   const t = useTranslations();
-  usePhaseNews(election);
+  useRefetchOnChange(election);
   const live = useLive(isDraft(election.phase) ? null : `election:${election.id}:turnout`, reduceTurnout);
   const turnout = live.data ?? election;
   const queries = useQueryClient();
@@ -135,8 +135,8 @@ function Facts({ election }: { election: Election }) {
             <dd>{election.certified}</dd>
           </>
         )}
-        <AddedLater extensions={election.roll_extensions} />
-        <LeftOut withdrawals={election.withdrawals} />
+        <RollExtensions extensions={election.roll_extensions} />
+        <WithdrawnOptions withdrawals={election.withdrawals} />
         <FrozenRoll root={election.frozen_roll} />
       </dl>
     </div>

@@ -43,8 +43,8 @@ export function VoterDialog({ election, voter, isChangeable, onLeave }: VoterDia
     setOpen(false);
     setTimeout(onLeave);
   };
-  const done = (said: string) => (): void => {
-    toast(said);
+  const done = (message: string) => (): void => {
+    toast(message);
     leave();
     void queries.invalidateQueries({ queryKey: ['voters', election] });
     void queries.invalidateQueries({ queryKey: ['elections'] });

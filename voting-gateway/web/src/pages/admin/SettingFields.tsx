@@ -2,27 +2,27 @@ import { useTranslations } from 'use-intl';
 import type { Method } from '../../api/types';
 import type { MessageKey } from '../../i18n/messages';
 import { SelectField } from './fields';
-import { settingsOf, type SaidSettings } from './settings';
+import { settingsOf, type SettingValues } from './settings';
 
 interface SettingFieldsProps {
   method: Method;
   /** Whether to offer the settings for paper ballots, such as overvotes. */
   onPaper: boolean;
-  said: SaidSettings;
-  onChange: (said: SaidSettings) => void;
+  settings: SettingValues;
+  onChange: (settings: SettingValues) => void;
 }
 
 /** A select field for each setting of a count method. */
-export function SettingFields({ method, onPaper, said, onChange }: SettingFieldsProps) {
+export function SettingFields({ method, onPaper, settings, onChange }: SettingFieldsProps) {
   const t = useTranslations();
   const words = (name: string, value: string): string => t(`admin.questions.settings.${name}.${value}` as MessageKey);
   return settingsOf(method, onPaper).map(([name, values]) => (
     <SelectField
       key={name}
       label={words(name, 'title')}
-      value={said[name] ?? ''}
+      value={settings[name] ?? ''}
       options={[{ value: '', label: t('admin.questions.asUsual') }, ...values.map((value) => ({ value, label: words(name, value) }))]}
-      onChange={(value) => onChange({ ...said, [name]: value })}
+      onChange={(value) => onChange({ ...settings, [name]: value })}
     />
   ));
 }

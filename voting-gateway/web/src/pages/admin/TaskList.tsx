@@ -14,20 +14,20 @@ import { toast } from '../../ui/toasts';
 import { Turnout } from '../elections/Turnout';
 import { mailingsQuery } from '../mail/service';
 import { AdminProblem } from './AdminProblem';
-import { Asked, type Act } from './Asked';
+import { ConfirmAct, type Act } from './ConfirmAct';
 import { CeremonyActions } from './CeremonyActions';
 import { publishIssues } from './checklist';
 import { draftFrom, isChangeable } from './draft';
 import { useIssueText } from './IssueList';
 import { noteLetters, reachQuery } from './service';
 import { TrusteeLinks } from './TrusteeLinks';
-import { nextOf, tasksOf, type Deed, type Note, type Task } from './tasks';
+import { nextOf, tasksOf, type TaskAction, type Note, type Task } from './tasks';
 
 /** Mail is sent and bounces in the background, so poll for it. */
-const LOOK_MS = 5_000;
+const POLL_MS = 5_000;
 
 /** The secondary actions of each phase. */
-const BESIDE: Record<string, Act[]> = {
+const SECONDARY_ACTS: Record<string, Act[]> = {
   draft: ['delete'],
   ready: ['delete'],
   scheduled: ['prolong', 'cancel'],
@@ -46,13 +46,13 @@ export function TaskList({ election, voted, roll }: TaskListProps) {
   const queries = useQueryClient();
   const now = useNow(30_000);
   const [, navigate] = useLocation();
-  const [asked, setAsked] = useState<Act | null>(null);
+  const [pendingAct, setPendingAct] = useState<Act | null>(null);
   const { id, phase } = election;
-  const reach = useQuery({ ...reachQuery(id), refetchInterval: LOOK_MS });
-  const mails = useQuery({ ...mailingsQuery(id), refetchInterval: LOOK_MS });
+  const reach = useQuery({ ...reachQuery(id), refetchInterval: POLL_MS });
+  const mails = useQuery({ ...mailingsQuery(id), refetchInterval: POLL_MS });
   const refresh = (): void => void queries.invalidateQueries();
   const done = (act: Act, answer: Election): void => {
-    setAsked(null);
+    setPendingAct(null);
     if (act === 'delete') {
       navigate('/app/admin');
       queries.removeQueries({ queryKey: ['election', id] });
@@ -83,7 +83,7 @@ export function TaskList({ election, voted, roll }: TaskListProps) {
                   )}
                   <ol className="timeline">
                     {tasks.map((task) => (
-                      <Item key={task.name} task={task} isNext={task === next} election={election} voted={voted} roll={roll} onAsk={setAsked} onChanged={refresh} />
+                      <Item key={task.name} task={task} isNext={task === next} election={election} voted={voted} roll={roll} onAsk={setPendingAct} onChanged={refresh} />
                     ))}
                   </ol>
                 </>
@@ -93,13 +93,13 @@ export function TaskList({ election, voted, roll }: TaskListProps) {
         )}
       </Loaded>
       <div className="row">
-        {BESIDE[phase]?.map((act) => (
-          <Button key={act} variant="quiet" className={act === 'prolong' ? undefined : 'danger-text'} onClick={() => setAsked(act)}>
+        {SECONDARY_ACTS[phase]?.map((act) => (
+          <Button key={act} variant="quiet" className={act === 'prolong' ? undefined : 'danger-text'} onClick={() => setPendingAct(act)}>
             {t(act)}
           </Button>
         ))}
       </div>
-      {asked && <Asked act={asked} election={election} voted={voted} onDone={done} onFailed={refresh} onLeave={() => setAsked(null)} />}
+      {pendingAct && <ConfirmAct act={pendingAct} election={election} voted={voted} onDone={done} onFailed={refresh} onLeave={() => setPendingAct(null)} />}
     </section>
   );
 }
@@ -114,8 +114,8 @@ interface ItemProps extends TaskListProps {
 function Item({ task, isNext, election, voted, roll, onAsk, onChanged }: ItemProps) {
   const t = useTranslations('admin.tasks');
   const issueText = useIssueText();
-  const { name, state, note, issues, deeds } = task;
-  const to = placeOf(task, election);
+  const { name, state, note, issues, actions } = task;
+  const to = pathOf(task, election);
   const { sealing, phase } = election;
   return (
     <li className={state === 'done' ? 'is-done' : undefined} aria-current={isNext ? 'step' : undefined}>
@@ -128,13 +128,13 @@ function Item({ task, isNext, election, voted, roll, onAsk, onChanged }: ItemPro
           <p key={`${issue.question ?? ''} ${issue.code}`}>{issueText(issue)}</p>
         ))}
         {name === 'open' && phase === 'open' && <Turnout phase={phase} voted={voted} roll={roll} />}
-        {note.say && <Words note={note} election={election} />}
-        {deeds[0] === 'trustees' && sealing && <TrusteeLinks title={election.title} sealing={sealing} />}
-        {deeds[0] === 'ceremony' && sealing && <CeremonyActions election={election} sealing={sealing} onChanged={onChanged} />}
-        {deeds.length > 0 && (
+        {note.textKey && <TaskDescription note={note} election={election} />}
+        {actions[0] === 'trustees' && sealing && <TrusteeLinks title={election.title} sealing={sealing} />}
+        {actions[0] === 'ceremony' && sealing && <CeremonyActions election={election} sealing={sealing} onChanged={onChanged} />}
+        {actions.length > 0 && (
           <div className="row">
-            {deeds.map((deed, place) => (
-              <DeedButton key={deed} deed={deed} isFirst={isNext && place === 0} task={task} election={election} onAsk={onAsk} />
+            {actions.map((action, place) => (
+              <ActionButton key={action} action={action} isFirst={isNext && place === 0} task={task} election={election} onAsk={onAsk} />
             ))}
           </div>
         )}
@@ -144,11 +144,11 @@ function Item({ task, isNext, election, voted, roll, onAsk, onChanged }: ItemPro
 }
 
 /** The description of a task. */
-function Words({ note: { say, at, ...counts }, election }: { note: Note; election: Election }) {
+function TaskDescription({ note: { textKey, at, ...counts }, election }: { note: Note; election: Election }) {
   const t = useTranslations();
   const region = useRegion();
-  if (say === undefined) return null;
-  if (say !== 'dates') return <p>{t(`admin.tasks.say.${say}`, { count: 0, of: 0, rest: 0, ...counts, at: at ? formatDateTime(at, region) : '' })}</p>;
+  if (textKey === undefined) return null;
+  if (textKey !== 'dates') return <p>{t(`admin.tasks.say.${textKey}`, { count: 0, of: 0, rest: 0, ...counts, at: at ? formatDateTime(at, region) : '' })}</p>;
   return (
     <>
       <p>
@@ -164,7 +164,7 @@ function Words({ note: { say, at, ...counts }, election }: { note: Note; electio
 const STEPS = { questions: 'questions', dates: 'dates', voters: 'voters' } as const;
 
 /** Returns the path of a task's page, if it has one. */
-function placeOf({ name, state, issues }: Pick<Task, 'name' | 'state' | 'issues'>, election: Pick<Election, 'id' | 'phase'>): string | null {
+function pathOf({ name, state, issues }: Pick<Task, 'name' | 'state' | 'issues'>, election: Pick<Election, 'id' | 'phase'>): string | null {
   const { id, phase } = election;
   if (name in STEPS) return isChangeable(election) ? `/app/admin/${id}/edit?step=${issues[0]?.step ?? name}` : null;
   if (state === 'later') return null;
@@ -173,19 +173,19 @@ function placeOf({ name, state, issues }: Pick<Task, 'name' | 'state' | 'issues'
   return name === 'result' && phase === 'published' ? `/app/elections/${id}/result` : null;
 }
 
-interface DeedButtonProps {
-  deed: Deed;
+interface ActionButtonProps {
+  action: TaskAction;
   isFirst: boolean;
   task: Task;
   election: Election;
   onAsk: (act: Act) => void;
 }
 
-function DeedButton({ deed, isFirst, task, election, onAsk }: DeedButtonProps) {
+function ActionButton({ action, isFirst, task, election, onAsk }: ActionButtonProps) {
   const t = useTranslations('admin');
   const base = `/app/admin/${election.id}`;
   const look = isFirst ? ({ variant: 'primary', large: true } as const) : {};
-  switch (deed) {
+  switch (action) {
     case 'trustees':
     case 'ceremony':
       return null;
@@ -194,16 +194,16 @@ function DeedButton({ deed, isFirst, task, election, onAsk }: DeedButtonProps) {
     case 'certify':
     case 'publish':
       return (
-        <Button {...look} onClick={() => onAsk(deed)}>
-          {t(`overview.${deed}`)}
+        <Button {...look} onClick={() => onAsk(action)}>
+          {t(`overview.${action}`)}
         </Button>
       );
     case 'lettersOut':
     case 'lettersBack':
-      return <LettersButton id={election.id} out={deed === 'lettersOut'} />;
+      return <LettersButton id={election.id} out={action === 'lettersOut'} />;
     case 'edit':
       return (
-        <ButtonLink to={placeOf(task, election) ?? `${base}/edit`} {...look}>
+        <ButtonLink to={pathOf(task, election) ?? `${base}/edit`} {...look}>
           {t('overview.edit')}
         </ButtonLink>
       );
@@ -216,8 +216,8 @@ function DeedButton({ deed, isFirst, task, election, onAsk }: DeedButtonProps) {
     default:
       return (
         // A reminder is optional, so it never gets the primary style.
-        <ButtonLink to={`${base}/${deed === 'letters' ? 'letters' : 'mail'}`} {...(deed === 'remind' ? {} : look)}>
-          {t(`tasks.deeds.${deed}`)}
+        <ButtonLink to={`${base}/${action === 'letters' ? 'letters' : 'mail'}`} {...(action === 'remind' ? {} : look)}>
+          {t(`tasks.deeds.${action}`)}
         </ButtonLink>
       );
   }

@@ -1,7 +1,7 @@
 /** Each trustee's invitation link, or their fingerprint once they have a key. */
 import { useTranslations } from 'use-intl';
 import type { Sealing, Trustee } from '../../api/types';
-import { addressOf } from '../../place';
+import { absoluteUrl } from '../../basePath';
 import { CopyButton } from '../../ui/CopyButton';
 import { Fingerprint } from '../sealed/Fingerprint';
 
@@ -40,7 +40,7 @@ export function TrusteeLinks({ title, sealing: { trustees } }: TrusteeLinksProps
 function LinkButtons({ title, trustee: { name, link } }: { title: string; trustee: Trustee }) {
   const t = useTranslations('admin.trustees.links');
   if (link === undefined) return null;
-  const address = addressOf(link);
+  const address = absoluteUrl(link);
   const mail = new URLSearchParams({ subject: t('mailSubject', { title }), body: t('mailBody', { name, title, address }) });
   return (
     <div className="row">

@@ -3,7 +3,7 @@ import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Election, WithdrawalRequest } from '../../api/types';
-import { askedOf } from '../../services/elections';
+import { currentContests } from '../../services/elections';
 import { Button } from '../../ui/Button';
 import { Field } from '../../ui/Field';
 import { Notice } from '../../ui/Notice';
@@ -11,7 +11,7 @@ import { toast } from '../../ui/toasts';
 import { ActionDialog } from './ActionDialog';
 import { AdminProblem } from './AdminProblem';
 import { SelectField } from './fields';
-import { answerWithdrawal, askToLeaveOut, withdrawalsQuery } from './service';
+import { answerWithdrawal, requestWithdrawal, withdrawalsQuery } from './service';
 
 /** The pending requests, and the button for a new one. */
 export function Withdrawals({ election }: { election: Election }) {
@@ -22,14 +22,14 @@ export function Withdrawals({ election }: { election: Election }) {
   return (
     <section className="stack" aria-label={t('title')}>
       {waiting.map((request) => (
-        <Waiting key={request.number} id={election.id} request={request} />
+        <PendingRequest key={request.number} id={election.id} request={request} />
       ))}
       <div>
         <Button variant="quiet" onClick={() => setIsAsking(true)}>
           {t('ask')}
         </Button>
       </div>
-      {isAsking && <Ask election={election} onLeave={() => setIsAsking(false)} />}
+      {isAsking && <RequestDialog election={election} onLeave={() => setIsAsking(false)} />}
     </section>
   );
 }
@@ -43,7 +43,7 @@ function useRefresh(id: string): () => void {
   };
 }
 
-function Waiting({ id, request }: { id: string; request: WithdrawalRequest }) {
+function PendingRequest({ id, request }: { id: string; request: WithdrawalRequest }) {
   const t = useTranslations('admin.withdrawals');
   const refresh = useRefresh(id);
   const [isAgreeing, setIsAgreeing] = useState(false);
@@ -91,14 +91,14 @@ function Waiting({ id, request }: { id: string; request: WithdrawalRequest }) {
   );
 }
 
-function Ask({ election, onLeave }: { election: Election; onLeave: () => void }) {
+function RequestDialog({ election, onLeave }: { election: Election; onLeave: () => void }) {
   const t = useTranslations('admin');
   const refresh = useRefresh(election.id);
   const reasonInput = useRef<HTMLInputElement>(null);
-  const asked = askedOf(election);
-  const standing = asked.flatMap(({ title, options, withdrawn }, contest) =>
+  const contests = currentContests(election);
+  const standing = contests.flatMap(({ title, options, withdrawn }, contest) =>
     options.flatMap(({ name }, option) =>
-      withdrawn.includes(option) ? [] : [{ value: `${contest}-${option}`, label: asked.length > 1 ? `${name} (${title})` : name }],
+      withdrawn.includes(option) ? [] : [{ value: `${contest}-${option}`, label: contests.length > 1 ? `${name} (${title})` : name }],
     ),
   );
   const [chosen, setChosen] = useState(standing[0]?.value ?? '');
@@ -109,7 +109,7 @@ function Ask({ election, onLeave }: { election: Election; onLeave: () => void })
     <ActionDialog
       title={t('withdrawals.askTitle')}
       action={t('withdrawals.send')}
-      run={() => askToLeaveOut(election.id, { contest, option, reason: reason.trim() })}
+      run={() => requestWithdrawal(election.id, { contest, option, reason: reason.trim() })}
       isReady={() => {
         const isThere = reason.trim() !== '';
         setIsMissing(!isThere);

@@ -21,16 +21,16 @@ import { isChangeable } from './draft';
 import { IssueList } from './IssueList';
 import { stepOf } from './refusal';
 import { LeaveGuard } from './LeaveGuard';
-import { OvertakenDialog } from './OvertakenDialog';
+import { ConflictDialog } from './ConflictDialog';
 import { BasicsStep } from './steps/BasicsStep';
 import { CheckStep } from './steps/CheckStep';
 import { DatesStep } from './steps/DatesStep';
 import { QuestionsStep } from './steps/QuestionsStep';
 import { RulesStep } from './steps/RulesStep';
 import { VotersStep } from './steps/VotersStep';
-import type { Office } from './trustees';
+import type { DefaultTrustees } from './trustees';
 import { useDraft, type DraftState } from './useDraft';
-import { isWaiting, NO_LIST, type VoterList } from './voterList';
+import { hasContent, NO_LIST, type VoterList } from './voterList';
 import { WizardSteps } from './WizardSteps';
 
 export default function Wizard() {
@@ -79,14 +79,14 @@ interface EditorProps {
   election: Election | null;
   /** The election that a new draft copies. */
   template: Election | null;
-  office: Office;
+  office: DefaultTrustees;
 }
 
 function Editor({ election, template, office }: EditorProps) {
   const t = useTranslations('admin');
   const [location, navigate] = useLocation();
-  const asked = new URLSearchParams(useSearch()).get('step');
-  const step = STEPS.find((name) => name === asked) ?? 'basics';
+  const requested = new URLSearchParams(useSearch()).get('step');
+  const step = STEPS.find((name) => name === requested) ?? 'basics';
   const state = useDraft(election, office, () => toast(t('overtaken.joined')), template);
   /** The gateway's refusal, shown at the step where it can be fixed. */
   const [refused, setRefused] = useState<unknown>(null);
@@ -95,7 +95,7 @@ function Editor({ election, template, office }: EditorProps) {
   const [seen, setSeen] = useState<ReadonlySet<Step>>(() => new Set(election ? STEPS : []));
   const { draft, issues } = state;
   const problem = state.problem ?? refused;
-  const waiting = isWaiting(list);
+  const waiting = hasContent(list);
 
   const addressOf = (to: Step): string => `${location}?${template ? `from=${template.id}&` : ''}step=${to}`;
 
@@ -112,7 +112,7 @@ function Editor({ election, template, office }: EditorProps) {
   };
 
   /** Opens the step where a refusal can be fixed, without trying to save. */
-  const mend = (to: Step): void => {
+  const goToFix = (to: Step): void => {
     setRefused(state.problem);
     navigate(addressOf(to));
   };
@@ -139,15 +139,15 @@ function Editor({ election, template, office }: EditorProps) {
       }
     >
       <LeaveGuard active={state.isDirty || waiting} />
-      <OvertakenDialog state={state} />
-      {problem !== null && step !== 'check' && <AdminProblem error={problem} onFix={stepOf(problemFrom(problem)) === step ? undefined : mend} />}
+      <ConflictDialog state={state} />
+      {problem !== null && step !== 'check' && <AdminProblem error={problem} onFix={stepOf(problemFrom(problem)) === step ? undefined : goToFix} />}
       {missing.length > 0 && step !== 'check' && <IssueList title={t('wizard.missing')} issues={missing} />}
       {step === 'basics' && <BasicsStep state={state} wantsTitle={seen.has('basics')} isNew={!election && !template} />}
       {step === 'questions' && <QuestionsStep state={state} isSeen={seen.has('questions')} />}
       {step === 'dates' && <DatesStep state={state} />}
       {step === 'voters' && <VotersStep id={election?.id ?? null} list={list} onList={setList} onGo={(to) => void go(to)} />}
       {step === 'rules' && <RulesStep state={state} />}
-      {step === 'check' && <CheckStep id={election?.id ?? null} state={state} waiting={waiting} onGo={(to) => void go(to)} onMend={mend} />}
+      {step === 'check' && <CheckStep id={election?.id ?? null} state={state} waiting={waiting} onGo={(to) => void go(to)} onFix={goToFix} />}
       <div className="wizard-foot">
         {before && <Button onClick={() => void go(before)}>{t('wizard.back')}</Button>}
         {after && (

@@ -2,7 +2,7 @@
 import { usesScores } from '../../ballot/form';
 import { distinctPart } from '../../ballot/text';
 import { contestOf, isSealed } from './draft';
-import { mostOptions, mostSeats } from './methods';
+import { maxOptions, maxSeats } from './methods';
 import type { Draft, QuestionDraft } from './model';
 import { utcOf } from './moment';
 import { awaitedOf, minBallotsOf, trusteeIssues, trusteesOf, type TrusteeIssue } from './trustees';
@@ -58,14 +58,14 @@ function questionIssues(draft: QuestionDraft, question: number): Issue[] {
   const names = contest.options.map(({ name }) => name);
   if (contest.title === '') add('questionTitle');
   if (names.length === 0) add('noOption');
-  if (names.length > mostOptions(contest.method)) add('manyOptions', mostOptions(contest.method));
+  if (names.length > maxOptions(contest.method)) add('manyOptions', maxOptions(contest.method));
   const distinct = names.map(distinctPart);
   const twice = names.find((_, place) => distinct.indexOf(distinct[place] ?? '') < place);
   if (twice !== undefined) add('sameOption', twice);
   if ([contest.title, ...names].some((text) => bytes(text) > MAX_TITLE_BYTES)) add('longName');
   if (names.length === 0) return found;
   if (!isWhole(contest.min, 1, contest.max) || !isWhole(contest.max, 1, names.length)) add('limits', names.length);
-  const seats = mostSeats(contest.method, names.length);
+  const seats = maxSeats(contest.method, names.length);
   if (!isWhole(contest.seats, 1, seats)) add('seats', seats);
   if (usesScores(contest.method) && !isWhole(contest.max_score, 1, 100)) add('score');
   if (!isWhole(contest.thresholds.quorum_percent, 0, 100)) add('quorum');

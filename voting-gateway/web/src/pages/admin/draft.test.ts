@@ -5,7 +5,7 @@ import { contestOf, draftFrom, isSame, isSealed, moved, newDraft, newOption, toA
 import type { Draft, QuestionDraft } from './model';
 import { newTrustee, trusteesOf } from './trustees';
 import { METHODS } from '../../api/counting';
-import { settable } from './methods';
+import { supportedRules } from './methods';
 import { atWall } from './moment';
 
 const NOW = Date.parse('2030-01-01T12:00:00Z');
@@ -13,10 +13,10 @@ const ZONE = 'Europe/Berlin';
 
 const options = (...names: string[]) => names.map((name) => ({ ...newOption(), name }));
 
-function draft(question: Partial<QuestionDraft> = {}, news: Partial<Draft> = {}): Draft {
+function draft(question: Partial<QuestionDraft> = {}, changes: Partial<Draft> = {}): Draft {
   const empty = newDraft(ZONE, NOW);
   const [first] = empty.questions as [QuestionDraft];
-  return { ...empty, title: 'Board', questions: [{ ...first, title: 'Who?', options: options('Ada', 'Bob', 'Eve'), ...question }], ...news };
+  return { ...empty, title: 'Board', questions: [{ ...first, title: 'Who?', options: options('Ada', 'Bob', 'Eve'), ...question }], ...changes };
 }
 
 const keyOf = (place: number): string => String(place % 10).repeat(64);
@@ -79,7 +79,7 @@ describe('a draft', () => {
 
   it.each(METHODS)('sends nothing that the method does not take: %s', (method) => {
     const contest = contestOf({ ...(draft().questions[0] as QuestionDraft), method, seats: 2, min: 2, max: 2, maxScore: 9, majority: 'simple', quorum: 50, quorumOf: 'weight', ties: 'fail' });
-    const takes = settable(method);
+    const takes = supportedRules(method);
     expect(contest.seats).toBe(takes.seats ? 2 : 1);
     expect(contest.min).toBe(takes.limits ? 2 : 1);
     expect(contest.max_score).toBe(takes.maxScore ? 9 : 0);
@@ -226,9 +226,9 @@ describe('the checklist', () => {
     ['threshold', { trustees: trustees('Ann', 'Ben'), threshold: 3 }],
     ['threshold', { trustees: trustees('Ann', 'Ben'), threshold: 0 }],
     ['minBallots', { trustees: trustees('Ann', 'Ben'), minBallots: 0 }],
-  ])('finds %s among trustees', (code, news) => {
-    expect(codes(draft({}, news))).toEqual([code]);
-    expect(codes(draft({ method: 'borda' }, news))).toEqual([]);
+  ])('finds %s among trustees', (code, changes) => {
+    expect(codes(draft({}, changes))).toEqual([code]);
+    expect(codes(draft({ method: 'borda' }, changes))).toEqual([]);
   });
 
   it('finds times that cannot be', () => {

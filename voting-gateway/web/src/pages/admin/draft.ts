@@ -3,13 +3,13 @@ import { revoteOf, timingOf, visibilityOf } from '../../api/enums';
 import { isDraft } from '../../api/phases';
 import type { Contest, Election, NewContest, NewElection, TieRule } from '../../api/types';
 import { usesScores } from '../../ballot/form';
-import { asksAQuestion, usualTies } from '../elections/answers';
+import { isMotion, defaultTies } from '../elections/answers';
 import { kindOf, RULES } from './kinds';
-import { settable, unsealable, usualMax } from './methods';
+import { supportedRules, whyUnsealable, defaultMax } from './methods';
 import type { Draft, Kind, OptionDraft, QuestionDraft } from './model';
-import { fitting, settingsFrom, settingsToApi } from './settings';
+import { applicableSettings, settingsFrom, settingsToApi } from './settings';
 import { atWall, exactly, utcOf } from './moment';
-import { minBallotsOf, sealingDraft, thresholdOf, trusteesOf, type Office } from './trustees';
+import { minBallotsOf, sealingDraft, thresholdOf, trusteesOf, type DefaultTrustees } from './trustees';
 import { toWall } from './zones';
 
 /** Contest fields that stay optional, because some methods refuse them. */
@@ -18,8 +18,8 @@ type Settings = 'unranked' | 'earlier_stages' | 'tie_order';
  * A request with every field required, so that a new API field does not compile until the wizard handles it. An omitted field
  * would be reset to its default at the next save.
  */
-type SaidElection = Required<Omit<NewElection, 'candidates' | 'sealing'>> & Pick<NewElection, 'sealing'>;
-type SaidContest = Required<Omit<NewContest, Settings>> & Pick<NewContest, Settings>;
+type ElectionRequest = Required<Omit<NewElection, 'candidates' | 'sealing'>> & Pick<NewElection, 'sealing'>;
+type ContestRequest = Required<Omit<NewContest, Settings>> & Pick<NewContest, Settings>;
 
 let keys = 0;
 const newKey = (): string => `k${++keys}`;
@@ -57,7 +57,7 @@ export function asKind(question: QuestionDraft, kind: Kind, answers: readonly st
 const DAY = 86_400_000;
 
 /** Opens tomorrow at eight and closes a week later at eight in the evening, in the reader's zone. */
-export function newDraft(zone: string, now: number, office?: Office): Draft {
+export function newDraft(zone: string, now: number, office?: DefaultTrustees): Draft {
   const day = (days: number): string => toWall(new Date(now + days * DAY), zone).slice(0, 10);
   return {
     title: '',
@@ -74,7 +74,7 @@ export function newDraft(zone: string, now: number, office?: Office): Draft {
   };
 }
 
-const unless = <T>(value: T, usual: T): T | null => (value === usual ? null : value);
+const nullIfDefault = <T>(value: T, defaultValue: T): T | null => (value === defaultValue ? null : value);
 
 function questionFrom(contest: Contest): QuestionDraft {
   const { method, options, thresholds } = contest;
@@ -89,16 +89,16 @@ function questionFrom(contest: Contest): QuestionDraft {
       description,
       withdrawn: contest.withdrawn.includes(place),
     })),
-    seats: unless(contest.seats, 1),
-    min: unless(contest.min, 1),
-    max: unless(contest.max, usualMax(method, options.length)),
-    maxScore: usesScores(method) ? unless(contest.max_score, 5) : null,
+    seats: nullIfDefault(contest.seats, 1),
+    min: nullIfDefault(contest.min, 1),
+    max: nullIfDefault(contest.max, defaultMax(method, options.length)),
+    maxScore: usesScores(method) ? nullIfDefault(contest.max_score, 5) : null,
     allowBlank: contest.allow_blank,
     majority: thresholds.majority,
-    quorum: unless(thresholds.quorum_percent, 0),
+    quorum: nullIfDefault(thresholds.quorum_percent, 0),
     quorumOf: thresholds.quorum_of,
     // Keep `fail` even if the options are renamed later. A default `lot` keeps following the options.
-    ties: contest.tie_order ? 'listed' : thresholds.ties === 'lot' ? unless(thresholds.ties, usualTies(options.map(({ name }) => name))) : thresholds.ties,
+    ties: contest.tie_order ? 'listed' : thresholds.ties === 'lot' ? nullIfDefault(thresholds.ties, defaultTies(options.map(({ name }) => name))) : thresholds.ties,
     settings: settingsFrom(contest),
     order: contest.order,
   };
@@ -107,7 +107,7 @@ function questionFrom(contest: Contest): QuestionDraft {
 /** Whether an election can still be changed. */
 export const isChangeable = ({ phase }: Pick<Election, 'phase'>): boolean => isDraft(phase);
 
-export function draftFrom(election: Election, zone: string, office?: Office): Draft {
+export function draftFrom(election: Election, zone: string, office?: DefaultTrustees): Draft {
   const { sealing } = election;
   return {
     title: election.title,
@@ -125,7 +125,7 @@ export function draftFrom(election: Election, zone: string, office?: Office): Dr
 }
 
 /** Copies an election into a new draft. It keeps the dates only if they are in the future. */
-export function draftLike(election: Election, zone: string, now: number, office?: Office): Draft {
+export function draftFromTemplate(election: Election, zone: string, now: number, office?: DefaultTrustees): Draft {
   const like = draftFrom(election, zone, office);
   const { opens, closes } = Date.parse(election.start_date) > now ? like : newDraft(zone, now, office);
   const questions = like.questions.map((question) => ({ ...question, options: question.options.filter(({ withdrawn }) => !withdrawn) }));
@@ -135,7 +135,7 @@ export function draftLike(election: Election, zone: string, now: number, office?
 /** Why the questions cannot be sealed; null if they can. */
 export function whyOpen({ questions }: Pick<Draft, 'questions'>): 'ranking' | 'scored' | null {
   for (const question of questions) {
-    const why = unsealable(contestOf(question));
+    const why = whyUnsealable(contestOf(question));
     if (why) return why;
   }
   return null;
@@ -144,7 +144,7 @@ export function whyOpen({ questions }: Pick<Draft, 'questions'>): 'ranking' | 's
 export const isSealed = (draft: Draft): boolean => draft.secrecy === 'sealed' && whyOpen(draft) === null;
 
 /** Returns the API's secrecy fields. A sealed draft without trustees is saved as open, and the wizard does not publish it. */
-function secrecyOf(draft: Draft): Pick<SaidElection, 'secrecy' | 'sealing'> {
+function secrecyOf(draft: Draft): Pick<ElectionRequest, 'secrecy' | 'sealing'> {
   const trustees = trusteesOf(draft);
   if (!isSealed(draft) || trustees.length === 0) return { secrecy: 'open' };
   return { secrecy: 'sealed', sealing: { threshold: thresholdOf(draft), min_ballots: minBallotsOf(draft), trustees } };
@@ -152,16 +152,16 @@ function secrecyOf(draft: Draft): Pick<SaidElection, 'secrecy' | 'sealing'> {
 
 /** Returns the tie rule, with the default applied. */
 export const tiesOf = ({ ties, options }: Pick<QuestionDraft, 'ties' | 'options'>): TieRule | 'listed' =>
-  ties ?? usualTies(options.map(({ name }) => name.trim()).filter((name) => name !== ''));
+  ties ?? defaultTies(options.map(({ name }) => name.trim()).filter((name) => name !== ''));
 
 /** Whether the options may be shuffled. Answers such as yes and no keep their order. */
-export const takesOrder = ({ kind, options }: Pick<QuestionDraft, 'kind' | 'options'>): boolean =>
-  kind !== 'motion' && !asksAQuestion(options.map(({ name }) => name.trim()).filter((name) => name !== ''));
+export const canShuffle = ({ kind, options }: Pick<QuestionDraft, 'kind' | 'options'>): boolean =>
+  kind !== 'motion' && !isMotion(options.map(({ name }) => name.trim()).filter((name) => name !== ''));
 
 /** Converts a question to a contest: applies defaults, and drops the rules that its method does not support. */
-export function contestOf(question: QuestionDraft): SaidContest & Contest {
+export function contestOf(question: QuestionDraft): ContestRequest & Contest {
   const { method } = question;
-  const takes = settable(method);
+  const takes = supportedRules(method);
   const options = question.options
     .map(({ name, description, withdrawn }) => ({ name: name.trim(), description: description.trim(), withdrawn }))
     .filter(({ name }) => name !== '');
@@ -176,7 +176,7 @@ export function contestOf(question: QuestionDraft): SaidContest & Contest {
     options: options.map(({ name, description }) => ({ name, description })),
     seats: takes.seats ? (question.seats ?? 1) : 1,
     min: takes.limits ? (question.min ?? 1) : 1,
-    max: (takes.limits ? question.max : null) ?? usualMax(method, options.length),
+    max: (takes.limits ? question.max : null) ?? defaultMax(method, options.length),
     allow_blank: question.allowBlank,
     max_score: takes.maxScore ? (question.maxScore ?? 5) : 0,
     majority,
@@ -184,15 +184,15 @@ export function contestOf(question: QuestionDraft): SaidContest & Contest {
     quorum_of: quorumOf,
     ties,
     thresholds: { majority, quorum_percent: quorum, quorum_of: quorumOf, ties },
-    order: takesOrder(question) ? question.order : 'listed',
+    order: canShuffle(question) ? question.order : 'listed',
     ...(tied === 'listed' && { tie_order: options.map(({ name }) => name) }),
-    ...settingsToApi(fitting(method, question.settings, false)),
+    ...settingsToApi(applicableSettings(method, question.settings, false)),
     withdrawn: options.flatMap(({ withdrawn }, place) => (withdrawn ? [place] : [])),
   };
 }
 
 /** Returns the request body. An invalid time becomes an empty string, which the API refuses. */
-export function toApi(draft: Draft): SaidElection {
+export function toApi(draft: Draft): ElectionRequest {
   return {
     title: draft.title.trim(),
     description: draft.description.trim(),

@@ -91,14 +91,14 @@ interface NumberProps {
   hint: string;
   error?: string;
   value: number | null;
-  usual: number;
-  most: number;
-  least?: number;
+  defaultValue: number;
+  max: number;
+  min?: number;
   onChange: (value: number | null) => void;
 }
 
 /** An integer input. Empty means the default, which is shown as the placeholder. */
-export function NumberField({ label, hint, error, value, usual, most, least = 1, onChange }: NumberProps) {
+export function NumberField({ label, hint, error, value, defaultValue, max, min = 1, onChange }: NumberProps) {
   return (
     <Field
       label={label}
@@ -106,11 +106,11 @@ export function NumberField({ label, hint, error, value, usual, most, least = 1,
       error={error}
       type="number"
       inputMode="numeric"
-      min={least}
-      max={most}
+      min={min}
+      max={max}
       step={1}
       value={value ?? ''}
-      placeholder={String(usual)}
+      placeholder={String(defaultValue)}
       onChange={(event) => onChange(event.target.value === '' ? null : Number(event.target.value))}
     />
   );

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Election } from '../../api/types';
 import { draftIssues } from './checklist';
-import { asKind, contestOf, draftLike, newDraft, newOption, newQuestion } from './draft';
+import { asKind, contestOf, draftFromTemplate, newDraft, newOption, newQuestion } from './draft';
 import { kindOf } from './kinds';
 import { KINDS, type QuestionDraft } from './model';
 import { optionsIn } from './steps/OptionsEditor';
@@ -43,7 +43,7 @@ describe('a template', () => {
   };
 
   it('brings the questions and rules, but neither past dates nor who has withdrawn', () => {
-    const draft = draftLike(election('2029-01-01T08:00:00Z', '2029-01-08T08:00:00Z'), 'UTC', NOW);
+    const draft = draftFromTemplate(election('2029-01-01T08:00:00Z', '2029-01-08T08:00:00Z'), 'UTC', NOW);
     expect(draft).toMatchObject({ title: 'Board', timing: 'officer', results: 'voters', revote: 'last-counts' });
     expect(draft.questions.map(namesOf)).toEqual([['Ada', 'Bob']]);
     expect(draft.opens).toEqual(newDraft('UTC', NOW).opens);
@@ -51,7 +51,7 @@ describe('a template', () => {
   });
 
   it('keeps dates that are still to come', () => {
-    const draft = draftLike(election('2030-02-01T08:00:00Z', '2030-02-08T08:00:00Z'), 'UTC', NOW);
+    const draft = draftFromTemplate(election('2030-02-01T08:00:00Z', '2030-02-08T08:00:00Z'), 'UTC', NOW);
     expect([draft.opens.exact, draft.closes.exact]).toEqual(['2030-02-01T08:00:00Z', '2030-02-08T08:00:00Z']);
   });
 });

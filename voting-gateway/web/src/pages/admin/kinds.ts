@@ -1,22 +1,22 @@
 /** Presets for common kinds of question, for organisers who do not know the count methods. */
 import type { Contest } from '../../api/types';
-import { asksAQuestion } from '../elections/answers';
+import { isMotion } from '../elections/answers';
 import type { Kind, QuestionDraft } from './model';
 
 type Rules = Pick<QuestionDraft, 'method' | 'seats' | 'min' | 'max' | 'maxScore' | 'allowBlank' | 'majority' | 'ties'>;
 
-const USUAL: Rules = { method: 'plurality', seats: null, min: null, max: null, maxScore: null, allowBlank: true, majority: 'most-votes', ties: null };
+const DEFAULTS: Rules = { method: 'plurality', seats: null, min: null, max: null, maxScore: null, allowBlank: true, majority: 'most-votes', ties: null };
 
 export const RULES: Record<Kind, Rules> = {
-  motion: { ...USUAL, majority: 'simple', ties: 'fail' },
-  post: USUAL,
-  seats: { ...USUAL, seats: 2, max: 2 },
-  date: { ...USUAL, method: 'approval' },
-  lists: { ...USUAL, method: 'sainte-lague', seats: 5 },
+  motion: { ...DEFAULTS, majority: 'simple', ties: 'fail' },
+  post: DEFAULTS,
+  seats: { ...DEFAULTS, seats: 2, max: 2 },
+  date: { ...DEFAULTS, method: 'approval' },
+  lists: { ...DEFAULTS, method: 'sainte-lague', seats: 5 },
 };
 
 /** The numbers that the user can edit in each preset. */
-export const ASKED: Record<Kind, { seats: boolean; limits: boolean }> = {
+export const EDITABLE: Record<Kind, { seats: boolean; limits: boolean }> = {
   motion: { seats: false, limits: false },
   post: { seats: false, limits: false },
   seats: { seats: true, limits: true },
@@ -33,5 +33,5 @@ export function kindOf({ method, seats, min, max, options }: Pick<Contest, 'meth
   if (method === 'approval') return seats === 1 && names.every((name) => /\d/.test(name)) ? 'date' : null;
   if (method !== 'plurality' || max !== seats) return null;
   if (seats > 1) return 'seats';
-  return min !== 1 ? null : asksAQuestion(names) ? 'motion' : 'post';
+  return min !== 1 ? null : isMotion(names) ? 'motion' : 'post';
 }

@@ -1,13 +1,13 @@
 /** Fetches pages of the audit log (docs/audit.md), newest first, and checks their hash chain. */
 import { queryOptions } from '@tanstack/react-query';
 import { api } from '../../api/client';
-import { answered } from '../../api/http';
+import { responseBody } from '../../api/http';
 import type { Schemas } from '../../api/types';
 import { fromBase64 } from '../../ballot/base64';
 import { hex } from '../../ballot/codec';
 import { sha256 } from '../../ballot/hash';
 
-export const LOG_PAGE = 50;
+const LOG_PAGE = 50;
 const HASH_BYTES = 32;
 
 export interface LogLine {
@@ -21,23 +21,23 @@ export interface LogLine {
   times?: number;
 }
 
-export interface LogPage {
+interface LogPage {
   lines: LogLine[];
   /** The first line whose hash differs from that in the next line or in the signed head. */
   changed: number | null;
 }
 
-const ask = (after: number, limit: number): Promise<Schemas['AuditPage']> => answered(api.GET('/audit', { params: { query: { after, limit } } }));
+const fetchLines = (after: number, limit: number): Promise<Schemas['AuditPage']> => responseBody(api.GET('/audit', { params: { query: { after, limit } } }));
 
 /** Queries the page that ends at line `end`, or at the newest line if null. */
 export const logQuery = (end: number | null) =>
   queryOptions({
     queryKey: ['log', end],
     queryFn: async (): Promise<LogPage> => {
-      const last = end ?? (await ask(Number.MAX_SAFE_INTEGER, 1)).size;
+      const last = end ?? (await fetchLines(Number.MAX_SAFE_INTEGER, 1)).size;
       const first = Math.max(0, last - LOG_PAGE);
       // Fetch one extra line: it holds the hash of the page's last line.
-      return readLog(first, await ask(first, end === null ? 2 * LOG_PAGE : last - first + 1), end);
+      return readLog(first, await fetchLines(first, end === null ? 2 * LOG_PAGE : last - first + 1), end);
     },
   });
 

@@ -1,8 +1,8 @@
 /** The rules and limits that each count method supports. */
 import type { Contest, Method } from '../../api/types';
-import { factsOf, formOf, hasThresholds, isOfLists, usesScores } from '../../ballot/form';
+import { factsOf, formOf, hasThresholds, isPartyList, usesScores } from '../../ballot/form';
 
-export interface Settable {
+interface SupportedRules {
   seats: boolean;
   /** Fewest and most options that a ballot names. */
   limits: boolean;
@@ -13,30 +13,30 @@ export interface Settable {
   ties: boolean;
 }
 
-export const settable = (method: Method): Settable => ({
+export const supportedRules = (method: Method): SupportedRules => ({
   seats: !factsOf(method).oneSeat,
-  limits: !isOfLists(method),
+  limits: !isPartyList(method),
   maxScore: usesScores(method),
   thresholds: hasThresholds(method),
-  ties: !isOfLists(method),
+  ties: !isPartyList(method),
 });
 
 /**
  * Returns why a contest cannot be sealed, or null. Encrypted sums support neither rankings nor limits on how many options are
  * scored.
  */
-export function unsealable({ method, min, max, options }: Pick<Contest, 'method' | 'min' | 'max' | 'options'>): 'ranking' | 'scored' | null {
+export function whyUnsealable({ method, min, max, options }: Pick<Contest, 'method' | 'min' | 'max' | 'options'>): 'ranking' | 'scored' | null {
   const form = formOf(method);
   if (form === 'ranking') return 'ranking';
   return form === 'scores' && (min > 1 || max < options.length) ? 'scored' : null;
 }
 
 /** Returns the default maximum of options per ballot. */
-export const usualMax = (method: Method, options: number): number =>
-  method === 'plurality' || isOfLists(method) ? 1 : Math.max(1, options);
+export const defaultMax = (method: Method, options: number): number =>
+  method === 'plurality' || isPartyList(method) ? 1 : Math.max(1, options);
 
 /** Returns the maximum number of options in a contest. */
-export const mostOptions = (method: Method): number => (formOf(method) === 'ranking' ? 200 : 1_000);
+export const maxOptions = (method: Method): number => (formOf(method) === 'ranking' ? 200 : 1_000);
 
 /** Returns the maximum number of seats. A party list can win several. */
-export const mostSeats = (method: Method, options: number): number => (isOfLists(method) ? 1_000 : options);
+export const maxSeats = (method: Method, options: number): number => (isPartyList(method) ? 1_000 : options);

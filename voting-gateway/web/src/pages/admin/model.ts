@@ -1,7 +1,7 @@
 /** An election as the wizard holds it. `draft.ts` converts it to and from the API's form. */
 import type { Majority, Method, OptionOrder, QuorumBase, Revote, Secrecy, TieRule, Timing, Visibility } from '../../api/types';
 import type { Moment } from './moment';
-import type { SaidSettings } from './settings';
+import type { SettingValues } from './settings';
 
 export interface Draft {
   title: string;
@@ -40,7 +40,7 @@ export interface QuestionDraft {
   /** Null for the default, which depends on the options; `listed` if their order decides. */
   ties: TieRule | 'listed' | null;
   /** The method's non-default settings. */
-  settings: SaidSettings;
+  settings: SettingValues;
   /** Whether options appear as listed, or in a random order for each voter. */
   order: OptionOrder;
 }

@@ -1,13 +1,13 @@
 /** API calls for organisers. */
 import { queryOptions } from '@tanstack/react-query';
 import { api } from '../../api/client';
-import { answered, done } from '../../api/http';
+import { responseBody, expectSuccess } from '../../api/http';
 import type { Election, LateRequest, ListPreview, NewElection, Schemas, VoterFacts, VoterItem, VotersAdded, WithdrawalRequest } from '../../api/types';
 import { getElectionDetails } from '../../services/elections';
 import type { VoterList } from './voterList';
 
 /** Poll interval for requests that need a second organiser's approval. */
-const LATE_MS = 10_000;
+const REQUESTS_POLL_MS = 10_000;
 
 const path = (id: string) => ({ params: { path: { id } } });
 
@@ -15,18 +15,18 @@ const path = (id: string) => ({ params: { path: { id } } });
 export type Reach = Schemas['VoterReach'];
 
 export const reachQuery = (id: string) =>
-  queryOptions({ queryKey: ['reach', id], queryFn: () => answered(api.GET('/elections/{id}/reach', path(id))) });
+  queryOptions({ queryKey: ['reach', id], queryFn: () => responseBody(api.GET('/elections/{id}/reach', path(id))) });
 
 /** Records whether the letters currently needed have been posted. */
 export const noteLetters = (id: string, out: boolean): Promise<Reach> =>
-  answered(api.PUT('/elections/{id}/letters', { ...path(id), body: { out } }));
+  responseBody(api.PUT('/elections/{id}/letters', { ...path(id), body: { out } }));
 
 /** Replaces a draft, if it is still the one with this context; otherwise it is refused as `changed_meanwhile`. */
 export const replaceElection = (id: string, election: NewElection, context: string): Promise<Election> =>
-  answered(api.PUT('/elections/{id}', { params: { path: { id }, header: { 'If-Match': `"${context}"` } }, body: election }));
+  responseBody(api.PUT('/elections/{id}', { params: { path: { id }, header: { 'If-Match': `"${context}"` } }, body: election }));
 
 /** Builds the request for a voter list. The gateway detects the file format. */
-const sent = (id: string, { text, file, columns }: VoterList, query = {}) =>
+const listRequest = (id: string, { text, file, columns }: VoterList, query = {}) =>
   ({
     params: { path: { id }, query: columns === null ? query : { ...query, columns: columns.join(',') } },
     headers: { 'content-type': file === null ? 'text/csv' : 'application/octet-stream' },
@@ -35,53 +35,53 @@ const sent = (id: string, { text, file, columns }: VoterList, query = {}) =>
   }) as never;
 
 /** Adds a list to the roll atomically. */
-export const addVoters = (id: string, list: VoterList) => answered(api.POST('/elections/{id}/voters', sent(id, list))) as Promise<VotersAdded>;
+export const addVoters = (id: string, list: VoterList) => responseBody(api.POST('/elections/{id}/voters', listRequest(id, list))) as Promise<VotersAdded>;
 
 /** Returns the changes that importing a list would make. */
 export const previewVoters = (id: string, list: VoterList) =>
-  answered(api.POST('/elections/{id}/voters/preview', sent(id, list))) as Promise<ListPreview>;
+  responseBody(api.POST('/elections/{id}/voters/preview', listRequest(id, list))) as Promise<ListPreview>;
 
-export const importProgress = (id: string) => answered(api.GET('/elections/{id}/voters/progress', path(id)));
+export const importProgress = (id: string) => responseBody(api.GET('/elections/{id}/voters/progress', path(id)));
 
 /** Asks a second person to add voters who were forgotten. */
-export const askToAddVoters = (id: string, list: VoterList, reason: string) =>
-  answered(api.POST('/elections/{id}/late-voters', sent(id, list, { reason }))) as Promise<LateRequest>;
+export const requestLateVoters = (id: string, list: VoterList, reason: string) =>
+  responseBody(api.POST('/elections/{id}/late-voters', listRequest(id, list, { reason }))) as Promise<LateRequest>;
 
 /** Shares the roll's key prefix, so that invalidating the roll refetches this too. */
 export const lateRequestsQuery = (id: string) =>
   queryOptions({
     queryKey: ['voters', id, 'late'],
-    queryFn: () => answered(api.GET('/elections/{id}/late-voters', path(id))),
-    refetchInterval: LATE_MS,
+    queryFn: () => responseBody(api.GET('/elections/{id}/late-voters', path(id))),
+    refetchInterval: REQUESTS_POLL_MS,
   });
 
 export const answerLateRequest = (id: string, number: number, agrees: boolean): Promise<LateRequest> => {
   const about = { params: { path: { id, number } } };
-  return answered(agrees ? api.POST('/elections/{id}/late-voters/{number}/agree', about) : api.POST('/elections/{id}/late-voters/{number}/decline', about));
+  return responseBody(agrees ? api.POST('/elections/{id}/late-voters/{number}/agree', about) : api.POST('/elections/{id}/late-voters/{number}/decline', about));
 };
 
 /** Requests a withdrawal, which a second organiser must approve. */
-export const askToLeaveOut = (id: string, body: Schemas['NewWithdrawal']): Promise<WithdrawalRequest> =>
-  answered(api.POST('/elections/{id}/withdrawals', { ...path(id), body }));
+export const requestWithdrawal = (id: string, body: Schemas['NewWithdrawal']): Promise<WithdrawalRequest> =>
+  responseBody(api.POST('/elections/{id}/withdrawals', { ...path(id), body }));
 
 export const withdrawalsQuery = (id: string) =>
   queryOptions({
     queryKey: ['withdrawals', id],
-    queryFn: () => answered(api.GET('/elections/{id}/withdrawals', path(id))),
-    refetchInterval: LATE_MS,
+    queryFn: () => responseBody(api.GET('/elections/{id}/withdrawals', path(id))),
+    refetchInterval: REQUESTS_POLL_MS,
   });
 
 export const answerWithdrawal = (id: string, number: number, agrees: boolean): Promise<WithdrawalRequest> => {
   const about = { params: { path: { id, number } } };
-  return answered(agrees ? api.POST('/elections/{id}/withdrawals/{number}/agree', about) : api.POST('/elections/{id}/withdrawals/{number}/decline', about));
+  return responseBody(agrees ? api.POST('/elections/{id}/withdrawals/{number}/agree', about) : api.POST('/elections/{id}/withdrawals/{number}/decline', about));
 };
 
 const ofVoter = (id: string, label: string) => ({ params: { path: { id, label } } });
 
 export const correctVoter = (id: string, label: string, facts: VoterFacts) =>
-  answered(api.PUT('/elections/{id}/voters/{label}', { ...ofVoter(id, label), body: facts }));
-export const strikeOutVoter = (id: string, label: string) => answered(api.DELETE('/elections/{id}/voters/{label}', ofVoter(id, label)));
-export const replaceLink = (id: string, label: string) => answered(api.POST('/elections/{id}/voters/{label}/link', ofVoter(id, label)));
+  responseBody(api.PUT('/elections/{id}/voters/{label}', { ...ofVoter(id, label), body: facts }));
+export const strikeOutVoter = (id: string, label: string) => responseBody(api.DELETE('/elections/{id}/voters/{label}', ofVoter(id, label)));
+export const replaceLink = (id: string, label: string) => responseBody(api.POST('/elections/{id}/voters/{label}/link', ofVoter(id, label)));
 
 export const VOTERS_PAGE = 200;
 
@@ -89,7 +89,7 @@ export const votersQuery = (id: string, after: string | null, search = '') =>
   queryOptions({
     queryKey: ['voters', id, after, search],
     queryFn: () =>
-      answered(
+      responseBody(
         api.GET('/elections/{id}/voters', {
           params: { path: { id }, query: { limit: VOTERS_PAGE, ...(after === null ? {} : { after }), ...(search === '' ? {} : { search }) } },
         }),
@@ -104,7 +104,7 @@ export async function getAllVoters(id: string): Promise<VoterItem[]> {
   const all: VoterItem[] = [];
   let after: string | undefined;
   do {
-    const { voters, next } = await answered(api.GET('/elections/{id}/voters', { params: { path: { id }, query: { limit: PAGE_MAX, after } } }));
+    const { voters, next } = await responseBody(api.GET('/elections/{id}/voters', { params: { path: { id }, query: { limit: PAGE_MAX, after } } }));
     all.push(...voters);
     after = next;
   } while (after !== undefined);
@@ -113,24 +113,24 @@ export async function getAllVoters(id: string): Promise<VoterItem[]> {
 
 /** Publishes the draft, unless its context has changed. */
 export const publishElection = (id: string, context: string): Promise<Election> =>
-  answered(api.POST('/elections/{id}/publish', { params: { path: { id }, header: { 'If-Match': `"${context}"` } } }));
+  responseBody(api.POST('/elections/{id}/publish', { params: { path: { id }, header: { 'If-Match': `"${context}"` } } }));
 /** Freezes the roll and returns the updated election. */
 export const freezeRoll = async (id: string): Promise<Election> => {
-  await answered(api.POST('/elections/{id}/roll/freeze', path(id)));
+  await responseBody(api.POST('/elections/{id}/roll/freeze', path(id)));
   return getElectionDetails(id);
 };
 /** Extends voting until `end`. */
 export const prolongVoting = (id: string, end: string): Promise<Election> =>
-  answered(api.POST('/elections/{id}/prolong', { ...path(id), body: { end_date: end } }));
+  responseBody(api.POST('/elections/{id}/prolong', { ...path(id), body: { end_date: end } }));
 /** Deletes a draft and returns it. */
 export const deleteDraft = async (election: Election): Promise<Election> => {
-  await done(api.DELETE('/elections/{id}', path(election.id)));
+  await expectSuccess(api.DELETE('/elections/{id}', path(election.id)));
   return election;
 };
-export const openVoting = (id: string): Promise<Election> => answered(api.POST('/elections/{id}/open', path(id)));
+export const openVoting = (id: string): Promise<Election> => responseBody(api.POST('/elections/{id}/open', path(id)));
 export const closeVoting = (id: string, publish: boolean): Promise<Election> =>
-  answered(api.POST('/elections/{id}/close', { ...path(id), body: { publish } }));
+  responseBody(api.POST('/elections/{id}/close', { ...path(id), body: { publish } }));
 export const publishResult = (id: string): Promise<Election> =>
-  answered(api.POST('/elections/{id}/publish-result', path(id)));
+  responseBody(api.POST('/elections/{id}/publish-result', path(id)));
 export const cancelElection = (id: string, reason: string): Promise<Election> =>
-  answered(api.POST('/elections/{id}/cancel', { ...path(id), body: { reason } }));
+  responseBody(api.POST('/elections/{id}/cancel', { ...path(id), body: { reason } }));

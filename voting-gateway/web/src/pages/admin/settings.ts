@@ -3,10 +3,10 @@ import { PAPER_SETTINGS, SETTINGS } from '../../api/counting';
 import type { Contest, Method } from '../../api/types';
 
 type Values = (typeof SETTINGS)[Method];
-type Every<T> = T extends unknown ? keyof T : never;
-export type SettingName = Every<Values>;
+type KeysOfUnion<T> = T extends unknown ? keyof T : never;
+type SettingName = KeysOfUnion<Values>;
 /** Setting values, spelled as on the command line. An omitted setting has its default. */
-export type SaidSettings = Partial<Record<SettingName, string>>;
+export type SettingValues = Partial<Record<SettingName, string>>;
 
 /** The choices for a numeric setting. */
 const NUMBERS = ['0', '1', '2', '3'];
@@ -23,16 +23,16 @@ export function settingsOf(method: Method, onPaper: boolean): [SettingName, stri
 }
 
 /** Keeps only the settings that apply to a method. */
-export const fitting = (method: Method, said: SaidSettings, onPaper: boolean): SaidSettings =>
-  Object.fromEntries(settingsOf(method, onPaper).flatMap(([name, values]) => (values.includes(said[name] ?? '') ? [[name, said[name]]] : [])));
+export const applicableSettings = (method: Method, chosen: SettingValues, onPaper: boolean): SettingValues =>
+  Object.fromEntries(settingsOf(method, onPaper).flatMap(([name, values]) => (values.includes(chosen[name] ?? '') ? [[name, chosen[name]]] : [])));
 
 /** The settings in the API's form. */
-type Told = Pick<Contest, 'unranked' | 'earlier_stages'>;
+type ApiSettings = Pick<Contest, 'unranked' | 'earlier_stages'>;
 
-export const settingsFrom = ({ unranked, earlier_stages: stages }: Told): SaidSettings => ({
+export const settingsFrom = ({ unranked, earlier_stages: stages }: ApiSettings): SettingValues => ({
   ...(unranked && { unranked }),
   ...(stages && { 'earlier-stages': stages }),
 });
 
-export const settingsToApi = ({ unranked, 'earlier-stages': stages }: SaidSettings): Told =>
-  ({ ...(unranked && { unranked }), ...(stages && { earlier_stages: stages }) }) as Told;
+export const settingsToApi = ({ unranked, 'earlier-stages': stages }: SettingValues): ApiSettings =>
+  ({ ...(unranked && { unranked }), ...(stages && { earlier_stages: stages }) }) as ApiSettings;

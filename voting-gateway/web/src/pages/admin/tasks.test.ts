@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Election, Sealing } from '../../api/types';
 import type { Mailing } from '../mail/service';
-import { nextOf, tasksOf, type Known, type TaskName } from './tasks';
+import { nextOf, tasksOf, type TaskInputs, type TaskName } from './tasks';
 
 const OPENS = '2030-01-01T08:00:00Z';
 const CLOSES = '2030-01-08T08:00:00Z';
@@ -13,10 +13,10 @@ const mailing = (kind: string, changed: Partial<Mailing> = {}): Mailing =>
 const trustees = [1, 2, 3].map((number) => ({ number, name: `T${number}`, key: '', active: true, decrypted: false }));
 const sealing = { threshold: 2, min_ballots: 3, trustees, ceremony: 'done', waits_for: [], decrypted: false, challenged: 0 } as unknown as Sealing;
 
-type Changed = Partial<Omit<Known, 'election'>> & { election?: Partial<Known['election']> };
+type Changed = Partial<Omit<TaskInputs, 'election'>> & { election?: Partial<TaskInputs['election']> };
 
 /** Ten voters with mail, a question, and an organiser who opens and closes. */
-const known = (phase: string, { election, ...rest }: Changed = {}): Known => ({
+const known = (phase: string, { election, ...rest }: Changed = {}): TaskInputs => ({
   election: { phase, timing: 'officer', contests: [{ options: [{}, {}] }] as unknown as Election['contests'], start_date: OPENS, closes_at: CLOSES, ...election },
   voted: 0,
   roll: 10,
@@ -32,12 +32,12 @@ const told = { can_send: true, mailings: [mailing('invitation'), mailing('result
 const silent = { can_send: false, mailings: [] };
 
 /** Each task with its state, as `open:todo`. */
-const list = (of: Known): string => tasksOf(of).map(({ name, state }) => `${name}:${state}`).join(' ');
-const next = (of: Known): string => {
+const list = (of: TaskInputs): string => tasksOf(of).map(({ name, state }) => `${name}:${state}`).join(' ');
+const next = (of: TaskInputs): string => {
   const task = nextOf(tasksOf(of));
-  return task ? [task.name, ...task.deeds].join(' ') : '';
+  return task ? [task.name, ...task.actions].join(' ') : '';
 };
-const one = (name: TaskName, of: Known) => tasksOf(of).find((task) => task.name === name);
+const one = (name: TaskName, of: TaskInputs) => tasksOf(of).find((task) => task.name === name);
 
 describe('tasks', () => {
   it('lead from a draft to the published result, one at a time', () => {
@@ -63,7 +63,7 @@ describe('tasks', () => {
   it('name what is missing in a draft, where it is mended', () => {
     const past = { step: 'dates', code: 'past' } as const;
     const found = one('dates', known('draft', { issues: [past] }));
-    expect(found).toMatchObject({ state: 'todo', issues: [past], deeds: ['edit'] });
+    expect(found).toMatchObject({ state: 'todo', issues: [past], actions: ['edit'] });
     expect(one('dates', known('open', { issues: [past] }))?.state).toBe('done');
   });
 
@@ -78,8 +78,8 @@ describe('tasks', () => {
   it('let the clock open, close, count and publish where it does', () => {
     const clock = { election: { timing: 'fixed' }, mails: invited } satisfies Changed;
     expect(next(known('scheduled', clock))).toBe('open');
-    expect(one('open', known('scheduled', clock))).toMatchObject({ state: 'later', note: { say: 'opensAlone', at: OPENS } });
-    expect(one('close', known('open', clock))).toMatchObject({ state: 'later', note: { say: 'closesAlone', at: CLOSES }, deeds: [] });
+    expect(one('open', known('scheduled', clock))).toMatchObject({ state: 'later', note: { textKey: 'opensAlone', at: OPENS } });
+    expect(one('close', known('open', clock))).toMatchObject({ state: 'later', note: { textKey: 'closesAlone', at: CLOSES }, actions: [] });
     expect(one('count', known('closed', clock))?.state).toBe('going');
     expect(one('result', known('tallied', clock))?.state).toBe('going');
   });
@@ -88,21 +88,21 @@ describe('tasks', () => {
     const say = (changed: Partial<Mailing>, by_mail = 10) => {
       const mails = { can_send: true, mailings: [mailing('reminder'), mailing('invitation', changed)] };
       const { state, note } = one('invite', known('open', { mails, reach: { by_mail, by_letter: 0, letters_out: 0, own_key: 0 } })) ?? {};
-      return [state, note?.say, note?.count, note?.of, note?.rest];
+      return [state, note?.textKey, note?.count, note?.of, note?.rest];
     };
     expect(say({ state: 'going', counts: { ...counts, sent: 4, waiting: 6 } })).toEqual(['going', 'inviteGoing', 4, 10, 6]);
     expect(say({ state: 'stopped', counts: { ...counts, sent: 4, waiting: 6 } })).toEqual(['todo', 'inviteStopped', 4, 10, 6]);
     const reminded = { can_send: true, mailings: [mailing('reminder'), mailing('reminder'), mailing('invitation')] };
-    expect(one('open', known('open', { mails: reminded }))?.note).toEqual({ say: 'untilReminded', at: CLOSES, count: 20 });
+    expect(one('open', known('open', { mails: reminded }))?.note).toEqual({ textKey: 'untilReminded', at: CLOSES, count: 20 });
     expect(say({ counts: { ...counts, sent: 9, refused: 1 } })).toEqual(['todo', 'inviteRefused', 9, 10, 1]);
     expect(say({}, 12), 'two are new on the roll').toEqual(['todo', 'inviteMissed', 10, 12, 2]);
     expect(say({}, 9), 'one mail came back').toEqual(['done', 'sent', 10, undefined, undefined]);
   });
 
   it('ask for letters until they are out, and again for those who need one later', () => {
-    const letters = (phase: string, by_letter: number, letters_out: number, mails: Known['mails'] = invited) => {
+    const letters = (phase: string, by_letter: number, letters_out: number, mails: TaskInputs['mails'] = invited) => {
       const task = one('letters', known(phase, { mails, reach: { by_mail: 10, by_letter, letters_out, own_key: 0 } }));
-      return task && [task.state, task.note.say, ...task.deeds].join(' ');
+      return task && [task.state, task.note.textKey, ...task.actions].join(' ');
     };
     expect(letters('open', 0, 0)).toBeUndefined();
     expect(letters('draft', 2, 0)).toBe('later lettersLater');
@@ -112,8 +112,8 @@ describe('tasks', () => {
     expect(letters('published', 3, 2)).toBe('done lettersOut');
     expect(letters('published', 3, 0)).toBeUndefined();
     const draft = { reach: { by_mail: 8, by_letter: 2, letters_out: 0, own_key: 0 } };
-    expect(one('voters', known('draft', draft))?.note).toEqual({ say: 'votersByLetter', count: 10, rest: 2 });
-    expect(one('voters', known('draft', { ...draft, mails: silent }))?.note).toEqual({ say: 'voters', count: 10 });
+    expect(one('voters', known('draft', draft))?.note).toEqual({ textKey: 'votersByLetter', count: 10, rest: 2 });
+    expect(one('voters', known('draft', { ...draft, mails: silent }))?.note).toEqual({ textKey: 'voters', count: 10 });
   });
 
   it('have the trustees make a key and decrypt, where ballots are sealed', () => {
@@ -123,10 +123,10 @@ describe('tasks', () => {
     expect(next(at('ready'))).toBe('publish ceremony edit');
     expect(list(at('open'))).toContain('key:done publish:done invite:done open:going close:later decrypt:later count:later');
     const decrypted = [{ ...trustees[0], decrypted: true }, ...trustees.slice(1)] as Sealing['trustees'];
-    expect(one('decrypt', at('closed', { trustees: decrypted }))?.note).toEqual({ say: 'decrypt', count: 1, of: 2 });
+    expect(one('decrypt', at('closed', { trustees: decrypted }))?.note).toEqual({ textKey: 'decrypt', count: 1, of: 2 });
     expect(next(at('closed'))).toBe('decrypt');
-    expect(one('decrypt', at('closed', { decrypted: true }))?.note.say).toBe('decryptEnough');
-    expect(one('decrypt', at('closed', {}, 2))?.note).toEqual({ say: 'tooFew', count: 2, of: 3 });
+    expect(one('decrypt', at('closed', { decrypted: true }))?.note.textKey).toBe('decryptEnough');
+    expect(one('decrypt', at('closed', {}, 2))?.note).toEqual({ textKey: 'tooFew', count: 2, of: 3 });
     expect(next(at('tallied'))).toBe('result publish');
   });
 });

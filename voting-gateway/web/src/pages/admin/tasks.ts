@@ -12,15 +12,15 @@ import type { Reach } from './service';
 export type TaskName = 'questions' | 'dates' | 'voters' | 'key' | 'publish' | 'invite' | 'letters' | 'open' | 'close' | 'decrypt' | 'count' | 'result' | 'tell';
 
 /** `going`: in progress, automatically or by other people. */
-export type TaskState = 'done' | 'todo' | 'going' | 'later';
+type TaskState = 'done' | 'todo' | 'going' | 'later';
 
 /** An action that a task offers the organiser. */
-export type Deed = 'trustees' | 'edit' | 'check' | 'ceremony' | 'write' | 'remind' | 'letters' | 'lettersOut' | 'lettersBack' | 'open' | 'close' | 'certify' | 'publish';
+export type TaskAction = 'trustees' | 'edit' | 'check' | 'ceremony' | 'write' | 'remind' | 'letters' | 'lettersOut' | 'lettersBack' | 'open' | 'close' | 'certify' | 'publish';
 
-export type Say = 'dates' | keyof Messages['admin']['tasks']['say'];
+type NoteKey = 'dates' | keyof Messages['admin']['tasks']['say'];
 
 export interface Note {
-  say?: Say;
+  textKey?: NoteKey;
   count?: number;
   /** The total. */
   of?: number;
@@ -36,11 +36,11 @@ export interface Task {
   note: Note;
   /** The draft's issues that block this task. */
   issues: Issue[];
-  deeds: Deed[];
+  actions: TaskAction[];
 }
 
 /** The inputs of the task list. */
-export interface Known {
+export interface TaskInputs {
   election: Pick<Election, 'phase' | 'timing' | 'sealing' | 'contests' | 'start_date' | 'closes_at' | 'discloses'>;
   voted: number;
   roll: number;
@@ -52,27 +52,27 @@ export interface Known {
 }
 
 /** Whether `phase` is `other` or a later phase. */
-const isPast = (phase: string, other: Phase): boolean => !isCancelled(phase) && phaseIndex(phase) >= phaseIndex(other);
+const hasReached = (phase: string, other: Phase): boolean => !isCancelled(phase) && phaseIndex(phase) >= phaseIndex(other);
 
-const task = (name: TaskName, state: TaskState, note: Note = {}, deeds: Deed[] = [], issues: Issue[] = []): Task => ({ name, state, note, deeds, issues });
+const task = (name: TaskName, state: TaskState, note: Note = {}, actions: TaskAction[] = [], issues: Issue[] = []): Task => ({ name, state, note, actions, issues });
 
 /** Returns the tasks that apply to an election. */
-export function tasksOf(known: Known): Task[] {
-  const { election, mails } = known;
+export function tasksOf(inputs: TaskInputs): Task[] {
+  const { election, mails } = inputs;
   const all = [
-    setUp('questions', ['basics', 'questions'], questionsNote(election), known),
-    setUp('dates', ['dates'], { say: 'dates' }, known),
-    setUp('voters', ['voters'], votersNote(known), known),
-    election.sealing && keyTask(election.sealing, known),
-    publishTask(known),
-    mails.can_send && inviteTask(known),
-    lettersTask(known),
-    openTask(known),
-    closeTask(known),
-    election.sealing && decryptTask(election.sealing, known),
-    countTask(known),
-    resultTask(known),
-    mails.can_send && tellTask(known),
+    wizardTask('questions', ['basics', 'questions'], questionsNote(election), inputs),
+    wizardTask('dates', ['dates'], { textKey: 'dates' }, inputs),
+    wizardTask('voters', ['voters'], votersNote(inputs), inputs),
+    election.sealing && keyTask(election.sealing, inputs),
+    publishTask(inputs),
+    mails.can_send && inviteTask(inputs),
+    lettersTask(inputs),
+    openTask(inputs),
+    closeTask(inputs),
+    election.sealing && decryptTask(election.sealing, inputs),
+    countTask(inputs),
+    resultTask(inputs),
+    mails.can_send && tellTask(inputs),
   ];
   return all.filter((one) => typeof one === 'object' && one !== null);
 }
@@ -81,128 +81,128 @@ export function tasksOf(known: Known): Task[] {
 export const nextOf = (tasks: readonly Task[]): Task | undefined =>
   (['todo', 'going', 'later'] as const).map((state) => tasks.find((one) => one.state === state)).find((one) => one !== undefined);
 
-const questionsNote = ({ contests }: Known['election']): Note => ({
-  say: 'questions',
+const questionsNote = ({ contests }: TaskInputs['election']): Note => ({
+  textKey: 'questions',
   count: contests.length,
   of: contests.reduce((sum, { options }) => sum + options.length, 0),
 });
 
-function votersNote({ reach, mails, election }: Known): Note {
+function votersNote({ reach, mails, election }: TaskInputs): Note {
   const count = reach.by_mail + reach.by_letter + reach.own_key;
   // After publication, letters are a separate task.
   const isNews = mails.can_send && reach.by_letter > 0 && isChangeable(election);
-  return isNews ? { say: 'votersByLetter', count, rest: reach.by_letter } : { say: 'voters', count };
+  return isNews ? { textKey: 'votersByLetter', count, rest: reach.by_letter } : { textKey: 'voters', count };
 }
 
 /** Returns a task that is completed in the wizard. */
-function setUp(name: TaskName, steps: Step[], note: Note, { election, issues }: Known): Task {
+function wizardTask(name: TaskName, steps: Step[], note: Note, { election, issues }: TaskInputs): Task {
   const found = isChangeable(election) ? issues.filter(({ step }) => steps.includes(step)) : [];
   return found.length > 0 ? task(name, 'todo', {}, ['edit'], found) : task(name, 'done', note);
 }
 
-const isKeyMade = (sealing: Sealing, phase: string): boolean => isPast(phase, 'scheduled') || (phase === 'ready' && stepOf(sealing) === null);
+const isKeyMade = (sealing: Sealing, phase: string): boolean => hasReached(phase, 'scheduled') || (phase === 'ready' && stepOf(sealing) === null);
 
 const isRule = ({ step }: Issue): boolean => step === 'rules';
 
-function keyTask(sealing: Sealing, { election: { phase }, issues }: Known): Task {
-  if (isKeyMade(sealing, phase)) return task('key', 'done', { say: 'keyDone' });
+function keyTask(sealing: Sealing, { election: { phase }, issues }: TaskInputs): Task {
+  if (isKeyMade(sealing, phase)) return task('key', 'done', { textKey: 'keyDone' });
   if (phase === 'draft' && hasAwaited(sealing)) return task('key', 'todo', {}, ['trustees', 'edit']);
   // Editing would abort the ceremony, so it is the secondary action.
-  return phase === 'ready' ? task('key', 'going', {}, ['ceremony', 'edit']) : task('key', 'todo', { say: 'keyFirst' }, ['check', 'edit'], issues.filter(isRule));
+  return phase === 'ready' ? task('key', 'going', {}, ['ceremony', 'edit']) : task('key', 'todo', { textKey: 'keyFirst' }, ['check', 'edit'], issues.filter(isRule));
 }
 
-function publishTask({ election: { phase, sealing }, issues }: Known): Task {
-  if (isPast(phase, 'scheduled')) return task('publish', 'done', { say: 'public' });
-  if (!sealing) return task('publish', 'todo', { say: 'check' }, ['check', 'edit'], issues.filter(isRule));
+function publishTask({ election: { phase, sealing }, issues }: TaskInputs): Task {
+  if (hasReached(phase, 'scheduled')) return task('publish', 'done', { textKey: 'public' });
+  if (!sealing) return task('publish', 'todo', { textKey: 'check' }, ['check', 'edit'], issues.filter(isRule));
   return isKeyMade(sealing, phase) ? task('publish', 'todo', {}, ['ceremony', 'edit']) : task('publish', 'later');
 }
 
 /** Returns the active mailing of a kind, or else the one that sent the most mails. */
-function mailingOf(kind: string, { mails }: Known): Mailing | undefined {
+function mailingOf(kind: string, { mails }: TaskInputs): Mailing | undefined {
   const those = mails.mailings.filter((mailing) => mailing.kind === kind);
-  return those.find(isGoing) ?? those.toSorted((one, other) => other.counts.sent - one.counts.sent)[0];
+  return those.find(isActive) ?? those.toSorted((one, other) => other.counts.sent - one.counts.sent)[0];
 }
 
-const isGoing = ({ state }: Mailing): boolean => state === 'going' || state === 'planned';
+const isActive = ({ state }: Mailing): boolean => state === 'going' || state === 'planned';
 
 /** Whether voters still have a use for their links. */
-const isWanted = (phase: string): boolean => phase === 'scheduled' || phase === 'open';
+const needsLinks = (phase: string): boolean => phase === 'scheduled' || phase === 'open';
 
-function inviteTask(known: Known): Task | null {
-  const { phase } = known.election;
-  const { by_mail: reached } = known.reach;
-  const mailing = mailingOf('invitation', known);
+function inviteTask(inputs: TaskInputs): Task | null {
+  const { phase } = inputs.election;
+  const { by_mail: reached } = inputs.reach;
+  const mailing = mailingOf('invitation', inputs);
   if (mailing === undefined) {
-    if (reached === 0 || isPast(phase, 'closed')) return null;
-    return isWanted(phase) ? task('invite', 'todo', { say: 'invite', count: reached }, ['write']) : task('invite', 'later', { say: 'inviteLater', count: reached });
+    if (reached === 0 || hasReached(phase, 'closed')) return null;
+    return needsLinks(phase) ? task('invite', 'todo', { textKey: 'invite', count: reached }, ['write']) : task('invite', 'later', { textKey: 'inviteLater', count: reached });
   }
   const { sent, waiting, refused, voted } = mailing.counts;
-  if (!isWanted(phase)) return task('invite', 'done', { say: 'sent', count: sent });
+  if (!needsLinks(phase)) return task('invite', 'done', { textKey: 'sent', count: sent });
   const rest = Math.max(0, reached - sent - voted);
   const note = { count: sent, of: sent + rest, rest };
-  if (isGoing(mailing)) return task('invite', 'going', { ...note, say: 'inviteGoing' }, ['write']);
-  if (rest === 0) return task('invite', 'done', { say: 'sent', count: sent });
-  if (waiting > 0) return task('invite', 'todo', { ...note, say: 'inviteStopped' }, ['write']);
-  return task('invite', 'todo', { ...note, say: refused >= rest ? 'inviteRefused' : 'inviteMissed' }, ['write']);
+  if (isActive(mailing)) return task('invite', 'going', { ...note, textKey: 'inviteGoing' }, ['write']);
+  if (rest === 0) return task('invite', 'done', { textKey: 'sent', count: sent });
+  if (waiting > 0) return task('invite', 'todo', { ...note, textKey: 'inviteStopped' }, ['write']);
+  return task('invite', 'todo', { ...note, textKey: refused >= rest ? 'inviteRefused' : 'inviteMissed' }, ['write']);
 }
 
-function lettersTask({ election: { phase }, reach: { by_letter: all, letters_out: out } }: Known): Task | null {
-  if (all === 0 || (isPast(phase, 'closed') && out === 0)) return null;
-  if (!isPast(phase, 'scheduled')) return task('letters', 'later', { say: 'lettersLater', count: all });
-  if (out === all || !isWanted(phase)) return task('letters', 'done', { say: 'lettersOut', count: out }, isWanted(phase) ? ['lettersBack'] : []);
-  return task('letters', 'todo', { say: out === 0 ? 'letters' : 'lettersMore', count: all, rest: all - out }, ['letters', 'lettersOut']);
+function lettersTask({ election: { phase }, reach: { by_letter: all, letters_out: out } }: TaskInputs): Task | null {
+  if (all === 0 || (hasReached(phase, 'closed') && out === 0)) return null;
+  if (!hasReached(phase, 'scheduled')) return task('letters', 'later', { textKey: 'lettersLater', count: all });
+  if (out === all || !needsLinks(phase)) return task('letters', 'done', { textKey: 'lettersOut', count: out }, needsLinks(phase) ? ['lettersBack'] : []);
+  return task('letters', 'todo', { textKey: out === 0 ? 'letters' : 'lettersMore', count: all, rest: all - out }, ['letters', 'lettersOut']);
 }
 
 /** Returns the total number of reminders sent. */
-const reminders = ({ mailings }: Known['mails']): number => mailings.reduce((sum, { kind, counts }) => sum + (kind === 'reminder' ? counts.sent : 0), 0);
+const reminders = ({ mailings }: TaskInputs['mails']): number => mailings.reduce((sum, { kind, counts }) => sum + (kind === 'reminder' ? counts.sent : 0), 0);
 
-function openTask({ election: { phase, timing, start_date: opens, closes_at: closes }, voted, roll, mails }: Known): Task {
-  if (isPast(phase, 'closed')) return task('open', 'done', { say: 'voted', count: voted, of: roll });
+function openTask({ election: { phase, timing, start_date: opens, closes_at: closes }, voted, roll, mails }: TaskInputs): Task {
+  if (hasReached(phase, 'closed')) return task('open', 'done', { textKey: 'voted', count: voted, of: roll });
   if (phase === 'open') {
     const count = reminders(mails);
-    const note: Note = count > 0 ? { say: 'untilReminded', at: closes, count } : { say: 'until', at: closes };
+    const note: Note = count > 0 ? { textKey: 'untilReminded', at: closes, count } : { textKey: 'until', at: closes };
     return task('open', 'going', note, mails.can_send && voted < roll ? ['remind'] : []);
   }
-  if (timing !== 'officer') return task('open', 'later', { say: 'opensAlone', at: opens });
-  return phase === 'scheduled' ? task('open', 'todo', { say: 'opensByHand', at: opens }, ['open']) : task('open', 'later');
+  if (timing !== 'officer') return task('open', 'later', { textKey: 'opensAlone', at: opens });
+  return phase === 'scheduled' ? task('open', 'todo', { textKey: 'opensByHand', at: opens }, ['open']) : task('open', 'later');
 }
 
-function closeTask({ election: { phase, timing, closes_at: closes }, voted, roll, now }: Known): Task {
-  if (isPast(phase, 'closed')) return task('close', 'done');
-  if (timing !== 'officer') return task('close', 'later', { say: 'closesAlone', at: closes });
+function closeTask({ election: { phase, timing, closes_at: closes }, voted, roll, now }: TaskInputs): Task {
+  if (hasReached(phase, 'closed')) return task('close', 'done');
+  if (timing !== 'officer') return task('close', 'later', { textKey: 'closesAlone', at: closes });
   if (phase !== 'open') return task('close', 'later');
-  if (roll > 0 && voted >= roll) return task('close', 'todo', { say: 'closeAll' }, ['close']);
+  if (roll > 0 && voted >= roll) return task('close', 'todo', { textKey: 'closeAll' }, ['close']);
   const isDue = now >= Date.parse(closes);
-  return task('close', isDue ? 'todo' : 'later', { say: isDue ? 'closeDue' : 'closesByHand', at: closes }, ['close']);
+  return task('close', isDue ? 'todo' : 'later', { textKey: isDue ? 'closeDue' : 'closesByHand', at: closes }, ['close']);
 }
 
-function decryptTask(sealing: Sealing, { election, voted }: Known): Task {
+function decryptTask(sealing: Sealing, { election, voted }: TaskInputs): Task {
   const { phase } = election;
-  if (isPast(phase, 'tallied')) return task('decrypt', 'done', { say: 'decrypted' });
-  if (phase !== 'closed') return task('decrypt', 'later', { say: 'decryptLater', count: sealing.threshold });
-  if (hasTooFew({ ...election, voted })) return task('decrypt', 'going', { say: 'tooFew', count: voted, of: sealing.min_ballots });
+  if (hasReached(phase, 'tallied')) return task('decrypt', 'done', { textKey: 'decrypted' });
+  if (phase !== 'closed') return task('decrypt', 'later', { textKey: 'decryptLater', count: sealing.threshold });
+  if (hasTooFew({ ...election, voted })) return task('decrypt', 'going', { textKey: 'tooFew', count: voted, of: sealing.min_ballots });
   const given = sealing.trustees.filter(({ decrypted }) => decrypted).length;
   const isEnough = sealing.decrypted || given >= sealing.threshold;
-  return task('decrypt', 'going', isEnough ? { say: 'decryptEnough' } : { say: 'decrypt', count: given, of: sealing.threshold });
+  return task('decrypt', 'going', isEnough ? { textKey: 'decryptEnough' } : { textKey: 'decrypt', count: given, of: sealing.threshold });
 }
 
-function countTask({ election: { phase, timing, sealing } }: Known): Task {
-  if (isPast(phase, 'tallied')) return task('count', 'done');
+function countTask({ election: { phase, timing, sealing } }: TaskInputs): Task {
+  if (hasReached(phase, 'tallied')) return task('count', 'done');
   if (phase !== 'closed' || sealing) return task('count', 'later');
-  return timing === 'officer' ? task('count', 'todo', { say: 'certify' }, ['certify']) : task('count', 'going', { say: 'alone' }, ['certify']);
+  return timing === 'officer' ? task('count', 'todo', { textKey: 'certify' }, ['certify']) : task('count', 'going', { textKey: 'alone' }, ['certify']);
 }
 
-function resultTask({ election: { phase, timing, discloses } }: Known): Task {
+function resultTask({ election: { phase, timing, discloses } }: TaskInputs): Task {
   if (phase === 'published') return task('result', 'done');
   if (phase !== 'tallied') return task('result', 'later');
-  if (discloses) return task('result', 'todo', { say: 'discloses' }, ['publish']);
-  return timing === 'officer' ? task('result', 'todo', { say: 'publish' }, ['publish']) : task('result', 'going', { say: 'alone' }, ['publish']);
+  if (discloses) return task('result', 'todo', { textKey: 'discloses' }, ['publish']);
+  return timing === 'officer' ? task('result', 'todo', { textKey: 'publish' }, ['publish']) : task('result', 'going', { textKey: 'alone' }, ['publish']);
 }
 
-function tellTask(known: Known): Task | null {
-  const { phase } = known.election;
-  const mailing = mailingOf('result', known);
-  if (mailing) return task('tell', isGoing(mailing) ? 'going' : 'done', { say: 'sent', count: mailing.counts.sent });
-  if (known.reach.by_mail === 0) return null;
-  return phase === 'published' ? task('tell', 'todo', { say: 'tell' }, ['write']) : task('tell', 'later');
+function tellTask(inputs: TaskInputs): Task | null {
+  const { phase } = inputs.election;
+  const mailing = mailingOf('result', inputs);
+  if (mailing) return task('tell', isActive(mailing) ? 'going' : 'done', { textKey: 'sent', count: mailing.counts.sent });
+  if (inputs.reach.by_mail === 0) return null;
+  return phase === 'published' ? task('tell', 'todo', { textKey: 'tell' }, ['write']) : task('tell', 'later');
 }

@@ -4,10 +4,10 @@ import { distinctPart } from '../../ballot/text';
 import type { Draft, TrusteeDraft } from './model';
 
 /** The API's trustees. If `awaited` is set, `key` is a placeholder. */
-type Said = Omit<Schemas['NewSealing'], 'trustees'> & { trustees: (Schemas['NewTrustee'] & Pick<Trustee, 'awaited'>)[] };
+type ApiSealing = Omit<Schemas['NewSealing'], 'trustees'> & { trustees: (Schemas['NewTrustee'] & Pick<Trustee, 'awaited'>)[] };
 
 /** The gateway's default trustees for new drafts, if it has any. */
-export type Office = Network['trustees'];
+export type DefaultTrustees = Network['trustees'];
 
 let lines = 0;
 export const newTrustee = (name = '', publicKey = ''): TrusteeDraft => ({ key: `t${++lines}`, name, publicKey });
@@ -15,21 +15,21 @@ export const newTrustee = (name = '', publicKey = ''): TrusteeDraft => ({ key: `
 export const MAX_TRUSTEES = 50;
 
 /** With only two ballots in the sums, each voter would learn the other's choice. */
-export const USUAL_MIN_BALLOTS = 3;
+export const DEFAULT_MIN_BALLOTS = 3;
 
 /** More than half of the trustees. */
-export const usualThreshold = (trustees: number): number => Math.floor(trustees / 2) + 1;
+export const defaultThreshold = (trustees: number): number => Math.floor(trustees / 2) + 1;
 
-const unless = (value: number | undefined, usual: number): number | null => (value === undefined || value === usual ? null : value);
+const nullIfDefault = (value: number | undefined, defaultValue: number): number | null => (value === undefined || value === defaultValue ? null : value);
 
 /** Converts the API's trustees to draft fields. Default numbers become null; no trustees become one empty row. */
-export function sealingDraft(sealing: Said | undefined): Pick<Draft, 'trustees' | 'threshold' | 'minBallots'> {
+export function sealingDraft(sealing: ApiSealing | undefined): Pick<Draft, 'trustees' | 'threshold' | 'minBallots'> {
   if (!sealing) return { trustees: [newTrustee()], threshold: null, minBallots: null };
   const { trustees, threshold, min_ballots: least } = sealing;
   return {
     trustees: trustees.map(({ name, key, awaited }) => newTrustee(name, awaited ? '' : key)),
-    threshold: unless(threshold, usualThreshold(trustees.length)),
-    minBallots: unless(least, USUAL_MIN_BALLOTS),
+    threshold: nullIfDefault(threshold, defaultThreshold(trustees.length)),
+    minBallots: nullIfDefault(least, DEFAULT_MIN_BALLOTS),
   };
 }
 
@@ -45,10 +45,10 @@ export const trusteesOf = ({ trustees }: Pick<Draft, 'trustees'>): Schemas['NewT
     .map(({ name, key }) => (key === '' ? { name } : { name, key }));
 
 /** Returns the decryption threshold, with the default applied. */
-export const thresholdOf = (draft: Draft): number => draft.threshold ?? usualThreshold(trusteesOf(draft).length);
+export const thresholdOf = (draft: Draft): number => draft.threshold ?? defaultThreshold(trusteesOf(draft).length);
 
 /** Returns the fewest ballots that may be decrypted, with the default applied. */
-export const minBallotsOf = (draft: Draft): number => draft.minBallots ?? USUAL_MIN_BALLOTS;
+export const minBallotsOf = (draft: Draft): number => draft.minBallots ?? DEFAULT_MIN_BALLOTS;
 
 export type TrusteeIssue = 'trusteeName' | 'trusteeKey' | 'sameTrustee' | 'longName' | 'threshold' | 'minBallots';
 

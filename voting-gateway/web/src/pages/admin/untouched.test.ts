@@ -3,16 +3,16 @@ import { afterEach, describe, expect, it } from 'vitest';
 import type { Contest, Election, NewElection } from '../../api/types';
 import { METHODS } from '../../api/counting';
 import { draftFrom, toApi } from './draft';
-import { settable } from './methods';
+import { supportedRules } from './methods';
 import type { Draft } from './model';
 import { settingsOf } from './settings';
-import { keepWish, withWish } from './wish';
+import { storeSecrecyPreference, withSecrecyPreference } from './secrecyPreference';
 
 const ZONES = ['UTC', 'Europe/Berlin', 'America/New_York', 'Asia/Kathmandu'];
 
 /** A question as another program may have stored it: with every rule that its method lets one set. */
 function contest(method: (typeof METHODS)[number]): Contest {
-  const takes = settable(method);
+  const takes = supportedRules(method);
   return {
     title: 'Who\u00a0 is\u2003it?',
     method,
@@ -103,11 +103,11 @@ describe('the wish to seal a draft', () => {
   it('is for the draft that it was made for, and not for what somebody else made of it', () => {
     const election = stored([contest('plurality')]);
     const draft = draftFrom(election, 'UTC');
-    keepWish(election, { ...draft, secrecy: 'sealed' });
-    expect(withWish(election, draft).secrecy).toBe('sealed');
-    expect(withWish({ ...election, context: 'c2' }, draft).secrecy).toBe('open');
-    expect(withWish({ ...election, id: '02' }, draft).secrecy).toBe('open');
-    keepWish(election, draft);
-    expect(withWish(election, draft).secrecy).toBe('open');
+    storeSecrecyPreference(election, { ...draft, secrecy: 'sealed' });
+    expect(withSecrecyPreference(election, draft).secrecy).toBe('sealed');
+    expect(withSecrecyPreference({ ...election, context: 'c2' }, draft).secrecy).toBe('open');
+    expect(withSecrecyPreference({ ...election, id: '02' }, draft).secrecy).toBe('open');
+    storeSecrecyPreference(election, draft);
+    expect(withSecrecyPreference(election, draft).secrecy).toBe('open');
   });
 });

@@ -70,7 +70,7 @@ describe('a draft', () => {
     for (const title of ['Second', 'Third']) {
       await does((state) => state.change({ title }));
       await does((state) => state.save());
-      expect(shown.state).toMatchObject({ isDirty: false, overtaking: null, problem: null });
+      expect(shown.state).toMatchObject({ isDirty: false, conflict: null, problem: null });
     }
     expect(gateway.asked).toEqual(['"c0"', '"c1"']);
     expect(gateway.draft.title).toBe('Third');
@@ -87,10 +87,10 @@ describe('a draft', () => {
 
   it('is not replaced where somebody else has changed the same', async () => {
     const { shown, does } = await overtaken();
-    expect(shown.state).toMatchObject({ overtaking: { parts: ['title'], theirs: { title: 'Theirs' } }, isDirty: true, problem: null });
+    expect(shown.state).toMatchObject({ conflict: { parts: ['title'], theirs: { title: 'Theirs' } }, isDirty: true, problem: null });
     expect(gateway.draft.title).toBe('Theirs');
     await does((state) => state.leaveOpen());
-    expect(shown.state).toMatchObject({ overtaking: null, isDirty: true });
+    expect(shown.state).toMatchObject({ conflict: null, isDirty: true });
     expect(shown.state.draft.title).toBe('Mine');
   });
 
@@ -98,7 +98,7 @@ describe('a draft', () => {
     const { shown, joined } = await overtaken({ description: 'Theirs' });
     expect(gateway.draft).toMatchObject({ title: 'Mine', description: 'Theirs' });
     expect(gateway.asked).toEqual(['"c0"', '"c9"']);
-    expect(shown.state).toMatchObject({ overtaking: null, isDirty: false, draft: { title: 'Mine', description: 'Theirs' } });
+    expect(shown.state).toMatchObject({ conflict: null, isDirty: false, draft: { title: 'Mine', description: 'Theirs' } });
     expect(joined).toHaveBeenCalledOnce();
   });
 
@@ -118,7 +118,7 @@ describe('a draft', () => {
   it('takes theirs on request, and can be saved again', async () => {
     const { shown, does } = await overtaken();
     await does((state) => state.settle('theirs'));
-    expect(shown.state).toMatchObject({ overtaking: null, isDirty: false });
+    expect(shown.state).toMatchObject({ conflict: null, isDirty: false });
     expect(shown.state.draft.title).toBe('Theirs');
     await does((state) => state.change({ title: 'Both' }));
     await does((state) => state.save());
@@ -130,14 +130,14 @@ describe('a draft', () => {
     await does((state) => state.settle('mine'));
     expect(gateway.asked).toEqual(['"c0"', '"c9"']);
     expect(gateway.draft).toMatchObject({ title: 'Mine', description: 'Theirs' });
-    expect(shown.state).toMatchObject({ overtaking: null, isDirty: false });
+    expect(shown.state).toMatchObject({ conflict: null, isDirty: false });
   });
 
   it('asks again where a third was faster still', async () => {
     const { shown, does } = await overtaken();
     gateway.draft = election('A third', 'c10');
     await does((state) => state.settle('mine'));
-    expect(shown.state).toMatchObject({ overtaking: { theirs: { title: 'A third' } }, isDirty: true });
+    expect(shown.state).toMatchObject({ conflict: { theirs: { title: 'A third' } }, isDirty: true });
     expect(gateway.draft.title).toBe('A third');
   });
 
@@ -147,7 +147,7 @@ describe('a draft', () => {
     gateway.isDown = true;
     await does((state) => state.change({ title: 'Mine' }));
     await does((state) => state.save());
-    expect(shown.state).toMatchObject({ overtaking: null, isDirty: true, problem: { code: 'network' } });
+    expect(shown.state).toMatchObject({ conflict: null, isDirty: true, problem: { code: 'network' } });
     expect(shown.state.draft.title).toBe('Mine');
   });
 
@@ -158,9 +158,9 @@ describe('a draft', () => {
     const publish = () => does(async (state) => void (isPublished = await state.publish()));
     await publish();
     expect([isPublished, gateway.draft.phase]).toEqual([false, 'draft']);
-    expect(shown.state.overtaking?.parts).toEqual([]);
+    expect(shown.state.conflict?.parts).toEqual([]);
     await does((state) => state.settle('theirs'));
-    expect(shown.state).toMatchObject({ overtaking: null, isDirty: false, draft: { description: 'Theirs' } });
+    expect(shown.state).toMatchObject({ conflict: null, isDirty: false, draft: { description: 'Theirs' } });
     await publish();
     expect([isPublished, gateway.draft.phase]).toEqual([true, 'scheduled']);
   });
@@ -172,14 +172,14 @@ describe('a draft', () => {
     await does((state) => state.change({ title: 'Mine' }));
     await does((state) => state.save());
     expect(gateway.draft).toMatchObject({ title: 'First', phase: 'ready' });
-    expect(shown.state).toMatchObject({ overtaking: { election: { phase: 'ready' }, parts: [] }, isDirty: true });
+    expect(shown.state).toMatchObject({ conflict: { election: { phase: 'ready' }, parts: [] }, isDirty: true });
     await does((state) => state.settle('mine'));
     expect(gateway.draft).toMatchObject({ title: 'Mine', phase: 'draft' });
   });
 
   it('loses nothing that was typed where somebody else has published it', async () => {
     const { shown, does, client } = await overtaken({ phase: 'scheduled' });
-    expect(shown.state).toMatchObject({ overtaking: { election: { phase: 'scheduled' } }, isDirty: true, draft: { title: 'Mine' } });
+    expect(shown.state).toMatchObject({ conflict: { election: { phase: 'scheduled' } }, isDirty: true, draft: { title: 'Mine' } });
     expect(client.getQueryData(['draft', 'e1'])).toBeUndefined();
     await does((state) => state.follow());
     expect(client.getQueryData(['draft', 'e1'])).toMatchObject({ phase: 'scheduled' });

@@ -6,16 +6,16 @@ import { problemFrom } from '../../api/problem';
 import { createElection, getElectionDetails } from '../../services/elections';
 import { localZone } from '../../ui/format';
 import { draftIssues, type Issue } from './checklist';
-import { draftFrom, draftLike, isSame, newDraft, toApi } from './draft';
+import { draftFrom, draftFromTemplate, isSame, newDraft, toApi } from './draft';
 import type { Draft } from './model';
 import { publishElection, replaceElection } from './service';
-import { changedByBoth, together, type Part, type Sides } from './together';
-import { withNewKeys, type Office } from './trustees';
+import { changedByBoth, merge, type Part, type Sides } from './merge';
+import { withNewKeys, type DefaultTrustees } from './trustees';
 import { useTrusteeKeys } from './useTrusteeKeys';
-import { keepWish, withWish } from './wish';
+import { storeSecrecyPreference, withSecrecyPreference } from './secrecyPreference';
 
 /** Another organiser's change that the user must review. */
-export interface Overtaking {
+export interface Conflict {
   /** The server's current version, which may no longer be a draft. */
   election: Election;
   theirs: Draft;
@@ -26,8 +26,8 @@ export interface Overtaking {
 export interface DraftState {
   draft: Draft;
   /** The default trustees. */
-  office: Office;
-  change: (news: Partial<Draft>) => void;
+  office: DefaultTrustees;
+  change: (changes: Partial<Draft>) => void;
   /** The issues that prevent saving. */
   issues: Issue[];
   /** Whether there are unsaved changes. */
@@ -40,7 +40,7 @@ export interface DraftState {
   save: () => Promise<string | null>;
   /** Saves and publishes. Returns false if the draft is invalid or another organiser has changed it. */
   publish: () => Promise<boolean>;
-  overtaking: Overtaking | null;
+  conflict: Conflict | null;
   /** Saves the merged draft. `preferred` wins conflicts. */
   settle: (preferred: 'mine' | 'theirs') => Promise<void>;
   /** Closes the conflict dialog without saving. */
@@ -49,27 +49,27 @@ export interface DraftState {
   follow: () => void;
 }
 
-class Overtaken extends Error {
-  constructor(readonly by: Overtaking) {
+class ConflictError extends Error {
+  constructor(readonly by: Conflict) {
     super('somebody else was faster');
   }
 }
 
 /** Whether a request failed because the election changed on the server. */
-const isOvertaking = (error: unknown): boolean => ['changed_meanwhile', 'wrong_phase'].includes(problemFrom(error).code);
+const isConflict = (error: unknown): boolean => ['changed_meanwhile', 'wrong_phase'].includes(problemFrom(error).code);
 
 /** The most save attempts while others keep changing the draft. */
-const TRIES = 5;
+const MAX_SAVE_ATTEMPTS = 5;
 
 /** Returns the initial draft: the saved one, a copy of the template, or an empty one. */
-function firstDraft(election: Election | null, office: Office, template: Election | null): Draft {
+function firstDraft(election: Election | null, office: DefaultTrustees, template: Election | null): Draft {
   const zone = localZone();
-  if (election) return withWish(election, draftFrom(election, zone, office));
-  return template ? draftLike(template, zone, Date.now(), office) : newDraft(zone, Date.now(), office);
+  if (election) return withSecrecyPreference(election, draftFrom(election, zone, office));
+  return template ? draftFromTemplate(template, zone, Date.now(), office) : newDraft(zone, Date.now(), office);
 }
 
 /** Manages a draft. The callback runs when a save has merged another organiser's changes. */
-export function useDraft(election: Election | null, office: Office, onJoined?: () => void, template: Election | null = null): DraftState {
+export function useDraft(election: Election | null, office: DefaultTrustees, onMerged?: () => void, template: Election | null = null): DraftState {
   const queries = useQueryClient();
   /** The last known version on the server. A save succeeds only if it is still current. */
   const [base, setBase] = useState(election);
@@ -77,7 +77,7 @@ export function useDraft(election: Election | null, office: Office, onJoined?: (
   const [known, setKnown] = useState(draft);
   const [busy, setBusy] = useState(false);
   const [problem, setProblem] = useState<unknown>(null);
-  const [overtaking, setOvertaking] = useState<Overtaking | null>(null);
+  const [conflict, setConflict] = useState<Conflict | null>(null);
   const issues = draftIssues(draft, Date.now());
   const isDirty = !isSame(draft, known);
 
@@ -94,12 +94,12 @@ export function useDraft(election: Election | null, office: Office, onJoined?: (
 
   const attempt = async <T>(task: () => Promise<T>): Promise<T> => {
     setProblem(null);
-    setOvertaking(null);
+    setConflict(null);
     setBusy(true);
     try {
       return await task();
     } catch (error) {
-      if (error instanceof Overtaken) setOvertaking(error.by);
+      if (error instanceof ConflictError) setConflict(error.by);
       else setProblem(error);
       throw error;
     } finally {
@@ -111,49 +111,49 @@ export function useDraft(election: Election | null, office: Office, onJoined?: (
   const sidesOf = (theirs: Election): Sides => ({ known, mine: draft, before: base ? draftOf(base) : known, theirs: draftOf(theirs) });
 
   /** Adopts the server's version as the new base, and keeps the input typed meanwhile. */
-  const goOn = (answer: Election, said: Draft): void => {
+  const adopt = (answer: Election, submitted: Draft): void => {
     setBase(answer);
-    setKnown(said);
-    if (said !== draft) setDraft((now) => together({ known: draft, mine: now, before: draft, theirs: said }, 'mine'));
-    keepWish(answer, said);
+    setKnown(submitted);
+    if (submitted !== draft) setDraft((now) => merge({ known: draft, mine: now, before: draft, theirs: submitted }, 'mine'));
+    storeSecrecyPreference(answer, submitted);
     queries.setQueryData(['election', answer.id], answer);
     void queries.invalidateQueries({ queryKey: ['elections'] });
   };
 
   /** Fetches the current election after a conflict. Rethrows any other error. */
   const newestAfter = async (error: unknown, id: string): Promise<Election> => {
-    if (!isOvertaking(error)) throw error;
+    if (!isConflict(error)) throw error;
     return getElectionDetails(id);
   };
 
   /** Builds the error that reports a conflict with `newest`. */
-  const overtakenBy = (newest: Election): Overtaken => {
+  const conflictWith = (newest: Election): ConflictError => {
     const sides = sidesOf(newest);
-    return new Overtaken({ election: newest, theirs: sides.theirs, parts: changedByBoth(sides) });
+    return new ConflictError({ election: newest, theirs: sides.theirs, parts: changedByBoth(sides) });
   };
 
   /** Saving would abort a key ceremony that someone else has started, and the context does not reveal one. */
   const checkCeremony = async (last: Election | null): Promise<void> => {
     if (last?.phase !== 'draft' || !last.sealing) return;
     const newest = await getElectionDetails(last.id);
-    if (newest.phase === 'ready') throw overtakenBy(newest);
+    if (newest.phase === 'ready') throw conflictWith(newest);
   };
 
   /** Saves a draft, merging concurrent changes unless they conflict. */
-  const put = async (over: Election | null, said: Draft): Promise<{ saved: Election; isJoined: boolean }> => {
-    for (let [last, next, tries] = [over, said, 1]; ; tries++) {
+  const put = async (over: Election | null, submitted: Draft): Promise<{ saved: Election; isMerged: boolean }> => {
+    for (let [last, next, tries] = [over, submitted, 1]; ; tries++) {
       try {
         await checkCeremony(last);
         const body = toApi(next);
         const saved = await (last === null ? createElection(body) : replaceElection(last.id, body, last.context));
-        goOn(saved, next);
-        return { saved, isJoined: tries > 1 };
+        adopt(saved, next);
+        return { saved, isMerged: tries > 1 };
       } catch (error) {
-        if (last === null || tries === TRIES) throw error;
+        if (last === null || tries === MAX_SAVE_ATTEMPTS) throw error;
         last = await newestAfter(error, last.id);
-        const overtaken = overtakenBy(last);
-        if (overtaken.by.parts.length > 0 || last.phase !== 'draft') throw overtaken;
-        next = together(sidesOf(last), 'mine');
+        const conflictError = conflictWith(last);
+        if (conflictError.by.parts.length > 0 || last.phase !== 'draft') throw conflictError;
+        next = merge(sidesOf(last), 'mine');
       }
     }
   };
@@ -161,7 +161,7 @@ export function useDraft(election: Election | null, office: Office, onJoined?: (
   return {
     draft,
     office,
-    change: (news) => setDraft((before) => ({ ...before, ...news })),
+    change: (changes) => setDraft((before) => ({ ...before, ...changes })),
     issues,
     isDirty,
     saved: base,
@@ -170,40 +170,40 @@ export function useDraft(election: Election | null, office: Office, onJoined?: (
     save: async () => {
       setProblem(null);
       if (issues.length > 0 || (base !== null && !isDirty)) return base?.id ?? null;
-      const { saved, isJoined } = await attempt(() => put(base, draft));
-      if (isJoined) onJoined?.();
+      const { saved, isMerged } = await attempt(() => put(base, draft));
+      if (isMerged) onMerged?.();
       return saved.id;
     },
     publish: async () => {
       if (issues.length > 0) return false;
       /** The user must review others' changes before publishing. */
-      const lookFirst = (theirs: Election): never => {
-        throw new Overtaken({ election: theirs, theirs: draftOf(theirs), parts: [] });
+      const requireReview = (theirs: Election): never => {
+        throw new ConflictError({ election: theirs, theirs: draftOf(theirs), parts: [] });
       };
       try {
         await attempt(async () => {
-          const { saved, isJoined } = base === null || isDirty ? await put(base, draft) : { saved: base, isJoined: false };
-          if (isJoined) lookFirst(saved);
-          await publishElection(saved.id, saved.context).catch(async (error: unknown) => lookFirst(await newestAfter(error, saved.id)));
+          const { saved, isMerged } = base === null || isDirty ? await put(base, draft) : { saved: base, isMerged: false };
+          if (isMerged) requireReview(saved);
+          await publishElection(saved.id, saved.context).catch(async (error: unknown) => requireReview(await newestAfter(error, saved.id)));
         });
         return true;
       } catch (error) {
-        if (error instanceof Overtaken) return false;
+        if (error instanceof ConflictError) return false;
         throw error;
       }
     },
-    overtaking,
+    conflict,
     settle: (preferred) =>
       attempt(async () => {
-        if (overtaking === null) return;
-        const said = together(sidesOf(overtaking.election), preferred);
-        if (isSame(said, overtaking.theirs)) goOn(overtaking.election, said);
-        else await put(overtaking.election, said);
+        if (conflict === null) return;
+        const submitted = merge(sidesOf(conflict.election), preferred);
+        if (isSame(submitted, conflict.theirs)) adopt(conflict.election, submitted);
+        else await put(conflict.election, submitted);
       }),
-    leaveOpen: () => setOvertaking(null),
+    leaveOpen: () => setConflict(null),
     follow: () => {
       // The wizard redirects once it sees that the election is no longer a draft.
-      if (overtaking) queries.setQueryData(['draft', overtaking.election.id], overtaking.election);
+      if (conflict) queries.setQueryData(['draft', conflict.election.id], conflict.election);
     },
   };
 }

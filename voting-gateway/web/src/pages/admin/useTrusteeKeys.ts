@@ -5,12 +5,12 @@ import type { Election } from '../../api/types';
 import { electionQuery } from '../../services/elections';
 import { hasAwaited } from '../sealed/sealing';
 
-const LOOK_MS = 3_000;
+const POLL_MS = 3_000;
 
 /** Polls while trustee keys are missing, and calls `onOther` when the saved draft changes. */
 export function useTrusteeKeys(base: Election | null, isBusy: boolean, onOther: (newest: Election) => void): void {
   const isOn = base?.sealing !== undefined && hasAwaited(base.sealing);
-  const { data } = useQuery({ ...electionQuery(base?.id ?? ''), enabled: isOn, refetchInterval: LOOK_MS });
+  const { data } = useQuery({ ...electionQuery(base?.id ?? ''), enabled: isOn, refetchInterval: POLL_MS });
   useEffect(() => {
     if (isOn && !isBusy && data?.phase === 'draft' && data.context !== base.context) onOther(data);
   });

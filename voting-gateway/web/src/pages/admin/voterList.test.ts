@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { isWaiting, NO_LIST, shownWeight, typedWeight, withColumn } from './voterList';
+import { hasContent, NO_LIST, shownWeight, typedWeight, withColumn } from './voterList';
 
 describe('a list of voters', () => {
   it('waits once there is a text or a file', () => {
-    expect(isWaiting(NO_LIST)).toBe(false);
-    expect(isWaiting({ ...NO_LIST, text: ' \n' })).toBe(false);
-    expect(isWaiting({ ...NO_LIST, text: 'ada@example.com' })).toBe(true);
-    expect(isWaiting({ ...NO_LIST, file: new File([''], 'members.xlsx') })).toBe(true);
+    expect(hasContent(NO_LIST)).toBe(false);
+    expect(hasContent({ ...NO_LIST, text: ' \n' })).toBe(false);
+    expect(hasContent({ ...NO_LIST, text: 'ada@example.com' })).toBe(true);
+    expect(hasContent({ ...NO_LIST, file: new File([''], 'members.xlsx') })).toBe(true);
   });
 
   it('has each meaning once', () => {

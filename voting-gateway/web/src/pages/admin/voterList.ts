@@ -12,11 +12,10 @@ export interface VoterList {
 
 export const NO_LIST: VoterList = { text: '', file: null, columns: null };
 
-export const isWaiting = ({ text, file }: VoterList): boolean => file !== null || text.trim() !== '';
+export const hasContent = ({ text, file }: VoterList): boolean => file !== null || text.trim() !== '';
 
 /** The API's names for the meanings of a column. */
 export const FIELDS = ['-', 'number', 'email', 'name', 'first_name', 'last_name', 'weight', 'language', 'postal', 'street', 'house_number', 'postal_code', 'city', 'country'] as const;
-export type ColumnField = (typeof FIELDS)[number];
 
 /** Assigns a field to a column, and unassigns it from any other column. */
 export function withColumn(columns: ListPreview['columns'], at: number, field: string): string[] {

@@ -6,7 +6,7 @@ import { useLocation, useSearch } from 'wouter';
 import '../../styles/receipt.css';
 import { problemFrom } from '../../api/problem';
 import type { Receipt } from '../../api/types';
-import { verifyReceipt, type Checked } from '../../services/checking';
+import { verifyReceipt, type CheckedReceipt } from '../../services/verifyReceipt';
 import { getReceipt } from '../../services/votes';
 import { Notice } from '../../ui/Notice';
 import { Page } from '../../ui/Page';
@@ -16,24 +16,24 @@ import { CodeForm, normalizeBallot } from './CodeForm';
 import { Verdict } from './Verdict';
 
 /** A ballot's hash or code, or a receipt from a file. */
-type Asked = { ballot: string } | { file: Receipt };
+type Lookup = { ballot: string } | { file: Receipt };
 
-const ask = async (asked: Asked): Promise<Checked> => verifyReceipt('file' in asked ? asked.file : await getReceipt(asked.ballot));
+const lookUp = async (lookup: Lookup): Promise<CheckedReceipt> => verifyReceipt('file' in lookup ? lookup.file : await getReceipt(lookup.ballot));
 
 export default function Check() {
   const t = useTranslations('check');
   const [location, navigate] = useLocation();
   const given = normalizeBallot(new URLSearchParams(useSearch()).get('ballot') ?? '');
   const [file, setFile] = useState<Receipt | null>(null);
-  const asked: Asked | null = file ? { file } : given ? { ballot: given } : null;
+  const lookup: Lookup | null = file ? { file } : given ? { ballot: given } : null;
   const query = useQuery({
     queryKey: ['check', file ? file.proof : given],
-    queryFn: () => (asked ? ask(asked) : null),
-    enabled: asked !== null,
+    queryFn: () => (lookup ? lookUp(lookup) : null),
+    enabled: lookup !== null,
     retry: false,
   });
 
-  if (asked && query.data) {
+  if (lookup && query.data) {
     const again = (): void => {
       setFile(null);
       navigate(location);
@@ -42,8 +42,8 @@ export default function Check() {
   }
   return (
     <Page title={t('title')} lead={t('lead')} narrow>
-      {asked && query.error && <Failure error={query.error} onRetry={() => void query.refetch()} />}
-      {asked && query.isPending ? (
+      {lookup && query.error && <Failure error={query.error} onRetry={() => void query.refetch()} />}
+      {lookup && query.isPending ? (
         <Skeleton blocks={1} />
       ) : (
         <CodeForm

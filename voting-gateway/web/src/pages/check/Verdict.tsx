@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useTranslations } from 'use-intl';
 import { Link } from 'wouter';
-import type { Checked } from '../../services/checking';
+import type { CheckedReceipt } from '../../services/verifyReceipt';
 import { electionQuery } from '../../services/elections';
 import { BallotCode } from '../../ui/BallotCode';
 import { Button } from '../../ui/Button';
@@ -12,7 +12,7 @@ import { Page } from '../../ui/Page';
 import { BothZones, TimeText } from '../../ui/TimeText';
 
 interface VerdictProps {
-  checked: Checked;
+  checked: CheckedReceipt;
   onAgain: () => void;
 }
 

@@ -8,8 +8,8 @@ import { formatNumber } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { Notice } from '../../ui/Notice';
 import { Page } from '../../ui/Page';
-import { Counting, MOST_BYTES } from './counting';
-import { Opened } from './Opened';
+import { CounterClient, MAX_FILE_BYTES } from './client';
+import { OpenedFile } from './OpenedFile';
 
 /** A vote on a travel destination, in which the first-round leader loses. */
 const EXAMPLE = `rank1,rank2,rank3,count
@@ -23,27 +23,27 @@ Vienna,,,2
 export default function Count() {
   const t = useTranslations('count');
   const region = useRegion();
-  const [counting, setCounting] = useState<Counting | null>(null);
+  const [counter, setCounter] = useState<CounterClient | null>(null);
   const [tooLarge, setTooLarge] = useState<File | null>(null);
-  useEffect(() => () => counting?.stop(), [counting]);
+  useEffect(() => () => counter?.stop(), [counter]);
 
   const open = (file: File): void => {
-    const isTooLarge = file.size > MOST_BYTES;
+    const isTooLarge = file.size > MAX_FILE_BYTES;
     setTooLarge(isTooLarge ? file : null);
-    setCounting(isTooLarge ? null : new Counting(file));
+    setCounter(isTooLarge ? null : new CounterClient(file));
   };
   const megabytes = (bytes: number): string => formatNumber(Math.ceil(bytes / 1_000_000), region);
 
   return (
     <Page title={t('title')} lead={t('lead')}>
-      <FileDrop isFirst={counting === null} onFile={open} />
+      <FileDrop isFirst={counter === null} onFile={open} />
       {tooLarge && (
         <Notice tone="warning" title={t('tooLarge')} urgent>
-          <p>{t('tooLargeBody', { name: tooLarge.name, size: megabytes(tooLarge.size), most: megabytes(MOST_BYTES) })}</p>
+          <p>{t('tooLargeBody', { name: tooLarge.name, size: megabytes(tooLarge.size), most: megabytes(MAX_FILE_BYTES) })}</p>
           <code>voting count {JSON.stringify(tooLarge.name)} --method …</code>
         </Notice>
       )}
-      {counting && <Opened key={keyOf(counting)} counting={counting} onClose={() => setCounting(null)} />}
+      {counter && <OpenedFile key={keyOf(counter)} counter={counter} onClose={() => setCounter(null)} />}
     </Page>
   );
 }
@@ -107,10 +107,10 @@ function FileDrop({ isFirst, onFile }: { isFirst: boolean; onFile: (file: File) 
 }
 
 /** React keys that reset the state whenever a file is opened, even the same one. */
-const keys = new WeakMap<Counting, number>();
+const keys = new WeakMap<CounterClient, number>();
 let last = 0;
-function keyOf(counting: Counting): number {
-  const key = keys.get(counting) ?? (last += 1);
-  keys.set(counting, key);
+function keyOf(counter: CounterClient): number {
+  const key = keys.get(counter) ?? (last += 1);
+  keys.set(counter, key);
   return key;
 }

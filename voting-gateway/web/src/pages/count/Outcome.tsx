@@ -6,10 +6,10 @@ import { formatDecimal, formatList } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { Icon } from '../../ui/Icon';
 import { saveFile } from '../../ui/saveFile';
-import { asksAQuestion } from '../elections/answers';
-import { stemOf, type Counted, type Report } from './asked';
-import { Notes } from './FileSays';
-import { dress, undressed } from './frame';
+import { isMotion } from '../elections/answers';
+import { stemOf, type JsonReport, type Report } from './protocol';
+import { Notes } from './FileSummaryCard';
+import { applyStyles, extractStyles } from './frame';
 
 interface OutcomeProps {
   file: string;
@@ -21,7 +21,7 @@ interface OutcomeProps {
 export function Outcome({ file, report, known }: OutcomeProps) {
   const t = useTranslations('count');
   const heading = useRef<HTMLHeadingElement>(null);
-  const counted = useMemo(() => JSON.parse(report.json) as Counted, [report]);
+  const counted = useMemo(() => JSON.parse(report.json) as JsonReport, [report]);
   useEffect(() => {
     heading.current?.focus({ preventScroll: true });
     heading.current?.scrollIntoView({ block: 'start' });
@@ -29,7 +29,7 @@ export function Outcome({ file, report, known }: OutcomeProps) {
   const save = (text: string, ending: string, type: string): void => saveFile(new Blob([text], { type }), `${stemOf(file)}.${ending}`);
   return (
     <section className="stack" aria-labelledby="outcome">
-      <Said counted={counted} heading={heading} />
+      <Headline counted={counted} heading={heading} />
       <Notes notes={report.notes.filter((note) => !known.includes(note))} />
       <div className="row">
         <Button onClick={() => save(report.page, 'html', 'text/html')}>
@@ -45,11 +45,11 @@ export function Outcome({ file, report, known }: OutcomeProps) {
   );
 }
 
-function Said({ counted, heading }: { counted: Counted; heading: React.Ref<HTMLHeadingElement> }) {
+function Headline({ counted, heading }: { counted: JsonReport; heading: React.Ref<HTMLHeadingElement> }) {
   const t = useTranslations('count');
   const region = useRegion();
   const { ballots, decision, elected, options } = counted;
-  const question = String(asksAQuestion(options.map(({ name }) => name)));
+  const question = String(isMotion(options.map(({ name }) => name)));
   const winners = elected.map((name) => {
     const seats = options.find((option) => option.name === name)?.seats ?? 1;
     return seats > 1 ? t('seatsOf', { name, seats }) : name;
@@ -70,9 +70,9 @@ function Said({ counted, heading }: { counted: Counted; heading: React.Ref<HTMLH
 
 /** Shows the HTML report in a sandboxed frame. */
 function Frame({ page, title }: { page: string; title: string }) {
-  const { markup, css } = useMemo(() => undressed(page), [page]);
-  const undress = useRef<() => void>(() => undefined);
-  useEffect(() => () => undress.current(), []);
+  const { markup, css } = useMemo(() => extractStyles(page), [page]);
+  const cleanUp = useRef<() => void>(() => undefined);
+  useEffect(() => () => cleanUp.current(), []);
   return (
     <iframe
       className="report"
@@ -80,8 +80,8 @@ function Frame({ page, title }: { page: string; title: string }) {
       sandbox="allow-same-origin"
       srcDoc={markup}
       onLoad={({ currentTarget }) => {
-        undress.current();
-        undress.current = dress(currentTarget, css);
+        cleanUp.current();
+        cleanUp.current = applyStyles(currentTarget, css);
       }}
     />
   );

@@ -4,23 +4,23 @@ import { useTranslations } from 'use-intl';
 import { Button } from '../../ui/Button';
 import { FieldError } from '../../ui/Field';
 import { ChoiceField, SelectField, TextArea } from '../admin/fields';
-import { columnName, type Asked, type Refusal } from './asked';
+import { columnName, type CountOptions, type Refusal } from './protocol';
 import { CheckList, namesAt, placesOf } from './CheckList';
 import { MethodField } from './RulesForm';
-import { usePlainly } from './words';
+import { useRewriteMessage } from './words';
 
 interface QuestionProps {
   refusal: Refusal;
-  asked: Asked;
-  onAnswer: (said: Asked) => void;
+  options: CountOptions;
+  onAnswer: (answer: CountOptions) => void;
 }
 
 /** The current answer; null while it is incomplete. */
-type Draft = Asked | null;
+type Draft = CountOptions | null;
 
-export function Question({ refusal, asked, onAnswer }: QuestionProps) {
+export function Question({ refusal, options, onAnswer }: QuestionProps) {
   const t = useTranslations('count');
-  const plainly = usePlainly();
+  const rewrite = useRewriteMessage();
   const [draft, setDraft] = useState<Draft>(null);
   const [isMissing, setMissing] = useState(false);
   const heading = useRef<HTMLHeadingElement>(null);
@@ -42,10 +42,10 @@ export function Question({ refusal, asked, onAnswer }: QuestionProps) {
       </h2>
       <p className="muted">
         <span lang="en">
-          {line !== null && t('line', { line })} {plainly(what)}
+          {line !== null && t('line', { line })} {rewrite(what)}
         </span>
       </p>
-      <Answer refusal={refusal} asked={asked} onDraft={setDraft} />
+      <Answer refusal={refusal} options={options} onDraft={setDraft} />
       {isMissing && !draft && <FieldError id="question-missing" text={t('missing')} />}
       <div>
         <Button type="submit" variant="primary">
@@ -58,25 +58,25 @@ export function Question({ refusal, asked, onAnswer }: QuestionProps) {
 
 interface AnswerProps {
   refusal: Refusal;
-  asked: Asked;
+  options: CountOptions;
   onDraft: (draft: Draft) => void;
 }
 
-function Answer({ refusal, asked, onDraft }: AnswerProps) {
+function Answer({ refusal, options, onDraft }: AnswerProps) {
   switch (refusal.setting) {
     case 'method':
       return <Method onDraft={onDraft} />;
     case 'candidates':
-      return <Candidates refusal={refusal} asked={asked} onDraft={onDraft} />;
+      return <Candidates refusal={refusal} options={options} onDraft={onDraft} />;
     case 'candidate-columns':
     case 'rank-columns':
       return <Columns refusal={refusal} onDraft={onDraft} />;
     case 'weight-column':
-      return <One refusal={refusal} onChoose={(place) => onDraft(place === null ? null : { weight_column: columnName(refusal.choices, place) })} />;
+      return <SingleChoice refusal={refusal} onChoose={(place) => onDraft(place === null ? null : { weight_column: columnName(refusal.choices, place) })} />;
     case 'sheet':
     case 'contest': {
       const { setting } = refusal;
-      return <One refusal={refusal} onChoose={(place) => onDraft(place === null ? null : { [setting]: refusal.choices[place] })} />;
+      return <SingleChoice refusal={refusal} onChoose={(place) => onDraft(place === null ? null : { [setting]: refusal.choices[place] })} />;
     }
     default:
       return null;
@@ -84,7 +84,7 @@ function Answer({ refusal, asked, onDraft }: AnswerProps) {
 }
 
 function Method({ onDraft }: Pick<AnswerProps, 'onDraft'>) {
-  const [method, setMethod] = useState<Asked['method']>();
+  const [method, setMethod] = useState<CountOptions['method']>();
   return (
     <MethodField
       value={method}
@@ -97,7 +97,7 @@ function Method({ onDraft }: Pick<AnswerProps, 'onDraft'>) {
 }
 
 /** Selects one of the file's sheets, contests or columns. */
-function One({ refusal: { setting, choices }, onChoose }: { refusal: Refusal; onChoose: (place: number | null) => void }) {
+function SingleChoice({ refusal: { setting, choices }, onChoose }: { refusal: Refusal; onChoose: (place: number | null) => void }) {
   const t = useTranslations('count');
   const [place, setPlace] = useState('');
   return (
@@ -114,9 +114,9 @@ function One({ refusal: { setting, choices }, onChoose }: { refusal: Refusal; on
 }
 
 /** Asks for the candidates: ticked among the file's names, or typed. */
-function Candidates({ refusal: { choices, usual }, asked, onDraft }: AnswerProps) {
+function Candidates({ refusal: { choices, usual }, options, onDraft }: AnswerProps) {
   const t = useTranslations('count');
-  const [text, setText] = useState((asked.candidates ?? []).join('\n'));
+  const [text, setText] = useState((options.candidates ?? []).join('\n'));
   const [ticked, setTicked] = useState(() => placesOf(usual, choices));
   useEffect(() => {
     if (usual.length > 0) onDraft({ candidates: usual });
@@ -150,7 +150,7 @@ function Candidates({ refusal: { choices, usual }, asked, onDraft }: AnswerProps
 }
 
 /** Asks which columns hold the votes, and whether they represent candidates or ranks. */
-function Columns({ refusal: { setting, choices }, onDraft }: Omit<AnswerProps, 'asked'>) {
+function Columns({ refusal: { setting, choices }, onDraft }: Omit<AnswerProps, 'options'>) {
   const t = useTranslations('count');
   const [meaning, setMeaning] = useState<'candidates' | 'ranks'>(setting === 'rank-columns' ? 'ranks' : 'candidates');
   /** Column indices, in rank order. */
@@ -160,8 +160,8 @@ function Columns({ refusal: { setting, choices }, onDraft }: Omit<AnswerProps, '
     setMeaning(kind);
     setChosen(places);
     const columns = places.map((place) => columnName(choices, place));
-    const said = kind === 'ranks' ? { rank_columns: columns, candidate_columns: [] } : { candidate_columns: columns, rank_columns: [] };
-    onDraft(places.length > 0 ? said : null);
+    const answer = kind === 'ranks' ? { rank_columns: columns, candidate_columns: [] } : { candidate_columns: columns, rank_columns: [] };
+    onDraft(places.length > 0 ? answer : null);
   };
   return (
     <>

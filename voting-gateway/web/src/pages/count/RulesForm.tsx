@@ -8,10 +8,10 @@ import { Button } from '../../ui/Button';
 import { Details } from '../../ui/Details';
 import { Field } from '../../ui/Field';
 import { NumberField, SelectField } from '../admin/fields';
-import { mostSeats } from '../admin/methods';
+import { maxSeats } from '../admin/methods';
 import { SettingFields } from '../admin/SettingFields';
 import { useMethodHint } from '../admin/useMethodHint';
-import { CHOICES, usualMethod, type Asked, type Told } from './asked';
+import { CHOICES, defaultMethod, type CountOptions, type FileSummary } from './protocol';
 import { CheckList, namesAt, placesOf } from './CheckList';
 
 interface MethodFieldProps {
@@ -41,20 +41,20 @@ export function MethodField({ value, fits, onChange }: MethodFieldProps) {
 }
 
 interface RulesFormProps {
-  told: Told;
+  summary: FileSummary;
   fits: Method;
-  asked: Asked;
+  options: CountOptions;
   isBusy: boolean;
-  onChange: (asked: Asked) => void;
+  onChange: (options: CountOptions) => void;
   onCount: () => void;
 }
 
-export function RulesForm({ told, fits, asked, isBusy, onChange, onCount }: RulesFormProps) {
+export function RulesForm({ summary, fits, options, isBusy, onChange, onCount }: RulesFormProps) {
   const t = useTranslations('count');
   const words = useTranslations();
-  const seats = asked.seats ?? told.seats ?? 1;
-  const method = asked.method ?? usualMethod(told, seats);
-  const set = (said: Asked): void => onChange({ ...asked, ...said });
+  const seats = options.seats ?? summary.seats ?? 1;
+  const method = options.method ?? defaultMethod(summary, seats);
+  const set = (changes: CountOptions): void => onChange({ ...options, ...changes });
   const isTooMany = factsOf(method).oneSeat && seats > 1;
   return (
     <form
@@ -74,19 +74,19 @@ export function RulesForm({ told, fits, asked, isBusy, onChange, onCount }: Rule
           label={t('settings.seats')}
           hint=""
           error={isTooMany ? t('oneSeat') : undefined}
-          value={asked.seats ?? null}
-          usual={told.seats ?? 1}
-          most={mostSeats(method, told.candidates.length)}
+          value={options.seats ?? null}
+          defaultValue={summary.seats ?? 1}
+          max={maxSeats(method, summary.candidates.length)}
           onChange={(number) => set({ seats: number ?? undefined })}
         />
       </div>
       <Details title={t('settings.withdrawn')}>
         <CheckList
           legend={t('withdrawnHint')}
-          names={told.candidates}
-          ticked={placesOf(asked.withdrawn ?? [], told.candidates)}
-          fixed={placesOf(told.withdrawn, told.candidates)}
-          onChange={(places) => set({ withdrawn: namesAt(places, told.candidates) })}
+          names={summary.candidates}
+          ticked={placesOf(options.withdrawn ?? [], summary.candidates)}
+          fixed={placesOf(summary.withdrawn, summary.candidates)}
+          onChange={(places) => set({ withdrawn: namesAt(places, summary.candidates) })}
         />
       </Details>
       <Details title={t('moreRules')}>
@@ -95,21 +95,21 @@ export function RulesForm({ told, fits, asked, isBusy, onChange, onCount }: Rule
             <SelectField
               key={name}
               label={words(`count.choices.${name}.title` as MessageKey)}
-              value={String(asked[name] ?? values[0])}
+              value={String(options[name] ?? values[0])}
               options={values.map((value) => ({ value, label: words(`count.choices.${name}.${value}` as MessageKey) }))}
               onChange={(value) => set({ [name]: value })}
             />
           ))}
-          <SettingFields method={method} onPaper said={asked.settings ?? {}} onChange={(settings) => set({ settings })} />
+          <SettingFields method={method} onPaper settings={options.settings ?? {}} onChange={(settings) => set({ settings })} />
           {hasThresholds(method) && (
             <>
               <NumberField
                 label={t('settings.quorum')}
                 hint={t('quorumHint')}
-                value={asked.quorum_percent ?? null}
-                usual={0}
-                least={0}
-                most={100}
+                value={options.quorum_percent ?? null}
+                defaultValue={0}
+                min={0}
+                max={100}
                 onChange={(number) => set({ quorum_percent: number ?? undefined })}
               />
               <Field
@@ -118,14 +118,14 @@ export function RulesForm({ told, fits, asked, isBusy, onChange, onCount }: Rule
                 type="number"
                 inputMode="numeric"
                 min={1}
-                value={asked.roll ?? ''}
+                value={options.roll ?? ''}
                 onChange={({ target }) => set({ roll: target.value === '' ? undefined : Number(target.value) })}
               />
             </>
           )}
-          <Field label={t('settings.title')} value={asked.title ?? ''} placeholder={told.title} onChange={({ target }) => set({ title: target.value })} />
-          <Field label={t('settings.tieOrder')} hint={t('tieOrderHint')} value={asked.tie_order ?? ''} onChange={({ target }) => set({ tie_order: target.value })} />
-          <Field label={t('settings.seed')} hint={t('seedHint')} value={asked.seed ?? ''} onChange={({ target }) => set({ seed: target.value })} />
+          <Field label={t('settings.title')} value={options.title ?? ''} placeholder={summary.title} onChange={({ target }) => set({ title: target.value })} />
+          <Field label={t('settings.tieOrder')} hint={t('tieOrderHint')} value={options.tie_order ?? ''} onChange={({ target }) => set({ tie_order: target.value })} />
+          <Field label={t('settings.seed')} hint={t('seedHint')} value={options.seed ?? ''} onChange={({ target }) => set({ seed: target.value })} />
         </div>
       </Details>
       <div>

@@ -3,12 +3,12 @@
  *
  * Its content security policy forbids all connections, so the page passes it the WebAssembly module.
  */
-import type { Asked } from './asked';
+import type { CountOptions } from './protocol';
 import init, { Opened } from './program/counter';
 
 /** The first message carries the file and the module. */
-export type Task = { file: File; program: ArrayBuffer } | { number: number; task: 'read' | 'count'; asked: Asked };
-export type Done = { number: number; answer: string } | { number: number; fault: string };
+export type Task = { file: File; program: ArrayBuffer } | { number: number; task: 'read' | 'count'; options: CountOptions };
+export type TaskResult = { number: number; answer: string } | { number: number; fault: string };
 
 let opened: Promise<Opened> = Promise.reject(new Error('no file'));
 opened.catch(() => undefined);
@@ -18,9 +18,9 @@ async function open(file: File, program: ArrayBuffer): Promise<Opened> {
   return new Opened(file.name, new Uint8Array(bytes));
 }
 
-async function perform({ number, task, asked }: Extract<Task, { task: string }>): Promise<Done> {
+async function perform({ number, task, options }: Extract<Task, { task: string }>): Promise<TaskResult> {
   try {
-    return { number, answer: (await opened)[task](JSON.stringify(asked)) };
+    return { number, answer: (await opened)[task](JSON.stringify(options)) };
   } catch (error) {
     return { number, fault: String(error) };
   }

@@ -4,10 +4,10 @@
  */
 
 /** Removes the report's own background and page margins. */
-const WITHIN = 'html { background: none } body { max-width: none; margin: 0; padding: 1.5rem; box-shadow: none }';
+const EMBEDDED_CSS = 'html { background: none } body { max-width: none; margin: 0; padding: 1.5rem; box-shadow: none }';
 
 /** Separates a report's markup from its styles. Matching text is safe: reports escape all quotes and angle brackets. */
-export function undressed(page: string): { markup: string; css: string } {
+export function extractStyles(page: string): { markup: string; css: string } {
   let css = '';
   const markup = page
     .replace(/<style>([\s\S]*?)<\/style>/, (_, text: string) => {
@@ -19,11 +19,11 @@ export function undressed(page: string): { markup: string; css: string } {
 }
 
 /** Applies the styles, and keeps the frame as tall as its content. Returns a cleanup function. */
-export function dress(frame: HTMLIFrameElement, css: string): () => void {
+export function applyStyles(frame: HTMLIFrameElement, css: string): () => void {
   const [page, view] = [frame.contentDocument, frame.contentWindow as (Window & typeof globalThis) | null];
   if (!page || !view) return () => undefined;
   const sheet = new view.CSSStyleSheet();
-  sheet.replaceSync(css + WITHIN);
+  sheet.replaceSync(css + EMBEDDED_CSS);
   page.adoptedStyleSheets = [sheet];
   for (const one of page.querySelectorAll<HTMLElement | SVGElement>('[data-style]')) one.style.cssText = one.dataset.style ?? '';
   const fit = new ResizeObserver(() => {

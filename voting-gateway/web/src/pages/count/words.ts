@@ -1,13 +1,13 @@
 /** Adapts the library's messages to this page. */
 import { useTranslations } from 'use-intl';
 import type { MessageKey } from '../../i18n/messages';
-import { plainly } from './asked';
+import { rewriteMessage } from './protocol';
 
 /** Returns a function that rewrites a library message with this page's field labels. */
-export function usePlainly(): (text: string) => string {
+export function useRewriteMessage(): (text: string) => string {
   const t = useTranslations();
   return (text) =>
-    plainly(text, (setting) => {
+    rewriteMessage(text, (setting) => {
       const key = `count.settings.${setting}` as MessageKey;
       return t.has(key) ? t(key) : undefined;
     });

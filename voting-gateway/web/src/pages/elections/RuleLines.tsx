@@ -1,7 +1,7 @@
 import { useTranslations } from 'use-intl';
 import type { Contest } from '../../api/types';
 import { hasThresholds, usesScores } from '../../ballot/form';
-import { asksAQuestion } from './answers';
+import { isMotion } from './answers';
 
 /** Lists a contest's majority, turnout quorum and tie rules. */
 export function RuleLines({ contest }: { contest: Pick<Contest, 'method' | 'options' | 'thresholds' | 'unranked' | 'tie_order'> }) {
@@ -10,7 +10,7 @@ export function RuleLines({ contest }: { contest: Pick<Contest, 'method' | 'opti
   const { majority, quorum_percent: percent, quorum_of: of, ties } = thresholds;
   const isCountedOnce = hasThresholds(method);
   const fails = ties === 'fail';
-  const tie = order ? 'listed' : !fails ? 'lot' : asksAQuestion(options.map(({ name }) => name)) ? 'motion' : 'nobody';
+  const tie = order ? 'listed' : !fails ? 'lot' : isMotion(options.map(({ name }) => name)) ? 'motion' : 'nobody';
   return (
     <ul className="muted small">
       {majority !== 'most-votes' && <li>{t(`majority.${majority}`, { points: String(usesScores(method)) })}</li>}

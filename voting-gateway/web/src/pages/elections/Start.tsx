@@ -21,17 +21,17 @@ interface StartProps {
 export function Start({ election, path }: StartProps) {
   const t = useTranslations('election');
   const { reason, hasVoted, phase } = election;
-  useOpeningNews(reason);
+  useAnnounceOpening(reason);
   const known = REASONS.find((one) => one === reason);
-  const ways = <Ways election={election} path={path} />;
+  const links = <ResultLinks election={election} path={path} />;
 
   if (reason === undefined && hasVoted) {
     return (
       <Notice tone="success" title={t('againTitle')}>
         <p>{t('againBody')}</p>
-        <When election={election} />
+        <VotingPeriod election={election} />
         <div className="row">
-          {ways}
+          {links}
           <ButtonLink to={`${path}/vote`}>{t('again')}</ButtonLink>
         </div>
       </Notice>
@@ -40,31 +40,31 @@ export function Start({ election, path }: StartProps) {
   if (reason === undefined || reason === 'not_signed_in') {
     return (
       <div className="stack">
-        <When election={election} />
+        <VotingPeriod election={election} />
         <OwnWeight election={election} />
         <p>{t(election.secrecy === 'open' ? 'secrecyOpen' : 'secrecySealed')}</p>
         <div className="row">
           <ButtonLink to={reason ? loginPath(path) : `${path}/vote`} variant="primary" large>
             {t(reason ? 'signIn' : 'start')}
           </ButtonLink>
-          {ways}
+          {links}
         </div>
       </div>
     );
   }
   return (
     <Notice tone={reason === 'already_voted' ? 'success' : 'info'} title={known ? t(`reasons.${known}.title`) : t('cannot')}>
-      {reason === 'not_open_yet' && <When election={election} />}
+      {reason === 'not_open_yet' && <VotingPeriod election={election} />}
       <p>{known ? t(`reasons.${known}.body`) : reason}</p>
       {election.cancel_reason && <p>{t('cancelReason', { reason: election.cancel_reason })}</p>}
       {!isOver(phase) && <OwnWeight election={election} />}
-      <div className="row">{ways}</div>
+      <div className="row">{links}</div>
     </Notice>
   );
 }
 
 /** Announces to screen readers that voting has opened. */
-function useOpeningNews(reason: string | undefined): void {
+function useAnnounceOpening(reason: string | undefined): void {
   const t = useTranslations('election');
   const before = useRef(reason);
   useEffect(() => {
@@ -74,7 +74,7 @@ function useOpeningNews(reason: string | undefined): void {
 }
 
 /** When voting ends, or begins. */
-function When({ election }: Pick<StartProps, 'election'>) {
+function VotingPeriod({ election }: Pick<StartProps, 'election'>) {
   const t = useTranslations('election');
   const isOpen = election.phase === 'open';
   const iso = isOpen ? election.closes_at : election.start_date;
@@ -86,7 +86,7 @@ function When({ election }: Pick<StartProps, 'election'>) {
 }
 
 /** Links to the receipt and the result, if the user may see them. */
-function Ways({ election, path }: StartProps) {
+function ResultLinks({ election, path }: StartProps) {
   const t = useTranslations('election');
   const { phase, hasVoted } = election;
   const isSecret = phase === 'open' && isHidden(election);

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { ANSWERS, asksAQuestion, usualTies } from './answers';
+import { ANSWERS, isMotion, defaultTies } from './answers';
 
 it('knows the answers that the library knows', () => {
   const source = readFileSync('../../voting-core/src/count/question.rs', 'utf8');
@@ -10,8 +10,8 @@ it('knows the answers that the library knows', () => {
 
 it('tells questions from elections of people', () => {
   for (const names of [['Yes', 'No'], ['FOR', 'Against', 'Abstain'], ['Dafür', 'DAGEGEN'], ['Oui', 'Non', 'Je m’abstiens'], ['In favour.']]) {
-    expect(asksAQuestion(names), names.join()).toBe(true);
+    expect(isMotion(names), names.join()).toBe(true);
   }
-  for (const names of [['Ada', 'Bob'], ['Yes', 'No', 'Ada'], ['Nora', 'Jan'], []]) expect(asksAQuestion(names), names.join()).toBe(false);
-  expect([usualTies(['Ja', 'Nein']), usualTies(['Ada'])]).toEqual(['fail', 'lot']);
+  for (const names of [['Ada', 'Bob'], ['Yes', 'No', 'Ada'], ['Nora', 'Jan'], []]) expect(isMotion(names), names.join()).toBe(false);
+  expect([defaultTies(['Ja', 'Nein']), defaultTies(['Ada'])]).toEqual(['fail', 'lot']);
 });

@@ -25,13 +25,13 @@ const YES = new Set([
   ...['oui', 'pour', "d'accord", 'sí', 'si', 'a favor', 'de acuerdo', 'sì', 'a favore', 'favorevole', 'ie', 'ydw', 'o blaid', 'cytuno'],
 ]);
 
-const KNOWN = new Set(ANSWERS.flat());
-const plain = (name: string): string => name.trim().replace(/[.!]+$/, '').replaceAll('’', "'").toLowerCase();
+const ALL_ANSWERS = new Set(ANSWERS.flat());
+const normalize = (name: string): string => name.trim().replace(/[.!]+$/, '').replaceAll('’', "'").toLowerCase();
 
-export const asksAQuestion = (names: readonly string[]): boolean => names.length > 0 && names.every((name) => KNOWN.has(plain(name)));
+export const isMotion = (names: readonly string[]): boolean => names.length > 0 && names.every((name) => ALL_ANSWERS.has(normalize(name)));
 
 /** Whether an answer is affirmative. */
-export const saysYes = (name: string): boolean => YES.has(plain(name));
+export const isAffirmative = (name: string): boolean => YES.has(normalize(name));
 
 /** Returns the default tie rule for these options. */
-export const usualTies = (names: readonly string[]): TieRule => (asksAQuestion(names) ? 'fail' : 'lot');
+export const defaultTies = (names: readonly string[]): TieRule => (isMotion(names) ? 'fail' : 'lot');

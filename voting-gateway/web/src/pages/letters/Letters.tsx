@@ -6,7 +6,7 @@ import { useParams } from 'wouter';
 import '../../styles/admin.css';
 import '../../styles/receipt.css';
 import type { Election, VotingLink } from '../../api/types';
-import { HOME } from '../../place';
+import { HOME } from '../../basePath';
 import { electionQuery } from '../../services/elections';
 import { Button } from '../../ui/Button';
 import { LoadedPage } from '../../ui/Loaded';

@@ -1,6 +1,6 @@
 /** Fetches an election's voting links, for printing letters. */
 import { api } from '../../api/client';
-import { answered } from '../../api/http';
+import { responseBody } from '../../api/http';
 import type { VotingLink } from '../../api/types';
 
 /** Returns all links, sorted by name. */
@@ -8,7 +8,7 @@ export async function getLinks(id: string): Promise<VotingLink[]> {
   const links: VotingLink[] = [];
   let after: string | undefined;
   do {
-    const page = await answered(api.GET('/elections/{id}/links', { params: { path: { id }, query: { after } } }));
+    const page = await responseBody(api.GET('/elections/{id}/links', { params: { path: { id }, query: { after } } }));
     links.push(...page.links);
     after = page.next;
   } while (after !== undefined);

@@ -9,9 +9,9 @@ import { LoadedPage } from '../../ui/Loaded';
 import { Notice } from '../../ui/Notice';
 import { Page } from '../../ui/Page';
 import { ProblemNotice } from '../../ui/problems';
-import { Sent } from './Sent';
+import { MailingList } from './MailingList';
 import { mailingsQuery, setSettings, type Mailings, type MailSettings } from './service';
-import { Write } from './Write';
+import { Compose } from './Compose';
 
 export default function Mail() {
   const { id = '' } = useParams();
@@ -34,9 +34,9 @@ export default function Mail() {
               </Notice>
             )}
             {mails.unreached > 0 && <UnreachedNotice id={id} mails={mails} />}
-            {mails.mailings.length > 0 && <Sent id={id} mailings={mails.mailings} />}
-            {election.data && mails.can_send && <Write election={election.data} mails={mails} />}
-            {mails.can_send && <ByItself id={id} settings={mails.settings} />}
+            {mails.mailings.length > 0 && <MailingList id={id} mailings={mails.mailings} />}
+            {election.data && mails.can_send && <Compose election={election.data} mails={mails} />}
+            {mails.can_send && <AutomaticMail id={id} settings={mails.settings} />}
           </div>
         </Page>
       )}
@@ -45,11 +45,11 @@ export default function Mail() {
 }
 
 /** The most names shown. */
-const NAMED = 10;
+const MAX_NAMES = 10;
 
 function UnreachedNotice({ id, mails }: { id: string; mails: Mailings }) {
   const t = useTranslations('mail.unreached');
-  const named = mails.unreached_voters.slice(0, NAMED);
+  const named = mails.unreached_voters.slice(0, MAX_NAMES);
   return (
     <Notice tone="warning" title={t('title', { count: mails.unreached })}>
       <ul>
@@ -67,7 +67,7 @@ function UnreachedNotice({ id, mails }: { id: string; mails: Mailings }) {
   );
 }
 
-function ByItself({ id, settings }: { id: string; settings: MailSettings }) {
+function AutomaticMail({ id, settings }: { id: string; settings: MailSettings }) {
   const t = useTranslations('mail.settings');
   const queries = useQueryClient();
   const setting = useMutation({

@@ -5,7 +5,7 @@ import { useParams } from 'wouter';
 import { LoadedPage } from '../../ui/Loaded';
 import { Page } from '../../ui/Page';
 import { TimeText } from '../../ui/TimeText';
-import { linked } from './linked';
+import { splitLinks } from './splitLinks';
 import { mailQuery } from './service';
 
 export default function OutboxMail() {
@@ -31,7 +31,7 @@ export default function OutboxMail() {
             </dd>
           </dl>
           <div className="card" style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>
-            {linked(text).map((part, place) =>
+            {splitLinks(text).map((part, place) =>
               // Open a new tab, as a real mail client would.
               part.isLink ? (
                 <a key={place} href={part.text} target="_blank" rel="noreferrer">

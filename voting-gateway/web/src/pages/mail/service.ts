@@ -1,57 +1,57 @@
 /** API calls for mailings and the outbox. */
 import { queryOptions } from '@tanstack/react-query';
 import { api } from '../../api/client';
-import { answered } from '../../api/http';
+import { responseBody } from '../../api/http';
 import type { Schemas } from '../../api/types';
 
 export type Mailings = Schemas['Mailings'];
 export type Mailing = Schemas['MailingModel'];
-export type NewMailing = Schemas['NewMailing'];
-export type MailDraft = Schemas['MailDraft'];
+type NewMailing = Schemas['NewMailing'];
+type MailDraft = Schemas['MailDraft'];
 export type MailedVoter = Schemas['MailedVoter'];
 export type MailSettings = Schemas['MailSettingsModel'];
-export type UsualWords = Schemas['UsualWords'];
+export type DefaultTexts = Schemas['UsualWords'];
 /** The kinds of mail that the form offers. */
 export type Kind = Exclude<Schemas['MailKind'], 'correction'>;
 
 /** Poll interval while mail is being sent. */
-const LOOK_MS = 2_000;
+const POLL_MS = 2_000;
 
-const at = (id: string) => ({ params: { path: { id } } });
+const electionPath = (id: string) => ({ params: { path: { id } } });
 
 export const mailingsQuery = (id: string) =>
   queryOptions({
     queryKey: ['mailings', id],
-    queryFn: () => answered(api.GET('/elections/{id}/mailings', at(id))),
-    refetchInterval: ({ state }) => (state.data?.mailings.some((mailing) => mailing.state === 'going') ? LOOK_MS : false),
+    queryFn: () => responseBody(api.GET('/elections/{id}/mailings', electionPath(id))),
+    refetchInterval: ({ state }) => (state.data?.mailings.some((mailing) => mailing.state === 'going') ? POLL_MS : false),
   });
 
-export const wordsQuery = queryOptions({ queryKey: ['mail-words'], queryFn: () => answered(api.GET('/mail-words')), staleTime: Infinity });
+export const defaultTextsQuery = queryOptions({ queryKey: ['mail-words'], queryFn: () => responseBody(api.GET('/mail-words')), staleTime: Infinity });
 
-export const send = (id: string, body: NewMailing) => answered(api.POST('/elections/{id}/mailings', { ...at(id), body }));
-export const preview = (id: string, body: MailDraft) => answered(api.POST('/elections/{id}/mailings/preview', { ...at(id), body }));
-export const test = (id: string, body: MailDraft) => answered(api.POST('/elections/{id}/mailings/test', { ...at(id), body }));
-export const setSettings = (id: string, body: MailSettings) => answered(api.PUT('/elections/{id}/mailings', { ...at(id), body }));
+export const send = (id: string, body: NewMailing) => responseBody(api.POST('/elections/{id}/mailings', { ...electionPath(id), body }));
+export const preview = (id: string, body: MailDraft) => responseBody(api.POST('/elections/{id}/mailings/preview', { ...electionPath(id), body }));
+export const sendTest = (id: string, body: MailDraft) => responseBody(api.POST('/elections/{id}/mailings/test', { ...electionPath(id), body }));
+export const setSettings = (id: string, body: MailSettings) => responseBody(api.PUT('/elections/{id}/mailings', { ...electionPath(id), body }));
 
-const one = (id: string, number: number) => ({ params: { path: { id, number } } });
-export const stop = (id: string, number: number) => answered(api.POST('/elections/{id}/mailings/{number}/stop', one(id, number)));
-export const again = (id: string, number: number) =>
-  answered(api.POST('/elections/{id}/mailings/{number}/again', { ...one(id, number), body: { refused: true } }));
+const mailingPath = (id: string, number: number) => ({ params: { path: { id, number } } });
+export const stop = (id: string, number: number) => responseBody(api.POST('/elections/{id}/mailings/{number}/stop', mailingPath(id, number)));
+export const resend = (id: string, number: number) =>
+  responseBody(api.POST('/elections/{id}/mailings/{number}/again', { ...mailingPath(id, number), body: { refused: true } }));
 
 export const unsentQuery = (id: string, number: number, after?: string) =>
   queryOptions({
     queryKey: ['mailings', id, number, after],
     queryFn: () =>
-      answered(
+      responseBody(
         api.GET('/elections/{id}/mailings/{number}', { params: { path: { id, number }, query: { after, limit: 100, unsent: true } } }),
       ),
   });
 
 export const outboxQuery = queryOptions({
   queryKey: ['outbox'],
-  queryFn: () => answered(api.GET('/outbox')),
-  refetchInterval: LOOK_MS,
+  queryFn: () => responseBody(api.GET('/outbox')),
+  refetchInterval: POLL_MS,
 });
 
 export const mailQuery = (mail: string) =>
-  queryOptions({ queryKey: ['outbox', mail], queryFn: () => answered(api.GET('/outbox/{mail}', { params: { path: { mail } } })) });
+  queryOptions({ queryKey: ['outbox', mail], queryFn: () => responseBody(api.GET('/outbox/{mail}', { params: { path: { mail } } })) });

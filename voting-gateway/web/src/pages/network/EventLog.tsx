@@ -29,7 +29,7 @@ export function EventLog({ log }: { log: readonly LogEntry[] }) {
             {shown.map((entry) => (
               <li key={entry.id} className={`net-event net-event-${entry.kind === 'health' ? entry.to : entry.kind}`}>
                 <time dateTime={new Date(entry.at).toISOString()}>{formatClock(entry.at, locale)}</time>
-                <Words entry={entry} />
+                <EventText entry={entry} />
               </li>
             ))}
           </ol>
@@ -39,7 +39,7 @@ export function EventLog({ log }: { log: readonly LogEntry[] }) {
   );
 }
 
-function Words({ entry }: { entry: LogEntry }) {
+function EventText({ entry }: { entry: LogEntry }) {
   const t = useTranslations('network.log');
   const health = useTranslations('network.health');
   const locale = useRegion();

@@ -28,10 +28,10 @@ export default function Network() {
   if (!history) {
     return <Page title={t('title')}>{error ? <ProblemNotice error={error} onRetry={retry} /> : <Skeleton blocks={3} />}</Page>;
   }
-  return <Shown history={history} since={since} />;
+  return <Dashboard history={history} since={since} />;
 }
 
-function Shown({ history, since }: { history: History; since: number | undefined }) {
+function Dashboard({ history, since }: { history: History; since: number | undefined }) {
   const t = useTranslations('network');
   const { status, block, samples, log } = history;
   const verdict = verdictOf(status);

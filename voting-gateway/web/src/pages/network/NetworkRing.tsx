@@ -4,10 +4,10 @@ import { HEALTH_SIGNS } from './parts';
 import type { Status } from './types';
 
 const CENTER = 50;
-const ARCS = 41;
-const NAMES = 52;
+const ARC_RADIUS = 41;
+const NAME_RADIUS = 52;
 /** Longer names are truncated. The table shows them in full. */
-const LETTERS = 16;
+const MAX_NAME_LENGTH = 16;
 
 interface Place {
   x: number;
@@ -23,7 +23,7 @@ function placeOf(index: number, arcs: number, distance: number): Place {
   return { x: CENTER + distance * across, y: CENTER + distance * Math.sin(angle), anchor };
 }
 
-const short = (name: string): string => (name.length > LETTERS ? `${name.slice(0, LETTERS - 1)}…` : name);
+const short = (name: string): string => (name.length > MAX_NAME_LENGTH ? `${name.slice(0, MAX_NAME_LENGTH - 1)}…` : name);
 
 /** A ring with an arc per authority, showing its health and whether it signed the newest block. */
 export function NetworkRing({ status, signers, height }: { status: Status; signers: readonly string[]; height: number }) {
@@ -35,8 +35,8 @@ export function NetworkRing({ status, signers, height }: { status: Status; signe
     <div className="net-ring" aria-hidden="true">
       <svg viewBox="0 0 100 100" focusable="false">
         {authorities.map(({ name, health }, index) => {
-          const sign = placeOf(index, arcs, ARCS);
-          const label = placeOf(index, arcs, NAMES);
+          const sign = placeOf(index, arcs, ARC_RADIUS);
+          const label = placeOf(index, arcs, NAME_RADIUS);
           return (
             <g key={name} className={`net-arc net-${health}`} data-health={health}>
               <path className="net-track" d={arcPath(index, arcs)} />

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ballotRate, blockRate, ENTRIES, reduceNetwork, SAMPLES, writeTimes, type History } from './history';
+import { ballotRate, blockRate, MAX_ENTRIES, reduceNetwork, MAX_SAMPLES, writeTimes, type History } from './history';
 import { sparkOf, HEIGHT } from './spark';
 import { blockOf, statusOf } from './testing';
 import type { Block, Health, Status } from './types';
@@ -41,9 +41,9 @@ describe('the event log', () => {
 
   it('keeps the last 200', () => {
     let history = begun();
-    for (let height = 11; height < 11 + ENTRIES + 50; height++) history = block(history, blockOf(height));
-    expect(history.log).toHaveLength(ENTRIES);
-    expect(history.log[0]).toMatchObject({ height: 10 + ENTRIES + 50 });
+    for (let height = 11; height < 11 + MAX_ENTRIES + 50; height++) history = block(history, blockOf(height));
+    expect(history.log).toHaveLength(MAX_ENTRIES);
+    expect(history.log[0]).toMatchObject({ height: 10 + MAX_ENTRIES + 50 });
   });
 });
 
@@ -52,8 +52,8 @@ describe('sparklines', () => {
     let history = frame(begun(), statusOf(ALL, 1));
     history = frame(history, statusOf(ALL, 1));
     expect(history.samples).toHaveLength(2);
-    for (let second = 2; second < SAMPLES + 20; second++) history = frame(history, statusOf(ALL, second));
-    expect(history.samples).toHaveLength(SAMPLES);
+    for (let second = 2; second < MAX_SAMPLES + 20; second++) history = frame(history, statusOf(ALL, second));
+    expect(history.samples).toHaveLength(MAX_SAMPLES);
   });
 
   it('draw means of five seconds', () => {

@@ -3,9 +3,9 @@ import type { LiveMessage } from '../../live/react';
 import type { Block, Health, Status } from './types';
 
 /** Samples kept: two minutes at one a second. */
-export const SAMPLES = 120;
+export const MAX_SAMPLES = 120;
 /** Entries of the event log kept. */
-export const ENTRIES = 200;
+export const MAX_ENTRIES = 200;
 /** Rates are means over this long, because blocks come in bursts. */
 const RATE_MS = 5_000;
 
@@ -27,7 +27,7 @@ export type LogEntry = { id: number; at: number } & (
   | { kind: 'leader'; name: string; view: number }
 );
 
-type News = LogEntry extends infer E ? (E extends LogEntry ? Omit<E, 'id'> : never) : never;
+type NewEntry = LogEntry extends infer E ? (E extends LogEntry ? Omit<E, 'id'> : never) : never;
 
 export interface History {
   status: Status;
@@ -41,11 +41,11 @@ export interface History {
 
 const NOTHING: History['pending'] = { ballots: 0, skipped: false };
 
-function noted(log: readonly LogEntry[], news: readonly News[]): readonly LogEntry[] {
-  if (news.length === 0) return log;
+function withEntries(log: readonly LogEntry[], added: readonly NewEntry[]): readonly LogEntry[] {
+  if (added.length === 0) return log;
   const next = (log[0]?.id ?? 0) + 1;
-  const entries = news.map((one, place): LogEntry => ({ ...one, id: next + place }));
-  return [...entries.reverse(), ...log].slice(0, ENTRIES);
+  const entries = added.map((one, place): LogEntry => ({ ...one, id: next + place }));
+  return [...entries.reverse(), ...log].slice(0, MAX_ENTRIES);
 }
 
 /** Adds a block, unless it is not newer than the last one. */
@@ -53,44 +53,44 @@ function withBlock(history: History, block: Block): History {
   const known = history.block?.height;
   if (known !== undefined && block.height <= known) return history;
   const { height, entries, ballots } = block;
-  const news: News = { kind: 'block', at: Date.parse(block.at), height, entries, ballots, signers: block.signers.length };
+  const added: NewEntry = { kind: 'block', at: Date.parse(block.at), height, entries, ballots, signers: block.signers.length };
   const pending = {
     ballots: history.pending.ballots + ballots,
     skipped: history.pending.skipped || (known !== undefined && height > known + 1),
   };
-  return { ...history, block, pending, log: noted(history.log, [news]) };
+  return { ...history, block, pending, log: withEntries(history.log, [added]) };
 }
 
-function changes(before: Status, after: Status): News[] {
+function changes(before: Status, after: Status): NewEntry[] {
   const at = Date.parse(after.at);
   const healths = new Map(before.authorities.map(({ name, health }) => [name, health]));
-  const news = after.authorities.flatMap(({ name, health }): News[] => {
+  const added = after.authorities.flatMap(({ name, health }): NewEntry[] => {
     const from = healths.get(name);
     return from === undefined || from === health ? [] : [{ kind: 'health', at, name, from, to: health }];
   });
   const { leader, view } = after;
-  if (leader === undefined || view === undefined || leader === before.leader) return news;
-  return [...news, { kind: 'leader', at, name: leader, view }];
+  if (leader === undefined || view === undefined || leader === before.leader) return added;
+  return [...added, { kind: 'leader', at, name: leader, view }];
 }
 
-function sampled({ samples, pending }: History, status: Status): readonly Sample[] {
+function withSample({ samples, pending }: History, status: Status): readonly Sample[] {
   const at = Date.parse(status.at);
   // The gateway answers with the same figures for a second, and another gateway's clock may be a little behind.
   if (at <= (samples.at(-1)?.at ?? 0)) return samples;
   const writes = status.authorities.flatMap(({ health, write_p99_us }) => (health === 'alive' ? [write_p99_us ?? 0] : []));
-  return [...samples, { at, height: status.height, ...pending, write: Math.max(0, ...writes) }].slice(-SAMPLES);
+  return [...samples, { at, height: status.height, ...pending, write: Math.max(0, ...writes) }].slice(-MAX_SAMPLES);
 }
 
 function withStatus(before: History | undefined, status: Status): History {
   if (before === undefined) {
     // The initial block predates the page, so it is not logged.
     const first: History = { status, block: status.block, samples: [], log: [], pending: NOTHING };
-    return { ...first, samples: sampled(first, status) };
+    return { ...first, samples: withSample(first, status) };
   }
   const seen = status.block ? withBlock(before, status.block) : before;
-  const samples = sampled(seen, status);
+  const samples = withSample(seen, status);
   const pending = samples === seen.samples ? seen.pending : NOTHING;
-  return { ...seen, status, samples, pending, log: noted(seen.log, changes(before.status, status)) };
+  return { ...seen, status, samples, pending, log: withEntries(seen.log, changes(before.status, status)) };
 }
 
 export function reduceNetwork(before: History | undefined, message: LiveMessage): History {

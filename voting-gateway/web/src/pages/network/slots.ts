@@ -3,7 +3,7 @@ import type { Shard } from './types';
 
 export const SLOTS = 16_384;
 
-export interface Segment {
+interface Segment {
   first: number;
   last: number;
   /** Index of the shard; null if the slots are not served. */

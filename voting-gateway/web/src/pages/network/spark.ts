@@ -8,7 +8,7 @@ export const SPAN_MS = 120_000;
 /** Room for the stroke. */
 const EDGE = 2;
 
-export interface Spark {
+interface Spark {
   line: string;
   area: string;
 }

@@ -2,9 +2,9 @@
 import type { Authority, Status } from './types';
 
 /** An authority that lags by more blocks is catching up. A small lag is normal between heartbeats. */
-const BEHIND = 10;
+const MAX_NORMAL_LAG = 10;
 
-export type Tone = 'success' | 'warning' | 'danger' | 'info';
+type Tone = 'success' | 'warning' | 'danger' | 'info';
 
 export type Verdict = { tone: Tone } & (
   | { kind: 'agree'; total: number; spare: number }
@@ -44,6 +44,6 @@ export function verdictOf({ at, authorities, alive, quorum, undecided_since: sin
   if (since !== undefined) return { kind: 'undecided', tone: 'warning', since, isToday: isSameDay(since, at) };
   if (alive < total) return { kind: 'enough', tone: 'warning', alive, total, spare: alive - quorum };
   const last = authorities.filter(isAlive).reduce((a, b) => ((b.lag ?? 0) > (a.lag ?? 0) ? b : a));
-  if ((last.lag ?? 0) > BEHIND) return { kind: 'behind', tone: 'warning', total, name: last.name, lag: last.lag ?? 0 };
+  if ((last.lag ?? 0) > MAX_NORMAL_LAG) return { kind: 'behind', tone: 'warning', total, name: last.name, lag: last.lag ?? 0 };
   return { kind: 'agree', tone: 'success', total, spare: total - quorum };
 }

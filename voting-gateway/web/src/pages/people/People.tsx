@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import '../../styles/elections.css';
 import '../../styles/admin.css';
-import { addressOf } from '../../place';
+import { absoluteUrl } from '../../basePath';
 import { Button } from '../../ui/Button';
 import { CopyButton } from '../../ui/CopyButton';
 import { Dialog } from '../../ui/Dialog';
@@ -16,31 +16,31 @@ import { toast } from '../../ui/toasts';
 import { PersonDialog } from './PersonDialog';
 import { PEOPLE_PAGE, peopleQuery, removePerson, type Person, type SetupLink } from './service';
 
-type Asked = { kind: 'invite' } | { kind: 'change' | 'remove'; person: Person } | { kind: 'link'; link: SetupLink } | null;
+type OpenDialog = { kind: 'invite' } | { kind: 'change' | 'remove'; person: Person } | { kind: 'link'; link: SetupLink } | null;
 
 export default function People() {
   const t = useTranslations('people');
   const queries = useQueryClient();
   const [search, setSearch] = useState('');
   const [limit, setLimit] = useState(PEOPLE_PAGE);
-  const [asked, ask] = useState<Asked>(null);
+  const [dialog, setDialog] = useState<OpenDialog>(null);
   const query = useQuery({ ...peopleQuery(search.trim(), limit), placeholderData: keepPreviousData });
 
   const changed = (): void => {
-    ask(null);
+    setDialog(null);
     void queries.invalidateQueries({ queryKey: ['people'] });
   };
   /** Reports a change. A link that was not mailed is shown for copying. */
-  const tell = (link: SetupLink | null): void => {
+  const reportChange = (link: SetupLink | null): void => {
     changed();
-    if (link?.link) ask({ kind: 'link', link });
+    if (link?.link) setDialog({ kind: 'link', link });
     else toast(link ? t('mailed', { name: link.person.name }) : t('saved'));
   };
 
   return (
     <Page title={t('title')} lead={t('lead')} back={{ to: '/app/admin', label: t('toAdmin') }}>
       <div className="row">
-        <Button variant="primary" large onClick={() => ask({ kind: 'invite' })}>
+        <Button variant="primary" large onClick={() => setDialog({ kind: 'invite' })}>
           {t('invite')}
         </Button>
       </div>
@@ -53,23 +53,23 @@ export default function People() {
             </p>
             <ul className="stack">
               {people.map((person) => (
-                <Item key={person.id} person={person} onChange={() => ask({ kind: 'change', person })} />
+                <Item key={person.id} person={person} onChange={() => setDialog({ kind: 'change', person })} />
               ))}
             </ul>
             {next !== undefined && <Button onClick={() => setLimit(limit + PEOPLE_PAGE)}>{t('more')}</Button>}
           </div>
         )}
       </Loaded>
-      {(asked?.kind === 'invite' || asked?.kind === 'change') && (
+      {(dialog?.kind === 'invite' || dialog?.kind === 'change') && (
         <PersonDialog
-          person={asked.kind === 'change' ? asked.person : null}
-          onDone={tell}
-          onRemove={(person) => ask({ kind: 'remove', person })}
-          onLeave={() => ask(null)}
+          person={dialog.kind === 'change' ? dialog.person : null}
+          onDone={reportChange}
+          onRemove={(person) => setDialog({ kind: 'remove', person })}
+          onLeave={() => setDialog(null)}
         />
       )}
-      {asked?.kind === 'remove' && <RemoveDialog person={asked.person} onDone={changed} onLeave={() => ask(null)} />}
-      {asked?.kind === 'link' && <LinkDialog link={asked.link} onLeave={() => ask(null)} />}
+      {dialog?.kind === 'remove' && <RemoveDialog person={dialog.person} onDone={changed} onLeave={() => setDialog(null)} />}
+      {dialog?.kind === 'link' && <LinkDialog link={dialog.link} onLeave={() => setDialog(null)} />}
     </Page>
   );
 }
@@ -129,7 +129,7 @@ function RemoveDialog({ person, onDone, onLeave }: { person: Person; onDone: () 
 function LinkDialog({ link: { person, link = '' }, onLeave }: { link: SetupLink; onLeave: () => void }) {
   const t = useTranslations('people');
   const common = useTranslations('common');
-  const url = addressOf(link);
+  const url = absoluteUrl(link);
   return (
     <Dialog
       open

@@ -1,7 +1,7 @@
 /** API calls for accounts, passwords and helpers. */
 import { queryOptions } from '@tanstack/react-query';
 import { api } from '../../api/client';
-import { answered, done, publicApi } from '../../api/http';
+import { responseBody, expectSuccess, publicApi } from '../../api/http';
 import type { Role, Schemas } from '../../api/types';
 
 export type Person = Schemas['Person'];
@@ -14,24 +14,24 @@ export const PEOPLE_PAGE = 100;
 export const peopleQuery = (search: string, limit: number) =>
   queryOptions({
     queryKey: ['people', search, limit],
-    queryFn: () => answered(api.GET('/people', { params: { query: { search, limit } } })),
+    queryFn: () => responseBody(api.GET('/people', { params: { query: { search, limit } } })),
   });
 
 const path = (id: string) => ({ params: { path: { id } } });
 
 export const addPerson = (email: string, name: string, roles: Role[]): Promise<SetupLink> =>
-  answered(api.POST('/people', { body: { email, roles, ...(name === '' ? {} : { name }) } }));
+  responseBody(api.POST('/people', { body: { email, roles, ...(name === '' ? {} : { name }) } }));
 /** Sends only the changed fields, to preserve concurrent changes to the others. */
 export const changePerson = (id: string, change: Schemas['PersonChange']): Promise<Person> =>
-  answered(api.PUT('/people/{id}', { ...path(id), body: change }));
-export const newLink = (id: string): Promise<SetupLink> => answered(api.POST('/people/{id}/link', path(id)));
-export const removePerson = (id: string): Promise<void> => done(api.POST('/people/{id}/remove', path(id)));
+  responseBody(api.PUT('/people/{id}', { ...path(id), body: change }));
+export const newLink = (id: string): Promise<SetupLink> => responseBody(api.POST('/people/{id}/link', path(id)));
+export const removePerson = (id: string): Promise<void> => expectSuccess(api.POST('/people/{id}/remove', path(id)));
 
-export const askForLink = (email: string): Promise<void> => done(publicApi.POST('/auth/forgotten', { body: { email } }));
-export const setPassword = (token: string, password: string) => answered(publicApi.POST('/auth/password', { body: { token, password } }));
+export const askForLink = (email: string): Promise<void> => expectSuccess(publicApi.POST('/auth/forgotten', { body: { email } }));
+export const setPassword = (token: string, password: string) => responseBody(publicApi.POST('/auth/password', { body: { token, password } }));
 
 export const helpersQuery = (id: string) =>
-  queryOptions({ queryKey: ['helpers', id], queryFn: () => answered(api.GET('/elections/{id}/helpers', path(id))) });
+  queryOptions({ queryKey: ['helpers', id], queryFn: () => responseBody(api.GET('/elections/{id}/helpers', path(id))) });
 /** Replaces a team's helpers, unless its version has changed. */
 export const setHelpers = (id: string, { version }: Team, helpers: string[]): Promise<Team> =>
-  answered(api.PUT('/elections/{id}/helpers', { params: { path: { id }, header: { 'If-Match': `"${version}"` } }, body: { helpers } }));
+  responseBody(api.PUT('/elections/{id}/helpers', { params: { path: { id }, header: { 'If-Match': `"${version}"` } }, body: { helpers } }));

@@ -4,8 +4,8 @@ import { formOf } from '../../ballot/form';
 import { formatList, formatNumber } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { Notice } from '../../ui/Notice';
-import { asksAQuestion } from '../elections/answers';
-import { levelIn } from './explain';
+import { isMotion } from '../elections/answers';
+import { tiedOptions } from './explain';
 
 /** A contest's thresholds. The OpenAPI description leaves this object untyped. */
 interface Verdict {
@@ -34,11 +34,11 @@ export function DecisionNotice({ contest, definition }: DecisionViewProps) {
   const locale = useRegion();
   const { decision } = contest;
   if (decision === undefined || decision === 'elected') return null;
-  const level = levelIn(contest);
+  const level = tiedOptions(contest);
   const words = {
     names: formatList(level.map(({ name }) => name), locale),
     votes: formatNumber(level[0]?.votes ?? 0, locale),
-    question: String(asksAQuestion(definition.options.map(({ name }) => name))),
+    question: String(isMotion(definition.options.map(({ name }) => name))),
   };
   // First preferences are not the totals at the final tie, so omit the figure.
   const isRanked = formOf(contest.method) === 'ranking';

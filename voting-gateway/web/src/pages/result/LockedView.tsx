@@ -2,14 +2,14 @@ import { useTranslations } from 'use-intl';
 import type { Pairs } from '../../api/types';
 import { formatNumber } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
-import { leftOut, taken, type Pair } from './explain';
+import { skippedPairs, lockedPairs, type Pair } from './explain';
 import { More } from './More';
 
 /** Ranked pairs: the locked pairs in order, and the skipped ones. */
 export function LockedView({ pairs, nameOf }: { pairs: Pairs; nameOf: (place: number) => string }) {
   const t = useTranslations('result');
   const locale = useRegion();
-  const out = leftOut(pairs);
+  const out = skippedPairs(pairs);
   const lines = (list: readonly Pair[]) =>
     list.map(([winner, loser]) => (
       <li key={`${winner}-${loser}`}>
@@ -25,7 +25,7 @@ export function LockedView({ pairs, nameOf }: { pairs: Pairs; nameOf: (place: nu
     <More title={t('locked')}>
       <div className="stack-tight">
         <p className="muted small">{t('lockedLead')}</p>
-        <ol className="numbered">{lines(taken(pairs))}</ol>
+        <ol className="numbered">{lines(lockedPairs(pairs))}</ol>
         {out.length > 0 && (
           <>
             <p className="muted small">{t('leftOut')}</p>

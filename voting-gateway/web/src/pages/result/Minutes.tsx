@@ -6,8 +6,8 @@ import { useParams } from 'wouter';
 import '../../styles/elections.css';
 import '../../styles/result.css';
 import type { Election, ElectionResult } from '../../api/types';
-import { HOME } from '../../place';
-import { askedOf, electionQuery } from '../../services/elections';
+import { HOME } from '../../basePath';
+import { currentContests, electionQuery } from '../../services/elections';
 import { resultsQuery } from '../../services/results';
 import { Button } from '../../ui/Button';
 import { formatDateTime, formatNumber } from '../../ui/format';
@@ -15,8 +15,8 @@ import { useRegion } from '../../ui/hooks';
 import { LoadedPage } from '../../ui/Loaded';
 import { Notice } from '../../ui/Notice';
 import { Page } from '../../ui/Page';
-import { AddedLater } from '../elections/AddedLater';
-import { LeftOut } from '../elections/LeftOut';
+import { RollExtensions } from '../elections/RollExtensions';
+import { WithdrawnOptions } from '../elections/WithdrawnOptions';
 import { ContestView } from './ContestView';
 import { Sentences } from './Sentences';
 
@@ -58,8 +58,8 @@ function Sheet({ election, result }: { election: Election; result: ElectionResul
         <dd>{t('fromTo', { from: at(opened), to: at(closed) })}</dd>
         <dt>{t('entitled')}</dt>
         <dd>{formatNumber(election.roll_size, region)}</dd>
-        <AddedLater extensions={election.roll_extensions} />
-        <LeftOut withdrawals={election.withdrawals} />
+        <RollExtensions extensions={election.roll_extensions} />
+        <WithdrawnOptions withdrawals={election.withdrawals} />
         <dt>{t('voted')}</dt>
         <dd>{t('votedOf', { voted: formatNumber(result.total_votes, region), roll: formatNumber(election.roll_size, region) })}</dd>
         <dt>{t('ballots')}</dt>
@@ -76,7 +76,7 @@ function Sheet({ election, result }: { election: Election; result: ElectionResul
         </dd>
       </dl>
       {result.contests.map((contest, place) => (
-        <ContestView key={place} contest={contest} definition={askedOf(election)[place]} final />
+        <ContestView key={place} contest={contest} definition={currentContests(election)[place]} final />
       ))}
       <dl className="facts">
         {(['place', 'chair', 'secretary'] as const).map((line) => (

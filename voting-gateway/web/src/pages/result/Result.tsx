@@ -10,8 +10,8 @@ import { problemFrom } from '../../api/problem';
 import type { Election, ElectionResult } from '../../api/types';
 import { LiveNote } from '../../app/LiveNote';
 import { useLive } from '../../app/live';
-import { usePhaseNews } from '../../app/phaseNews';
-import { askedOf, electionQuery } from '../../services/elections';
+import { useRefetchOnChange } from '../../app/electionUpdates';
+import { currentContests, electionQuery } from '../../services/elections';
 import { reduceResult } from '../../services/live';
 import { resultsQuery } from '../../services/results';
 import { announce } from '../../ui/announcer';
@@ -24,10 +24,10 @@ import { Notice } from '../../ui/Notice';
 import { Page } from '../../ui/Page';
 import { ProblemNotice } from '../../ui/problems';
 import { Skeleton } from '../../ui/Skeleton';
-import { LeftOut } from '../elections/LeftOut';
+import { WithdrawnOptions } from '../elections/WithdrawnOptions';
 import { Turnout } from '../elections/Turnout';
 import { ResultNote, SealingCard } from '../sealed';
-import { isHidden, pollOf } from '../sealed/sealing';
+import { isHidden, pollInterval } from '../sealed/sealing';
 import { saveFile } from '../../ui/saveFile';
 import { ContestView } from './ContestView';
 import { Sentences } from './Sentences';
@@ -37,12 +37,12 @@ import { useRegion } from '../../ui/hooks';
 /** How often figures are fetched when the live connection is down, or the result is not final yet. */
 const POLL_MS = 10_000;
 /** The shortest interval between announcements to screen readers. */
-const SAID_MS = 30_000;
+const ANNOUNCE_MS = 30_000;
 
 export default function Result() {
   const { id = '' } = useParams();
   const t = useTranslations('result');
-  const election = useQuery({ ...electionQuery(id), refetchInterval: ({ state }) => pollOf(state.data) });
+  const election = useQuery({ ...electionQuery(id), refetchInterval: ({ state }) => pollInterval(state.data) });
   return (
     <LoadedPage query={election} title={t('title')}>
       {(found) => <Stage election={found} />}
@@ -52,7 +52,7 @@ export default function Result() {
 
 /** Chooses the view for the election's phase. */
 function Stage({ election }: { election: Election }) {
-  usePhaseNews(election);
+  useRefetchOnChange(election);
   if (isCancelled(election.phase)) return <Cancelled election={election} />;
   return isHidden(election) ? <Uncounted election={election} /> : <Figures election={election} />;
 }
@@ -85,7 +85,7 @@ function Uncounted({ election }: { election: Election }) {
   );
 }
 
-function useSaidVotes(count: number | undefined): void {
+function useAnnounceVotes(count: number | undefined): void {
   const t = useTranslations('result');
   const last = useRef<{ count: number; at: number } | null>(null);
   useEffect(() => {
@@ -93,7 +93,7 @@ function useSaidVotes(count: number | undefined): void {
     const now = Date.now();
     if (last.current === null) last.current = { count, at: now };
     if (last.current.count === count) return;
-    const wait = Math.max(0, last.current.at + SAID_MS - now);
+    const wait = Math.max(0, last.current.at + ANNOUNCE_MS - now);
     const timer = setTimeout(() => {
       last.current = { count, at: Date.now() };
       announce(t('said', { count }));
@@ -104,13 +104,13 @@ function useSaidVotes(count: number | undefined): void {
 
 function Figures({ election }: { election: Election }) {
   const t = useTranslations();
-  const live = useLive(`election:${election.id}:results`, reduceResult(askedOf(election)));
+  const live = useLive(`election:${election.id}:results`, reduceResult(currentContests(election)));
   const query = useQuery({
     ...resultsQuery(election.id),
     refetchInterval: (current) => ((live.lost || live.data === undefined) && current.state.data?.final !== true && !current.state.error ? POLL_MS : false),
   });
   const result = live.lost ? (query.data ?? live.data) : (live.data ?? query.data);
-  useSaidVotes(result?.total_votes);
+  useAnnounceVotes(result?.total_votes);
   const back = { to: `/app/elections/${election.id}`, label: election.title };
 
   if (!result) {
@@ -172,13 +172,13 @@ function SheetButton({ election, result }: { election: Election; result: Electio
 function Body({ election, result }: { election: Election; result: ElectionResult }) {
   const t = useTranslations('result');
   const locale = useRegion();
-  const asked = askedOf(election);
+  const contests = currentContests(election);
   return (
     <>
       <Sentences election={election} result={result} />
       {election.withdrawals.length > 0 && (
         <dl className="facts">
-          <LeftOut withdrawals={election.withdrawals} />
+          <WithdrawnOptions withdrawals={election.withdrawals} />
         </dl>
       )}
       <div className="result-facts card">
@@ -189,7 +189,7 @@ function Body({ election, result }: { election: Election; result: ElectionResult
         <Turnout phase={result.phase} voted={result.total_votes} roll={election.roll_size} />
       </div>
       {result.contests.map((contest, place) => (
-        <ContestView key={place} contest={contest} definition={asked[place]} final={result.final} />
+        <ContestView key={place} contest={contest} definition={contests[place]} final={result.final} />
       ))}
       <div className="row no-print">
         <Button onClick={() => print()}>{t('print')}</Button>

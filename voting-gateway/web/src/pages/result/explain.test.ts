@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Contest, ContestResult, Pairs, Tie } from '../../api/types';
-import { kindOf, leftOut, levelIn, pickedIn, placeOf, roundOf, taken, toldTies } from './explain';
+import { kindOf, skippedPairs, tiedOptions, pickedIn, placeOf, roundOf, lockedPairs, relevantTies } from './explain';
 
 /** 0 beats 1, 1 beats 2, 2 beats 0, equally clearly; two of them are taken. */
 const CIRCLE: Pairs = { preferences: [[0, 6, 3], [3, 0, 6], [6, 3, 0]], paths: [], locked: [[0, 1], [1, 2]] };
@@ -34,7 +34,7 @@ describe('ties', () => {
   it('are told only where they had a consequence', () => {
     const ties = [tie(), tie({ purpose: 'exclusion' }), tie({ purpose: 'order' })];
     const told = (news: Partial<ContestResult>, rule: 'lot' | 'fail' = 'lot') =>
-      toldTies(contest({ ties, ...news }), { thresholds: { ties: rule } } as Contest).map(({ purpose }) => purpose);
+      relevantTies(contest({ ties, ...news }), { thresholds: { ties: rule } } as Contest).map(({ purpose }) => purpose);
     expect(told({})).toEqual(['election', 'exclusion', 'order']);
     expect(told({ decision: 'elected' }, 'fail'), 'no lot put them in order').toEqual(['election', 'exclusion']);
     for (const decision of ['no_quorum', 'no_majority', 'tied'] as const) expect(told({ decision }), decision).toEqual(['exclusion']);
@@ -43,9 +43,9 @@ describe('ties', () => {
   it('that fail end the count, and are told only where somebody has won before', () => {
     const ties = [tie({ purpose: 'exclusion' }), tie({ purpose: 'exclusion', options: [0, 2], picked: [], by: 'fails' })];
     const tied = contest({ options: [2, 1, 0].map((place) => option(place, false)), ties, decision: 'tied' });
-    expect(levelIn(tied).map(placeOf)).toEqual([2, 0]);
-    expect(toldTies(tied, undefined)).toEqual(ties.slice(0, 1));
-    expect(toldTies({ ...tied, decision: 'elected' }, undefined)).toEqual(ties);
+    expect(tiedOptions(tied).map(placeOf)).toEqual([2, 0]);
+    expect(relevantTies(tied, undefined)).toEqual(ties.slice(0, 1));
+    expect(relevantTies({ ...tied, decision: 'elected' }, undefined)).toEqual(ties);
   });
 
   it('have a step only where the count has steps', () => {
@@ -56,6 +56,6 @@ describe('ties', () => {
 });
 
 it('a comparison that was won and not taken is left out', () => {
-  expect(taken(CIRCLE)).toEqual([[0, 1], [1, 2]]);
-  expect(leftOut(CIRCLE)).toEqual([[2, 0]]);
+  expect(lockedPairs(CIRCLE)).toEqual([[0, 1], [1, 2]]);
+  expect(skippedPairs(CIRCLE)).toEqual([[2, 0]]);
 });

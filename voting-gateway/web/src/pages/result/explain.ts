@@ -1,6 +1,6 @@
 /** Derives explanations from a contest's result: ties, skipped pairs and the base of shares. */
 import type { CandidateResult, Contest, ContestResult, Pairs, Tie } from '../../api/types';
-import { isOfLists } from '../../ballot/form';
+import { isPartyList } from '../../ballot/form';
 
 /** Returns an option's index on the ballot. */
 export const placeOf = ({ id }: Pick<CandidateResult, 'id'>): number => Number(id.split('-')[1]);
@@ -11,17 +11,17 @@ export type Pair = readonly [winner: number, loser: number];
 const wins = (pairs: Pairs, a: number, b: number): boolean => (pairs.preferences[a]?.[b] ?? 0) > (pairs.preferences[b]?.[a] ?? 0);
 
 /** Ranked pairs: returns the locked pairs, in order. */
-export const taken = (pairs: Pairs): Pair[] => pairs.locked.flatMap(([winner, loser]) => (winner === undefined || loser === undefined ? [] : [[winner, loser] as const]));
+export const lockedPairs = (pairs: Pairs): Pair[] => pairs.locked.flatMap(([winner, loser]) => (winner === undefined || loser === undefined ? [] : [[winner, loser] as const]));
 
 /** Ranked pairs: returns the wins that were skipped because they would form a cycle. */
-export function leftOut(pairs: Pairs): Pair[] {
+export function skippedPairs(pairs: Pairs): Pair[] {
   const places = pairs.preferences.map((_, place) => place);
   const isLocked = (a: number, b: number): boolean => pairs.locked.some(([winner, loser]) => winner === a && loser === b);
   return places.flatMap((a) => places.filter((b) => wins(pairs, a, b) && !isLocked(a, b)).map((b): Pair => [a, b]));
 }
 
 /** `pair`: which of equally strong pairs comes first. `seat`: which list gets the next seat. */
-export type TieKind = 'election' | 'exclusion' | 'surplus' | 'order' | 'pair' | 'seat';
+type TieKind = 'election' | 'exclusion' | 'surplus' | 'order' | 'pair' | 'seat';
 
 /** Classifies a tie. */
 export function kindOf(contest: ContestResult, tie: Tie): TieKind {
@@ -32,7 +32,7 @@ export function kindOf(contest: ContestResult, tie: Tie): TieKind {
     case 'order':
       return tie.purpose;
     default:
-      if (isOfLists(contest.method)) return 'seat';
+      if (isPartyList(contest.method)) return 'seat';
       // In a tie for a seat, no option beats another.
       return pairs && pairs.locked.length > 0 && tie.options.some((a) => tie.options.some((b) => wins(pairs, a, b))) ? 'pair' : 'election';
   }
@@ -46,22 +46,22 @@ export function pickedIn(contest: ContestResult, tie: Tie): number[] {
 }
 
 /** Whether the contest was counted and nobody has won it. */
-const isFruitless = ({ decision }: ContestResult): boolean => decision !== undefined && decision !== 'elected';
+const hasNoWinner = ({ decision }: ContestResult): boolean => decision !== undefined && decision !== 'elected';
 
 /** The options between which a tie failed. */
-export function levelIn({ options, ties }: ContestResult): CandidateResult[] {
+export function tiedOptions({ options, ties }: ContestResult): CandidateResult[] {
   const tie = ties.find(({ by }) => by === 'fails');
   return options.filter((option) => tie?.options.includes(placeOf(option)));
 }
 
 /** Returns the ties that affected the outcome. It omits lots that only ordered the options, if nobody won or ties fail. */
-export const toldTies = (contest: ContestResult, rules: Contest | undefined): Tie[] =>
+export const relevantTies = (contest: ContestResult, rules: Contest | undefined): Tie[] =>
   contest.ties.filter(({ purpose, by }) => {
-    if (purpose === 'election' || by === 'fails') return !isFruitless(contest);
-    return purpose !== 'order' || (!isFruitless(contest) && rules?.thresholds.ties !== 'fail');
+    if (purpose === 'election' || by === 'fails') return !hasNoWinner(contest);
+    return purpose !== 'order' || (!hasNoWinner(contest) && rules?.thresholds.ties !== 'fail');
   });
 
-export type ShareBase = 'ballots' | 'points' | 'roll' | 'rollPoints';
+type ShareBase = 'ballots' | 'points' | 'roll' | 'rollPoints';
 
 /** Returns the base of the shares, and whether it is a weight rather than a number of voters. */
 export function baseOf({ weight, ballots, roll }: ContestResult, rules: Contest | undefined): { base: ShareBase; isWeighed: boolean } {

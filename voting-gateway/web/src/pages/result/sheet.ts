@@ -1,7 +1,7 @@
 /** Exports a result as CSV. */
 import type { ElectionResult } from '../../api/types';
 
-export interface SheetWords {
+interface SheetWords {
   question: string;
   option: string;
   votes: string;

@@ -55,7 +55,7 @@ function State({ of: state }: { of: TrusteeState }) {
 }
 
 /** The step that the ceremony is at, and whom it waits for. */
-export function Ceremony({ sealing }: { sealing: Sealing }) {
+function Ceremony({ sealing }: { sealing: Sealing }) {
   const t = useTranslations('sealed.ceremony');
   const step = stepOf(sealing);
   if (step === null) return <p className="small muted">{t('done')}</p>;

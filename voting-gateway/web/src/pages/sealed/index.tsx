@@ -6,10 +6,10 @@
 import { lazy } from 'react';
 import { isCancelled } from '../../api/phases';
 import type { Election } from '../../api/types';
-import { withWords } from '../../i18n/sections';
+import { withTexts } from '../../i18n/sections';
 import type { PartName } from './Part';
 
-const Part = lazy(() => withWords('sealed', () => import('./Part')));
+const Part = lazy(() => withTexts('sealed', () => import('./Part')));
 
 /** The trustees, ceremony and decryption. Renders nothing for an open or cancelled election. */
 export const SealingCard = ({ election }: { election: Election }) => !isCancelled(election.phase) && <PartOf election={election} name="card" />;

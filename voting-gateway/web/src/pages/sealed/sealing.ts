@@ -2,7 +2,7 @@
 import type { Election, Sealing, Trustee } from '../../api/types';
 
 export const CEREMONY = ['commit', 'reveal', 'deal', 'check', 'open', 'sign'] as const;
-export type CeremonyStep = (typeof CEREMONY)[number];
+type CeremonyStep = (typeof CEREMONY)[number];
 
 /** The step that the ceremony is at; null before it has begun and once it is done. */
 export const stepOf = ({ ceremony }: Sealing): CeremonyStep | null => CEREMONY.find((step) => step === ceremony) ?? null;
@@ -36,10 +36,10 @@ export const hasTooFew = ({ sealing, phase, voted }: Pick<Election, 'sealing' | 
 export const hasAwaited = ({ trustees }: Sealing): boolean => trustees.some(({ awaited }) => awaited);
 
 /** Whether the sums of so few ballots reveal much about each one. The gateway does not publish such a result automatically. */
-export const areFew = (ballots: number): boolean => ballots < 10;
+export const areFewBallots = (ballots: number): boolean => ballots < 10;
 
 const POLL_MS = 3_000;
 
 /** Returns the poll interval while the election waits for trustees, and false otherwise. */
-export const pollOf = (election: Election | undefined): number | false =>
+export const pollInterval = (election: Election | undefined): number | false =>
   election?.sealing && (election.phase === 'ready' || election.phase === 'closed' || hasAwaited(election.sealing)) && !hasTooFew(election) ? POLL_MS : false;

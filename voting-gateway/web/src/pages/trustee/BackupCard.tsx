@@ -3,12 +3,12 @@ import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Notice } from '../../ui/Notice';
 import { FileField } from './FileField';
-import type { Keeping } from './keeping';
+import type { KeeperClient } from './client';
 
-export function BackupCard({ keeping }: { keeping: Keeping }) {
+export function BackupCard({ keeper }: { keeper: KeeperClient }) {
   const t = useTranslations('trustee.backup');
   const [verdict, setVerdict] = useState<{ number: number | null } | null>(null);
-  const check = async (file: File): Promise<void> => setVerdict({ number: await keeping.check(file) });
+  const check = async (file: File): Promise<void> => setVerdict({ number: await keeper.check(file) });
   return (
     <section className="card stack" aria-labelledby="backup">
       <h2 id="backup" className="h3">

@@ -7,22 +7,22 @@ import { Button } from '../../ui/Button';
 import { ProblemNotice } from '../../ui/problems';
 import { toast } from '../../ui/toasts';
 import { CEREMONY } from '../sealed/sealing';
-import type { Attended } from './tasks';
+import type { CeremonyStatus } from './tasks';
 
 /** Codes for a step that is already recorded: a response was lost, or the key file is also in use elsewhere. */
-const STANDS_ALREADY = new Set(['duplicate_ballot', 'ceremony_twice', 'ceremony_phase']);
+const ALREADY_RECORDED = new Set(['duplicate_ballot', 'ceremony_twice', 'ceremony_phase']);
 
 interface CeremonyCardProps {
   id: string;
-  attended: Attended;
-  onNews: () => void;
+  status: CeremonyStatus;
+  onStepSent: () => void;
 }
 
-export function CeremonyCard({ id, attended, onNews }: CeremonyCardProps) {
+export function CeremonyCard({ id, status, onStepSent }: CeremonyCardProps) {
   const t = useTranslations();
   const [takesPart, setTakesPart] = useState(false);
-  const { error, isBusy, retry } = useSteps(id, attended, takesPart, onNews);
-  const { phase, missing, definition, number } = attended;
+  const { error, isBusy, retry } = useSteps(id, status, takesPart, onStepSent);
+  const { phase, missing, definition, number } = status;
   const step = CEREMONY.findIndex((one) => one === phase);
   const names = (definition.sealing?.trustees ?? []).filter((_, at) => missing.includes(at + 1)).map(({ name }) => name);
   const what = CEREMONY[step];
@@ -53,33 +53,33 @@ export function CeremonyCard({ id, attended, onNews }: CeremonyCardProps) {
 }
 
 /** Sends this trustee's message for each step. */
-function useSteps(id: string, { entry, phase }: Attended, takesPart: boolean, onNews: () => void) {
+function useSteps(id: string, { entry, phase }: CeremonyStatus, takesPart: boolean, onStepSent: () => void) {
   const t = useTranslations('trustee.ceremony');
   const [error, setError] = useState<unknown>(null);
   const [isBusy, setIsBusy] = useState(false);
-  const said = useRef<string | null>(null);
+  const lastSent = useRef<string | null>(null);
   const step = CEREMONY.findIndex((one) => one === phase) + 1;
-  const say = async (what: string): Promise<void> => {
-    said.current = what;
+  const send = async (what: string): Promise<void> => {
+    lastSent.current = what;
     setIsBusy(true);
     setError(null);
     try {
       await postTrusteeStep(id, what).catch((thrown: unknown) => {
-        if (!STANDS_ALREADY.has(problemFrom(thrown).code)) throw thrown;
+        if (!ALREADY_RECORDED.has(problemFrom(thrown).code)) throw thrown;
       });
       toast(t('sent', { step }));
     } catch (thrown) {
       setError(thrown);
     }
     setIsBusy(false);
-    onNews();
+    onStepSent();
   };
   useEffect(() => {
     // Send each entry once. Polling returns it again until it is recorded.
-    if (takesPart && entry !== null && said.current !== entry) void say(entry);
+    if (takesPart && entry !== null && lastSent.current !== entry) void send(entry);
   });
   const retry = (): void => {
-    if (entry !== null) void say(entry);
+    if (entry !== null) void send(entry);
   };
   return { error, isBusy, retry };
 }

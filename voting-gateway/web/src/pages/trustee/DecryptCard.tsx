@@ -4,55 +4,55 @@ import { useTranslations } from 'use-intl';
 import '../../styles/verify.css';
 import type { Election } from '../../api/types';
 import type { Progress } from '../../audit/everything';
-import { getTrusted } from '../../services/network';
+import { getTrustRoot } from '../../services/network';
 import { postTrusteeStep } from '../../services/sealing';
 import { Button, ButtonLink } from '../../ui/Button';
 import { Notice } from '../../ui/Notice';
-import { areFew, namesOf } from '../sealed/sealing';
+import { areFewBallots, namesOf } from '../sealed/sealing';
 import { Failure } from '../verify/Failure';
 import { ProgressBar } from '../verify/ProgressBar';
-import type { Keeping } from './keeping';
-import type { Attended, Summed } from './tasks';
+import type { KeeperClient } from './client';
+import type { CeremonyStatus, SumsSummary } from './tasks';
 
 type State =
   | { at: 'idle' }
   | { at: 'verifying'; progress: Progress | null }
-  | { at: 'ready'; summed: Summed }
+  | { at: 'ready'; summary: SumsSummary }
   | { at: 'sending' }
   | { at: 'sent' }
   | { at: 'failed'; error: unknown };
 
 interface DecryptCardProps {
   election: Election | undefined;
-  attended: Attended;
-  keeping: Keeping;
+  status: CeremonyStatus;
+  keeper: KeeperClient;
 }
 
-export function DecryptCard({ election, attended, keeping }: DecryptCardProps) {
+export function DecryptCard({ election, status, keeper }: DecryptCardProps) {
   const t = useTranslations('trustee.decrypt');
   return (
     <section className="card stack" aria-labelledby="decrypt">
       <h2 id="decrypt" className="h3">
         {t('title')}
       </h2>
-      <Decryption election={election} attended={attended} keeping={keeping} />
+      <Decryption election={election} status={status} keeper={keeper} />
     </section>
   );
 }
 
-function Decryption({ election, attended, keeping }: DecryptCardProps) {
+function Decryption({ election, status, keeper }: DecryptCardProps) {
   const t = useTranslations('trustee.decrypt');
   const [state, setState] = useState<State>({ at: 'idle' });
   const { id, phase = '', sealing } = election ?? {};
-  const isOwnGiven = sealing?.trustees.find(({ number }) => number === attended.number)?.decrypted ?? false;
+  const isOwnGiven = sealing?.trustees.find(({ number }) => number === status.number)?.decrypted ?? false;
 
   const verify = async (): Promise<void> => {
     setState({ at: 'verifying', progress: null });
     try {
-      const { chain, definition } = attended;
-      const asked = { id: definition.id, chain, definition, phase: 'closed', trusted: await getTrusted() };
-      const summed = await keeping.verify(asked, (progress) => setState({ at: 'verifying', progress }));
-      setState({ at: 'ready', summed });
+      const { chain, definition } = status;
+      const request = { id: definition.id, chain, definition, phase: 'closed', trusted: await getTrustRoot() };
+      const summary = await keeper.verify(request, (progress) => setState({ at: 'verifying', progress }));
+      setState({ at: 'ready', summary });
     } catch (error) {
       setState({ at: 'failed', error });
     }
@@ -60,7 +60,7 @@ function Decryption({ election, attended, keeping }: DecryptCardProps) {
   const send = async (): Promise<void> => {
     setState({ at: 'sending' });
     try {
-      await postTrusteeStep(id ?? '', await keeping.decrypt());
+      await postTrusteeStep(id ?? '', await keeper.decrypt());
       setState({ at: 'sent' });
     } catch (error) {
       setState({ at: 'failed', error });
@@ -92,7 +92,7 @@ function Decryption({ election, attended, keeping }: DecryptCardProps) {
     case 'verifying':
       return <ProgressBar progress={state.progress} />;
     case 'ready':
-      return <Sums attended={attended} summed={state.summed} onDecrypt={() => void send()} />;
+      return <Sums status={status} summary={state.summary} onDecrypt={() => void send()} />;
     case 'sending':
       return <p role="status">{t('sending')}</p>;
     default:
@@ -111,9 +111,9 @@ function Decryption({ election, attended, keeping }: DecryptCardProps) {
 }
 
 /** Asks to confirm the decryption, or refuses if there are too few ballots to keep them secret. */
-function Sums({ attended: { definition }, summed, onDecrypt }: { attended: Attended; summed: Summed; onDecrypt: () => void }) {
+function Sums({ status: { definition }, summary, onDecrypt }: { status: CeremonyStatus; summary: SumsSummary; onDecrypt: () => void }) {
   const t = useTranslations('trustee.decrypt');
-  const { ballots, weight, tests, least } = summed;
+  const { ballots, weight, tests, least } = summary;
   if (ballots < least) {
     return (
       <Notice tone="warning" urgent>
@@ -126,7 +126,7 @@ function Sums({ attended: { definition }, summed, onDecrypt }: { attended: Atten
       <Notice tone="success" title={t('ready')} urgent>
         <p>{t('counts', { ballots, weight, tests })}</p>
       </Notice>
-      {areFew(ballots) && <Notice tone="warning">{t('few')}</Notice>}
+      {areFewBallots(ballots) && <Notice tone="warning">{t('few')}</Notice>}
       <p>{t('what')}</p>
       <ul className="stack-tight">
         {definition.contests.map(({ title, options, allow_blank: mayBeBlank }, at) => {

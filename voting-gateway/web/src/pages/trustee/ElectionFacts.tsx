@@ -5,19 +5,19 @@ import type { Definition } from '../../ballot/definition';
 import { formatDigits } from '../../ui/format';
 import { Fingerprint } from '../sealed/Fingerprint';
 import type { TrusteeState } from '../sealed/sealing';
-import type { Attended } from './tasks';
+import type { CeremonyStatus } from './tasks';
 
 const SHOWN_OF_TRANSCRIPT = 32;
 
 interface ElectionFactsProps {
-  attended: Attended;
+  status: CeremonyStatus;
   /** The gateway's unverified view, available after publication. */
   election: Election | undefined;
 }
 
-export function ElectionFacts({ attended, election }: ElectionFactsProps) {
+export function ElectionFacts({ status, election }: ElectionFactsProps) {
   const t = useTranslations('trustee');
-  const { definition, transcript } = attended;
+  const { definition, transcript } = status;
   const { threshold = 0, min_ballots: least = 1, trustees = [] } = definition.sealing ?? {};
   return (
     <>
@@ -32,13 +32,13 @@ export function ElectionFacts({ attended, election }: ElectionFactsProps) {
             <li key={key}>
               <p>
                 {at + 1}. {name}
-                {at + 1 === attended.number && <> ({t('youMark')})</>}
+                {at + 1 === status.number && <> ({t('youMark')})</>}
               </p>
               <p className="small">
                 <span className="visually-hidden">{t('hand.fingerprint')} </span>
                 <Fingerprint of={key} />
               </p>
-              <p className="small muted">{t(`states.${stateOf(at + 1, attended, election)}`)}</p>
+              <p className="small muted">{t(`states.${stateOf(at + 1, status, election)}`)}</p>
             </li>
           ))}
         </ol>
@@ -48,7 +48,7 @@ export function ElectionFacts({ attended, election }: ElectionFactsProps) {
           <h2 id="made" className="h3">
             {t('ceremony.done')}
           </h2>
-          {attended.isProved && <p>{t('ceremony.doneBody')}</p>}
+          {status.isProved && <p>{t('ceremony.doneBody')}</p>}
           <p className="mono">{formatDigits(transcript.slice(0, SHOWN_OF_TRANSCRIPT))}</p>
           <p className="small muted">{t('ceremony.transcript')}</p>
         </section>
@@ -59,7 +59,7 @@ export function ElectionFacts({ attended, election }: ElectionFactsProps) {
 }
 
 /** Returns a trustee's state. The ceremony is replayed locally; the decryption status comes from the gateway. */
-function stateOf(number: number, { active, missing, phase }: Attended, election: Election | undefined): TrusteeState {
+function stateOf(number: number, { active, missing, phase }: CeremonyStatus, election: Election | undefined): TrusteeState {
   if (!active.includes(number)) return 'out';
   if (phase !== 'done') return missing.includes(number) ? 'awaited' : 'done';
   const { sealing, phase: stands } = election ?? {};

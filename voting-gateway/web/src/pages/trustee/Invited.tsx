@@ -7,7 +7,7 @@ import { Loaded } from '../../ui/Loaded';
 import { Notice } from '../../ui/Notice';
 import { ProblemNotice } from '../../ui/problems';
 import { Fingerprint } from '../sealed/Fingerprint';
-import type { Keeping } from './keeping';
+import type { KeeperClient } from './client';
 import type { Key } from './LoadKey';
 import { KeySteps, MakeKey } from './MakeKey';
 
@@ -15,12 +15,12 @@ interface InvitedProps {
   id: string;
   /** The fragment of the invitation link. */
   code: string;
-  keeping: Keeping;
+  keeper: KeeperClient;
   made: Key;
   onMade: (made: Key) => void;
 }
 
-export function Invited({ id, code, keeping, made, onMade }: InvitedProps) {
+export function Invited({ id, code, keeper, made, onMade }: InvitedProps) {
   const t = useTranslations('trustee.invited');
   const queries = useQueryClient();
   const queryKey = ['invitation', id, code];
@@ -56,7 +56,7 @@ export function Invited({ id, code, keeping, made, onMade }: InvitedProps) {
                 )}
               </>
             ) : (
-              <MakeKey keeping={keeping} made={made} onMade={onMade} onSafe={({ publicKey }) => sending.mutate(publicKey)} />
+              <MakeKey keeper={keeper} made={made} onMade={onMade} onSafe={({ publicKey }) => sending.mutate(publicKey)} />
             )}
           </div>
         ) : (

@@ -5,26 +5,26 @@ import { formatDigits } from '../../ui/format';
 import { Notice } from '../../ui/Notice';
 import { useFingerprint } from '../sealed/Fingerprint';
 import { FileField } from './FileField';
-import type { Keeping } from './keeping';
-import type { Attended } from './tasks';
+import type { KeeperClient } from './client';
+import type { CeremonyStatus } from './tasks';
 
 /** The loaded public key, if any. */
 export type Key = { publicKey: string } | null;
 
 interface LoadKeyProps {
-  attended: Attended;
-  keeping: Keeping;
+  status: CeremonyStatus;
+  keeper: KeeperClient;
   publicKey: Key;
   onKey: (key: Key) => void;
 }
 
-export function LoadKey({ attended, keeping, publicKey, onKey }: LoadKeyProps) {
+export function LoadKey({ status, keeper, publicKey, onKey }: LoadKeyProps) {
   const t = useTranslations('trustee');
   const [isNone, setIsNone] = useState(false);
-  const { definition, number, trouble } = attended;
+  const { definition, number, trouble } = status;
   const trustees = definition.sealing?.trustees ?? [];
   const load = async (file: File): Promise<void> => {
-    const loaded = await keeping.load(file);
+    const loaded = await keeper.load(file);
     setIsNone(loaded === null);
     if (loaded) onKey(loaded);
   };
@@ -35,7 +35,7 @@ export function LoadKey({ attended, keeping, publicKey, onKey }: LoadKeyProps) {
         <Notice tone="success" title={t('you', { number, name })}>
           <p>{t('secretNote', { name })}</p>
         </Notice>
-        {trouble && <Trouble attended={attended} />}
+        {trouble && <Trouble status={status} />}
       </>
     );
   }
@@ -45,16 +45,16 @@ export function LoadKey({ attended, keeping, publicKey, onKey }: LoadKeyProps) {
         {t('load.title')}
       </h2>
       <FileField label={t('load.label')} hint={t('load.body')} error={isNone ? t('prove.none') : undefined} onFile={(file) => void load(file)} />
-      {publicKey && <Stranger publicKey={publicKey.publicKey} />}
+      {publicKey && <UnknownKey publicKey={publicKey.publicKey} />}
       <details>
         <summary>{t('load.lost')}</summary>
-        <p>{attended.phase === 'done' ? t('lost.done', { threshold: definition.sealing?.threshold ?? 0, count: trustees.length }) : t('lost.ready')}</p>
+        <p>{status.phase === 'done' ? t('lost.done', { threshold: definition.sealing?.threshold ?? 0, count: trustees.length }) : t('lost.ready')}</p>
       </details>
     </section>
   );
 }
 
-function Stranger({ publicKey }: { publicKey: string }) {
+function UnknownKey({ publicKey }: { publicKey: string }) {
   const t = useTranslations('trustee.load');
   const fingerprint = useFingerprint(publicKey);
   return (
@@ -64,13 +64,13 @@ function Stranger({ publicKey }: { publicKey: string }) {
   );
 }
 
-const KNOWN = ['wrong_share', 'other_ceremony', 'not_a_trustee'] as const;
+const EXPLAINED_CODES = ['wrong_share', 'other_ceremony', 'not_a_trustee'] as const;
 
 /** Explains why this trustee cannot continue. */
-function Trouble({ attended: { trouble } }: { attended: Attended }) {
+function Trouble({ status: { trouble } }: { status: CeremonyStatus }) {
   const t = useTranslations('trustee');
   if (trouble?.code === 'excluded') return <Notice tone="warning" title={t('ceremony.title')}>{t('ceremony.excluded')}</Notice>;
-  const known = KNOWN.find((code) => code === trouble?.code);
+  const known = EXPLAINED_CODES.find((code) => code === trouble?.code);
   const reason = t(`reasons.${known ?? 'other'}`, { number: String(trouble?.dealer ?? ''), code: trouble?.code ?? '' });
   return (
     <Notice tone="danger" title={t('ceremony.title')} urgent>

@@ -6,7 +6,7 @@ import { Icon } from '../../ui/Icon';
 import { Steps } from '../../ui/Steps';
 import { useFingerprint } from '../sealed/Fingerprint';
 import { FileField } from './FileField';
-import type { Keeping } from './keeping';
+import type { KeeperClient } from './client';
 import type { Key } from './LoadKey';
 
 const STEPS = ['make', 'keep', 'prove', 'hand'] as const;
@@ -19,7 +19,7 @@ export function KeySteps({ current }: { current: Step }) {
 }
 
 interface MakeKeyProps {
-  keeping: Keeping;
+  keeper: KeeperClient;
   /** The new key. It is reset to null on `pagehide`. */
   made: Key;
   onMade: (made: Key) => void;
@@ -27,16 +27,16 @@ interface MakeKeyProps {
   onSafe: (key: { publicKey: string; isProved: boolean }) => void;
 }
 
-export function MakeKey({ keeping, made, onMade, onSafe }: MakeKeyProps) {
+export function MakeKey({ keeper, made, onMade, onSafe }: MakeKeyProps) {
   const t = useTranslations('trustee');
   const [isSaved, setIsSaved] = useState(false);
   const [isNone, setIsNone] = useState(false);
   const make = async (): Promise<void> => {
     setIsSaved(false);
-    onMade(await keeping.make());
+    onMade(await keeper.make());
   };
   const load = async (file: File): Promise<void> => {
-    const loaded = await keeping.load(file);
+    const loaded = await keeper.load(file);
     setIsNone(loaded === null);
     if (loaded) onSafe({ publicKey: loaded.publicKey, isProved: false });
   };
@@ -56,7 +56,7 @@ export function MakeKey({ keeping, made, onMade, onSafe }: MakeKeyProps) {
             <FileField label={t('make.have')} error={isNone ? t('prove.none') : undefined} onFile={(file) => void load(file)} />
           </>
         ) : (
-          <Backup keeping={keeping} publicKey={made.publicKey} isSaved={isSaved} onSaved={() => setIsSaved(true)} onProved={() => onSafe({ ...made, isProved: true })} />
+          <Backup keeper={keeper} publicKey={made.publicKey} isSaved={isSaved} onSaved={() => setIsSaved(true)} onProved={() => onSafe({ ...made, isProved: true })} />
         )}
       </section>
     </>
@@ -64,23 +64,23 @@ export function MakeKey({ keeping, made, onMade, onSafe }: MakeKeyProps) {
 }
 
 interface BackupProps {
-  keeping: Keeping;
+  keeper: KeeperClient;
   publicKey: string;
   isSaved: boolean;
   onSaved: () => void;
   onProved: () => void;
 }
 
-function Backup({ keeping, publicKey, isSaved, onSaved, onProved }: BackupProps) {
+function Backup({ keeper, publicKey, isSaved, onSaved, onProved }: BackupProps) {
   const t = useTranslations('trustee');
   const [verdict, setVerdict] = useState<'wrong' | 'none' | null>(null);
   const fingerprint = useFingerprint(publicKey);
   const save = async (): Promise<void> => {
-    await keeping.save(`trustee-${fingerprint ?? ''}.key`);
+    await keeper.save(`trustee-${fingerprint ?? ''}.key`);
     onSaved();
   };
   const prove = async (file: File): Promise<void> => {
-    const found = await keeping.compare(file);
+    const found = await keeper.compare(file);
     if (found === 'same') onProved();
     else setVerdict(found === 'none' ? 'none' : 'wrong');
   };

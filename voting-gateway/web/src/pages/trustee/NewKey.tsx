@@ -9,7 +9,7 @@ import { Field } from '../../ui/Field';
 import { Notice } from '../../ui/Notice';
 import { Page } from '../../ui/Page';
 import { Fingerprint, useFingerprint } from '../sealed/Fingerprint';
-import { useKeeping } from './keeping';
+import { useKeeper } from './client';
 import type { Key } from './LoadKey';
 import { KeySteps, MakeKey } from './MakeKey';
 
@@ -21,7 +21,7 @@ export default function NewKey() {
     setMade(null);
     setSafe(null);
   }, []);
-  const keeping = useKeeping(forget);
+  const keeper = useKeeper(forget);
   return (
     <Page title={t('keyTitle')} lead={t('keyLead')} narrow>
       {safe ? (
@@ -32,7 +32,7 @@ export default function NewKey() {
           </section>
         </>
       ) : (
-        <MakeKey keeping={keeping} made={made} onMade={setMade} onSafe={setSafe} />
+        <MakeKey keeper={keeper} made={made} onMade={setMade} onSafe={setSafe} />
       )}
       <FindElection />
     </Page>

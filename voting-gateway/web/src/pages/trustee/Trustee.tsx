@@ -7,26 +7,26 @@ import '../../styles/elections.css';
 import '../../styles/receipt.css';
 import { problemFrom } from '../../api/problem';
 import { electionQuery } from '../../services/elections';
-import { getTrusted } from '../../services/network';
+import { getTrustRoot } from '../../services/network';
 import { getCeremony } from '../../services/sealing';
 import { Loaded } from '../../ui/Loaded';
 import { Notice } from '../../ui/Notice';
 import { Page } from '../../ui/Page';
-import { requireKnown } from '../verify/verification';
+import { requireKnownNetwork } from '../verify/verification';
 import { BackupCard } from './BackupCard';
 import { CeremonyCard } from './CeremonyCard';
 import { DecryptCard } from './DecryptCard';
 import { ElectionFacts } from './ElectionFacts';
-import { type Keeping, useKeeping } from './keeping';
+import { type KeeperClient, useKeeper } from './client';
 import { Invited } from './Invited';
 import { LoadKey, type Key } from './LoadKey';
-import type { Attended } from './tasks';
+import type { CeremonyStatus } from './tasks';
 
 /** Poll interval during the ceremony. */
-const LOOK_MS = 1_000;
+const CEREMONY_POLL_MS = 1_000;
 /** Poll interval for the election. */
-const ELECTION_MS = 3_000;
-const OVER = new Set(['published', 'cancelled']);
+const ELECTION_POLL_MS = 3_000;
+const FINAL_PHASES = new Set(['published', 'cancelled']);
 
 export default function Trustee() {
   const { id = '' } = useParams();
@@ -34,17 +34,17 @@ export default function Trustee() {
   const [key, setKey] = useState<Key>(null);
   // An invitation link has its code in the fragment.
   const [code] = useState(() => location.hash.slice(1));
-  const keeping = useKeeping(useCallback(() => setKey(null), []));
+  const keeper = useKeeper(useCallback(() => setKey(null), []));
   const ceremony = useQuery({
     queryKey: ['ceremony', id, key?.publicKey],
     queryFn: async () => {
-      const [record, trusted] = await Promise.all([getCeremony(id), getTrusted()]);
-      const attended = await keeping.attend(id, record, trusted);
-      requireKnown(attended.genesis);
-      return attended;
+      const [record, trusted] = await Promise.all([getCeremony(id), getTrustRoot()]);
+      const status = await keeper.attend(id, record, trusted);
+      requireKnownNetwork(status.genesis);
+      return status;
     },
     placeholderData: keepPreviousData,
-    refetchInterval: ({ state }) => (state.data?.phase === 'done' ? false : state.data ? LOOK_MS : ELECTION_MS),
+    refetchInterval: ({ state }) => (state.data?.phase === 'done' ? false : state.data ? CEREMONY_POLL_MS : ELECTION_POLL_MS),
     // Do not cache data derived from a key.
     gcTime: 0,
   });
@@ -59,44 +59,44 @@ export default function Trustee() {
           <p>{t('ceremony.failed', { reason: problem.detail })}</p>
         </Notice>
       ) : isInvited ? (
-        <Invited id={id} code={code} keeping={keeping} made={key} onMade={setKey} />
+        <Invited id={id} code={code} keeper={keeper} made={key} onMade={setKey} />
       ) : isEarly ? (
         <Notice title={t('ceremony.title')}>
           <p>{t('ceremony.notBegun')}</p>
         </Notice>
       ) : (
         <Loaded query={ceremony}>
-          {(attended) => <Work id={id} attended={attended} keeping={keeping} publicKey={key} onKey={setKey} onNews={() => void ceremony.refetch()} />}
+          {(status) => <Workspace id={id} status={status} keeper={keeper} publicKey={key} onKey={setKey} onStepSent={() => void ceremony.refetch()} />}
         </Loaded>
       )}
     </Page>
   );
 }
 
-interface WorkProps {
+interface WorkspaceProps {
   id: string;
-  attended: Attended;
-  keeping: Keeping;
+  status: CeremonyStatus;
+  keeper: KeeperClient;
   publicKey: Key;
   onKey: (key: Key) => void;
-  onNews: () => void;
+  onStepSent: () => void;
 }
 
-function Work({ id, attended, keeping, publicKey, onKey, onNews }: WorkProps) {
+function Workspace({ id, status, keeper, publicKey, onKey, onStepSent }: WorkspaceProps) {
   // Only organisers can fetch an unpublished election, so ignore errors.
-  const election = useQuery({ ...electionQuery(id), retry: false, refetchInterval: ({ state }) => (OVER.has(state.data?.phase ?? '') ? false : ELECTION_MS) }).data;
-  const isDone = attended.phase === 'done';
-  const isTrustee = attended.number !== null;
+  const election = useQuery({ ...electionQuery(id), retry: false, refetchInterval: ({ state }) => (FINAL_PHASES.has(state.data?.phase ?? '') ? false : ELECTION_POLL_MS) }).data;
+  const isDone = status.phase === 'done';
+  const isTrustee = status.number !== null;
   return (
     <div className="two-columns">
       <div className="stack-wide">
-        <LoadKey attended={attended} keeping={keeping} publicKey={publicKey} onKey={onKey} />
-        {isTrustee && !attended.trouble && !isDone && <CeremonyCard id={id} attended={attended} onNews={onNews} />}
-        {isTrustee && !attended.trouble && isDone && <DecryptCard election={election} attended={attended} keeping={keeping} />}
-        {isDone && <BackupCard keeping={keeping} />}
+        <LoadKey status={status} keeper={keeper} publicKey={publicKey} onKey={onKey} />
+        {isTrustee && !status.trouble && !isDone && <CeremonyCard id={id} status={status} onStepSent={onStepSent} />}
+        {isTrustee && !status.trouble && isDone && <DecryptCard election={election} status={status} keeper={keeper} />}
+        {isDone && <BackupCard keeper={keeper} />}
       </div>
       <aside className="stack">
-        <ElectionFacts attended={attended} election={election} />
+        <ElectionFacts status={status} election={election} />
       </aside>
     </div>
   );

@@ -6,24 +6,24 @@ import { fromBase64, toBase64 } from '../../ballot/base64';
 import { concat, encode, hex } from '../../ballot/codec';
 import { definition as definitionCodec } from '../../ballot/definition';
 import { publicKey } from '../../ballot/strict';
-import { reliedOn } from '../../ballot/testing';
+import { trustRootOf } from '../../ballot/testing';
 import { genesis as genesisCodec } from '../../ballot/genesis';
-import type { Ask } from '../../audit/board';
+import type { FetchBytes } from '../../audit/board';
 import { decodeEntry, type Entry } from '../../audit/entries';
-import type { Asked } from '../../audit/everything';
+import type { AuditRequest } from '../../audit/everything';
 import { Fault } from '../../audit/fault';
 import { entriesTile, World } from '../../audit/testing';
 import { encodeRecord, writeKeyFile } from '../../sealing/ceremony';
 import { DecryptionError } from '../../sealing/decrypt';
-import { type Attended, Keeper, Lie, type Loaded, type Summed, type Task } from './tasks';
+import { type CeremonyStatus, Keeper, InvalidCeremony, type LoadedKey, type SumsSummary, type Task } from './tasks';
 
 const trusteeKey = (number: number): Uint8Array => new Uint8Array(32).fill(50 + number);
 const fileOf = (number: number): Uint8Array => writeKeyFile(trusteeKey(number));
 const quiet = async (): Promise<void> => undefined;
-const never: Ask = async (path) => {
+const never: FetchBytes = async (path) => {
   throw new Error(`asked for ${path}`);
 };
-const keeper = (ask: Ask = never) => {
+const keeper = (ask: FetchBytes = never) => {
   const one = new Keeper(ask, quiet);
   return <T>(task: Task): Promise<T> => one.perform(task) as Promise<T>;
 };
@@ -34,7 +34,7 @@ const ceremonyOf = (world: World, id = world.definition.id) => ({
   id,
   definition: toBase64(encode(definitionCodec, world.definition)),
   record: toBase64(encodeRecord(world.replay.ceremony?.record ?? { setup: { parameters: { trustees: 0, threshold: 0 }, context: '', attempt: 0, trustees: [] }, events: [] })),
-  trusted: reliedOn(encode(genesisCodec, world.genesis)),
+  trusted: trustRootOf(encode(genesisCodec, world.genesis)),
 });
 
 async function readyWorld(): Promise<World> {
@@ -49,7 +49,7 @@ async function readyWorld(): Promise<World> {
 describe('a key', () => {
   it('is made, saved as a file, and recognised when it is loaded again', async () => {
     const ask = keeper();
-    const made = await ask<Loaded>({ do: 'make' });
+    const made = await ask<LoadedKey>({ do: 'make' });
     const file = await ask<Uint8Array>({ do: 'file' });
     expect(new TextDecoder().decode(file)).toMatch(/^[0-9a-f]{64}\n$/);
     expect(await ask({ do: 'compare', file })).toBe('same');
@@ -74,7 +74,7 @@ describe('a ceremony', () => {
     while (world.replay.ceremony?.phase !== 'done') {
       const missing = world.replay.ceremony?.missing() ?? [];
       for (const { number, ask } of keepers) {
-        const attended = await ask<Attended>(ceremonyOf(world));
+        const attended = await ask<CeremonyStatus>(ceremonyOf(world));
         expect([attended.number, attended.missing]).toEqual([number, world.replay.ceremony?.missing()]);
         if (!attended.entry) continue;
         await world.append(decodeEntry(fromBase64(attended.entry, 65_535)));
@@ -86,7 +86,7 @@ describe('a ceremony', () => {
       }
     }
     expect(steps).toBe(10);
-    for (const { ask } of keepers) expect(await ask<Attended>(ceremonyOf(world))).toMatchObject({ phase: 'done', isProved: true, entry: null, trouble: null });
+    for (const { ask } of keepers) expect(await ask<CeremonyStatus>(ceremonyOf(world))).toMatchObject({ phase: 'done', isProved: true, entry: null, trouble: null });
     // A backup is proved by its part of the key, and another file is not.
     const [one] = keepers;
     expect(await one?.ask({ do: 'check', file: fileOf(1) })).toBe(1);
@@ -97,9 +97,9 @@ describe('a ceremony', () => {
 
   it('is shown to those without a key, and to strangers, who say nothing', async () => {
     const ask = keeper();
-    expect(await ask<Attended>(ceremonyOf(world))).toMatchObject({ number: null, entry: null, missing: [1, 2, 3], phase: 'commit' });
+    expect(await ask<CeremonyStatus>(ceremonyOf(world))).toMatchObject({ number: null, entry: null, missing: [1, 2, 3], phase: 'commit' });
     await ask({ do: 'load', file: writeKeyFile(new Uint8Array(32).fill(9)) });
-    expect(await ask<Attended>(ceremonyOf(world))).toMatchObject({ number: null, entry: null });
+    expect(await ask<CeremonyStatus>(ceremonyOf(world))).toMatchObject({ number: null, entry: null });
   });
 
   it('that goes on without a trustee says so', async () => {
@@ -110,7 +110,7 @@ describe('a ceremony', () => {
     await world.act({ do: 'close ceremony phase' });
     const ask = keeper();
     await ask({ do: 'load', file: fileOf(2) });
-    expect(await ask<Attended>(ceremonyOf(world))).toMatchObject({ number: 2, entry: null, trouble: { code: 'excluded' } });
+    expect(await ask<CeremonyStatus>(ceremonyOf(world))).toMatchObject({ number: 2, entry: null, trouble: { code: 'excluded' } });
   });
 
   it('that is not of this election, network or definition is no ceremony', async () => {
@@ -125,12 +125,12 @@ describe('a ceremony', () => {
       { ...told, definition: toBase64(encode(definitionCodec, swapped)) },
       { ...told, definition: 'AAAA' },
       { ...told, record: 'AAAA' },
-      { ...told, trusted: reliedOn(encode(genesisCodec, { ...world.genesis, network: 'other' })) },
-      { ...told, trusted: reliedOn(new Uint8Array(3)) },
+      { ...told, trusted: trustRootOf(encode(genesisCodec, { ...world.genesis, network: 'other' })) },
+      { ...told, trusted: trustRootOf(new Uint8Array(3)) },
     ];
-    for (const lie of lies) await expect(ask(lie)).rejects.toThrow(Lie);
+    for (const lie of lies) await expect(ask(lie)).rejects.toThrow(InvalidCeremony);
     // A message that another has changed on its way.
-    const attended = await ask<Attended>(told);
+    const attended = await ask<CeremonyStatus>(told);
     await world.append(decodeEntry(fromBase64(attended.entry ?? '', 65_535)));
     const record = fromBase64(ceremonyOf(world).record, 1 << 20);
     record[record.length - 1] = (record.at(-1) ?? 0) ^ 1;
@@ -145,8 +145,8 @@ describe('a decryption', () => {
     await world.close();
     return world;
   }
-  const asked = (world: World): Task => ({ do: 'verify', asked: world.asked() });
-  const trustee = async (world: World, number: number, ask: Ask = world.ask()) => {
+  const asked = (world: World): Task => ({ do: 'verify', request: world.request() });
+  const trustee = async (world: World, number: number, ask: FetchBytes = world.gateway()) => {
     const perform = keeper(ask);
     await perform({ do: 'load', file: fileOf(number) });
     return perform;
@@ -156,7 +156,7 @@ describe('a decryption', () => {
     const world = await closedWorld();
     for (const number of [1, 3]) {
       const perform = await trustee(world, number);
-      expect(await perform<Summed>(asked(world))).toEqual({ ballots: 3, weight: 3, tests: 0, least: 3 });
+      expect(await perform<SumsSummary>(asked(world))).toEqual({ ballots: 3, weight: 3, tests: 0, least: 3 });
       const entry: Entry = decodeEntry(fromBase64(await perform<string>({ do: 'decrypt' }), 65_535));
       expect(entry.kind === 'trustee' && entry.content.trustee).toBe(hex(publicKey(trusteeKey(number))));
       await world.append(entry);
@@ -168,8 +168,8 @@ describe('a decryption', () => {
   it('is not made of too few ballots, or before everything was verified', async () => {
     const world = await closedWorld(2);
     const perform = await trustee(world, 1);
-    await expect(perform({ do: 'decrypt' })).rejects.toThrow(Lie);
-    expect(await perform<Summed>(asked(world))).toMatchObject({ ballots: 2, least: 3 });
+    await expect(perform({ do: 'decrypt' })).rejects.toThrow(InvalidCeremony);
+    expect(await perform<SumsSummary>(asked(world))).toMatchObject({ ballots: 2, least: 3 });
     await expect(perform({ do: 'decrypt' })).rejects.toThrow(DecryptionError);
   });
 
@@ -177,12 +177,12 @@ describe('a decryption', () => {
     const world = await closedWorld();
     const id = world.definition.id;
     const left = { [`/board/${id}/tile/entries/000.p/3`]: entriesTile(world.ballots.slice(1)) };
-    const perform = await trustee(world, 2, world.ask(left));
+    const perform = await trustee(world, 2, world.gateway(left));
     const fault = await perform(asked(world)).then(() => null, (error: unknown) => error);
     expect(fault).toBeInstanceOf(Fault);
     expect((fault as Fault).ballots).toHaveLength(1);
-    await expect(perform({ do: 'decrypt' }), 'nothing is ready').rejects.toThrow(Lie);
-    const answers = world.ask();
+    await expect(perform({ do: 'decrypt' }), 'nothing is ready').rejects.toThrow(InvalidCeremony);
+    const answers = world.gateway();
     const cut = await trustee(world, 2, async (path) => (path.includes('/bundle') ? concat((await answers(path)) ?? new Uint8Array(), Uint8Array.of(0)) : answers(path)));
     await expect(cut(asked(world))).rejects.toThrow('malformed_bundle');
   });
@@ -193,10 +193,10 @@ describe('a decryption', () => {
     const perform = await trustee(open, 1);
     await expect(perform(asked(open))).rejects.toThrow('wrong_phase');
     // A gateway that shows an open election as closed has no closed ledger to show.
-    const lie: Asked = { ...open.asked(), phase: 'closed' };
-    await expect(perform({ do: 'verify', asked: lie })).rejects.toThrow('older_bundle');
+    const lie: AuditRequest = { ...open.request(), phase: 'closed' };
+    await expect(perform({ do: 'verify', request: lie })).rejects.toThrow('older_bundle');
     const world = await closedWorld();
-    const stranger = keeper(world.ask());
+    const stranger = keeper(world.gateway());
     await stranger({ do: 'load', file: writeKeyFile(new Uint8Array(32).fill(9)) });
     await expect(stranger(asked(world))).rejects.toThrow('not_a_trustee');
   });

@@ -5,13 +5,13 @@
 import { fromBase64, toBase64 } from '../../ballot/base64';
 import { decode, encode, hex, Malformed } from '../../ballot/codec';
 import { contextOf, definition as definitionCodec, type Definition } from '../../ballot/definition';
-import { Refused, relyOn, type Trusted } from '../../ballot/finality';
+import { InvalidProof, verifyTrustRoot, type TrustRoot } from '../../ballot/finality';
 import { newSeed, publicKey, sign } from '../../ballot/strict';
-import type { Ask } from '../../audit/board';
+import type { FetchBytes } from '../../audit/board';
 import { type Entry, entryCodec, trusteeActBytes, type TrusteeStep } from '../../audit/entries';
-import { type Asked, type Tell, verifyEverything } from '../../audit/everything';
+import { type AuditRequest, type OnProgress, verifyEverything } from '../../audit/everything';
 import { require } from '../../audit/fault';
-import { Ceremony, CeremonyRefusal, Dealer, DealerError, decodeRecord, opens, readKeyFile, type ShareOfKey, writeKeyFile } from '../../sealing/ceremony';
+import { Ceremony, CeremonyRefusal, Dealer, DealerError, decodeRecord, shareMatches, readKeyFile, type KeyShare, writeKeyFile } from '../../sealing/ceremony';
 import type { CeremonyPhase } from '../../sealing/ceremony';
 import { decrypt } from '../../sealing/decrypt';
 import type { Aggregate } from '../../sealing/tally';
@@ -22,17 +22,17 @@ export type Task =
   | { do: 'file' }
   | { do: 'load'; file: Uint8Array }
   | { do: 'compare'; file: Uint8Array }
-  | { do: 'attend'; id: string; definition: string; record: string; trusted: Trusted }
+  | { do: 'attend'; id: string; definition: string; record: string; trusted: TrustRoot }
   /** Checks that a key file gives a share that matches its public verification key. */
   | { do: 'check'; file: Uint8Array }
-  | { do: 'verify'; asked: Asked }
+  | { do: 'verify'; request: AuditRequest }
   | { do: 'decrypt' };
 
 /** A created or loaded key; null for an invalid file. */
-export type Loaded = { publicKey: string } | null;
+export type LoadedKey = { publicKey: string } | null;
 
 /** The state of a locally replayed ceremony. */
-export interface Attended {
+export interface CeremonyStatus {
   chain: string;
   genesis: string;
   definition: Definition;
@@ -52,7 +52,7 @@ export interface Attended {
 }
 
 /** A summary of the locally computed sums that would be decrypted. */
-export interface Summed {
+export interface SumsSummary {
   ballots: number;
   weight: number;
   tests: number;
@@ -60,11 +60,11 @@ export interface Summed {
 }
 
 /** The gateway's ceremony is invalid, or a task lacks its key or verified sums. */
-export class Lie extends Error {
+export class InvalidCeremony extends Error {
   override readonly name = 'Lie';
 }
 
-interface Seat {
+interface CeremonyContext {
   chain: string;
   ceremony: Ceremony;
   definition: Definition;
@@ -72,22 +72,22 @@ interface Seat {
 
 export class Keeper {
   private key: Uint8Array | null = null;
-  private seat: Seat | null = null;
-  private ready: { share: ShareOfKey; sums: Aggregate; least: number; seat: Seat } | null = null;
+  private seat: CeremonyContext | null = null;
+  private ready: { share: KeyShare; sums: Aggregate; least: number; seat: CeremonyContext } | null = null;
 
   constructor(
-    private readonly ask: Ask,
-    private readonly tell: Tell,
+    private readonly fetchBytes: FetchBytes,
+    private readonly onProgress: OnProgress,
   ) {}
 
   async perform(task: Task): Promise<unknown> {
     switch (task.do) {
       case 'make':
-        return this.take(newSeed().seed);
+        return this.setKey(newSeed().seed);
       case 'file':
         return this.key && writeKeyFile(this.key);
       case 'load':
-        return this.take(readKeyFile(task.file));
+        return this.setKey(readKeyFile(task.file));
       case 'compare':
         return this.compare(task.file);
       case 'attend':
@@ -95,14 +95,14 @@ export class Keeper {
       case 'check':
         return this.check(task.file);
       case 'verify':
-        return this.verify(task.asked);
+        return this.verify(task.request);
       case 'decrypt':
         return this.decrypt();
     }
   }
 
   /** Replaces the current key, unless the new one is null. */
-  private take(key: Uint8Array | null): Loaded {
+  private setKey(key: Uint8Array | null): LoadedKey {
     if (!key) return null;
     this.key = key;
     this.ready = null;
@@ -115,11 +115,11 @@ export class Keeper {
     return this.key !== null && hex(key) === hex(this.key) ? 'same' : 'other';
   }
 
-  private async attend({ id, definition: told, record, trusted }: Extract<Task, { do: 'attend' }>): Promise<Attended> {
-    const { definition, ceremony, chain, genesis } = await attended(id, told, record, trusted);
+  private async attend({ id, definition: encoded, record, trusted }: Extract<Task, { do: 'attend' }>): Promise<CeremonyStatus> {
+    const { definition, ceremony, chain, genesis } = await replayCeremony(id, encoded, record, trusted);
     const seat = { chain, ceremony, definition };
     this.seat = seat;
-    const found: Attended = {
+    const found: CeremonyStatus = {
       chain,
       genesis,
       definition,
@@ -139,7 +139,7 @@ export class Keeper {
       const dealer = Dealer.ofKey(ceremony.setup, key);
       const message = dealer.nextStep(ceremony);
       const entry = message && this.signed(seat, { message });
-      return { ...found, number, entry, isProved: ceremony.phase === 'done' && proved(ceremony, dealer.finish(ceremony)) };
+      return { ...found, number, entry, isProved: ceremony.phase === 'done' && isValidShare(ceremony, dealer.finish(ceremony)) };
     } catch (error) {
       if (!(error instanceof DealerError)) throw error;
       return { ...found, number, trouble: { code: error.code, dealer: error.dealer } };
@@ -153,7 +153,7 @@ export class Keeper {
     const { ceremony } = this.seat;
     try {
       const dealer = Dealer.ofKey(ceremony.setup, key);
-      return proved(ceremony, dealer.finish(ceremony)) ? dealer.index : null;
+      return isValidShare(ceremony, dealer.finish(ceremony)) ? dealer.index : null;
     } catch (error) {
       if (error instanceof DealerError) return null;
       throw error;
@@ -161,28 +161,28 @@ export class Keeper {
   }
 
   /** Verifies the whole election, and stores the sums for `decrypt`. */
-  private async verify(asked: Asked): Promise<Summed> {
+  private async verify(request: AuditRequest): Promise<SumsSummary> {
     this.ready = null;
     const { key } = this;
-    const { replay, sums } = await verifyEverything(asked, this.ask, this.tell);
+    const { replay, sums } = await verifyEverything(request, this.fetchBytes, this.onProgress);
     const { ceremony, definition } = replay ?? {};
     require(key !== null && replay !== null && replay.phase === 'closed' && !!ceremony && !!definition?.sealing && sums !== null, 'decryption', 'wrong_phase');
     const share = Dealer.ofKey(ceremony.setup, key).finish(ceremony);
-    require(proved(ceremony, share), 'seals', 'wrong_share');
+    require(isValidShare(ceremony, share), 'seals', 'wrong_share');
     const { min_ballots: least } = definition.sealing;
-    this.ready = { share, sums, least, seat: { chain: asked.chain, ceremony, definition } };
+    this.ready = { share, sums, least, seat: { chain: request.chain, ceremony, definition } };
     return { ballots: Number(sums.ballots), weight: Number(sums.weight), tests: replay.challenged.size, least };
   }
 
   /** Returns the signed partial decryption of the verified sums. */
   private decrypt(): string {
-    if (!this.ready) throw new Lie('nothing was verified');
+    if (!this.ready) throw new InvalidCeremony('nothing was verified');
     const { share, sums, least, seat } = this.ready;
     return this.signed(seat, { part: decrypt(share, sums, least) });
   }
 
-  private signed({ chain, definition }: Seat, step: TrusteeStep): string {
-    if (!this.key) throw new Lie('no key is loaded');
+  private signed({ chain, definition }: CeremonyContext, step: TrusteeStep): string {
+    if (!this.key) throw new InvalidCeremony('no key is loaded');
     const content = { chain, election: definition.id, step, trustee: hex(publicKey(this.key)) };
     const entry: Entry = { kind: 'trustee', content, signature: hex(sign(this.key, trusteeActBytes(content))) };
     return toBase64(encode(entryCodec, entry));
@@ -190,17 +190,17 @@ export class Keeper {
 }
 
 /** Whether a share matches its public verification key. */
-const proved = (ceremony: Ceremony, share: ShareOfKey): boolean => ceremony.outcome()?.trustees.some((known) => opens(share, known)) ?? false;
+const isValidShare = (ceremony: Ceremony, share: KeyShare): boolean => ceremony.outcome()?.trustees.some((known) => shareMatches(share, known)) ?? false;
 
 const MAX_DEFINITION_BYTES = 61_440;
 const MAX_RECORD_BYTES = 1024 * 1024;
 
 /** Replays a ceremony, after checking that it belongs to the trusted network and the given definition. */
-async function attended(id: string, told: string, record: string, trusted: Trusted) {
+async function replayCeremony(id: string, encoded: string, record: string, trusted: TrustRoot) {
   let genesis = '';
   try {
-    const { chains } = await relyOn(trusted, (digest) => (genesis = digest));
-    const definition = decode(definitionCodec, fromBase64(told, MAX_DEFINITION_BYTES), MAX_DEFINITION_BYTES);
+    const { chains } = await verifyTrustRoot(trusted, (digest) => (genesis = digest));
+    const definition = decode(definitionCodec, fromBase64(encoded, MAX_DEFINITION_BYTES), MAX_DEFINITION_BYTES);
     const { setup, events } = decodeRecord(fromBase64(record, MAX_RECORD_BYTES));
     const contexts = await Promise.all(chains.map((chain) => contextOf(definition, chain)));
     const chain = chains[contexts.indexOf(setup.context)];
@@ -208,11 +208,11 @@ async function attended(id: string, told: string, record: string, trusted: Trust
     const { parameters } = setup;
     const same =
       definition.id === id && parameters.trustees === trustees.length && parameters.threshold === threshold && setup.trustees.join() === trustees.map(({ key }) => key).join();
-    if (chain === undefined || !same) throw new Lie('it is of another election, definition or network');
+    if (chain === undefined || !same) throw new InvalidCeremony('it is of another election, definition or network');
     return { definition, ceremony: Ceremony.replay({ setup, events }), chain, genesis };
   } catch (error) {
-    if (error instanceof Refused || error instanceof Malformed) throw new Lie(error.message);
-    if (error instanceof CeremonyRefusal) throw new Lie(`event ${error.event}: ${error.message}`);
+    if (error instanceof InvalidProof || error instanceof Malformed) throw new InvalidCeremony(error.message);
+    if (error instanceof CeremonyRefusal) throw new InvalidCeremony(`event ${error.event}: ${error.message}`);
     throw error;
   }
 }

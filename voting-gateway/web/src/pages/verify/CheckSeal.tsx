@@ -5,7 +5,7 @@ import { useParams } from 'wouter';
 import '../../styles/verify.css';
 import '../../styles/vote.css';
 import type { Progress } from '../../audit/everything';
-import type { OpenedBallot } from '../../audit/opened';
+import type { ChallengedBallot } from '../../audit/challenged';
 import type { Contest } from '../../api/types';
 import { normalizeCode } from '../../ballot/code';
 import { NotFound } from '../NotFound';
@@ -19,7 +19,7 @@ import { Failure } from './Failure';
 import { ProgressBar } from './ProgressBar';
 import { Verification } from './verification';
 
-type State = { at: 'running'; progress: Progress | null } | { at: 'found'; found: OpenedBallot } | { at: 'failed'; error: unknown };
+type State = { at: 'running'; progress: Progress | null } | { at: 'found'; found: ChallengedBallot } | { at: 'failed'; error: unknown };
 
 export default function CheckSeal() {
   const { id = '', code: typed = '' } = useParams();
@@ -62,12 +62,12 @@ function Outcome({ id, code }: { id: string; code: string }) {
       </div>
       {state.at === 'running' && <ProgressBar progress={state.progress} />}
       {state.at === 'failed' && <Failure error={state.error} onRetry={retry} />}
-      {state.at === 'found' && <Held found={state.found} onRetry={retry} />}
+      {state.at === 'found' && <ChallengedChoices found={state.found} onRetry={retry} />}
     </div>
   );
 }
 
-function Held({ found: { held, title, contests }, onRetry }: { found: OpenedBallot; onRetry: () => void }) {
+function ChallengedChoices({ found: { held, title, contests }, onRetry }: { found: ChallengedBallot; onRetry: () => void }) {
   const t = useTranslations();
   if (held === 'cast' || held === 'unknown') {
     return (

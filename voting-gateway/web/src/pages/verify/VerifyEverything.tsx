@@ -3,18 +3,18 @@ import { useEffect, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import '../../styles/verify.css';
 import type { Election } from '../../api/types';
-import type { Progress, Verified } from '../../audit/everything';
+import type { Progress, AuditSummary } from '../../audit/everything';
 import { announce } from '../../ui/announcer';
 import { Button } from '../../ui/Button';
 import { Failure } from './Failure';
-import { Found } from './Found';
+import { Findings } from './Findings';
 import { ProgressBar } from './ProgressBar';
 import { Verification } from './verification';
 
 type State =
   | { at: 'idle' }
   | { at: 'running'; progress: Progress | null }
-  | { at: 'verified'; verified: Verified; seconds: number }
+  | { at: 'verified'; verified: AuditSummary; seconds: number }
   | { at: 'failed'; error: unknown };
 
 export default function VerifyEverything({ election }: { election: Election }) {
@@ -66,7 +66,7 @@ export default function VerifyEverything({ election }: { election: Election }) {
       )}
       {isOver && (
         <div ref={outcome} tabIndex={-1} className="outcome stack">
-          {state.at === 'verified' && <Found election={election} verified={state.verified} seconds={state.seconds} />}
+          {state.at === 'verified' && <Findings election={election} verified={state.verified} seconds={state.seconds} />}
           {state.at === 'failed' && <Failure error={state.error} />}
         </div>
       )}

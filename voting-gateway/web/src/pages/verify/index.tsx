@@ -1,5 +1,5 @@
 /** Loads the verification card and its texts on demand. The page's content waits for it (ui/Page.tsx). */
 import { lazy } from 'react';
-import { withWords } from '../../i18n/sections';
+import { withTexts } from '../../i18n/sections';
 
-export const VerifyEverything = lazy(() => withWords('verify', () => import('./VerifyEverything')));
+export const VerifyEverything = lazy(() => withTexts('verify', () => import('./VerifyEverything')));

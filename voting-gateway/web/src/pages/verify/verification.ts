@@ -1,15 +1,15 @@
 /** The page's handle to the verifying worker. */
-import { bytesAt } from '../../api/client';
+import { fetchBytes } from '../../api/client';
 import type { Election } from '../../api/types';
-import { answerOf } from '../../audit/asking';
-import type { Progress, Verified } from '../../audit/everything';
+import { runInWorker } from '../../audit/messages';
+import type { Progress, AuditSummary } from '../../audit/everything';
 import { Fault } from '../../audit/fault';
-import type { OpenedBallot } from '../../audit/opened';
-import { getTrusted, isKnownNetwork } from '../../services/network';
+import type { ChallengedBallot } from '../../audit/challenged';
+import { getTrustRoot, isKnownNetwork } from '../../services/network';
 import type { Task } from './verifier';
 
 /** Throws a `Fault` if this browser has pinned another network. */
-export function requireKnown(genesis: string): void {
+export function requireKnownNetwork(genesis: string): void {
   if (!isKnownNetwork(genesis)) throw new Fault('board', 'other_network');
 }
 
@@ -18,14 +18,14 @@ export class Verification {
   private worker: Worker | null = null;
 
   /** Verifies an election. The ledger must match the definition that the page shows. */
-  async everything(election: Election, onProgress: (progress: Progress) => void): Promise<Verified> {
+  async everything(election: Election, onProgress: (progress: Progress) => void): Promise<AuditSummary> {
     const { id, chain, phase } = election;
-    return this.run({ do: 'verify', asked: { id, chain, phase, definition: election, trusted: await getTrusted() } }, onProgress);
+    return this.run({ do: 'verify', request: { id, chain, phase, definition: election, trusted: await getTrustRoot() } }, onProgress);
   }
 
   /** Recomputes the selections of a challenged ballot. */
-  async opened(id: string, code: string, onProgress: (progress: Progress) => void): Promise<OpenedBallot> {
-    return this.run({ do: 'opened', asked: { id, code, trusted: await getTrusted() } }, onProgress);
+  async opened(id: string, code: string, onProgress: (progress: Progress) => void): Promise<ChallengedBallot> {
+    return this.run({ do: 'opened', request: { id, code, trusted: await getTrustRoot() } }, onProgress);
   }
 
   cancel(): void {
@@ -37,8 +37,8 @@ export class Verification {
     this.cancel();
     this.worker = new Worker(new URL('./verifier.ts', import.meta.url), { type: 'module' });
     try {
-      const answer = await answerOf<Answer>(this.worker, task, bytesAt, onProgress);
-      requireKnown(answer.genesis);
+      const answer = await runInWorker<Answer>(this.worker, task, fetchBytes, onProgress);
+      requireKnownNetwork(answer.genesis);
       return answer;
     } finally {
       this.cancel();

@@ -1,13 +1,13 @@
 /** The worker that verifies elections. Terminating it cancels the verification. */
-import { type Answered, Asking, perform } from '../../audit/asking';
-import { type Asked, type Tell, verifyEverything } from '../../audit/everything';
-import { type OpenedAsked, openedBallot } from '../../audit/opened';
+import { type FetchReply, PageFetcher, perform } from '../../audit/messages';
+import { type AuditRequest, type OnProgress, verifyEverything } from '../../audit/everything';
+import { type ChallengeRequest, findChallengedBallot } from '../../audit/challenged';
 
-export type Task = { do: 'verify'; asked: Asked } | { do: 'opened'; asked: OpenedAsked };
+export type Task = { do: 'verify'; request: AuditRequest } | { do: 'opened'; request: ChallengeRequest };
 
-const asking = new Asking();
-const tell: Tell = async (progress) => postMessage({ say: 'progress', progress });
-addEventListener('message', ({ data }: MessageEvent<Answered | Task>) => {
-  if (!('do' in data)) return asking.answered(data);
-  void perform<unknown>(async () => (data.do === 'verify' ? (await verifyEverything(data.asked, asking.ask, tell)).verified : openedBallot(data.asked, asking.ask, tell)));
+const fetcher = new PageFetcher();
+const onProgress: OnProgress = async (progress) => postMessage({ type: 'progress', progress });
+addEventListener('message', ({ data }: MessageEvent<FetchReply | Task>) => {
+  if (!('do' in data)) return fetcher.receive(data);
+  void perform<unknown>(async () => (data.do === 'verify' ? (await verifyEverything(data.request, fetcher.fetch, onProgress)).verified : findChallengedBallot(data.request, fetcher.fetch, onProgress)));
 });

@@ -15,10 +15,10 @@ import { useProblemText } from '../../ui/problems';
 import { Ring } from '../../ui/Ring';
 import { TimeText } from '../../ui/TimeText';
 import type { CastState } from './cast';
-import { ballotChannel, isOnItsWay, progressOf, reduceBallot, type BallotNews } from './progress';
+import { ballotChannel, isOnItsWay, progressOf, reduceBallot, type BallotChannelState } from './progress';
 
 /** Refusal codes for a ballot that arrived after the close. */
-const LATE: ReadonlySet<string> = new Set(['just_closed', 'wrong_phase']);
+const TOO_LATE_CODES: ReadonlySet<string> = new Set(['just_closed', 'wrong_phase']);
 
 interface CastProgressProps {
   election: Election;
@@ -26,11 +26,11 @@ interface CastProgressProps {
   onCheckAgain: () => void;
 }
 
-function ProgressView({ cast, news }: { cast: CastState; news: BallotNews | null | undefined }) {
+function ProgressView({ cast, channel }: { cast: CastState; channel: BallotChannelState | null | undefined }) {
   const t = useTranslations('cast');
   const { data: network } = useQuery(networkQuery);
   const usual = { all: network?.authorities.length ?? 4, quorum: network?.quorum ?? 3 };
-  const { stages, agreed, all, quorum } = progressOf(cast, news, usual);
+  const { stages, agreed, all, quorum } = progressOf(cast, channel, usual);
   const names = [t('signed'), t('received'), t('agree', { agreed, all, quorum }), t('recorded')];
   return (
     <div className="stack">
@@ -98,7 +98,7 @@ function Outcome({ election, cast, onCheckAgain }: CastProgressProps) {
   }
   if (cast.at === 'refused') {
     const { problem } = cast;
-    const isLate = LATE.has(problem.code);
+    const isLate = TOO_LATE_CODES.has(problem.code);
     // The organiser may have closed it before or after the announced time.
     const end = election.closed_at ?? election.closes_at;
     const ended = Date.parse(end) < Date.now() ? t('lateAt', { time: formatTime(end, region, localZone()) }) : t('late');
@@ -128,11 +128,11 @@ export function CastProgress(props: CastProgressProps) {
   const { cast } = props;
   // Live progress is optional: casting works without it.
   const hash = isOnItsWay(cast) ? cast.ballot.hash : null;
-  const { data: news } = useLive<BallotNews | null>(hash === null ? null : ballotChannel(hash), (state, message) => reduceBallot(hash ?? '', state, message));
-  const goesOn = cast.at === 'sending' || cast.at === 'verifying' || cast.at === 'recorded';
+  const { data: channel } = useLive<BallotChannelState | null>(hash === null ? null : ballotChannel(hash), (state, message) => reduceBallot(hash ?? '', state, message));
+  const showsProgress = cast.at === 'sending' || cast.at === 'verifying' || cast.at === 'recorded';
   return (
     <div className="stack-wide">
-      {goesOn && <ProgressView cast={cast} news={news} />}
+      {showsProgress && <ProgressView cast={cast} channel={channel} />}
       {cast.at === 'sending' && cast.slow && <Notice title={t('slowTitle')}>{t('slowBody')}</Notice>}
       <Outcome {...props} />
     </div>

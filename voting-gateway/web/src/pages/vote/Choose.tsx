@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Contest } from '../../api/types';
 import { Button } from '../../ui/Button';
-import { CALM_MS } from './calm';
+import { DOUBLE_TAP_MS } from './doubleTap';
 import { ContestField } from './ContestField';
 import { issueOf, type Draft } from './selection';
 
@@ -26,7 +26,7 @@ export function Choose({ contest, draft, onChange, onContinue }: ChooseProps) {
   }, []);
 
   const proceed = (): void => {
-    if (performance.now() - since.current < CALM_MS) return;
+    if (performance.now() - since.current < DOUBLE_TAP_MS) return;
     if (issue === null) return onContinue();
     setChecked(true);
     // Focus after the error has rendered, so that screen readers read it with the question.

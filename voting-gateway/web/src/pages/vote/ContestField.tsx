@@ -6,7 +6,7 @@ import type { OptionsProps } from './optionsProps';
 import { RankOptions } from './RankOptions';
 import { ScoreOptions } from './ScoreOptions';
 import { formOf } from '../../ballot/form';
-import { EMPTY, named, type Issue } from './selection';
+import { EMPTY, numChosen, type Issue } from './selection';
 import { useRule } from './words';
 
 interface ContestFieldProps extends Omit<OptionsProps, 'isHidden'> {
@@ -15,7 +15,7 @@ interface ContestFieldProps extends Omit<OptionsProps, 'isHidden'> {
 
 const OPTIONS = { marks: MarkOptions, scores: ScoreOptions, ranking: RankOptions } as const;
 /** Contests with more options get a search field. */
-const READ_MAX = 12;
+const MAX_WITHOUT_SEARCH = 12;
 
 /** Removes accents and capitals, which few people type on a phone. */
 const plain = (text: string): string => text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase();
@@ -28,7 +28,7 @@ export function ContestField({ contest, draft, issue, onChange }: ContestFieldPr
   const [wanted, setWanted] = useState('');
   const form = formOf(contest.method);
   const Options = OPTIONS[form];
-  const count = named(contest, draft);
+  const count = numChosen(contest, draft);
   const isHidden = (option: number): boolean => wanted !== '' && !plain(contest.options[option]?.name ?? '').includes(plain(wanted.trim()));
   return (
     <fieldset className={`contest${issue ? ' has-issue' : ''}`} aria-describedby={`${id}-rule${issue ? ` ${id}-issue` : ''}`}>
@@ -38,7 +38,7 @@ export function ContestField({ contest, draft, issue, onChange }: ContestFieldPr
       </p>
       {issue && <FieldError id={`${id}-issue`} text={t(`issues.${issue}`, { min: contest.min, max: contest.max, count })} />}
       {'shown' in contest && <p className="muted">{t('drawn')}</p>}
-      {contest.options.length > READ_MAX && (
+      {contest.options.length > MAX_WITHOUT_SEARCH && (
         <Field
           label={t('search')}
           type="search"

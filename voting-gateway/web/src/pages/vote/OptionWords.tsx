@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
-import type { Asked } from '../../services/elections';
+import type { CurrentContest } from '../../services/elections';
 
 interface OptionWordsProps {
-  contest: Asked;
+  contest: CurrentContest;
   option: number;
   /** Rendered before the name. */
   children?: ReactNode;

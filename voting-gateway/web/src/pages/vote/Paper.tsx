@@ -7,7 +7,7 @@ import { OwnWeight } from '../elections/OwnWeight';
 import type { CastState } from './cast';
 import type { CastRun } from './run';
 import { formOf } from '../../ballot/form';
-import { named, type Draft } from './selection';
+import { numChosen, type Draft } from './selection';
 import { linesOf } from './words';
 
 export interface ReviewProps {
@@ -29,7 +29,7 @@ interface ChoiceProps {
 export function Choice({ contest, draft, onChange }: ChoiceProps) {
   const t = useTranslations('vote');
   const lines = linesOf(contest, draft, (rank) => t('rankWord', { rank }), (score) => t('scoreWord', { score, max: contest.max_score }));
-  const count = named(contest, draft);
+  const count = numChosen(contest, draft);
   const hasRoom = formOf(contest.method) === 'marks' && contest.method !== 'approval' && count > 0 && count < contest.max;
   return (
     <section className="review-contest">
@@ -70,7 +70,7 @@ export function Paper({ election, draftOf, onChange }: Pick<ReviewProps, 'electi
 }
 
 /** Retries preparing the ballot when the session or the network is restored. */
-export function useSealAgain(cast: CastState, run: CastRun): void {
+export function useRetryPrepare(cast: CastState, run: CastRun): void {
   const { status } = useSession();
   const before = useRef(status);
   const failed = cast.at === 'unprepared';

@@ -4,10 +4,10 @@ import { announce } from '../../ui/announcer';
 import { Button } from '../../ui/Button';
 import { Icon } from '../../ui/Icon';
 import { mayShareRanks } from '../../ballot/form';
-import { CALM_MS } from './calm';
+import { DOUBLE_TAP_MS } from './doubleTap';
 import type { OptionsProps } from './optionsProps';
 import { OptionWords } from './OptionWords';
-import { append, move, named, place, placesOf, rankOf, share, unrank, type Draft } from './selection';
+import { append, move, numChosen, place, placesOf, rankOf, share, unrank, type Draft } from './selection';
 
 /**
  * The voter ranks options by pressing them in order. The options do not move, so that the next press hits its target. An
@@ -18,7 +18,7 @@ export function RankOptions({ contest, draft, onChange, isHidden }: OptionsProps
   const box = useRef<HTMLOListElement>(null);
   const focusAfter = useRef<string | null>(null);
   const pressed = useRef({ option: -1, at: 0 });
-  const isFull = named(contest, draft) >= contest.max;
+  const isFull = numChosen(contest, draft) >= contest.max;
   const next = draft.ranking.length + 1;
   const nameOf = (option: number): string => contest.options[option]?.name ?? '';
 
@@ -40,7 +40,7 @@ export function RankOptions({ contest, draft, onChange, isHidden }: OptionsProps
   /** A second press takes an option out again, unless it is the other half of a double tap. */
   const press = (option: number): void => {
     const now = performance.now();
-    const isDouble = pressed.current.option === option && now - pressed.current.at < CALM_MS;
+    const isDouble = pressed.current.option === option && now - pressed.current.at < DOUBLE_TAP_MS;
     pressed.current = { option, at: now };
     if (!isDouble) change(rankOf(draft, option) > 0 ? unrank(draft, option) : append(contest, draft, option), option);
   };

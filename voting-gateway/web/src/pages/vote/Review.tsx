@@ -3,8 +3,8 @@ import { useTranslations } from 'use-intl';
 import type { Problem } from '../../api/problem';
 import { Button } from '../../ui/Button';
 import { ProblemNotice } from '../../ui/problems';
-import { CALM_MS } from './calm';
-import { Paper, useSealAgain, type ReviewProps } from './Paper';
+import { DOUBLE_TAP_MS } from './doubleTap';
+import { Paper, useRetryPrepare, type ReviewProps } from './Paper';
 
 interface Props extends ReviewProps {
   /** Overrides the notice shown when the ballot cannot be prepared. */
@@ -15,7 +15,7 @@ interface Props extends ReviewProps {
 /** The review page: the choices and the cast button. */
 export function Review({ election, draftOf, cast, run, onChange, problemNotice, children }: Props) {
   const t = useTranslations();
-  useSealAgain(cast, run);
+  useRetryPrepare(cast, run);
   const retry = (): void => run.dispatch({ type: 'review' });
   const once = election.revote !== 'last-counts';
   return (
@@ -43,7 +43,7 @@ function CastButton({ ready, isSlow, onCast }: { ready: boolean; isSlow: boolean
   const [seen, setSeen] = useState(false);
   useEffect(() => {
     if (!ready) return setSeen(false);
-    const timer = setTimeout(() => setSeen(true), CALM_MS);
+    const timer = setTimeout(() => setSeen(true), DOUBLE_TAP_MS);
     return () => clearTimeout(timer);
   }, [ready]);
   return (

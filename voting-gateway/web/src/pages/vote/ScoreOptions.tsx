@@ -4,7 +4,7 @@ import { OptionWords } from './OptionWords';
 import { placesOf, score } from './selection';
 
 /** A higher maximum score gets a number input instead of radio buttons. */
-const PICKED_MAX = 10;
+const MAX_RADIO_SCORE = 10;
 
 /** A score for each option; an option without one is left out, which counts as 0. */
 export function ScoreOptions({ contest, draft, onChange, isHidden }: OptionsProps) {
@@ -18,7 +18,7 @@ export function ScoreOptions({ contest, draft, onChange, isHidden }: OptionsProp
       {placesOf(contest).map((place) => {
         const withdrawn = contest.withdrawn.includes(place);
         const words = <OptionWords contest={contest} option={place} />;
-        if (contest.max_score > PICKED_MAX) {
+        if (contest.max_score > MAX_RADIO_SCORE) {
           return (
             <label key={place} className="option option-score" hidden={isHidden(place)}>
               <span className="option-words">{words}</span>

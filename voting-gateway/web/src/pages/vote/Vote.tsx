@@ -6,9 +6,9 @@ import { Redirect, useLocation, useParams, useSearch } from 'wouter';
 import '../../styles/vote.css';
 import type { Account, Election } from '../../api/types';
 import { useLive } from '../../app/live';
-import { useWithdrawalNews } from '../../app/phaseNews';
-import { withWords } from '../../i18n/sections';
-import { askedOf, electionQuery } from '../../services/elections';
+import { useRefetchOnWithdrawal } from '../../app/electionUpdates';
+import { withTexts } from '../../i18n/sections';
+import { currentContests, electionQuery } from '../../services/elections';
 import { reduceMe } from '../../services/live';
 import { useAccount } from '../../session';
 import { LoadedPage } from '../../ui/Loaded';
@@ -19,12 +19,12 @@ import { OwnWeight } from '../elections/OwnWeight';
 import { CastProgress } from './CastProgress';
 import { Choose } from './Choose';
 import { Review } from './Review';
-import { issueOf, selectionOf, withoutGone } from './selection';
+import { issueOf, selectionOf, withoutWithdrawn } from './selection';
 import { useCast } from './useCast';
 import { useDrafts } from './useDrafts';
-import { useSeen } from './useSeen';
+import { useOptionOrder } from './useOptionOrder';
 
-const SealedReview = lazy(() => withWords('sealed', () => import('./sealed/SealedReview')));
+const SealedReview = lazy(() => withTexts('sealed', () => import('./sealed/SealedReview')));
 
 export default function Vote() {
   const { id = '' } = useParams();
@@ -50,26 +50,26 @@ function useLeaveWarning(active: boolean): void {
 
 function Voting({ election: listed, account }: { election: Election; account: Account }) {
   const t = useTranslations();
-  const election = useSeen(account.id, listed);
+  const election = useOptionOrder(account.id, listed);
   const queries = useQueryClient();
   const [location, navigate] = useLocation();
   const search = new URLSearchParams(useSearch());
   // An option withdrawn during voting is disabled and removed from the draft.
-  useWithdrawalNews(listed);
-  const contests = askedOf(election);
-  const { reached, draftOf: keptOf, change, pass, forget } = useDrafts(account.id, election);
-  const draftOf = (place: number) => withoutGone(keptOf(place), contests[place]?.withdrawn ?? []);
+  useRefetchOnWithdrawal(listed);
+  const contests = currentContests(election);
+  const { reached, draftOf: storedDraftOf, change, pass, forget } = useDrafts(account.id, election);
+  const draftOf = (place: number) => withoutWithdrawn(storedDraftOf(place), contests[place]?.withdrawn ?? []);
   const selections = () => contests.map((contest, place) => selectionOf(contest, draftOf(place)));
   const { cast, run, ready, certified } = useCast(account.id, election, selections, forget);
 
   // The URL holds the step, so that the Back button returns to the previous one.
   const addressOf = (place: number): string => (place === 0 ? location : place < contests.length ? `${location}?question=${place + 1}` : `${location}?step=review`);
   // A voter whose choice was withdrawn must revisit that question, or it would silently become blank.
-  const open = contests.findIndex((contest, place) => place >= reached || issueOf(contest, draftOf(place)) !== null || draftOf(place) !== keptOf(place));
+  const open = contests.findIndex((contest, place) => place >= reached || issueOf(contest, draftOf(place)) !== null || draftOf(place) !== storedDraftOf(place));
   const wantsReview = search.get('step') === 'review';
   const reviewing = wantsReview && open === -1;
-  const asked = wantsReview ? open : (Number(search.get('question')) || 1) - 1;
-  const place = Math.max(0, Math.min(asked, reached, contests.length - 1));
+  const requested = wantsReview ? open : (Number(search.get('question')) || 1) - 1;
+  const place = Math.max(0, Math.min(requested, reached, contests.length - 1));
   const contest = contests[place];
 
   const decided = isCast(cast);

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { Problem } from '../../api/problem';
 import type { BallotStatus, Receipt } from '../../api/types';
-import type { ReceiptCheck, SealedBallot } from '../../ballot';
+import type { ReceiptCheck, SignedBallot } from '../../ballot';
 import { isCast, isUnderWay, step, type CastEvent, type CastState, type Effect } from './cast';
 
-const ballot = { hash: 'aa', electionId: 'e1', bytes: new Uint8Array([1]) } as SealedBallot;
+const ballot = { hash: 'aa', electionId: 'e1', bytes: new Uint8Array([1]) } as SignedBallot;
 const receipt = { ballot_hash: 'aa', election_id: 'e1', proof: 'p' } as Receipt;
 const check = { verdict: 'recorded', ballotHash: 'aa', electionId: 'e1' } as ReceiptCheck;
 const offline = new Problem({ code: 'network', status: 0 });
@@ -28,7 +28,7 @@ describe('casting', () => {
   it('goes from review to recorded', () => {
     const { state, effects } = run([...confirmed, { type: 'answered', cast: { outcome: 'recorded', receipt } }, { type: 'verified', check }]);
     expect(state.at).toBe('recorded');
-    expect(effects).toEqual(['prepare', 'forget', 'save', 'send', 'verify', 'keepReceipt', 'clear']);
+    expect(effects).toEqual(['prepare', 'forget', 'save', 'send', 'verify', 'storeReceipt', 'clear']);
   });
 
   it('sends nothing without the decision', () => {

@@ -13,11 +13,11 @@
  */
 import { Problem } from '../../api/problem';
 import type { BallotStatus, Receipt } from '../../api/types';
-import type { ReceiptCheck, SealedBallot, Selection } from '../../ballot';
+import type { ReceiptCheck, SignedBallot, Selection } from '../../ballot';
 import type { Cast } from '../../services/votes';
 
 /** The outcome of challenging a sealed ballot. */
-export interface Tested {
+export interface ChallengeOutcome {
   /** Computed from the opening; null if that does not open the ballot. */
   held: Selection[] | null;
   /** Whether they equal the voter's choices. */
@@ -28,29 +28,29 @@ export type CastState =
   | { at: 'idle' }
   | { at: 'preparing' }
   | { at: 'unprepared'; problem: Problem }
-  | { at: 'prepared'; ballot: SealedBallot }
+  | { at: 'prepared'; ballot: SignedBallot }
   /** In a sealed election: opened instead of cast. */
-  | { at: 'opening'; ballot: SealedBallot; problem: Problem | null }
-  | { at: 'tested'; ballot: SealedBallot; tested: Tested }
-  | { at: 'sending'; ballot: SealedBallot; received: boolean; slow: boolean }
-  | { at: 'unknown'; ballot: SealedBallot; checking: boolean; problem: Problem | null }
-  | { at: 'verifying'; ballot: SealedBallot; receipt: Receipt }
-  | { at: 'recorded'; ballot: SealedBallot; receipt: Receipt; check: ReceiptCheck }
+  | { at: 'opening'; ballot: SignedBallot; problem: Problem | null }
+  | { at: 'tested'; ballot: SignedBallot; tested: ChallengeOutcome }
+  | { at: 'sending'; ballot: SignedBallot; received: boolean; slow: boolean }
+  | { at: 'unknown'; ballot: SignedBallot; checking: boolean; problem: Problem | null }
+  | { at: 'verifying'; ballot: SignedBallot; receipt: Receipt }
+  | { at: 'recorded'; ballot: SignedBallot; receipt: Receipt; check: ReceiptCheck }
   /** The gateway claims that it is recorded, but the receipt is invalid. */
-  | { at: 'unproven'; ballot: SealedBallot; receipt: Receipt; reason: string }
-  | { at: 'refused'; ballot: SealedBallot; problem: Problem };
+  | { at: 'unproven'; ballot: SignedBallot; receipt: Receipt; reason: string }
+  | { at: 'refused'; ballot: SignedBallot; problem: Problem };
 
 export type CastEvent =
   | { type: 'review' }
   | { type: 'edit' }
-  | { type: 'prepared'; ballot: SealedBallot }
+  | { type: 'prepared'; ballot: SignedBallot }
   | { type: 'prepareFailed'; problem: Problem }
   | { type: 'test' }
-  | { type: 'opened'; tested: Tested }
+  | { type: 'opened'; tested: ChallengeOutcome }
   | { type: 'openFailed'; problem: Problem }
   | { type: 'again' }
   | { type: 'confirm' }
-  | { type: 'resume'; ballot: SealedBallot }
+  | { type: 'resume'; ballot: SignedBallot }
   | { type: 'answered'; cast: Cast }
   | { type: 'sendFailed'; problem: Problem }
   | { type: 'status'; status: BallotStatus }
@@ -63,18 +63,18 @@ export type CastEvent =
 
 export type Effect =
   | { do: 'prepare' }
-  | { do: 'open'; ballot: SealedBallot }
+  | { do: 'open'; ballot: SignedBallot }
   /** Discards the choices and the opening. */
   | { do: 'forget' }
-  | { do: 'save'; ballot: SealedBallot }
-  | { do: 'send'; ballot: SealedBallot }
-  | { do: 'askStatus'; ballot: SealedBallot }
-  | { do: 'fetchReceipt'; ballot: SealedBallot }
-  | { do: 'verify'; receipt: Receipt; ballot: SealedBallot }
-  | { do: 'clear'; ballot: SealedBallot }
-  | { do: 'keepReceipt'; receipt: Receipt };
+  | { do: 'save'; ballot: SignedBallot }
+  | { do: 'send'; ballot: SignedBallot }
+  | { do: 'askStatus'; ballot: SignedBallot }
+  | { do: 'fetchReceipt'; ballot: SignedBallot }
+  | { do: 'verify'; receipt: Receipt; ballot: SignedBallot }
+  | { do: 'clear'; ballot: SignedBallot }
+  | { do: 'storeReceipt'; receipt: Receipt };
 
-export type Step = readonly [state: CastState, effects: Effect[]];
+type Step = readonly [state: CastState, effects: Effect[]];
 
 /** Whether a ballot is under way, so that leaving the page deserves a warning. */
 export const isUnderWay = (state: CastState): boolean =>
@@ -85,7 +85,7 @@ export const isCast = (state: CastState): boolean =>
   isUnderWay(state) || state.at === 'unknown' || state.at === 'recorded' || state.at === 'unproven' || state.at === 'refused';
 
 /** Whether a conflict means that this very ballot is already recorded. */
-const isRecordedAlready = (problem: Problem, ballot: SealedBallot): boolean =>
+const isRecordedAlready = (problem: Problem, ballot: SignedBallot): boolean =>
   problem.code === 'duplicate_ballot' || (problem.code === 'already_voted' && problem.ballotHash === ballot.hash);
 
 export function step(state: CastState, event: CastEvent): Step {
@@ -111,17 +111,17 @@ export function step(state: CastState, event: CastEvent): Step {
     case 'again':
       return state.at === 'tested' || (state.at === 'opening' && state.problem) ? [{ at: 'preparing' }, [{ do: 'prepare' }]] : stay;
     case 'resume':
-      return state.at === 'idle' || state.at === 'unknown' ? ask(event.ballot) : stay;
+      return state.at === 'idle' || state.at === 'unknown' ? queryStatus(event.ballot) : stay;
     default:
-      return underWay(state, event);
+      return stepAfterSend(state, event);
   }
 }
 
 /** Handles the events after a ballot was sent. */
-function underWay(state: CastState, event: CastEvent): Step {
+function stepAfterSend(state: CastState, event: CastEvent): Step {
   const stay: Step = [state, []];
   if (state.at === 'verifying') {
-    if (event.type === 'verified') return verified(state.ballot, state.receipt, event.check);
+    if (event.type === 'verified') return onVerified(state.ballot, state.receipt, event.check);
     // Fetching the genesis failed. The next check retries it.
     return event.type === 'statusFailed' ? [{ at: 'unknown', ballot: state.ballot, checking: false, problem: event.problem }, []] : stay;
   }
@@ -132,9 +132,9 @@ function underWay(state: CastState, event: CastEvent): Step {
       if (event.cast.outcome === 'recorded') return verify(ballot, event.cast.receipt);
       return state.at === 'sending' ? [{ ...state, received: true }, []] : stay;
     case 'sendFailed':
-      return failed(ballot, event.problem);
+      return onSendFailed(ballot, event.problem);
     case 'status':
-      return known(state, event.status);
+      return onStatus(state, event.status);
     case 'statusFailed':
       return state.at === 'unknown' ? [{ ...state, checking: false, problem: event.problem }, []] : stay;
     case 'receiptFetched':
@@ -144,34 +144,34 @@ function underWay(state: CastState, event: CastEvent): Step {
     case 'late':
       return state.at === 'sending' ? [{ at: 'unknown', ballot, checking: false, problem: null }, []] : stay;
     case 'checkAgain':
-      return state.at === 'unknown' && !state.checking ? ask(ballot) : stay;
+      return state.at === 'unknown' && !state.checking ? queryStatus(ballot) : stay;
     default:
       return stay;
   }
 }
 
-const send = (ballot: SealedBallot, before: Effect[] = []): Step => [
+const send = (ballot: SignedBallot, before: Effect[] = []): Step => [
   { at: 'sending', ballot, received: false, slow: false },
   [...before, { do: 'send', ballot }],
 ];
 
-const ask = (ballot: SealedBallot): Step => [
+const queryStatus = (ballot: SignedBallot): Step => [
   { at: 'unknown', ballot, checking: true, problem: null },
   [{ do: 'askStatus', ballot }],
 ];
 
-const verify = (ballot: SealedBallot, receipt: Receipt): Step => [
+const verify = (ballot: SignedBallot, receipt: Receipt): Step => [
   { at: 'verifying', ballot, receipt },
   [{ do: 'verify', receipt, ballot }],
 ];
 
-function failed(ballot: SealedBallot, problem: Problem): Step {
+function onSendFailed(ballot: SignedBallot, problem: Problem): Step {
   if (isRecordedAlready(problem, ballot)) return [{ at: 'unknown', ballot, checking: true, problem: null }, [{ do: 'fetchReceipt', ballot }]];
-  if (problem.isPassing) return [{ at: 'unknown', ballot, checking: false, problem }, []];
+  if (problem.isTransient) return [{ at: 'unknown', ballot, checking: false, problem }, []];
   return [{ at: 'refused', ballot, problem }, [{ do: 'clear', ballot }]];
 }
 
-function known(state: Extract<CastState, { at: 'sending' | 'unknown' }>, status: BallotStatus): Step {
+function onStatus(state: Extract<CastState, { at: 'sending' | 'unknown' }>, status: BallotStatus): Step {
   const { ballot } = state;
   switch (status.status) {
     case 'final':
@@ -180,18 +180,18 @@ function known(state: Extract<CastState, { at: 'sending' | 'unknown' }>, status:
       if (state.at === 'sending') return [{ ...state, received: true }, []];
       return [{ at: 'sending', ballot, received: true, slow: true }, []];
     case 'refused':
-      return failed(ballot, new Problem({ code: status.reason_code ?? 'refused', status: 422, detail: status.reason }));
+      return onSendFailed(ballot, new Problem({ code: status.reason_code ?? 'refused', status: 422, detail: status.reason }));
     default:
       // The gateway does not know the ballot. That is expected while the request is pending; otherwise resend it.
       return state.at === 'unknown' ? send(ballot) : [state, []];
   }
 }
 
-function verified(ballot: SealedBallot, receipt: Receipt, check: ReceiptCheck): Step {
+function onVerified(ballot: SignedBallot, receipt: Receipt, check: ReceiptCheck): Step {
   const holds = check.verdict === 'recorded' && check.ballotHash === ballot.hash && check.electionId === ballot.electionId;
-  if (!holds) return [{ at: 'unproven', ballot, receipt, reason: check.reason ?? 'other_ballot' }, [{ do: 'keepReceipt', receipt }]];
+  if (!holds) return [{ at: 'unproven', ballot, receipt, reason: check.reason ?? 'other_ballot' }, [{ do: 'storeReceipt', receipt }]];
   return [
     { at: 'recorded', ballot, receipt, check },
-    [{ do: 'keepReceipt', receipt }, { do: 'clear', ballot }],
+    [{ do: 'storeReceipt', receipt }, { do: 'clear', ballot }],
   ];
 }

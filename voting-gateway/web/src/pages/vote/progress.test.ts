@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Receipt } from '../../api/types';
-import type { ReceiptCheck, SealedBallot } from '../../ballot';
+import type { ReceiptCheck, SignedBallot } from '../../ballot';
 import type { LiveMessage } from '../../live/react';
 import type { CastState } from './cast';
-import { ballotChannel, isOnItsWay, progressOf, reduceBallot, type BallotNews } from './progress';
+import { ballotChannel, isOnItsWay, progressOf, reduceBallot, type BallotChannelState } from './progress';
 
 const authorities = ['a', 'b', 'c', 'd'];
 const frame = (stage: string, agreed: string[], more: object = {}): LiveMessage => ({
@@ -11,9 +11,9 @@ const frame = (stage: string, agreed: string[], more: object = {}): LiveMessage 
   type: 'progress',
   data: { ballot_hash: 'aa', stage, agreed, authorities, quorum: 3, ...more },
 });
-const heard = (...frames: LiveMessage[]): BallotNews | null => frames.reduce<BallotNews | null>((state, message) => reduceBallot('aa', state, message), null);
+const heard = (...frames: LiveMessage[]): BallotChannelState | null => frames.reduce<BallotChannelState | null>((state, message) => reduceBallot('aa', state, message), null);
 
-const ballot = { hash: 'aa' } as SealedBallot;
+const ballot = { hash: 'aa' } as SignedBallot;
 const receipt = {} as Receipt;
 const sending: CastState = { at: 'sending', ballot, received: false, slow: false };
 const verifying: CastState = { at: 'verifying', ballot, receipt };

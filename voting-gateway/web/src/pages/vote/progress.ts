@@ -8,7 +8,7 @@ import type { LiveMessage } from '../../live/react';
 import type { CastState } from './cast';
 
 /** The accumulated state of a ballot's channel. */
-export interface BallotNews {
+export interface BallotChannelState {
   /** Whether the gateway has it. */
   received: boolean;
   /** Whether the network says that it is final. */
@@ -24,15 +24,15 @@ export const ballotChannel = (hash: string): string => `ballot:${hash}`;
 
 const isNames = (value: unknown): value is string[] => Array.isArray(value) && value.every((name) => typeof name === 'string');
 
-const HELD: ReadonlySet<unknown> = new Set(['pending', 'final']);
+const RECEIVED_STAGES: ReadonlySet<unknown> = new Set(['pending', 'final']);
 
 /** Merges a message into the state. Ignores malformed messages and those about other ballots. */
-export function reduceBallot(hash: string, state: BallotNews | null | undefined, { data }: LiveMessage): BallotNews | null {
+export function reduceBallot(hash: string, state: BallotChannelState | null | undefined, { data }: LiveMessage): BallotChannelState | null {
   const { ballot_hash, stage, agreed, authorities, quorum } = (data ?? {}) as Record<string, unknown>;
   if (ballot_hash !== hash || !isNames(agreed) || !isNames(authorities) || typeof quorum !== 'number') return state ?? null;
   const holds = new Set([...(state?.agreed ?? []), ...agreed]);
   return {
-    received: state?.received === true || HELD.has(stage),
+    received: state?.received === true || RECEIVED_STAGES.has(stage),
     final: state?.final === true || stage === 'final',
     agreed: authorities.filter((name) => holds.has(name)),
     authorities,
@@ -40,9 +40,9 @@ export function reduceBallot(hash: string, state: BallotNews | null | undefined,
   };
 }
 
-export type Stage = 'done' | 'now' | 'later';
+type Stage = 'done' | 'now' | 'later';
 
-export interface Progress {
+interface Progress {
   /** Signed here → received → n of m authorities agree → recorded. */
   stages: [Stage, Stage, Stage, Stage];
   agreed: number;
@@ -51,21 +51,21 @@ export interface Progress {
 }
 
 /** Returns the progress to show. `usual` gives the network's size until the channel reports it. */
-export function progressOf(cast: CastState, news: BallotNews | null | undefined, usual: { all: number; quorum: number }): Progress {
-  const all = news?.authorities.length ?? usual.all;
-  const quorum = news?.quorum ?? usual.quorum;
+export function progressOf(cast: CastState, channel: BallotChannelState | null | undefined, usual: { all: number; quorum: number }): Progress {
+  const all = channel?.authorities.length ?? usual.all;
+  const quorum = channel?.quorum ?? usual.quorum;
   // The gateway stops tracking a final ballot, but at least a quorum holds it.
-  const told = Math.min(all, Math.max(news?.agreed.length ?? 0, news?.final ? quorum : 0));
+  const reported = Math.min(all, Math.max(channel?.agreed.length ?? 0, channel?.final ? quorum : 0));
   switch (cast.at) {
     case 'recorded':
       return { stages: ['done', 'done', 'done', 'done'], agreed: cast.check.signers.length, all: cast.check.authorities.length, quorum: cast.check.quorum };
     case 'verifying':
-      return { stages: ['done', 'done', 'done', 'now'], agreed: Math.max(told, quorum), all, quorum };
+      return { stages: ['done', 'done', 'done', 'now'], agreed: Math.max(reported, quorum), all, quorum };
     default: {
-      const received = (cast.at === 'sending' && cast.received) || news?.received === true;
+      const received = (cast.at === 'sending' && cast.received) || channel?.received === true;
       if (!received) return { stages: ['done', 'now', 'later', 'later'], agreed: 0, all, quorum };
-      const agree = told >= quorum;
-      return { stages: ['done', 'done', agree ? 'done' : 'now', agree ? 'now' : 'later'], agreed: told, all, quorum };
+      const agree = reported >= quorum;
+      return { stages: ['done', 'done', agree ? 'done' : 'now', agree ? 'now' : 'later'], agreed: reported, all, quorum };
     }
   }
 }

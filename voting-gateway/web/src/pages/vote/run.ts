@@ -1,9 +1,9 @@
 /** Drives the state machine of `cast.ts`: holds its state, and performs its effects. */
 import { problemFrom } from '../../api/problem';
 import type { BallotStatus, Receipt } from '../../api/types';
-import type { ReceiptCheck, SealedBallot } from '../../ballot';
+import type { ReceiptCheck, SignedBallot } from '../../ballot';
 import type { Cast } from '../../services/votes';
-import { isUnderWay, step, type CastEvent, type CastState, type Effect, type Tested } from './cast';
+import { isUnderWay, step, type CastEvent, type CastState, type Effect, type ChallengeOutcome } from './cast';
 
 /** After this, the page reports a delay. */
 const SLOW_MS = 4_000;
@@ -14,19 +14,19 @@ const POLL_MS = 1_500;
 /** Status poll interval while the outcome is unknown. */
 const RECHECK_MS = 10_000;
 
-export interface CastSeams {
+interface CastSeams {
   /** Builds and signs the ballot. In a sealed election it encrypts the selections first. */
-  prepare(): Promise<SealedBallot>;
+  prepare(): Promise<SignedBallot>;
   /** Opens the ballot that was sealed last, which voids it. */
-  open(ballot: SealedBallot): Promise<Tested>;
+  open(ballot: SignedBallot): Promise<ChallengeOutcome>;
   forget(): void;
-  save(ballot: SealedBallot): Promise<void>;
-  clear(ballot: SealedBallot): Promise<void>;
-  send(ballot: SealedBallot): Promise<Cast>;
-  status(ballot: SealedBallot): Promise<BallotStatus>;
-  receipt(ballot: SealedBallot): Promise<Receipt>;
-  verify(receipt: Receipt, ballot: SealedBallot): Promise<ReceiptCheck>;
-  keepReceipt(receipt: Receipt): void;
+  save(ballot: SignedBallot): Promise<void>;
+  clear(ballot: SignedBallot): Promise<void>;
+  send(ballot: SignedBallot): Promise<Cast>;
+  status(ballot: SignedBallot): Promise<BallotStatus>;
+  receipt(ballot: SignedBallot): Promise<Receipt>;
+  verify(receipt: Receipt, ballot: SignedBallot): Promise<ReceiptCheck>;
+  storeReceipt(receipt: Receipt): void;
 }
 
 export class CastRun {
@@ -50,7 +50,7 @@ export class CastRun {
     const [state, effects] = step(before, event);
     this.state = state;
     if (state !== before) {
-      if (state.at !== before.at || isUnderWay(state) !== isUnderWay(before)) this.watch();
+      if (state.at !== before.at || isUnderWay(state) !== isUnderWay(before)) this.startTimers();
       for (const listener of this.listeners) listener();
     }
     for (const effect of effects) this.perform(effect);
@@ -63,7 +63,7 @@ export class CastRun {
   };
 
   /** Starts the timers of the current state. */
-  private watch(): void {
+  private startTimers(): void {
     this.stop();
     if (this.state.at === 'sending') {
       this.after(SLOW_MS, () => this.dispatch({ type: 'slow' }));
@@ -94,9 +94,9 @@ export class CastRun {
     const { seams } = this;
     switch (effect.do) {
       case 'prepare':
-        return this.turn(seams.prepare(), (ballot) => ({ type: 'prepared', ballot }), (problem) => ({ type: 'prepareFailed', problem }));
+        return this.dispatchResult(seams.prepare(), (ballot) => ({ type: 'prepared', ballot }), (problem) => ({ type: 'prepareFailed', problem }));
       case 'open':
-        return this.turn(seams.open(effect.ballot), (tested) => ({ type: 'opened', tested }), (problem) => ({ type: 'openFailed', problem }));
+        return this.dispatchResult(seams.open(effect.ballot), (tested) => ({ type: 'opened', tested }), (problem) => ({ type: 'openFailed', problem }));
       case 'forget':
         return seams.forget();
       case 'save':
@@ -105,19 +105,19 @@ export class CastRun {
       case 'clear':
         return void seams.clear(effect.ballot).catch(() => undefined);
       case 'send':
-        return this.turn(seams.send(effect.ballot), (cast) => ({ type: 'answered', cast }), (problem) => ({ type: 'sendFailed', problem }));
+        return this.dispatchResult(seams.send(effect.ballot), (cast) => ({ type: 'answered', cast }), (problem) => ({ type: 'sendFailed', problem }));
       case 'askStatus':
-        return this.turn(seams.status(effect.ballot), (status) => ({ type: 'status', status }), (problem) => ({ type: 'statusFailed', problem }));
+        return this.dispatchResult(seams.status(effect.ballot), (status) => ({ type: 'status', status }), (problem) => ({ type: 'statusFailed', problem }));
       case 'fetchReceipt':
-        return this.turn(seams.receipt(effect.ballot), (receipt) => ({ type: 'receiptFetched', receipt }), (problem) => ({ type: 'statusFailed', problem }));
+        return this.dispatchResult(seams.receipt(effect.ballot), (receipt) => ({ type: 'receiptFetched', receipt }), (problem) => ({ type: 'statusFailed', problem }));
       case 'verify':
-        return this.turn(seams.verify(effect.receipt, effect.ballot), (check) => ({ type: 'verified', check }), (problem) => ({ type: 'statusFailed', problem }));
-      case 'keepReceipt':
-        return seams.keepReceipt(effect.receipt);
+        return this.dispatchResult(seams.verify(effect.receipt, effect.ballot), (check) => ({ type: 'verified', check }), (problem) => ({ type: 'statusFailed', problem }));
+      case 'storeReceipt':
+        return seams.storeReceipt(effect.receipt);
     }
   }
 
-  private turn<T>(task: Promise<T>, ok: (value: T) => CastEvent, bad: (problem: ReturnType<typeof problemFrom>) => CastEvent): void {
+  private dispatchResult<T>(task: Promise<T>, ok: (value: T) => CastEvent, bad: (problem: ReturnType<typeof problemFrom>) => CastEvent): void {
     task.then(
       (value) => this.dispatch(ok(value)),
       (error: unknown) => this.dispatch(bad(problemFrom(error))),

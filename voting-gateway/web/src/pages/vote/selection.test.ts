@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Contest } from '../../api/types';
-import { append, EMPTY, issueOf, move, place, score, selectionOf, share, toggle, unrank, withoutGone } from './selection';
+import { append, EMPTY, issueOf, move, place, score, selectionOf, share, toggle, unrank, withoutWithdrawn } from './selection';
 import { contestOf } from './testing';
 
 const contest = (fields: Partial<Contest>): Contest => contestOf('a b c d', fields);
@@ -18,9 +18,9 @@ describe('selections', () => {
 
   it('loses who has withdrawn since, and nothing else', () => {
     const chosen = { ...EMPTY, marks: [2, 0], ranking: [[1], [3, 0], [2]] };
-    expect(withoutGone(chosen, [1, 2])).toEqual({ ...EMPTY, marks: [0], ranking: [[3, 0]] });
-    expect(withoutGone({ ...EMPTY, scores: [[1, 5], [3, 0]] }, [1]).scores).toEqual([[3, 0]]);
-    expect(withoutGone(chosen, [4])).toBe(chosen);
+    expect(withoutWithdrawn(chosen, [1, 2])).toEqual({ ...EMPTY, marks: [0], ranking: [[3, 0]] });
+    expect(withoutWithdrawn({ ...EMPTY, scores: [[1, 5], [3, 0]] }, [1]).scores).toEqual([[3, 0]]);
+    expect(withoutWithdrawn(chosen, [4])).toBe(chosen);
   });
 
   it('is blank when nothing is named, where that is allowed', () => {

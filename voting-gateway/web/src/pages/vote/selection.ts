@@ -15,7 +15,7 @@ export interface Draft {
 export const EMPTY: Draft = { blank: false, marks: [], scores: [], ranking: [] };
 
 /** Returns the number of options marked, scored or ranked. */
-export function named(contest: Contest, draft: Draft): number {
+export function numChosen(contest: Contest, draft: Draft): number {
   if (draft.blank) return 0;
   const form = formOf(contest.method);
   if (form === 'marks') return draft.marks.length;
@@ -29,7 +29,7 @@ export type Issue = 'choose' | 'tooFew' | 'tooMany';
 
 /** Why the contest would not accept the draft; an empty one is blank where that is allowed. */
 export function issueOf(contest: Contest, draft: Draft): Issue | null {
-  const count = named(contest, draft);
+  const count = numChosen(contest, draft);
   if (count === 0) return contest.allow_blank ? null : 'choose';
   if (count < contest.min) return 'tooFew';
   return count > contest.max ? 'tooMany' : null;
@@ -39,7 +39,7 @@ const ascending = (a: number, b: number): number => a - b;
 
 /** Converts a draft to a canonical selection. */
 export function selectionOf(contest: Contest, draft: Draft): Selection {
-  if (named(contest, draft) === 0) return 'blank';
+  if (numChosen(contest, draft) === 0) return 'blank';
   switch (formOf(contest.method)) {
     case 'marks':
       return { marks: [...draft.marks].sort(ascending) };
@@ -58,7 +58,7 @@ export function draftOf(selection: Selection): Draft {
 }
 
 /** Removes withdrawn options. Returns the same object if it has none. */
-export function withoutGone(draft: Draft, withdrawn: readonly number[]): Draft {
+export function withoutWithdrawn(draft: Draft, withdrawn: readonly number[]): Draft {
   const stands = (option: number): boolean => !withdrawn.includes(option);
   if ([...draft.marks, ...draft.scores.map(([option]) => option), ...draft.ranking.flat()].every(stands)) return draft;
   const ranking = draft.ranking.map((tier) => tier.filter(stands)).filter((tier) => tier.length > 0);
@@ -69,7 +69,7 @@ export function withoutGone(draft: Draft, withdrawn: readonly number[]): Draft {
 export function toggle(contest: Contest, draft: Draft, option: number): Draft {
   if (draft.marks.includes(option)) return { ...draft, blank: false, marks: draft.marks.filter((mark) => mark !== option) };
   if (contest.max === 1) return { ...EMPTY, marks: [option] };
-  if (named(contest, draft) >= contest.max) return draft;
+  if (numChosen(contest, draft) >= contest.max) return draft;
   return { ...EMPTY, marks: [...draft.marks, option] };
 }
 
@@ -78,7 +78,7 @@ export function score(contest: Contest, draft: Draft, option: number, value: num
   const others = draft.scores.filter(([scored]) => scored !== option);
   if (value === null) return { ...EMPTY, scores: others };
   const isNew = others.length === draft.scores.length;
-  if (isNew && named(contest, draft) >= contest.max) return draft;
+  if (isNew && numChosen(contest, draft) >= contest.max) return draft;
   return { ...EMPTY, scores: [...others, [option, value]] };
 }
 
@@ -87,7 +87,7 @@ const without = (ranking: number[][], option: number): number[][] =>
 
 /** Ranks an option last. */
 export function append(contest: Contest, draft: Draft, option: number): Draft {
-  if (named(contest, draft) >= contest.max) return draft;
+  if (numChosen(contest, draft) >= contest.max) return draft;
   return { ...EMPTY, ranking: [...without(draft.ranking, option), [option]] };
 }
 

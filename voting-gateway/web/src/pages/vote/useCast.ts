@@ -4,34 +4,34 @@ import { Problem } from '../../api/problem';
 import type { Election, Receipt } from '../../api/types';
 import { BallotError, makeBallot, type Selection } from '../../ballot/ballot';
 import { pending } from '../../ballot/pending';
-import type { TrustedSource } from '../../ballot/finality';
-import { getGenesis, getTrusted, isKnownNetwork } from '../../services/network';
+import type { TrustRootSource } from '../../ballot/finality';
+import { getGenesis, getTrustRoot, isKnownNetwork } from '../../services/network';
 import { certifiedKey } from '../../services/ownKey';
-import { keepReceipt } from '../../services/receipts';
+import { storeReceipt } from '../../services/receipts';
 import { getElectionProof } from '../../services/sealing';
 import { getBallotStatus, getReceipt, submitVote } from '../../services/votes';
 import type { CastState } from './cast';
 import { CastRun } from './run';
-import type { Certified } from './sealed/certified';
+import type { CertifiedSealing } from './sealed/certified';
 import type { SealedVoting } from './sealed/voting';
 
 /** Prepares an open ballot: verifies the election, gets the key certified, and signs. */
-async function sign(accountId: string, election: Election, selections: Selection[], trusted: TrustedSource) {
-  const [{ certifiedAsShown }, proof] = await Promise.all([import('./shown'), getElectionProof(election.id)]);
-  await certifiedAsShown(election, proof, trusted, isKnownNetwork);
+async function sign(accountId: string, election: Election, selections: Selection[], trusted: TrustRootSource) {
+  const [{ requireCertified }, proof] = await Promise.all([import('./requireCertified'), getElectionProof(election.id)]);
+  await requireCertified(election, proof, trusted, isKnownNetwork);
   const key = await certifiedKey(accountId, election);
   const { id: electionId, context, chain } = election;
   // Pass the shown definition, so that the gateway cannot substitute another one.
   return makeBallot({ electionId, context, chain, sequence: (election.my_sequence ?? 0) + 1, definition: election }, key, selections);
 }
 
-export interface Casting {
+interface Casting {
   cast: CastState;
   run: CastRun;
   /** Whether the lookup of a pending ballot has finished. */
   ready: boolean;
   /** The verified key of a sealed election. */
-  certified: Certified | null;
+  certified: CertifiedSealing | null;
 }
 
 /** Casts a ballot in one election. Resumes a ballot that was pending when the page was left. */
@@ -41,19 +41,19 @@ export function useCast(accountId: string, election: Election, selections: () =>
   const latest = useMemo(() => ({ election, selections, forget }), []);
   Object.assign(latest, { election, selections, forget });
 
-  const [certified, setCertified] = useState<Certified | null>(null);
+  const [certified, setCertified] = useState<CertifiedSealing | null>(null);
   const sealed = useRef<SealedVoting | null>(null);
 
   const run = useMemo(() => {
     const genesis = () => queries.fetchQuery({ queryKey: ['genesis'], queryFn: getGenesis, staleTime: Infinity });
     const trusted = (staleTime: number) =>
-      queries.fetchQuery({ queryKey: ['trusted'], queryFn: () => getTrusted(genesis), staleTime });
+      queries.fetchQuery({ queryKey: ['trusted'], queryFn: () => getTrustRoot(genesis), staleTime });
     // Load this before casting, so that verifying the receipt needs no further request.
-    const judge = () => import('../../ballot/receipt');
+    const loadVerifier = () => import('../../ballot/receipt');
     return new CastRun({
       prepare: async () => {
         const { election } = latest;
-        void judge();
+        void loadVerifier();
         if (election.sealing) {
           const { SealedVoting } = await import('./sealed/voting');
           sealed.current ??= new SealedVoting(accountId);
@@ -80,12 +80,12 @@ export function useCast(accountId: string, election: Election, selections: () =>
       status: (ballot) => getBallotStatus(ballot.hash),
       receipt: (ballot) => getReceipt(ballot.hash),
       verify: async (receipt: Receipt, ballot) => {
-        const { checkReceipt } = await judge();
+        const { checkReceipt } = await loadVerifier();
         const check = await checkReceipt(receipt.proof, await trusted(Infinity), ballot.bytes);
         // The authorities may have changed since they were fetched.
         return check.reason === 'other_chain' ? checkReceipt(receipt.proof, await trusted(0), ballot.bytes) : check;
       },
-      keepReceipt: (receipt) => keepReceipt(accountId, receipt),
+      storeReceipt: (receipt) => storeReceipt(accountId, receipt),
     });
   }, [accountId, election.id, queries, latest]);
 

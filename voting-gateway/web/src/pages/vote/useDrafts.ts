@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import type { Election } from '../../api/types';
-import { dropDraft, keepDraft, keptDraft } from '../../services/drafts';
+import { dropDraft, storeDraft, loadDraft } from '../../services/drafts';
 import { EMPTY, type Draft } from './selection';
 
-interface Kept {
+interface StoredDrafts {
   /** Identifies the contests. The drafts are discarded if those change. */
   of: string;
   drafts: Draft[];
@@ -11,7 +11,7 @@ interface Kept {
   reached: number;
 }
 
-export interface Drafts {
+interface Drafts {
   reached: number;
   draftOf: (place: number) => Draft;
   change: (place: number, draft: Draft) => void;
@@ -24,22 +24,22 @@ export interface Drafts {
 /** Holds the voter's choices in an election. */
 export function useDrafts(accountId: string, { id, context, contests }: Election): Drafts {
   const of = `${context} ${JSON.stringify(contests.map(({ withdrawn }) => withdrawn))}`;
-  const [kept, setKept] = useState<Kept>(() => {
-    const before = keptDraft(accountId, id) as Kept | null;
+  const [stored, setStored] = useState<StoredDrafts>(() => {
+    const before = loadDraft(accountId, id) as StoredDrafts | null;
     return before?.of === of ? before : { of, drafts: contests.map(() => EMPTY), reached: 0 };
   });
-  const withDraft = (place: number, draft: Draft): Draft[] => kept.drafts.map((old, index) => (index === place ? draft : old));
-  const update = (next: Kept): void => {
-    setKept(next);
-    keepDraft(accountId, id, next);
+  const withDraft = (place: number, draft: Draft): Draft[] => stored.drafts.map((old, index) => (index === place ? draft : old));
+  const update = (next: StoredDrafts): void => {
+    setStored(next);
+    storeDraft(accountId, id, next);
   };
   return {
-    reached: kept.reached,
-    draftOf: (place) => kept.drafts[place] ?? EMPTY,
-    change: (place, draft) => update({ ...kept, drafts: withDraft(place, draft) }),
-    pass: (place, draft) => update({ ...kept, drafts: withDraft(place, draft), reached: Math.max(kept.reached, place + 1) }),
+    reached: stored.reached,
+    draftOf: (place) => stored.drafts[place] ?? EMPTY,
+    change: (place, draft) => update({ ...stored, drafts: withDraft(place, draft) }),
+    pass: (place, draft) => update({ ...stored, drafts: withDraft(place, draft), reached: Math.max(stored.reached, place + 1) }),
     forget: () => {
-      setKept({ ...kept, drafts: [] });
+      setStored({ ...stored, drafts: [] });
       dropDraft(accountId, id);
     },
   };

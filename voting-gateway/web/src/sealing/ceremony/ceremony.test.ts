@@ -6,7 +6,7 @@ import { decode, encode, hex, Malformed, unhex } from '../../ballot/codec';
 import { publicKey, sign } from '../../ballot/strict';
 import { encodePoint, Point, toScalar } from '../group';
 import { sealedVectors, type SealedVector } from '../testing';
-import { Dealer, DealerError, decodeRecord, encodeRecord, opens, readKeyFile, signedMessage, writeKeyFile } from '.';
+import { Dealer, DealerError, decodeRecord, encodeRecord, shareMatches, readKeyFile, signedMessage, writeKeyFile } from '.';
 import { type CeremonyMessage, type CeremonySetup, messageBytes, type SignedMessage, type Step } from './messages';
 import { CeremonyRefusal } from './refusal';
 import { Ceremony, type CeremonyOutcome, commitment } from './state';
@@ -95,7 +95,7 @@ describe('the vectors', () => {
       const shares = dealers.flatMap((dealer) => (ceremony.active.includes(dealer.index) ? [dealer.finish(ceremony)] : []));
       const encoded = shares.map(({ index, secret }) => ceremony.transcript() + index.toString(16).padStart(2, '0') + '00' + toScalar(secret));
       expect(encoded).toEqual(vector.shares);
-      for (const share of shares) expect(ceremony.outcome()?.trustees.some((known) => opens(share, known))).toBe(true);
+      for (const share of shares) expect(ceremony.outcome()?.trustees.some((known) => shareMatches(share, known))).toBe(true);
     }
   });
 
@@ -207,7 +207,7 @@ describe('trustees who lie', () => {
     carryThrough(ceremony, dealers);
     expect(ceremony.record.events.some((event) => event !== 'close' && event.message.step.do === 'open')).toBe(true);
     expect(ceremony.active).toEqual([1, 2, 3]);
-    for (const index of [1, 2, 3]) expect(opens(dealerOf(dealers, index).finish(ceremony), ceremony.outcome()?.trustees[index - 1] ?? { index: 0, public: '' })).toBe(true);
+    for (const index of [1, 2, 3]) expect(shareMatches(dealerOf(dealers, index).finish(ceremony), ceremony.outcome()?.trustees[index - 1] ?? { index: 0, public: '' })).toBe(true);
 
     // Asked to open, the dealer shows a share that does not fit, and then nothing.
     while (forked.phase === 'check') forked.apply(dealerOf(dealers, forked.missing()[0] ?? 0).nextStep(forked) as SignedMessage);

@@ -16,7 +16,7 @@ import { type Route, openShare, sealShare } from './share';
 import { Ceremony, type CeremonyPhase, commitment, type TrusteeKey } from './state';
 
 /** z_l: a trustee's share of the secret key. */
-export interface ShareOfKey {
+export interface KeyShare {
   /** l, from 1. */
   index: number;
   secret: bigint;
@@ -25,7 +25,7 @@ export interface ShareOfKey {
 }
 
 /** Whether a share matches a trustee's public verification key. */
-export const opens = (share: ShareOfKey, key: TrusteeKey): boolean => share.index === key.index && share.public === key.public;
+export const shareMatches = (share: KeyShare, key: TrusteeKey): boolean => share.index === key.index && share.public === key.public;
 
 const PURPOSES = {
   coefficient: 'voting/sealed-dealer-coefficient/v1',
@@ -35,7 +35,7 @@ const PURPOSES = {
 } as const;
 
 /** Derives the dealer's seed from a trustee's key. */
-export function seedOfKey(key: Uint8Array): Uint8Array {
+function seedOfKey(key: Uint8Array): Uint8Array {
   return sha256(concat(prefix('voting/sealed-dealer-seed/v1'), key));
 }
 
@@ -77,25 +77,25 @@ export class Dealer {
     if (!ceremony.missing().includes(this.index)) return null;
     switch (ceremony.phase) {
       case 'commit':
-        return this.say({ do: 'commit', hash: commitment(this.ceremony, this.index, this.points.coefficients, this.points.transport) });
+        return this.signStep({ do: 'commit', hash: commitment(this.ceremony, this.index, this.points.coefficients, this.points.transport) });
       case 'reveal':
-        return this.say({ do: 'reveal', points: this.points });
+        return this.signStep({ do: 'reveal', points: this.points });
       case 'deal':
         return this.deal(ceremony);
       case 'check':
-        return this.say({ do: 'check', dealers: ceremony.active.filter((dealer) => this.shareFrom(ceremony, dealer) === null) });
+        return this.signStep({ do: 'check', dealers: ceremony.active.filter((dealer) => this.shareFrom(ceremony, dealer) === null) });
       case 'open':
-        return this.say({ do: 'open', shares: ceremony.complainers(this.index).map((recipient) => ({ recipient, share: toScalar(this.shareFor(recipient)) })) });
+        return this.signStep({ do: 'open', shares: ceremony.complainers(this.index).map((recipient) => ({ recipient, share: toScalar(this.shareFor(recipient)) })) });
       case 'sign':
         this.addUp(ceremony);
-        return this.say({ do: 'sign', hash: ceremony.transcript() });
+        return this.signStep({ do: 'sign', hash: ceremony.transcript() });
       case 'done':
         return null;
     }
   }
 
   /** This trustee's share of the key, once all have signed. */
-  finish(ceremony: Ceremony): ShareOfKey {
+  finish(ceremony: Ceremony): KeyShare {
     this.expect(ceremony, 'done');
     const secret = this.addUp(ceremony);
     return { index: this.index, secret, public: encodePoint(times(Point.BASE, secret)) };
@@ -105,7 +105,7 @@ export class Dealer {
     return challenge(PURPOSES[purpose], this.seed, this.ceremony, number16(number));
   }
 
-  private say(step: Step): SignedMessage {
+  private signStep(step: Step): SignedMessage {
     const message = { ceremony: this.ceremony, trustee: this.index, step };
     return { message, signature: hex(sign(this.key, messageBytes(message))) };
   }
@@ -125,7 +125,7 @@ export class Dealer {
       const route: Route = { ceremony: this.ceremony, dealer: this.index, recipient, transport: transport.point };
       return sealShare(route, this.shareFor(recipient), this.draw('ephemeral', recipient), transport.element);
     });
-    return this.say({ do: 'deal', shares });
+    return this.signStep({ do: 'deal', shares });
   }
 
   /** f_i(l). */

@@ -6,15 +6,7 @@
  * Dealer.ofKey(setup, key)     a trustee: nextStep(ceremony), and finish(ceremony), its share of the key
  * ```
  */
-export { Dealer, opens, readKeyFile, type ShareOfKey, writeKeyFile } from './dealer';
-export {
-  type CeremonyRecord,
-  type CeremonySetup,
-  decodeRecord,
-  encodeRecord,
-  type RecordEvent,
-  signedMessage,
-  type SignedMessage,
-} from './messages';
+export { Dealer, shareMatches, readKeyFile, type KeyShare, writeKeyFile } from './dealer';
+export { decodeRecord, encodeRecord, signedMessage } from './messages';
 export { CeremonyRefusal, DealerError } from './refusal';
-export { Ceremony, type CeremonyOutcome, type CeremonyPhase, type TrusteeKey } from './state';
+export { Ceremony, type CeremonyPhase, type TrusteeKey } from './state';

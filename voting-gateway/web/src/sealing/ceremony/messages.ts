@@ -80,7 +80,7 @@ export const numbers: Codec<number[]> = vec(u16);
 const STEPS = ['commit', 'reveal', 'deal', 'check', 'open', 'sign'] as const;
 
 /** Returns the codec of a step with one field. The variant number encodes its name. */
-function only<D extends Step['do'], F extends string, T>(does: D, field: F, codec: Codec<T>): Codec<Step> {
+function stepCodec<D extends Step['do'], F extends string, T>(does: D, field: F, codec: Codec<T>): Codec<Step> {
   return {
     read: (from) => ({ do: does, [field]: codec.read(from) }) as unknown as Step,
     write: (to, value) => codec.write(to, (value as unknown as Record<F, T>)[field]),
@@ -89,12 +89,12 @@ function only<D extends Step['do'], F extends string, T>(does: D, field: F, code
 
 const step: Codec<Step> = enumeration<Step>(
   [
-    only('commit', 'hash', sealedHash),
-    only('reveal', 'points', reveal),
-    only('deal', 'shares', encryptedShares),
-    only('check', 'dealers', numbers),
-    only('open', 'shares', openedShares),
-    only('sign', 'hash', sealedHash),
+    stepCodec('commit', 'hash', sealedHash),
+    stepCodec('reveal', 'points', reveal),
+    stepCodec('deal', 'shares', encryptedShares),
+    stepCodec('check', 'dealers', numbers),
+    stepCodec('open', 'shares', openedShares),
+    stepCodec('sign', 'hash', sealedHash),
   ],
   (value) => STEPS.indexOf(value.do),
 );

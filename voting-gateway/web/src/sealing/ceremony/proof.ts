@@ -5,7 +5,7 @@ import type { ProvenPoint } from './messages';
 import { CeremonyRefusal } from './refusal';
 
 /** Identifies a trustee's point: coefficient j, or the transport key if null. */
-export interface Place {
+interface Place {
   trustee: number;
   coefficient: number | null;
 }

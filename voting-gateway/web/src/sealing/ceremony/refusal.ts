@@ -37,7 +37,7 @@ export class CeremonyRefusal extends Error {
   }
 }
 
-export type DealerCode = 'not_a_trustee' | 'other_ceremony' | 'wrong_time' | 'excluded' | 'wrong_share';
+type DealerCode = 'not_a_trustee' | 'other_ceremony' | 'wrong_time' | 'excluded' | 'wrong_share';
 
 /** Why a trustee cannot do its part. */
 export class DealerError extends Error {

@@ -26,7 +26,7 @@ import { type CeremonyCode, CeremonyRefusal } from './refusal';
 /** The kind of message that the ceremony waits for. */
 export type CeremonyPhase = 'commit' | 'reveal' | 'deal' | 'check' | 'open' | 'sign' | 'done';
 
-const FOLLOWING: Record<CeremonyPhase, CeremonyPhase> = {
+const NEXT_PHASE: Record<CeremonyPhase, CeremonyPhase> = {
   commit: 'reveal',
   reveal: 'deal',
   deal: 'check',
@@ -55,18 +55,18 @@ export interface CeremonyOutcome {
 }
 
 /** The points of one trustee, verified. */
-interface Revealed {
+interface RevealedPoints {
   points: Reveal;
   coefficients: Element[];
   transport: Element;
 }
 
-interface Said {
+interface CeremonyState {
   phase: CeremonyPhase;
   /** The trustees not excluded, ascending. */
   active: number[];
   commitments: Map<number, string>;
-  revealed: Map<number, Revealed>;
+  revealed: Map<number, RevealedPoints>;
   dealt: Map<number, EncryptedShare[]>;
   /** The accused dealers, by complainant. */
   complaints: Map<number, number[]>;
@@ -89,12 +89,12 @@ function checkSetup({ parameters: { trustees, threshold }, trustees: keys }: Cer
 export class Ceremony {
   /** H_C. */
   readonly hash: string;
-  private said: Said;
+  private state: CeremonyState;
 
   constructor(readonly setup: CeremonySetup) {
     checkSetup(setup);
     this.hash = setupHash(setup);
-    this.said = {
+    this.state = {
       phase: 'commit',
       active: setup.trustees.map((_, at) => at + 1),
       commitments: new Map(),
@@ -131,8 +131,8 @@ export class Ceremony {
     const key = this.setup.trustees[trustee - 1];
     if (key === undefined) throw refused('ceremony_trustee', trustee);
     if (!verifySignature(unhex(key), messageBytes(signed.message), unhex(signed.signature))) throw refused('ceremony_signature', trustee);
-    if (!this.said.active.includes(trustee)) throw refused('ceremony_excluded', trustee);
-    if (step.do !== this.said.phase) throw refused('ceremony_phase', trustee);
+    if (!this.state.active.includes(trustee)) throw refused('ceremony_excluded', trustee);
+    if (step.do !== this.state.phase) throw refused('ceremony_phase', trustee);
     const next = this.copy();
     const add = <T>(map: Map<number, T>, value: T): void => {
       if (map.has(trustee)) throw refused('ceremony_twice', trustee);
@@ -180,7 +180,7 @@ export class Ceremony {
 
   /** Returns the trustees that the phase waits for, ascending. */
   missing(): number[] {
-    const { phase, active, commitments, revealed, dealt, complaints, opened, signatures } = this.said;
+    const { phase, active, commitments, revealed, dealt, complaints, opened, signatures } = this.state;
     const of: Record<Exclude<CeremonyPhase, 'open' | 'done'>, Map<number, unknown>> = {
       commit: commitments,
       reveal: revealed,
@@ -195,49 +195,49 @@ export class Ceremony {
 
   /** Returns the active trustees that complained about a dealer. */
   complainers(dealer: number): number[] {
-    const { active, complaints } = this.said;
+    const { active, complaints } = this.state;
     return active.filter((by) => complaints.get(by)?.includes(dealer));
   }
 
   get phase(): CeremonyPhase {
-    return this.said.phase;
+    return this.state.phase;
   }
 
   /** The trustees not excluded, ascending. */
   get active(): readonly number[] {
-    return this.said.active;
+    return this.state.active;
   }
 
   get record(): CeremonyRecord {
-    return { setup: this.setup, events: this.said.events };
+    return { setup: this.setup, events: this.state.events };
   }
 
   /** κ of a trustee, once revealed. */
   transport(trustee: number): { point: string; element: Element } | null {
-    const revealed = this.said.revealed.get(trustee);
+    const revealed = this.state.revealed.get(trustee);
     return revealed ? { point: revealed.points.transport.point, element: revealed.transport } : null;
   }
 
   /** The encrypted share of a dealer for a recipient. */
   dealt(dealer: number, recipient: number): EncryptedShare | null {
-    return this.said.dealt.get(dealer)?.find((share) => share.recipient === recipient) ?? null;
+    return this.state.dealt.get(dealer)?.find((share) => share.recipient === recipient) ?? null;
   }
 
   /** The share that a dealer opened for a recipient. */
   opened(dealer: number, recipient: number): bigint | null {
-    const opened = this.said.opened.get(dealer)?.find((share) => share.recipient === recipient);
+    const opened = this.state.opened.get(dealer)?.find((share) => share.recipient === recipient);
     return opened ? toBigInt(opened.share) : null;
   }
 
   /** Whether f_i(l)G = Σ lʲ C_ij. */
   shareFits(dealer: number, recipient: number, share: bigint): boolean {
-    const revealed = this.said.revealed.get(dealer);
+    const revealed = this.state.revealed.get(dealer);
     return revealed !== undefined && timesPublic(Point.BASE, share).equals(evaluate(revealed.coefficients, recipient));
   }
 
   /** Returns the hash that trustees sign. It covers all earlier messages and the active trustees. */
   transcript(): string {
-    const { commitments, revealed, dealt, complaints, opened, active } = this.said;
+    const { commitments, revealed, dealt, complaints, opened, active } = this.state;
     const points = new Map([...revealed].map(([trustee, one]) => [trustee, one.points]));
     const inputs: Input[] = [
       encodeMap(fixed(64), commitments),
@@ -259,42 +259,42 @@ export class Ceremony {
       parameters,
       key: encodePoint(this.sumOf(0)),
       transcript: this.transcript(),
-      trustees: this.said.active.map((index) => ({ index, public: encodePoint(evaluate(sums, index)) })),
+      trustees: this.state.active.map((index) => ({ index, public: encodePoint(evaluate(sums, index)) })),
     };
   }
 
   /** Σ C_ij over the active trustees. */
   private sumOf(j: number): Element {
-    const { active, revealed } = this.said;
+    const { active, revealed } = this.state;
     return active.reduce((sum, trustee) => sum.add(revealed.get(trustee)?.coefficients[j] ?? Point.ZERO), Point.ZERO);
   }
 
   /** Goes to the next phase that waits for somebody. */
   private advance(): void {
-    const { said } = this;
+    const { state } = this;
     const { threshold } = this.setup.parameters;
-    const before = said.phase;
-    said.phase = FOLLOWING[before];
+    const before = state.phase;
+    state.phase = NEXT_PHASE[before];
     if (before === 'check') {
       // Exclude a dealer with t complaints: opening t shares would reveal the polynomial, and one of t accusers is honest.
-      const accused = said.active.filter((dealer) => this.complainers(dealer).length >= threshold);
-      said.active = said.active.filter((trustee) => !accused.includes(trustee));
+      const accused = state.active.filter((dealer) => this.complainers(dealer).length >= threshold);
+      state.active = state.active.filter((trustee) => !accused.includes(trustee));
     }
-    if (said.active.length < threshold) throw refused('ceremony_too_few');
-    if (said.phase === 'open' && this.missing().length === 0) said.phase = 'sign';
-    if (said.phase === 'sign' && this.sumOf(0).is0()) throw refused('ceremony_no_key');
+    if (state.active.length < threshold) throw refused('ceremony_too_few');
+    if (state.phase === 'open' && this.missing().length === 0) state.phase = 'sign';
+    if (state.phase === 'sign' && this.sumOf(0).is0()) throw refused('ceremony_no_key');
   }
 
-  private checkedReveal(trustee: number, points: Reveal): Revealed {
+  private checkedReveal(trustee: number, points: Reveal): RevealedPoints {
     const { coefficients, transport } = points;
     if (coefficients.length !== this.setup.parameters.threshold) throw refused('ceremony_coefficients', trustee);
-    if (this.said.commitments.get(trustee) !== commitment(this.hash, trustee, coefficients, transport)) throw refused('ceremony_commitment', trustee);
+    if (this.state.commitments.get(trustee) !== commitment(this.hash, trustee, coefficients, transport)) throw refused('ceremony_commitment', trustee);
     const elements = coefficients.map((proven, coefficient) => verifyPoint(this.hash, { trustee, coefficient }, proven));
     return { points, coefficients: elements, transport: verifyPoint(this.hash, { trustee, coefficient: null }, transport) };
   }
 
   private checkRecipients(trustee: number, shares: readonly EncryptedShare[]): void {
-    const others = this.said.active.filter((other) => other !== trustee);
+    const others = this.state.active.filter((other) => other !== trustee);
     if (!same(others, shares.map(({ recipient }) => recipient))) throw refused('ceremony_recipients', trustee);
     for (const { ephemeral } of shares) {
       if (isIdentity(ephemeral)) throw refused('sealed_identity', trustee);
@@ -304,19 +304,19 @@ export class Ceremony {
 
   private checkComplaints(trustee: number, dealers: readonly number[]): void {
     const ascending = dealers.every((dealer, at) => at === 0 || dealer > (dealers[at - 1] ?? 0));
-    const there = dealers.every((dealer) => dealer !== trustee && this.said.active.includes(dealer));
+    const there = dealers.every((dealer) => dealer !== trustee && this.state.active.includes(dealer));
     if (!ascending || !there) throw refused('ceremony_complaints', trustee);
   }
 
   private checkOpenings(trustee: number, shares: readonly OpenedShare[]): void {
-    const asked = this.complainers(trustee);
-    if (asked.length === 0 || !same(asked, shares.map(({ recipient }) => recipient))) throw refused('ceremony_openings', trustee);
+    const complainers = this.complainers(trustee);
+    if (complainers.length === 0 || !same(complainers, shares.map(({ recipient }) => recipient))) throw refused('ceremony_openings', trustee);
     const fits = shares.every(({ recipient, share }) => this.shareFits(trustee, recipient, toBigInt(share)));
     if (!fits) throw refused('ceremony_share', trustee);
   }
 
-  private copy(): Said {
-    const { phase, active, commitments, revealed, dealt, complaints, opened, signatures, events } = this.said;
+  private copy(): CeremonyState {
+    const { phase, active, commitments, revealed, dealt, complaints, opened, signatures, events } = this.state;
     return {
       phase,
       active: [...active],
@@ -331,13 +331,13 @@ export class Ceremony {
   }
 
   /** Switches to `next` and runs the callback. Rolls back if it throws. */
-  private replaceBy(next: Said, goOn: (after: this) => void): void {
-    const before = this.said;
-    this.said = next;
+  private replaceBy(next: CeremonyState, update: (after: this) => void): void {
+    const before = this.state;
+    this.state = next;
     try {
-      goOn(this);
+      update(this);
     } catch (error) {
-      this.said = before;
+      this.state = before;
       throw error;
     }
   }

@@ -26,11 +26,11 @@ interface CheckStepProps {
   waiting: boolean;
   onGo: (step: Step) => void;
   /** Opens the step where a refusal can be fixed. */
-  onMend: (step: Step) => void;
+  onFix: (step: Step) => void;
 }
 
 /** The last step: the summary, the open issues and the publish button. */
-export function CheckStep({ id, state, waiting, onGo, onMend }: CheckStepProps) {
+export function CheckStep({ id, state, waiting, onGo, onFix }: CheckStepProps) {
   const t = useTranslations('admin.check');
   const queries = useQueryClient();
   const [, navigate] = useLocation();
@@ -65,7 +65,7 @@ export function CheckStep({ id, state, waiting, onGo, onMend }: CheckStepProps) 
           <CheckLine key={step} step={step} isOpen={issues.some((issue) => issue.step === step)} draft={state.draft} onRoll={onRoll} onGo={onGo} />
         ))}
       </ul>
-      {state.problem !== null && <AdminProblem error={state.problem} onFix={onMend} />}
+      {state.problem !== null && <AdminProblem error={state.problem} onFix={onFix} />}
       <div className="stack-tight">
         <div>
           <Button variant="primary" large aria-disabled={!isReady} onClick={() => setAsking(true)}>

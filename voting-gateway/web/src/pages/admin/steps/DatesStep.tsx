@@ -25,7 +25,7 @@ export function DatesStep({ state: { draft, issues, change } }: { state: DraftSt
         <MomentField label={t('opens')} moment={draft.opens} zone={draft.zone} onChange={(opens) => change({ opens })} />
         <MomentField label={t('closes')} moment={draft.closes} zone={draft.zone} error={errorOf('order', 'past')} onChange={(closes) => change({ closes })} />
       </div>
-      {opens !== null && closes !== null && Date.parse(closes) > Date.parse(opens) && <Lasts ms={Date.parse(closes) - Date.parse(opens)} />}
+      {opens !== null && closes !== null && Date.parse(closes) > Date.parse(opens) && <Duration ms={Date.parse(closes) - Date.parse(opens)} />}
       <ChoiceField
         legend={t('timing')}
         value={draft.timing}
@@ -43,7 +43,7 @@ export function DatesStep({ state: { draft, issues, change } }: { state: DraftSt
 const MINUTE = 60_000;
 
 /** How long voting is open, in its two largest units. */
-function Lasts({ ms }: { ms: number }) {
+function Duration({ ms }: { ms: number }) {
   const t = useTranslations('admin.dates');
   const minutes = Math.round(ms / MINUTE);
   const parts = [

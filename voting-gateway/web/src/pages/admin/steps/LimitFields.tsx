@@ -2,17 +2,17 @@ import { useId } from 'react';
 import { useTranslations } from 'use-intl';
 import { MAJORITIES, OPTION_ORDERS, QUORUM_BASES, TIE_RULES } from '../../../api/enums';
 import { NumberField, SelectField } from '../fields';
-import { contestOf, takesOrder, tiesOf } from '../draft';
+import { contestOf, canShuffle, tiesOf } from '../draft';
 import type { useErrorOf } from '../IssueList';
-import { ASKED } from '../kinds';
-import { mostSeats, settable, usualMax } from '../methods';
+import { EDITABLE } from '../kinds';
+import { maxSeats, supportedRules, defaultMax } from '../methods';
 import type { QuestionDraft } from '../model';
 import { SettingFields } from '../SettingFields';
 
 interface LimitFieldsProps {
   question: QuestionDraft;
   errorOf: ReturnType<typeof useErrorOf>;
-  onChange: (news: Partial<QuestionDraft>) => void;
+  onChange: (changes: Partial<QuestionDraft>) => void;
 }
 
 /** The fields for seats, limits, blank votes and option order. */
@@ -20,13 +20,13 @@ export function LimitFields({ question, errorOf, onChange }: LimitFieldsProps) {
   const t = useTranslations('admin.questions');
   const id = useId();
   const { kind, method } = question;
-  const takes = settable(method);
-  const asksSeats = takes.seats && (kind === null || ASKED[kind].seats);
-  const asksLimits = takes.limits && (kind === null || ASKED[kind].limits);
+  const takes = supportedRules(method);
+  const asksSeats = takes.seats && (kind === null || EDITABLE[kind].seats);
+  const asksLimits = takes.limits && (kind === null || EDITABLE[kind].limits);
   /** The maximum of marks follows the seats until the user changes it. */
   const isEven = kind === 'seats' && method === 'plurality' && question.max === question.seats;
   const options = Math.max(1, contestOf(question).options.length);
-  const usual = usualMax(method, options);
+  const usual = defaultMax(method, options);
   return (
     <fieldset className="stack">
       <legend className="field-legend">{t('limits')}</legend>
@@ -38,21 +38,21 @@ export function LimitFields({ question, errorOf, onChange }: LimitFieldsProps) {
               hint={t('seatsHint')}
               error={errorOf('seats')}
               value={question.seats}
-              usual={1}
-              most={mostSeats(method, options)}
+              defaultValue={1}
+              max={maxSeats(method, options)}
               onChange={(seats) => onChange(isEven ? { seats, max: seats } : { seats })}
             />
           )}
           {asksLimits && (
             <>
-              <NumberField label={t('min')} hint={t('minHint')} value={question.min} usual={1} most={options} onChange={(min) => onChange({ min })} />
+              <NumberField label={t('min')} hint={t('minHint')} value={question.min} defaultValue={1} max={options} onChange={(min) => onChange({ min })} />
               <NumberField
                 label={t('max')}
                 hint={t('maxHint', { usual })}
                 error={errorOf('limits')}
                 value={question.max}
-                usual={usual}
-                most={options}
+                defaultValue={usual}
+                max={options}
                 onChange={(max) => onChange({ max })}
               />
             </>
@@ -63,8 +63,8 @@ export function LimitFields({ question, errorOf, onChange }: LimitFieldsProps) {
               hint={t('maxScoreHint')}
               error={errorOf('score')}
               value={question.maxScore}
-              usual={5}
-              most={100}
+              defaultValue={5}
+              max={100}
               onChange={(maxScore) => onChange({ maxScore })}
             />
           )}
@@ -74,7 +74,7 @@ export function LimitFields({ question, errorOf, onChange }: LimitFieldsProps) {
         <input id={id} type="checkbox" checked={question.allowBlank} onChange={(event) => onChange({ allowBlank: event.target.checked })} />
         {t('blank')}
       </label>
-      {takesOrder(question) && (
+      {canShuffle(question) && (
         <SelectField
           label={t('order')}
           hint={t('orderHint')}
@@ -90,7 +90,7 @@ export function LimitFields({ question, errorOf, onChange }: LimitFieldsProps) {
 /** The fields for majority, turnout quorum and ties. */
 export function WinnerFields({ question, errorOf, onChange }: LimitFieldsProps) {
   const t = useTranslations('admin.questions');
-  const takes = settable(question.method);
+  const takes = supportedRules(question.method);
   const ties = question.ties === 'fail' && !takes.ties ? 'lot' : tiesOf(question);
   const rules = ([...TIE_RULES, 'listed'] as const).filter((rule) => takes.ties || rule !== 'fail');
   return (
@@ -111,9 +111,9 @@ export function WinnerFields({ question, errorOf, onChange }: LimitFieldsProps) 
               hint={t('quorumHint')}
               error={errorOf('quorum')}
               value={question.quorum}
-              usual={0}
-              least={0}
-              most={100}
+              defaultValue={0}
+              min={0}
+              max={100}
               onChange={(quorum) => onChange({ quorum })}
             />
           </div>
@@ -135,7 +135,7 @@ export function WinnerFields({ question, errorOf, onChange }: LimitFieldsProps) 
         onChange={(chosen) => onChange({ ties: chosen })}
       />
       {(question.kind === null || Object.keys(question.settings).length > 0) && (
-        <SettingFields method={question.method} onPaper={false} said={question.settings} onChange={(settings) => onChange({ settings })} />
+        <SettingFields method={question.method} onPaper={false} settings={question.settings} onChange={(settings) => onChange({ settings })} />
       )}
     </fieldset>
   );

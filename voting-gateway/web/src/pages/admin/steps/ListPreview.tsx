@@ -7,7 +7,7 @@ import { useRegion } from '../../../ui/hooks';
 import { Notice } from '../../../ui/Notice';
 import { FIELDS, withColumn } from '../voterList';
 
-const SHOWN = 20;
+const MAX_SHOWN = 20;
 
 interface ListPreviewProps {
   preview: Preview;
@@ -35,7 +35,7 @@ export function ListPreview({ preview, onColumns }: ListPreviewProps) {
       )}
       {columns.length > 0 && <Columns columns={columns} onColumns={onColumns} />}
       {corrections.length > 0 && (
-        <Folded title={t('corrections')} count={corrections.length}>
+        <TruncatedList title={t('corrections')} count={corrections.length}>
           {(shown) =>
             corrections.slice(0, shown).map(({ line, label, name, facts }) => (
               <li key={line}>
@@ -44,7 +44,7 @@ export function ListPreview({ preview, onColumns }: ListPreviewProps) {
               </li>
             ))
           }
-        </Folded>
+        </TruncatedList>
       )}
     </section>
   );
@@ -95,7 +95,7 @@ function Problems({ preview: { problems, errors } }: { preview: Preview }) {
   return (
     <Notice tone="warning" title={t('issuesTitle', { count: problems })}>
       <p>{t('issuesBody')}</p>
-      <Folded count={errors.length}>
+      <TruncatedList count={errors.length}>
         {(shown) =>
           errors.slice(0, shown).map(({ line, code, value, other, message }, at) => (
             <li key={at}>
@@ -104,21 +104,21 @@ function Problems({ preview: { problems, errors } }: { preview: Preview }) {
             </li>
           ))
         }
-      </Folded>
+      </TruncatedList>
       {problems > errors.length && <p>{t('moreIssues', { count: problems - errors.length })}</p>}
     </Notice>
   );
 }
 
 /** A truncated list with a "show all" button. */
-function Folded({ title, count, children }: { title?: string; count: number; children: (shown: number) => React.ReactNode }) {
+function TruncatedList({ title, count, children }: { title?: string; count: number; children: (shown: number) => React.ReactNode }) {
   const t = useTranslations('admin.voters');
   const [isWhole, setIsWhole] = useState(false);
   return (
     <div className="stack-tight">
       {title && <h3 className="h3">{title}</h3>}
-      <ul className="lines">{children(isWhole ? count : SHOWN)}</ul>
-      {!isWhole && count > SHOWN && (
+      <ul className="lines">{children(isWhole ? count : MAX_SHOWN)}</ul>
+      {!isWhole && count > MAX_SHOWN && (
         <div>
           <Button onClick={() => setIsWhole(true)}>{t('showAll', { count })}</Button>
         </div>

@@ -68,7 +68,7 @@ export function OptionsEditor({ options, onChange }: OptionsEditorProps) {
             option={option}
             place={place}
             count={options.length}
-            onChange={(news) => onChange(options.map((other, at) => (at === place ? { ...other, ...news } : other)))}
+            onChange={(changes) => onChange(options.map((other, at) => (at === place ? { ...other, ...changes } : other)))}
             onEnter={() => addAfter(place)}
             onLines={(text) => split(place, text)}
             onMove={(to, button) => move(place, to, button)}
@@ -89,7 +89,7 @@ interface OptionLineProps {
   option: OptionDraft;
   place: number;
   count: number;
-  onChange: (news: Partial<OptionDraft>) => void;
+  onChange: (changes: Partial<OptionDraft>) => void;
   onEnter: () => void;
   /** Called with the field's new content when several lines are pasted. */
   onLines: (text: string) => void;

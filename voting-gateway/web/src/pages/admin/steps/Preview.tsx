@@ -22,14 +22,14 @@ export function Preview({ question }: { question: QuestionDraft }) {
         <>
           <p className="muted small">{t('previewHint')}</p>
           {/* The key resets the trial choices when the ballot's shape changes. */}
-          <Tried key={shape} contest={{ ...contest, title: contest.title || t('previewTitle') }} />
+          <TrialBallot key={shape} contest={{ ...contest, title: contest.title || t('previewTitle') }} />
         </>
       )}
     </section>
   );
 }
 
-function Tried({ contest }: { contest: ReturnType<typeof contestOf> }) {
+function TrialBallot({ contest }: { contest: ReturnType<typeof contestOf> }) {
   const [draft, setDraft] = useState(EMPTY);
   return (
     <>

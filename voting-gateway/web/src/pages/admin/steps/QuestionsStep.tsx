@@ -61,7 +61,7 @@ export function QuestionsStep({ state: { draft, issues, change }, isSeen }: Ques
           place={place}
           count={questions.length}
           issues={isSeen ? issues : []}
-          onChange={(news) => set(questions.map((other, at) => (at === place ? { ...other, ...news } : other)))}
+          onChange={(changes) => set(questions.map((other, at) => (at === place ? { ...other, ...changes } : other)))}
           onMove={(to, button) => move(place, to, button)}
           onRemove={() => remove(place)}
         />
@@ -80,7 +80,7 @@ interface QuestionCardProps {
   place: number;
   count: number;
   issues: Issue[];
-  onChange: (news: Partial<QuestionDraft>) => void;
+  onChange: (changes: Partial<QuestionDraft>) => void;
   onMove: (to: number, button: string) => void;
   onRemove: () => void;
 }

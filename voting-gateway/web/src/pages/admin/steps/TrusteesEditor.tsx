@@ -11,16 +11,16 @@ import { useErrorOf } from '../IssueList';
 import type { Draft, TrusteeDraft } from '../model';
 import { TrusteeLinks } from '../TrusteeLinks';
 import { hasAwaited } from '../../sealed/sealing';
-import { isKey, MAX_TRUSTEES, newTrustee, trusteesOf, USUAL_MIN_BALLOTS, usualThreshold, type Office } from '../trustees';
+import { isKey, MAX_TRUSTEES, newTrustee, trusteesOf, DEFAULT_MIN_BALLOTS, defaultThreshold, type DefaultTrustees } from '../trustees';
 import { useRefocus } from '../useRefocus';
 
 interface TrusteesEditorProps {
   draft: Draft;
-  office: Office;
+  office: DefaultTrustees;
   /** The saved draft, which has the trustees' invitation links. */
   saved: Election | null;
   issues: Issue[];
-  onChange: (news: Partial<Draft>) => void;
+  onChange: (changes: Partial<Draft>) => void;
 }
 
 /** Chooses the trustees: the gateway's default ones, or others by name. */
@@ -133,8 +133,8 @@ function Numbers({ draft, isOffice, issues, onChange }: NumbersProps) {
             hint={t('thresholdHint', { count })}
             error={errorOf('threshold')}
             value={draft.threshold}
-            usual={usualThreshold(count)}
-            most={Math.max(1, count)}
+            defaultValue={defaultThreshold(count)}
+            max={Math.max(1, count)}
             onChange={(threshold) => onChange({ threshold })}
           />
           <NumberField
@@ -142,8 +142,8 @@ function Numbers({ draft, isOffice, issues, onChange }: NumbersProps) {
             hint={t('minBallotsHint')}
             error={errorOf('minBallots')}
             value={draft.minBallots}
-            usual={USUAL_MIN_BALLOTS}
-            most={1_000_000}
+            defaultValue={DEFAULT_MIN_BALLOTS}
+            max={1_000_000}
             onChange={(minBallots) => onChange({ minBallots })}
           />
         </div>

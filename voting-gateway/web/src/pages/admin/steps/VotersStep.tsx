@@ -6,10 +6,10 @@ import { useRegion } from '../../../ui/hooks';
 import { Notice } from '../../../ui/Notice';
 import { toast } from '../../../ui/toasts';
 import type { Step } from '../checklist';
-import { ListEntry, useLooked } from '../ListEntry';
+import { ListEntry, useListPreview } from '../ListEntry';
 import { Roll } from '../Roll';
 import { addVoters, importProgress } from '../service';
-import { isWaiting, NO_LIST, type VoterList } from '../voterList';
+import { hasContent, NO_LIST, type VoterList } from '../voterList';
 
 const PROGRESS_MS = 400;
 
@@ -47,14 +47,14 @@ export function VotersStep({ id, list, onList, onGo }: VotersStepProps) {
 function AddList({ id, list, onList }: { id: string; list: VoterList; onList: (list: VoterList) => void }) {
   const t = useTranslations('admin.voters');
   const queries = useQueryClient();
-  const looked = useLooked(id, list);
+  const previewState = useListPreview(id, list);
   const sending = useMutation({
     mutationFn: () => addVoters(id, list),
     onSuccess: ({ added, corrected = 0, already, total }) => {
-      const said = [t('added', { added, total })];
-      if (corrected > 0) said.push(t('corrected', { count: corrected }));
-      if (already > 0) said.push(t('already', { count: already }));
-      toast(said.join(' '));
+      const sentences = [t('added', { added, total })];
+      if (corrected > 0) sentences.push(t('corrected', { count: corrected }));
+      if (already > 0) sentences.push(t('already', { count: already }));
+      toast(sentences.join(' '));
       onList(NO_LIST);
       void queries.invalidateQueries({ queryKey: ['elections'] });
     },
@@ -64,18 +64,18 @@ function AddList({ id, list, onList }: { id: string; list: VoterList; onList: (l
     sending.reset();
     onList(changed);
   };
-  const { preview } = looked;
+  const { preview } = previewState;
   // The label "Add N voters" would mislead if the list also corrects voters.
   const count = preview === undefined || preview.corrected > 0 ? 0 : preview.added;
   return (
     <div className="card stack">
-      <ListEntry list={list} onList={change} looked={looked} error={sending.error} onRetry={() => sending.mutate()} />
-      {sending.isPending && <Importing id={id} />}
+      <ListEntry list={list} onList={change} previewState={previewState} error={sending.error} onRetry={() => sending.mutate()} />
+      {sending.isPending && <ImportProgress id={id} />}
       <div className="row">
-        <Button variant="primary" busy={sending.isPending} aria-disabled={!looked.isGood} onClick={() => sending.mutate()}>
+        <Button variant="primary" busy={sending.isPending} aria-disabled={!previewState.isGood} onClick={() => sending.mutate()}>
           {sending.isPending ? t('adding') : count > 0 ? t('add', { count }) : t('addNone')}
         </Button>
-        {isWaiting(list) && (
+        {hasContent(list) && (
           <Button variant="quiet" onClick={() => change(NO_LIST)}>
             {t('discard')}
           </Button>
@@ -86,7 +86,7 @@ function AddList({ id, list, onList }: { id: string; list: VoterList; onList: (l
 }
 
 /** The progress of an import. */
-function Importing({ id }: { id: string }) {
+function ImportProgress({ id }: { id: string }) {
   const t = useTranslations('admin.voters');
   const region = useRegion();
   const { data } = useQuery({ queryKey: ['import', id], queryFn: () => importProgress(id), refetchInterval: PROGRESS_MS, gcTime: 0 });

@@ -5,9 +5,9 @@ import { Link } from 'wouter';
 import '../../../styles/receipt.css';
 import type { Election } from '../../../api/types';
 import type { Problem } from '../../../api/problem';
-import type { SealedBallot } from '../../../ballot';
+import type { SignedBallot } from '../../../ballot';
 import type { MessageKey } from '../../../i18n/messages';
-import { HOME } from '../../../place';
+import { HOME } from '../../../basePath';
 import { BallotCode } from '../../../ui/BallotCode';
 import { Button } from '../../../ui/Button';
 import { Details } from '../../../ui/Details';
@@ -15,14 +15,14 @@ import { Dialog } from '../../../ui/Dialog';
 import { Notice } from '../../../ui/Notice';
 import { ProblemNotice } from '../../../ui/problems';
 import { QrCode } from '../../check/QrCode';
-import type { CastState, Tested } from '../cast';
+import type { CastState, ChallengeOutcome } from '../cast';
 import { Choice, type ReviewProps } from '../Paper';
 import { Review } from '../Review';
 import { draftOf as draftOfSelection } from '../selection';
-import type { Certified } from './certified';
+import type { CertifiedSealing } from './certified';
 
 interface SealedReviewProps extends ReviewProps {
-  certified: Certified | null;
+  certified: CertifiedSealing | null;
 }
 
 export default function SealedReview({ certified, ...props }: SealedReviewProps) {
@@ -32,20 +32,20 @@ export default function SealedReview({ certified, ...props }: SealedReviewProps)
   }
   return (
     <Review {...props} problemNotice={(problem, onRetry) => <SealProblem problem={problem} onRetry={onRetry} />}>
-      {cast.at === 'prepared' && <Honesty ballot={cast.ballot} certified={certified} onTest={() => run.dispatch({ type: 'test' })} />}
+      {cast.at === 'prepared' && <ChallengeOffer ballot={cast.ballot} certified={certified} onTest={() => run.dispatch({ type: 'test' })} />}
     </Review>
   );
 }
 
 /** Codes that mean a harmless failure rather than tampering. */
-const UNREADY: ReadonlySet<string> = new Set(['seal_no_key', 'seal_failed']);
+const HARMLESS_CODES: ReadonlySet<string> = new Set(['seal_no_key', 'seal_failed']);
 
 /** Shows a sealing problem. If it suggests tampering, it warns the voter not to vote here. */
 function SealProblem({ problem, onRetry }: { problem: Problem; onRetry: () => void }) {
   const t = useTranslations();
   const key = `problems.sealing.${problem.code}` as MessageKey;
   if (!t.has(key)) return <ProblemNotice error={problem} onRetry={onRetry} urgent />;
-  const isUnready = UNREADY.has(problem.code);
+  const isUnready = HARMLESS_CODES.has(problem.code);
   return (
     <Notice tone="danger" title={t(isUnready ? 'common.failed' : 'sealed.vote.dont')} urgent>
       <p>{t(isUnready ? 'sealed.vote.unready' : 'sealed.vote.dontBody')}</p>
@@ -57,9 +57,9 @@ function SealProblem({ problem, onRetry }: { problem: Problem; onRetry: () => vo
   );
 }
 
-interface HonestyProps {
-  ballot: SealedBallot;
-  certified: Certified | null;
+interface ChallengeOfferProps {
+  ballot: SignedBallot;
+  certified: CertifiedSealing | null;
   onTest: () => void;
 }
 
@@ -67,7 +67,7 @@ interface HonestyProps {
  * Shows the ballot code, which commits this device to the ballot's content. Every voter sees it before choosing whether to
  * challenge: a device that knew the choice earlier could cheat those who do not.
  */
-function Honesty({ ballot, certified, onTest }: HonestyProps) {
+function ChallengeOffer({ ballot, certified, onTest }: ChallengeOfferProps) {
   const t = useTranslations();
   const [asks, setAsks] = useState(false);
   return (
@@ -160,7 +160,7 @@ function SecondDevice({ id, code }: { id: string; code: string }) {
   );
 }
 
-function Verdict({ election, tested: { held, holds } }: { election: Election; tested: Tested }) {
+function Verdict({ election, tested: { held, holds } }: { election: Election; tested: ChallengeOutcome }) {
   const t = useTranslations('sealed.vote');
   return (
     <>

@@ -3,7 +3,7 @@ import 'fake-indexeddb/auto';
 import { beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Problem } from '../../../api/problem';
 import type { Election } from '../../../api/types';
-import { openBallot, type Selection } from '../../../ballot/ballot';
+import { parseSignedBallot, type Selection } from '../../../ballot/ballot';
 import { fromBase64, toBase64 } from '../../../ballot/base64';
 import { decode, encode, hex } from '../../../ballot/codec';
 import { contextOf } from '../../../ballot/definition';
@@ -14,10 +14,10 @@ import { encodedGenesis, network, receiptOf } from '../../../ballot/testing';
 import { publicKey, verify } from '../../../ballot/strict';
 import { ballotContext, challengeBytes, challengeCodec, electionHash, verify as verifyBallot } from '../../../sealing';
 import type { BallotError } from '../../../ballot/ballot';
-import { certifiedAsShown } from '../shown';
-import { certified } from './certified';
+import { requireCertified } from '../requireCertified';
+import { verifySealing } from './certified';
 import type { Sealer } from './sealer';
-import { newTasks, type Answer, type SealTask } from './task';
+import { createTaskHandler, type Answer, type SealTask } from './task';
 import { SealedVoting } from './voting';
 
 const gateway = vi.hoisted(() => ({ proof: '', challenges: [] as string[], refuse: null as unknown, keys: [] as string[] }));
@@ -32,7 +32,7 @@ vi.mock('../../../services/votes', () => ({ certifyKey: async (_: string, key: s
 
 /** The worker's tasks, done at once. */
 class Here implements Sealer {
-  perform = newTasks();
+  perform = createTaskHandler();
   forgotten = 0;
   /** Exchanges what is to be sealed. */
   constructor(private readonly cheat = (task: Omit<SealTask, 'do'>) => task) {}
@@ -47,7 +47,7 @@ class Here implements Sealer {
     throw new Problem({ code: 'seal_failed', status: 422 });
   }
   forget() {
-    this.perform = newTasks();
+    this.perform = createTaskHandler();
     this.forgotten += 1;
   }
 }
@@ -121,7 +121,7 @@ beforeEach(async () => {
 });
 
 describe('what ballots are sealed to', () => {
-  const judged = async (shown: Election, proof = gateway.proof) => certified(shown, proof, trusted, () => true);
+  const judged = async (shown: Election, proof = gateway.proof) => verifySealing(shown, proof, trusted, () => true);
   const refused = (shown: Election, proof?: string) => judged(shown, proof).then(() => 'believed', (error: Problem) => error.code);
   const sealing = () => election.sealing!;
 
@@ -154,14 +154,14 @@ describe('what ballots are sealed to', () => {
     expect(await refused(election, await proofOf(election.ballot_context, '7b'.repeat(16)))).toBe('seal_differs');
     expect(await refused(election, 'AAAA')).toBe('seal_unproven');
     expect(await refused({ ...election, sealing: { ...sealing(), key: undefined } })).toBe('seal_no_key');
-    expect(await certified(election, gateway.proof, trusted, () => false).catch((error: Problem) => error.code)).toBe('seal_other_network');
+    expect(await verifySealing(election, gateway.proof, trusted, () => false).catch((error: Problem) => error.code)).toBe('seal_other_network');
   });
 });
 
 describe('an open election', () => {
   const open = () => ({ ...election, secrecy: 'open', sealing: undefined }) as Election;
   const refused = async (shown: Election, proof: string, known = true) =>
-    certifiedAsShown(shown, proof, trusted, () => known).then(() => 'believed', (error: BallotError) => error.code);
+    requireCertified(shown, proof, trusted, () => known).then(() => 'believed', (error: BallotError) => error.code);
 
   it('is signed for only if a quorum has certified it', async () => {
     const shown = open();
@@ -182,9 +182,9 @@ describe('a sealed ballot', () => {
     const { ballot } = await voting.seal(election, CHOICE, trusted);
     expect(ballot.selections).toHaveLength(1);
     expect(Object.keys(ballot.selections[0] ?? {})).toEqual(['sealed']);
-    const read = await openBallot(fromBase64(ballot.base64, 61_504), '');
+    const read = await parseSignedBallot(fromBase64(ballot.base64, 61_504), '');
     expect(read.hash).toBe(ballot.hash);
-    const known = await certified(election, gateway.proof, trusted, () => true);
+    const known = await verifySealing(election, gateway.proof, trusted, () => true);
     verifyBallot(known.sealing, { election: election.id, context: election.ballot_context, voter: ballot.voter, sequence: 1, selections: ballot.selections });
     expect(gateway.keys).toEqual([ballot.voter]);
 
@@ -250,8 +250,8 @@ describe('a sealed ballot', () => {
 
 describe('the worker', () => {
   it('opens the ballot sealed last, once, and says why it could not seal', async () => {
-    const { sealing } = await certified(election, gateway.proof, trusted, () => true);
-    const perform = newTasks();
+    const { sealing } = await verifySealing(election, gateway.proof, trusted, () => true);
+    const perform = createTaskHandler();
     const seal = { do: 'seal' as const, election: sealing, voter: '77'.repeat(32), sequence: 1 };
     expect(perform({ do: 'open' })).toHaveProperty('failed');
     expect(perform({ ...seal, selections: [{ marks: [9] }] })).toHaveProperty('failed');

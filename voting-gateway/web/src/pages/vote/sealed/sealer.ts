@@ -1,12 +1,12 @@
 /** The page's handle to the sealing worker. */
 import { Problem } from '../../../api/problem';
 import type { BallotContent } from '../../../ballot';
-import type { Answer, Opened, SealTask, Task } from './task';
+import type { Answer, OpenedBallot, SealTask, Task } from './task';
 
 export interface Sealer {
   seal(task: Omit<SealTask, 'do'>): Promise<BallotContent>;
   /** Opens the ballot sealed last, once. */
-  open(): Promise<Opened>;
+  open(): Promise<OpenedBallot>;
   /** Drops the choices and the randomness. */
   forget(): void;
 }
@@ -25,7 +25,7 @@ export class WorkerSealer implements Sealer {
     throw failed('failed' in answer ? answer.failed : '');
   }
 
-  async open(): Promise<Opened> {
+  async open(): Promise<OpenedBallot> {
     const answer = await this.ask({ do: 'open' });
     this.forget();
     if ('opened' in answer) return answer.opened;

@@ -13,15 +13,15 @@ export interface SealTask {
 export type Task = SealTask | { do: 'open' };
 
 /** A challenge and its selections. `held` is null if the opening does not match. */
-export interface Opened {
+export interface OpenedBallot {
   challenge: Challenge;
   held: Selection[] | null;
 }
 
-export type Answer = { sealed: BallotContent } | { opened: Opened } | { failed: string };
+export type Answer = { sealed: BallotContent } | { opened: OpenedBallot } | { failed: string };
 
 /** Returns a task handler. It holds the last sealed ballot until that is opened. */
-export function newTasks(): (task: Task) => Answer {
+export function createTaskHandler(): (task: Task) => Answer {
   let last: { prepared: PreparedBallot; election: Sealing } | null = null;
   return (task) => {
     try {
@@ -35,7 +35,7 @@ export function newTasks(): (task: Task) => Answer {
       if (!last || !challenge) return { failed: 'there is no ballot to open' };
       const { election } = last;
       last = null;
-      return { opened: { challenge, held: heldBy(election, challenge) } };
+      return { opened: { challenge, held: recomputeSelections(election, challenge) } };
     } catch (error) {
       return { failed: error instanceof Error ? error.message : String(error) };
     }
@@ -43,7 +43,7 @@ export function newTasks(): (task: Task) => Answer {
 }
 
 /** Recomputes the selections from the opening, as any verifier would. */
-function heldBy(election: Sealing, { ballot, opening }: Challenge): Selection[] | null {
+function recomputeSelections(election: Sealing, { ballot, opening }: Challenge): Selection[] | null {
   try {
     return open(election, ballot, opening);
   } catch (error) {

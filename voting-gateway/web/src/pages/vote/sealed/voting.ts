@@ -1,27 +1,27 @@
 /** Voting in a sealed election: verifies the key, then seals and signs a ballot, or challenges it. */
 import { Problem, problemFrom } from '../../../api/problem';
 import type { Election } from '../../../api/types';
-import { BallotError, signBallot, type SealedBallot, type Selection } from '../../../ballot/ballot';
+import { BallotError, signBallot, type SignedBallot, type Selection } from '../../../ballot/ballot';
 import { toBase64 } from '../../../ballot/base64';
 import { concat, encode } from '../../../ballot/codec';
-import type { TrustedSource } from '../../../ballot/finality';
+import type { TrustRootSource } from '../../../ballot/finality';
 import { voterKey } from '../../../ballot/key';
 import { challengeBytes, challengeCodec, type Challenge } from '../../../sealing';
 import { getElectionProof, postChallenge } from '../../../services/sealing';
 import { isKnownNetwork } from '../../../services/network';
 import { certifiedKey } from '../../../services/ownKey';
-import type { Tested } from '../cast';
-import { certified, type Certified } from './certified';
+import type { ChallengeOutcome } from '../cast';
+import { verifySealing, type CertifiedSealing } from './certified';
 import { WorkerSealer, type Sealer } from './sealer';
 
 /** The variant number of a challenge entry. */
 const CHALLENGE = 7;
 /** Codes for a challenge that is already recorded. */
-const STANDS_ALREADY = new Set(['duplicate_ballot', 'ballot_voided', 'ciphertext_seen']);
+const ALREADY_RECORDED = new Set(['duplicate_ballot', 'ballot_voided', 'ciphertext_seen']);
 
-export interface Ready {
-  ballot: SealedBallot;
-  certified: Certified;
+interface PreparedVote {
+  ballot: SignedBallot;
+  certified: CertifiedSealing;
 }
 
 export class SealedVoting {
@@ -34,20 +34,20 @@ export class SealedVoting {
     private readonly sealer: Sealer = new WorkerSealer(),
   ) {}
 
-  async seal(election: Election, selections: Selection[], trusted: TrustedSource): Promise<Ready> {
+  async seal(election: Election, selections: Selection[], trusted: TrustRootSource): Promise<PreparedVote> {
     this.forget();
-    const known = await certified(election, await getElectionProof(election.id), trusted, isKnownNetwork);
+    const verified = await verifySealing(election, await getElectionProof(election.id), trusted, isKnownNetwork);
     const key = await certifiedKey(this.accountId, election);
-    const sealed = await this.sealer.seal({ election: known.sealing, voter: key.publicKey, sequence: (election.my_sequence ?? 0) + 1, selections });
-    if (sealed.context !== known.context || sealed.election !== election.id) throw new Problem({ code: 'seal_differs', status: 422 });
+    const sealed = await this.sealer.seal({ election: verified.sealing, voter: key.publicKey, sequence: (election.my_sequence ?? 0) + 1, selections });
+    if (sealed.context !== verified.context || sealed.election !== election.id) throw new Problem({ code: 'seal_differs', status: 422 });
     const ballot = await signBallot(sealed, key).catch((error: unknown) => {
       throw error instanceof BallotError ? new Problem({ code: 'seal_failed', status: 422, detail: error.message }) : error;
     });
-    return { ballot, certified: known };
+    return { ballot, certified: verified };
   }
 
   /** Publishes the opening of the last ballot, and compares its selections with `chosen`. */
-  async open(ballot: SealedBallot, chosen: Selection[]): Promise<Tested> {
+  async open(ballot: SignedBallot, chosen: Selection[]): Promise<ChallengeOutcome> {
     if (this.opened?.hash !== ballot.hash) {
       const { challenge, held } = await this.sealer.open();
       this.opened = { hash: ballot.hash, entry: await this.entryOf(challenge), held };
@@ -58,9 +58,9 @@ export class SealedVoting {
     this.tries += 1;
     await postChallenge(ballot.electionId, entry).catch((error: unknown) => {
       const problem = problemFrom(error);
-      if (!(isRepeated && STANDS_ALREADY.has(problem.code))) throw problem;
+      if (!(isRepeated && ALREADY_RECORDED.has(problem.code))) throw problem;
     });
-    return { held, holds: held !== null && JSON.stringify(held.map(plain)) === JSON.stringify(chosen.map(plain)) };
+    return { held, holds: held !== null && JSON.stringify(held.map(withoutZeroScores)) === JSON.stringify(chosen.map(withoutZeroScores)) };
   }
 
   /** Drops the choices and the randomness. */
@@ -77,4 +77,4 @@ export class SealedVoting {
 }
 
 /** Scores of 0 and options without a score are the same. */
-const plain = (said: Selection): Selection => (said !== 'blank' && 'scores' in said ? { scores: said.scores.filter(([, points]) => points > 0) } : said);
+const withoutZeroScores = (selection: Selection): Selection => (selection !== 'blank' && 'scores' in selection ? { scores: selection.scores.filter(([, points]) => points > 0) } : selection);

@@ -1,0 +1,129 @@
+/** The confirmation dialog for each act of an organiser. */
+import { useRef, useState } from 'react';
+import { useTranslations } from 'use-intl';
+import type { Election } from '../../api/types';
+import { Field } from '../../ui/Field';
+import { formatNumber, localZone } from '../../ui/format';
+import { useRegion } from '../../ui/hooks';
+import { Notice } from '../../ui/Notice';
+import { areFewBallots } from '../sealed/sealing';
+import { ActionDialog } from './ActionDialog';
+import { exactly, utcOf } from './moment';
+import { MomentField } from './MomentField';
+import { cancelElection, closeVoting, deleteDraft, openVoting, prolongVoting, publishResult } from './service';
+
+export type Act = 'open' | 'close' | 'certify' | 'publish' | 'prolong' | 'cancel' | 'delete';
+
+const isLater = (end: string | null, { closes_at: closes }: Election): boolean => end !== null && Date.parse(end) > Date.parse(closes);
+
+interface ConfirmActProps {
+  act: Act;
+  election: Election;
+  voted: number;
+  onDone: (act: Act, election: Election) => void;
+  onFailed: () => void;
+  onLeave: () => void;
+}
+
+export function ConfirmAct({ act, election, voted, onDone, ...rest }: ConfirmActProps) {
+  const t = useTranslations('admin.overview');
+  const region = useRegion();
+  const [publishes, setPublishes] = useState(true);
+  const [reason, setReason] = useState('');
+  const [isMissing, setIsMissing] = useState(false);
+  const [until, setUntil] = useState(exactly(election.closes_at));
+  const reasonInput = useRef<HTMLInputElement>(null);
+  const { id, roll_size: roll } = election;
+  const common = { ...rest, action: t(act), onDone: (answer: Election) => onDone(act, answer) };
+  switch (act) {
+    case 'open':
+      return (
+        <ActionDialog {...common} title={t('openTitle')} run={() => openVoting(id)}>
+          <p>{t('openBody', { count: roll })}</p>
+        </ActionDialog>
+      );
+    case 'close':
+      return (
+        <ActionDialog {...common} title={t('closeTitle')} run={() => closeVoting(id, publishes)}>
+          <p>{t('closeBody', { voted: formatNumber(voted, region), roll: formatNumber(roll, region) })}</p>
+          {election.sealing && voted > 0 && areFewBallots(voted) && <Notice tone="warning">{t('closeFew')}</Notice>}
+          {election.sealing ? (
+            <p>{t('closeSealed')}</p>
+          ) : (
+            <label className="check">
+              <input type="checkbox" checked={publishes} onChange={(event) => setPublishes(event.target.checked)} />
+              {t('closePublish')}
+            </label>
+          )}
+        </ActionDialog>
+      );
+    case 'certify':
+      // Closing again completes an interrupted count, and then publishes.
+      return (
+        <ActionDialog {...common} title={t('publishTitle')} run={() => closeVoting(id, true)}>
+          <p>{t('publishBody')}</p>
+        </ActionDialog>
+      );
+    case 'publish':
+      return (
+        <ActionDialog {...common} title={t('publishTitle')} run={() => publishResult(id)}>
+          {election.discloses && <DisclosureWarning election={election} discloses={election.discloses} />}
+          <p>{t('publishBody')}</p>
+        </ActionDialog>
+      );
+    case 'prolong': {
+      const end = utcOf(until, localZone());
+      return (
+        <ActionDialog {...common} title={t('prolongTitle')} run={() => prolongVoting(id, end ?? election.closes_at)} isReady={() => isLater(end, election)}>
+          <p>{t('prolongBody')}</p>
+          <MomentField label={t('prolongUntil')} moment={until} zone={localZone()} error={isLater(end, election) ? undefined : t('prolongLater')} onChange={setUntil} />
+        </ActionDialog>
+      );
+    }
+    case 'delete':
+      return (
+        <ActionDialog {...common} title={t('deleteTitle')} run={() => deleteDraft(election)}>
+          <p>{t('deleteBody')}</p>
+        </ActionDialog>
+      );
+    case 'cancel':
+      return (
+        <ActionDialog
+          {...common}
+          title={t('cancelTitle')}
+          run={() => cancelElection(id, reason.trim())}
+          isReady={() => {
+            const isThere = reason.trim() !== '';
+            setIsMissing(!isThere);
+            if (!isThere) reasonInput.current?.focus();
+            return isThere;
+          }}
+        >
+          <p>{t('cancelBody')}</p>
+          <Field
+            label={t('reason')}
+            hint={t('reasonHint')}
+            error={isMissing ? t('reasonMissing') : undefined}
+            inputRef={reasonInput}
+            value={reason}
+            required
+            onChange={(event) => setReason(event.target.value)}
+          />
+        </ActionDialog>
+      );
+  }
+}
+
+/** Warns that the result would reveal the choices of individual voters. */
+function DisclosureWarning({ election: { contests }, discloses: { few, alike } }: { election: Election; discloses: NonNullable<Election['discloses']> }) {
+  const t = useTranslations('admin.overview');
+  return (
+    <Notice tone="warning" title={t('disclosedTitle')}>
+      {few !== undefined && <p>{t('disclosedFew', { count: few })}</p>}
+      {alike.map((place) => (
+        <p key={place}>{t('disclosedAlike', { title: contests[place]?.title ?? '' })}</p>
+      ))}
+      <p>{t('disclosedBody')}</p>
+    </Notice>
+  );
+}

@@ -1,0 +1,55 @@
+import { expect, it } from 'vitest';
+import { METHODS, STATUTES } from '../../api/counting';
+import adminDe from '../../i18n/admin.de';
+import adminEn from '../../i18n/admin.en';
+import countDe from '../../i18n/count.de';
+import countEn from '../../i18n/count.en';
+import { settingsOf } from '../admin/settings';
+import { columnName, optionsToSend, rewriteMessage, stemOf, defaultMethod, type FileSummary } from './protocol';
+
+const told = (method: FileSummary['method']): FileSummary => ({ method }) as FileSummary;
+
+it('rankings for several seats are counted in proportion, and other ballots as they are', () => {
+  expect(defaultMethod(told('instant-runoff'), 3)).toBe('scottish-stv');
+  expect(defaultMethod(told('scottish-stv'), 1)).toBe('instant-runoff');
+  expect(defaultMethod(told('score'), 3)).toBe('score');
+});
+
+it('asks for no rule that a method does not have, and for none that is as usual', () => {
+  const asked = { majority: 'absolute', ties: 'usual', quorum_percent: 50, roll: 240, title: '', seats: 2 };
+  expect(optionsToSend(asked, 'plurality')).toEqual({ method: 'plurality', majority: 'absolute', quorum_percent: 50, roll: 240, seats: 2 });
+  expect(optionsToSend(asked, 'meek-stv')).toEqual({ method: 'meek-stv', seats: 2 });
+  expect(optionsToSend({ ties: 'fail' }, 'dhondt')).toEqual({ method: 'dhondt' });
+  expect(optionsToSend({ ties: 'fail' }, 'schulze')).toEqual({ method: 'schulze', ties: 'fail' });
+  const settings = { overvote: 'next-rank', unranked: 'no-opinion', 'earlier-stages': '' };
+  expect(optionsToSend({ settings, rules: 'maine' }, 'instant-runoff')).toEqual({ method: 'instant-runoff', settings: { overvote: 'next-rank' }, rules: 'maine' });
+  expect(optionsToSend({ settings, rules: 'maine' }, 'schulze')).toEqual({ method: 'schulze', settings: { unranked: 'no-opinion' } });
+  expect(optionsToSend({ settings, rules: 'maine' }, 'borda')).toEqual({ method: 'borda' });
+  expect(optionsToSend({ settings, rules: 'scotland' }, 'score')).toEqual({ method: 'score' });
+});
+
+it.each([
+  ['en', adminEn.questions.settings, countEn.choices.rules],
+  ['de', adminDe.questions.settings, countDe.choices.rules],
+])('has words for every setting, value and statute that the library declares: %s', (_, settings, rules) => {
+  for (const [name, values] of METHODS.flatMap((method) => settingsOf(method, true))) {
+    const words = settings[name as keyof typeof settings];
+    expect(Object.keys(words)).toEqual(expect.arrayContaining(['title', ...values]));
+  }
+  expect(Object.keys(rules)).toEqual(expect.arrayContaining(['title', 'none', ...Object.keys(STATUTES)]));
+});
+
+it('names a column by its number where its heading would be taken for another or for several', () => {
+  const headings = ['Ada', 'Lark, Bob', '2', 'Cyd', 'Cyd', ''];
+  expect(headings.map((_, place) => columnName(headings, place))).toEqual(['Ada', '2', '3', '4', '5', '6']);
+});
+
+it('speaks of the fields of the page, not of options on a command line', () => {
+  const nameOf = (setting: string): string | undefined => ({ sheet: 'Sheet', 'rank-columns': 'Columns of choices' })[setting];
+  expect(rewriteMessage('choose one with --sheet: `Votes`, `Notes`', nameOf)).toBe('Choose one with “Sheet”: “Votes”, “Notes”.');
+  expect(rewriteMessage('--rank-columns, --unranked last', nameOf)).toBe('“Columns of choices”, --unranked last.');
+});
+
+it('saves reports under the name of the file', () => {
+  expect(['ward.1.csv', 'ballots', '.csv'].map(stemOf)).toEqual(['ward.1', 'ballots', 'ballots']);
+});

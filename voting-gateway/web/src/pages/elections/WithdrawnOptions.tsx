@@ -1,0 +1,23 @@
+import { useTranslations } from 'use-intl';
+import type { Withdrawal } from '../../api/types';
+import { TimeText } from '../../ui/TimeText';
+
+/** Definition-list rows for the options withdrawn after publication. */
+export function WithdrawnOptions({ withdrawals }: { withdrawals: readonly Withdrawal[] }) {
+  const t = useTranslations('election');
+  if (withdrawals.length === 0) return null;
+  return (
+    <>
+      <dt>{t('leftOut')}</dt>
+      {withdrawals.map(({ at, contest, option, name, reason }) => (
+        <dd key={`${contest}-${option}`}>
+          {t('leftOutOf', { name, reason })}
+          <br />
+          <span className="small">
+            <TimeText iso={at} />
+          </span>
+        </dd>
+      ))}
+    </>
+  );
+}

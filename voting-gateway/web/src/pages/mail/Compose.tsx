@@ -1,0 +1,181 @@
+/** The form for a new mailing, with editable default texts. */
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useState } from 'react';
+import { useTranslations } from 'use-intl';
+import { MAIL_LANGUAGES } from '../../api/enums';
+import { isDraft } from '../../api/phases';
+import type { Election, MailLanguage, Schemas } from '../../api/types';
+import { Button } from '../../ui/Button';
+import { Dialog } from '../../ui/Dialog';
+import { Field } from '../../ui/Field';
+import { Loaded } from '../../ui/Loaded';
+import { Notice } from '../../ui/Notice';
+import { ProblemNotice } from '../../ui/problems';
+import { SelectField, TextArea } from '../admin/fields';
+import { preview, send, sendTest, defaultTextsQuery, type Kind, type Mailings, type DefaultTexts } from './service';
+
+/** When a reminder can be sent, in hours before the end; 0 means now. */
+const HOURS = ['0', '24', '48', '72', '168'] as const;
+
+/** Returns the kinds of mail that can be sent in a phase. */
+const kindsIn = (phase: string): Kind[] => {
+  if (phase === 'scheduled' || phase === 'open') return ['invitation', 'reminder'];
+  return phase === 'published' ? ['result'] : [];
+};
+
+export function Compose({ election, mails }: { election: Election; mails: Mailings }) {
+  const t = useTranslations('mail.write');
+  const words = useQuery(defaultTextsQuery);
+  const kinds = kindsIn(election.phase);
+  const isEarly = isDraft(election.phase);
+  return (
+    <section className="stack" aria-labelledby="write">
+      <h2 id="write" className="h3">
+        {t('title')}
+      </h2>
+      {kinds.length === 0 ? (
+        <p className="muted">{t(isEarly ? 'early' : 'resultLater')}</p>
+      ) : (
+        // The key resets the form when the phase changes.
+        <Loaded query={words}>{(usual) => <Form key={kinds[0]} election={election} kinds={kinds} usual={usual} mails={mails} />}</Loaded>
+      )}
+    </section>
+  );
+}
+
+type MailText = Omit<Schemas['MailWords'], 'language'>;
+
+interface FormProps {
+  election: Election;
+  kinds: Kind[];
+  usual: DefaultTexts[];
+  mails: Mailings;
+}
+
+function Form({ election: { id }, kinds, usual, mails: { settings, mailings } }: FormProps) {
+  const t = useTranslations('mail');
+  const [kind, setKind] = useState<Kind>(kinds[0] ?? 'invitation');
+  const [language, setLanguage] = useState<MailLanguage>(settings.language);
+  const [hours, setHours] = useState<(typeof HOURS)[number]>('0');
+  const [changed, setChanged] = useState<Partial<Record<`${Kind}.${MailLanguage}`, MailText>>>({});
+  const [asks, setAsks] = useState(false);
+  const queries = useQueryClient();
+
+  const known = usual.find((one) => one.kind === kind);
+  const usualIn = (of: MailLanguage): MailText => known?.words.find((one) => one.language === of) ?? { subject: '', text: '' };
+  const own = MAIL_LANGUAGES.flatMap((of) => {
+    const words = changed[`${kind}.${of}`];
+    return words ? [{ language: of, ...words }] : [];
+  });
+  const draft = { kind, language, words: own };
+
+  const looking = useMutation({ mutationFn: () => preview(id, draft) });
+  const testing = useMutation({ mutationFn: () => sendTest(id, draft) });
+  const sending = useMutation({
+    mutationFn: () => send(id, { ...draft, hours_before_end: kind === 'reminder' && hours !== '0' ? Number(hours) : undefined }),
+    onSuccess: async () => {
+      await queries.invalidateQueries({ queryKey: ['mailings', id] });
+      setAsks(false);
+    },
+  });
+  const forget = (): void => {
+    looking.reset();
+    testing.reset();
+  };
+
+  return (
+    <div className="stack form-wide">
+      <SelectField
+        label={t('write.kind')}
+        value={kind}
+        options={kinds.map((value) => ({ value, label: t(`write.kinds.${value}`) }))}
+        onChange={(value) => (setKind(value), forget())}
+      />
+      {kind === 'reminder' && (
+        <SelectField
+          label={t('write.when')}
+          value={hours}
+          options={HOURS.map((value) => ({ value, label: value === '0' ? t('write.now') : t('write.before', { hours: value }) }))}
+          onChange={setHours}
+        />
+      )}
+      <SelectField
+        label={t('write.language')}
+        value={language}
+        options={MAIL_LANGUAGES.map((value) => ({ value, label: t(`write.languages.${value}`) }))}
+        onChange={(value) => (setLanguage(value), forget())}
+      />
+      {MAIL_LANGUAGES.map((of) => {
+        const key = `${kind}.${of}` as const;
+        const words = changed[key] ?? usualIn(of);
+        const change = (part: Partial<MailText>): void => (setChanged({ ...changed, [key]: { ...words, ...part } }), forget());
+        return (
+          <details key={key} className="more">
+            <summary>{t('write.in', { language: t(`write.languages.${of}`) })}</summary>
+            <div className="stack" lang={of}>
+              <Field label={t('write.subject')} value={words.subject} onChange={(event) => change({ subject: event.target.value })} />
+              <TextArea
+                label={t('write.text')}
+                rows={14}
+                value={words.text}
+                hint={t('write.placeholders', { names: known?.placeholders.map((name) => `{${name}}`).join(', ') ?? '' })}
+                onChange={(text) => change({ text })}
+              />
+              {changed[key] && <Button onClick={() => (setChanged({ ...changed, [key]: undefined }), forget())}>{t('write.usual')}</Button>}
+            </div>
+          </details>
+        );
+      })}
+      <div className="row">
+        <Button busy={looking.isPending} onClick={() => looking.mutate()}>
+          {t('write.look')}
+        </Button>
+        <Button busy={testing.isPending} onClick={() => testing.mutate()}>
+          {t('write.test')}
+        </Button>
+        <Button variant="primary" onClick={() => (sending.reset(), setAsks(true))}>
+          {t('write.send')}
+        </Button>
+      </div>
+      {testing.data && (
+        <Notice tone="success" urgent>
+          <p>{t('write.tested', { to: testing.data.to })}</p>
+        </Notice>
+      )}
+      {(looking.error ?? testing.error) && <ProblemNotice error={looking.error ?? testing.error} urgent />}
+      {looking.data && (
+        <section className="card stack-tight" aria-labelledby="preview">
+          <h3 id="preview" className="h3">
+            {t('preview.title')}
+          </h3>
+          <p>
+            <strong>{looking.data.subject}</strong>
+          </p>
+          <p style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>{looking.data.text}</p>
+          <p className="small muted">{t('preview.example')}</p>
+        </section>
+      )}
+      <Dialog
+        open={asks}
+        title={t('confirm.title')}
+        onDismiss={() => setAsks(false)}
+        actions={
+          <>
+            <Button variant="primary" busy={sending.isPending} onClick={() => sending.mutate()}>
+              {t(sending.isPending ? 'confirm.sending' : 'confirm.send')}
+            </Button>
+            <Button onClick={() => setAsks(false)}>{t('confirm.back')}</Button>
+          </>
+        }
+      >
+        <p>{t(`confirm.${kind}`)}</p>
+        {kind !== 'reminder' && mailings.some((mailing) => mailing.kind === kind) && (
+          <Notice tone="warning">
+            <p>{t('confirm.twice')}</p>
+          </Notice>
+        )}
+        {sending.error && <ProblemNotice error={sending.error} urgent />}
+      </Dialog>
+    </div>
+  );
+}

@@ -1,0 +1,73 @@
+/** The page's handle to the worker that holds a trustee's key. */
+import { useEffect, useState } from 'react';
+import { fetchBytes } from '../../api/client';
+import type { Schemas } from '../../api/types';
+import { runInWorker } from '../../audit/messages';
+import type { AuditRequest, Progress } from '../../audit/everything';
+import type { TrustRoot } from '../../ballot/finality';
+import { saveFile } from '../../ui/saveFile';
+import type { CeremonyStatus, LoadedKey, SumsSummary, Task } from './tasks';
+
+export class KeeperClient {
+  private worker: Worker | null = null;
+  private last: Promise<unknown> = Promise.resolve();
+
+  make = (): Promise<LoadedKey> => this.do<LoadedKey>({ do: 'make' });
+  load = (file: File): Promise<LoadedKey> => this.withFile(file, (bytes) => this.do<LoadedKey>({ do: 'load', file: bytes }));
+  compare = (file: File): Promise<'same' | 'other' | 'none'> => this.withFile(file, (bytes) => this.do({ do: 'compare', file: bytes }));
+  check = (file: File): Promise<number | null> => this.withFile(file, (bytes) => this.do({ do: 'check', file: bytes }));
+  attend = (id: string, { definition, record }: Schemas['CeremonyModel'], trusted: TrustRoot): Promise<CeremonyStatus> =>
+    this.do({ do: 'attend', id, definition, record, trusted });
+  verify = (request: AuditRequest, onProgress: (progress: Progress) => void): Promise<SumsSummary> => this.do({ do: 'verify', request }, onProgress);
+  decrypt = (): Promise<string> => this.do({ do: 'decrypt' });
+
+  /** Saves the key file as a download. */
+  async save(name: string): Promise<void> {
+    const bytes = await this.do<Uint8Array<ArrayBuffer>>({ do: 'file' });
+    saveFile(new Blob([bytes], { type: 'text/plain' }), name);
+    bytes.fill(0);
+  }
+
+  /** Forgets the key. */
+  end = (): void => {
+    this.worker?.terminate();
+    this.worker = null;
+    this.last = Promise.resolve();
+  };
+
+  /** Queues a task. Tasks run in order, because they share one key. */
+  private do<Answer>(task: Task, onProgress: (progress: Progress) => void = () => undefined): Promise<Answer> {
+    this.worker ??= new Worker(new URL('./keeper.ts', import.meta.url), { type: 'module' });
+    const { worker } = this;
+    const answer = this.last.catch(() => undefined).then(() => runInWorker<Answer>(worker, task, fetchBytes, onProgress));
+    this.last = answer;
+    return answer;
+  }
+
+  /** Passes a file's bytes to `use`, and zeroes them afterwards. */
+  private async withFile<Answer>(file: File, use: (bytes: Uint8Array) => Promise<Answer>): Promise<Answer> {
+    const bytes = new Uint8Array(await file.slice(0, 2_048).arrayBuffer());
+    try {
+      return await use(bytes);
+    } finally {
+      bytes.fill(0);
+    }
+  }
+}
+
+/** Returns a handle that lives as long as the component. On `pagehide` it forgets the key and calls `onEnd`. */
+export function useKeeper(onEnd: () => void): KeeperClient {
+  const [keeper] = useState(() => new KeeperClient());
+  useEffect(() => {
+    const leave = (): void => {
+      keeper.end();
+      onEnd();
+    };
+    addEventListener('pagehide', leave);
+    return () => {
+      removeEventListener('pagehide', leave);
+      keeper.end();
+    };
+  }, [keeper, onEnd]);
+  return keeper;
+}

@@ -1,0 +1,20 @@
+/** Verifies a receipt, and compares its genesis with the pinned one. */
+import { queryOptions } from '@tanstack/react-query';
+import type { Receipt } from '../api/types';
+import { checkReceipt, type ReceiptCheck } from '../ballot';
+import { getTrustRoot, isKnownNetwork } from './network';
+
+export interface CheckedReceipt {
+  receipt: Receipt;
+  check: ReceiptCheck;
+  /** False if this browser has pinned another network. */
+  knownNetwork: boolean;
+}
+
+export async function verifyReceipt(receipt: Receipt): Promise<CheckedReceipt> {
+  const check = await checkReceipt(receipt.proof, await getTrustRoot());
+  return { receipt, check, knownNetwork: isKnownNetwork(check.genesis) };
+}
+
+export const verifiedQuery = (receipt: Receipt) =>
+  queryOptions({ queryKey: ['verified', receipt.ballot_hash, receipt.proof.length], queryFn: () => verifyReceipt(receipt), staleTime: Infinity });
