@@ -22,7 +22,7 @@ use voting_core::report::{FileCount, Rules, Source};
 use wasm_bindgen::prelude::wasm_bindgen;
 
 use request::Request;
-use response::{Preview, Refusal, Report};
+use response::{Preview, Refusal, Report, Result};
 
 /// A ballot file that the user has opened.
 #[wasm_bindgen]
@@ -33,8 +33,6 @@ pub struct Opened {
     /// Caches the last parse, because a count follows a preview with the same options.
     last: Option<(ReadOptions, BallotFile)>,
 }
-
-type Result<T, E = Refusal> = std::result::Result<T, E>;
 
 #[wasm_bindgen]
 impl Opened {

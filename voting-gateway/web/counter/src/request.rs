@@ -8,8 +8,7 @@ use voting_core::election::CountMethodId;
 use voting_core::formats::ballots::ReadOptions;
 use voting_core::report::{Rules, Seed};
 
-use crate::Result;
-use crate::response::Refusal;
+use crate::response::{Refusal, Result};
 
 /// Options for reading and counting a file. Missing fields take their defaults.
 #[derive(Debug, Default, Deserialize)]

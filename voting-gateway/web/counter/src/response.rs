@@ -6,6 +6,8 @@ use voting_core::formats::ballots::{BallotFile, BallotFileError, Ballots, Format
 use voting_core::ranking::Tier;
 use voting_core::report::CountError;
 
+pub(crate) type Result<T, E = Refusal> = std::result::Result<T, E>;
+
 /// Number of ballots in a preview, with which the user checks how the file was parsed.
 const PREVIEW_BALLOTS: usize = 5;
 
