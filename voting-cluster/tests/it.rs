@@ -5,6 +5,7 @@ mod archives;
 mod clock;
 mod conformance;
 mod conformance_damage;
+mod defaults;
 mod direct;
 mod epochs;
 mod faults;

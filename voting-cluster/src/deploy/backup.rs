@@ -4,6 +4,8 @@ use std::path::PathBuf;
 
 use serde::{Deserialize, Serialize};
 
+use super::defaults;
+
 /// The longest interval between backups: one year.
 const MAX_BACKUP_HOURS: u32 = 366 * 24;
 /// The maximum number of retained backups: each check reads the first line of every file.
@@ -16,19 +18,11 @@ pub struct BackupSettings {
     /// The destination folder. It is created if it is missing.
     pub folder: PathBuf,
     /// Hours between backups.
-    #[serde(default = "default_backup_hours")]
+    #[serde(default = "defaults::backup_every_hours")]
     pub every_hours: u32,
     /// The number of backups to retain. Older ones are deleted once a new one is complete.
-    #[serde(default = "default_backups_kept")]
+    #[serde(default = "defaults::backup_keep")]
     pub keep: usize,
-}
-
-fn default_backup_hours() -> u32 {
-    24
-}
-
-fn default_backups_kept() -> usize {
-    14
 }
 
 impl BackupSettings {

@@ -15,6 +15,7 @@ use voting_core::election::{Trustee, Trustees};
 use voting_core::epoch::Genesis;
 
 use super::backup::BackupSettings;
+use super::defaults;
 use super::error::ConfigError;
 use super::loader::{Overrides, load, resolve};
 use super::mail::SmtpSettings;
@@ -29,19 +30,11 @@ pub struct RedisSettings {
     /// Some or all servers, as `redis://[USER:PASSWORD@]HOST:PORT`.
     pub servers: Vec<String>,
     /// The prefix of every key, so that several networks can share one Redis.
-    #[serde(default = "default_namespace")]
+    #[serde(default = "defaults::redis_namespace")]
     pub namespace: String,
     /// The timeout of a call including retries, in milliseconds.
-    #[serde(default = "default_patience")]
+    #[serde(default = "defaults::redis_patience_ms")]
     pub patience_ms: u64,
-}
-
-fn default_namespace() -> String {
-    "voting".to_owned()
-}
-
-fn default_patience() -> u64 {
-    crate::redis::DEFAULT_PATIENCE.as_millis() as u64
 }
 
 impl RedisSettings {
@@ -57,7 +50,11 @@ impl RedisSettings {
 
 impl Default for RedisSettings {
     fn default() -> Self {
-        Self { servers: vec!["redis://127.0.0.1:6379".to_owned()], namespace: default_namespace(), patience_ms: default_patience() }
+        Self {
+            servers: vec![defaults::REDIS_SERVER.to_owned()],
+            namespace: defaults::redis_namespace(),
+            patience_ms: defaults::redis_patience_ms(),
+        }
     }
 }
 
@@ -139,7 +136,7 @@ pub struct GatewaySettings {
     /// Where blocks are cached; may be deleted at any time.
     pub data: PathBuf,
     /// Address to listen on.
-    #[serde(default = "default_listen")]
+    #[serde(default = "defaults::gateway_listen")]
     pub listen: SocketAddr,
     /// The file of the key that signs officers' acts.
     pub officer_key: PathBuf,
@@ -148,13 +145,13 @@ pub struct GatewaySettings {
     /// The file of the secret that voters' pseudonyms are derived from.
     pub pseudonym_secret: PathBuf,
     /// Whether cookies are marked `Secure`. It may be `false` only on loopback.
-    #[serde(default = "yes")]
+    #[serde(default = "defaults::secure_cookies")]
     pub secure_cookies: bool,
     /// Web origins, besides its own, that may call the API from a browser.
     #[serde(default)]
     pub allowed_origins: Vec<String>,
     /// Addresses and networks of the proxies that may report a client's address. The default is loopback.
-    #[serde(default = "proxies_here")]
+    #[serde(default = "defaults::trusted_proxies")]
     pub trusted_proxies: Vec<String>,
     /// Whether trusted proxies use the PROXY protocol.
     #[serde(default, skip_serializing_if = "is_default")]
@@ -166,19 +163,19 @@ pub struct GatewaySettings {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub trustees: Option<TrusteesSettings>,
     /// Name shown to voters as the creator of elections.
-    #[serde(default = "default_office")]
+    #[serde(default = "defaults::office")]
     pub office: String,
     /// The maximum number of open connections. Further ones are closed at once.
-    #[serde(default = "default_connections")]
+    #[serde(default = "defaults::gateway_connections")]
     pub connections: usize,
     /// The maximum number of connections from one address. Trusted proxies are exempt.
-    #[serde(default = "default_connections_per_address")]
+    #[serde(default = "defaults::connections_per_address")]
     pub connections_per_address: usize,
     /// The maximum number of WebSockets. Further ones are refused.
-    #[serde(default = "default_sockets")]
+    #[serde(default = "defaults::sockets")]
     pub sockets: usize,
     /// The maximum number of WebSockets from one address.
-    #[serde(default = "default_sockets_per_address")]
+    #[serde(default = "defaults::sockets_per_address")]
     pub sockets_per_address: usize,
     /// Whether to set up the demonstration, with passwords that everyone knows.
     #[serde(default)]
@@ -284,39 +281,6 @@ pub(super) fn check_and_resolve(
         resolve(path, &mut [&mut backup.folder]);
     }
     Ok(())
-}
-
-fn default_listen() -> SocketAddr {
-    SocketAddr::from(([0, 0, 0, 0], 8000))
-}
-
-fn default_connections() -> usize {
-    2_000
-}
-
-fn default_connections_per_address() -> usize {
-    1_000
-}
-
-fn default_sockets() -> usize {
-    10_000
-}
-
-fn default_sockets_per_address() -> usize {
-    1_000
-}
-
-/// Proxies on the same machine.
-pub(super) fn proxies_here() -> Vec<String> {
-    vec!["127.0.0.0/8".to_owned(), "::1".to_owned()]
-}
-
-fn yes() -> bool {
-    true
-}
-
-fn default_office() -> String {
-    "Election office".to_owned()
 }
 
 impl ClusterSettings {

@@ -9,6 +9,7 @@
 mod authority;
 mod backup;
 mod config;
+pub mod defaults;
 mod directory;
 mod error;
 mod gateway;

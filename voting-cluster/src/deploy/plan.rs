@@ -18,7 +18,8 @@ use voting_core::crypto::SigningKey;
 use voting_core::epoch::{Authority, Epoch, Genesis, LeaderPolicy, Officer, QuorumRule, Timers};
 use voting_core::seams::Clock;
 
-use super::config::{AuthorityLinks, GatewayLinks, GatewaySettings, NodeSettings, RedisSettings, proxies_here};
+use super::config::{AuthorityLinks, GatewayLinks, GatewaySettings, NodeSettings, RedisSettings};
+use super::defaults;
 use super::error::PlanError;
 use super::keys::{KeyFileError, generate_key, write_key};
 use super::layout::FIRST_START;
@@ -189,15 +190,15 @@ impl Plan {
                 pseudonym_secret: "keys/pseudonyms.key".into(),
                 secure_cookies: !self.demo,
                 allowed_origins: Vec::new(),
-                trusted_proxies: proxies_here(),
+                trusted_proxies: defaults::trusted_proxies(),
                 proxy_protocol: false,
                 witnesses: Vec::new(),
                 trustees: None,
                 office: office_name.clone(),
-                connections: 2_000,
-                connections_per_address: 1_000,
-                sockets: 10_000,
-                sockets_per_address: 1_000,
+                connections: defaults::GATEWAY_CONNECTIONS,
+                connections_per_address: defaults::CONNECTIONS_PER_ADDRESS,
+                sockets: defaults::SOCKETS,
+                sockets_per_address: defaults::SOCKETS_PER_ADDRESS,
                 demo: self.demo,
                 redis: self.redis.clone(),
                 clock: ClockConfig::default(),
@@ -214,7 +215,7 @@ impl Plan {
     }
 }
 
-/// What a network is founded on, with all of its secret keys.
+/// A network's genesis and all its secret keys.
 pub(super) struct NetworkKeys {
     pub(super) genesis: Genesis,
     pub(super) authorities: Vec<(String, SigningKey)>,

@@ -15,7 +15,8 @@ use serde::{Deserialize, Serialize};
 use voting_core::board::VerifierKey;
 
 use super::backup::BackupSettings;
-use super::config::{TrusteesSettings, check_and_resolve, proxies_here};
+use super::config::{TrusteesSettings, check_and_resolve};
+use super::defaults;
 use super::error::{ConfigError, PlanError};
 use super::loader::{Overrides, load, resolve};
 use super::mail::SmtpSettings;
@@ -24,6 +25,7 @@ use super::systemd::Service;
 
 /// The name of the settings file.
 const CONFIG_FILE: &str = "voting.toml";
+/// `packaging/debian/rules` fills in the same placeholders.
 const TEMPLATE: &str = include_str!("serve.toml");
 
 /// Settings of a server that runs the whole network by itself.
@@ -40,16 +42,16 @@ pub struct ServeSettings {
     /// The folder for ledgers, accounts, rolls and keys.
     pub data: PathBuf,
     /// Addresses and networks of the proxies that may report a client's address. The default is loopback.
-    #[serde(default = "proxies_here")]
+    #[serde(default = "defaults::trusted_proxies")]
     pub trusted_proxies: Vec<String>,
     /// Whether trusted proxies use the PROXY protocol.
     #[serde(default)]
     pub proxy_protocol: bool,
     /// The maximum number of open connections.
-    #[serde(default = "default_connections")]
+    #[serde(default = "defaults::server_connections")]
     pub connections: usize,
     /// The maximum number of WebSockets.
-    #[serde(default = "default_sockets")]
+    #[serde(default = "defaults::sockets")]
     pub sockets: usize,
     /// Keys of the witnesses that may co-sign checkpoints.
     #[serde(default)]
@@ -63,14 +65,6 @@ pub struct ServeSettings {
     /// Backups of accounts and rolls.
     #[serde(default)]
     pub backup: Option<BackupSettings>,
-}
-
-fn default_connections() -> usize {
-    4_096
-}
-
-fn default_sockets() -> usize {
-    10_000
 }
 
 impl ServeSettings {
@@ -167,7 +161,9 @@ mod tests {
         let folder = fs::canonicalize(folder.path()).unwrap();
         assert_eq!((settings.organisation.as_str(), settings.public_url.as_str()), (name, "https://vote.example.org"));
         assert_eq!((&settings.data, settings.is_secure()), (&folder.join("data"), true));
-        assert_eq!(settings.backup.unwrap().folder, folder.join("backups"));
+        let backup = settings.backup.unwrap();
+        assert_eq!(backup.folder, folder.join("backups"));
+        assert_eq!((backup.every_hours, backup.keep), (defaults::BACKUP_EVERY_HOURS, defaults::BACKUP_KEEP));
         let service = fs::read_to_string(&files.service).unwrap();
         assert!(service.contains(&format!("ExecStart=/usr/bin/voting serve --config {}", files.config.display())), "{service}");
 
