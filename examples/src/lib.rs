@@ -4,6 +4,7 @@
 //! cargo run -p voting-examples --example embed_network
 //! cargo run -p voting-examples --example verify_bundle
 //! cargo run -p voting-examples --example own_store
+//! cargo run -p voting-examples --example turnout REDIS_URL NAMESPACE ELECTION
 //! ```
 
 /// Runs the examples in docs/testing.md, which is not part of the `voting-cluster` package.

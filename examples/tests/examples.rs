@@ -2,11 +2,19 @@
 
 use std::process::Command;
 
-fn run(example: &str) -> String {
+use voting_cluster::projection::read_models;
+use voting_cluster::redis::RedisBackends;
+use voting_cluster::testing::RedisServers;
+use voting_core::ids::PartitionId;
+use voting_core::seams::{Condition, Store as _};
+use voting_core::testing::{TestChain, definition};
+
+fn run(example: &str, args: &[&str]) -> String {
     let mut binary = std::env::current_exe().expect("the test knows where it is");
     binary.pop(); // deps
     binary.pop();
-    let output = Command::new(binary.join("examples").join(example)).output().expect("cargo builds examples before tests");
+    let output =
+        Command::new(binary.join("examples").join(example)).args(args).output().expect("cargo builds examples before tests");
     let shown = String::from_utf8_lossy(&output.stdout).into_owned();
     assert!(output.status.success(), "{example}: {shown}{}", String::from_utf8_lossy(&output.stderr));
     shown
@@ -14,18 +22,30 @@ fn run(example: &str) -> String {
 
 #[test]
 fn a_network_is_embedded() {
-    let shown = run("embed_network");
+    let shown = run("embed_network", &[]);
     assert!(shown.contains("is recorded at height") && shown.contains("Coffee: 1") && shown.contains("Tea: 0"), "{shown}");
 }
 
 #[test]
 fn a_bundle_is_verified_and_a_flipped_bit_found() {
-    let shown = run("verify_bundle");
+    let shown = run("verify_bundle", &[]);
     let (whole, damaged) = shown.split_once("with one bit flipped:").expect("both runs are shown");
     assert!(!whole.contains("Failed") && damaged.contains("Failed"), "{shown}");
 }
 
 #[test]
 fn a_store_of_ones_own_passes_the_suite() {
-    assert!(run("own_store").contains("keeps every promise"));
+    assert!(run("own_store", &[]).contains("keeps every promise"));
+}
+
+#[tokio::test]
+async fn turnout_is_read_from_redis() {
+    let (mut chain, election, servers) = (TestChain::new(4), definition(1, &["Tea", "Coffee"]), RedisServers::single());
+    chain.open_election(&election, 5).unwrap();
+    let store = RedisBackends::connect(servers.config("club")).await.unwrap().store();
+    for (key, value) in read_models(&chain.state, chain.head(), PartitionId(0)).unwrap() {
+        store.put(key, value, Condition::Any, None).await.unwrap();
+    }
+    let shown = run("turnout", &[&servers.urls()[0], "club", &election.id.to_string()]);
+    assert!(shown.contains("0 of 5 have voted"), "{shown}");
 }

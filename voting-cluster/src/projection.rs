@@ -15,6 +15,7 @@ use std::collections::HashMap;
 use std::sync::Arc;
 use std::time::Duration;
 
+use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep_until};
@@ -44,6 +45,16 @@ pub struct HeadModel {
     pub view: View,
 }
 
+impl HeadModel {
+    /// Reads a chain's head. Returns `None` if it has not been written yet, or was lost.
+    ///
+    /// # Errors
+    /// [`StoreError::Damaged`] if the value cannot be parsed, or the store's own error.
+    pub async fn read(store: &dyn Store, partition: PartitionId) -> Result<Option<Self>, StoreError> {
+        read_json(store, &head_key(partition)?).await
+    }
+}
+
 /// The summary of an election.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ElectionModel {
@@ -68,6 +79,14 @@ pub struct ElectionModel {
 }
 
 impl ElectionModel {
+    /// Reads an election's summary. Returns `None` if it has not been written yet, or was lost.
+    ///
+    /// # Errors
+    /// [`StoreError::Damaged`] if the value cannot be parsed, or the store's own error.
+    pub async fn read(store: &dyn Store, election: ElectionId) -> Result<Option<Self>, StoreError> {
+        read_json(store, &election_key(election)?).await
+    }
+
     fn of(election: &ElectionState) -> Self {
         let definition = election.definition();
         Self {
@@ -122,6 +141,11 @@ fn head_model(head: Option<LedgerHead>) -> HeadModel {
         hash: head.hash,
         view: head.view,
     })
+}
+
+async fn read_json<T: DeserializeOwned>(store: &dyn Store, key: &StoreKey) -> Result<Option<T>, StoreError> {
+    let Some(found) = store.get(key).await? else { return Ok(None) };
+    serde_json::from_slice(&found.value).map(Some).map_err(|error| StoreError::Damaged(format!("{key}: {error}")))
 }
 
 fn json<T: Serialize>(value: &T) -> Result<Vec<u8>, StoreError> {
@@ -192,5 +216,35 @@ impl Projector {
 impl std::fmt::Debug for Projector {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.debug_struct("Projector").field("partition", &self.partition).finish_non_exhaustive()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use voting_core::seams::FencingToken;
+    use voting_core::testing::{TestChain, definition};
+
+    use super::*;
+    use crate::boards::Boards;
+    use crate::clock::SystemClock;
+    use crate::store::MemoryStore;
+
+    #[tokio::test(start_paused = true)]
+    async fn readers_see_missing_written_and_damaged_models() {
+        let (mut chain, election, partition) = (TestChain::new(4), definition(1, &["A", "B"]), PartitionId(0));
+        chain.open_election(&election, 5).unwrap();
+        let store: Arc<dyn Store> = Arc::new(MemoryStore::new(Arc::new(SystemClock::new())));
+        assert_eq!(HeadModel::read(&*store, partition).await, Ok(None));
+
+        let replica = Arc::new(Replica::new(chain.state.clone(), chain.head(), Boards::new(chain.chain())));
+        let (_lease, leading) = watch::channel(Leading { token: Some(FencingToken(1)) });
+        tokio::spawn(Projector { replica, store: Arc::clone(&store), partition, leading }.run());
+        tokio::time::sleep(WRITE_EVERY).await;
+        assert_eq!(HeadModel::read(&*store, partition).await.unwrap().unwrap().height, chain.state.height());
+        let summary = ElectionModel::read(&*store, election.id).await.unwrap().unwrap();
+        assert_eq!((summary.phase, summary.entitled, summary.voted), (Phase::Open, 5, 0));
+
+        store.put(head_key(partition).unwrap(), b"{".to_vec(), Condition::Any, None).await.unwrap();
+        assert!(matches!(HeadModel::read(&*store, partition).await, Err(StoreError::Damaged(_))));
     }
 }
