@@ -43,3 +43,7 @@ pub use node::{Node, NodeConfig, NodeHooks, NodeSeams, NodeStatus};
 pub use replica::{Committed, EntryStatus, Replica};
 pub use view::NetworkView;
 pub use voting_core::mempool;
+
+#[cfg(doctest)]
+#[doc = include_str!("../README.md")]
+struct Readme;

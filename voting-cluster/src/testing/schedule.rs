@@ -96,7 +96,7 @@ pub enum Fault {
 }
 
 impl Fault {
-    /// What kind of fault it is.
+    /// Returns the kind of this fault.
     #[must_use]
     pub const fn kind(&self) -> Kind {
         match self {

@@ -116,7 +116,7 @@ pub enum Violation {
         authority: String,
         /// The block.
         height: Height,
-        /// What is wrong with its certificate.
+        /// The cause.
         reason: NotVouched,
     },
     /// Two authorities have different blocks at one height.
