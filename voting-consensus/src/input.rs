@@ -1,4 +1,4 @@
-//! What an engine is told.
+//! The events that the host passes to the engine.
 
 use std::sync::Arc;
 
@@ -10,52 +10,52 @@ use crate::message::Message;
 /// A timer that the engine asked for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum TimerId {
-    /// No proposal has come in the current view.
+    /// Limits the wait for the current view's proposal.
     Leader,
-    /// The current view has not ended.
+    /// Limits the duration of the current view.
     View,
-    /// A block that this authority asked for has not come.
+    /// Limits the wait for requested blocks.
     CatchUp,
-    /// Time to look whether others lack something, or this authority does.
+    /// Ticks periodically, so that the engine can resend messages when finality stalls.
     Standstill,
 }
 
-/// One thing that happened.
+/// An event for [`crate::Engine::handle`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Input {
-    /// The host is ready. Once, before anything else.
+    /// The host is ready. Pass this once, before any other input.
     Start,
-    /// A message arrived. `from` is where answers go; nothing is believed on its ground.
+    /// A message arrived.
     Message {
-        /// Return address.
+        /// The address for responses. The engine does not trust it as proof of authorship.
         from: AuthorityIndex,
-        /// Decoded strictly.
+        /// The message, decoded from canonical bytes.
         message: Message,
     },
-    /// The block asked for by [`crate::Output::Build`]. The host holds the state after it.
+    /// The response to [`crate::Output::Build`]. The host holds the state after the block.
     Built {
-        /// The view it was asked for.
+        /// The view of the request.
         view: View,
         /// The block.
         block: Arc<Block>,
     },
-    /// No block can be built: the view is skipped.
+    /// The host cannot build a block, so the engine votes to skip the view.
     BuildFailed {
-        /// The view it was asked for.
+        /// The view of the request.
         view: View,
     },
-    /// Result of [`crate::Output::Validate`].
+    /// The response to [`crate::Output::Validate`].
     Validated {
-        /// Which block.
+        /// The block's hash.
         block: BlockHash,
-        /// Whether it is valid by the rules that every honest authority applies alike.
+        /// Whether the block is valid. All honest authorities must reach the same result.
         valid: bool,
-        /// Whether this authority's own judgement (its clock) lets it vote for it. Decides between this
-        /// authority's Notarize and its Skip, and on nothing else.
+        /// Whether the block's time is close enough to the local clock. Authorities may differ on this: it only decides whether
+        /// this one votes Notarize or Skip.
         timely: bool,
     },
-    /// A timer ran out.
+    /// A timer expired.
     Timer(TimerId),
-    /// Whether there is something to put into a block.
+    /// Whether the host has an entry that a block built now could contain.
     WorkAvailable(bool),
 }

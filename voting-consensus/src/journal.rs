@@ -1,4 +1,4 @@
-//! What an engine writes down before it speaks.
+//! The journal: records that must be durable before the engine sends a message.
 
 use borsh::{BorshDeserialize, BorshSerialize};
 use voting_core::block::Block;
@@ -8,21 +8,22 @@ use voting_core::ids::View;
 use voting_core::seams::JournalRecord;
 use voting_core::seams::transport::MAX_MESSAGE_BYTES;
 
-/// A record as it is written: views of different epochs may have the same number.
+/// The stored form of a record. It names the epoch, because two epochs can use the same view number.
 #[derive(Debug, BorshSerialize, BorshDeserialize)]
-pub(crate) struct Written {
+pub(crate) struct StoredRecord {
     pub(crate) epoch: u32,
     pub(crate) record: Record,
 }
 
-impl Canonical for Written {
+impl Canonical for StoredRecord {
     const TAG: &'static str = "voting/journal-record/v1";
     const MAX_BYTES: usize = MAX_MESSAGE_BYTES;
 }
 
-/// What the journal of an authority begins with whose key has never voted. An authority whose journal does not say that it is
-/// complete has lost it, and learns from the others from which view on it may vote: so an empty journal is never mistaken
-/// for a new one.
+/// Returns the record that starts the journal of a key that has never voted.
+///
+/// The record marks the journal as complete. Without it, the engine assumes that the journal was lost, and asks its peers when it
+/// may vote again. So an empty journal is never mistaken for a new one.
 #[must_use]
 pub fn first_record() -> JournalRecord {
     Record::Complete { learnt_in: None }.to_journal(0)
@@ -31,18 +32,18 @@ pub fn first_record() -> JournalRecord {
 /// One record of the journal.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
 pub(crate) enum Record {
-    /// An own vote.
+    /// A vote of this authority.
     Vote(Vote),
-    /// The payload of a block that an own vote speaks of.
+    /// A block that this authority voted for.
     Block(Block),
     /// A certificate.
     Certificate(Certificate),
-    /// Whatever this authority votes is in the journal, from its beginning on or since it has learnt what it had lost.
+    /// The journal holds every vote of this authority, except in the views that [`Record::Silent`] covers.
     Complete {
-        /// The epoch in which it has learnt that; none if nothing was ever lost.
+        /// The epoch in which the authority recovered from a lost journal, if it ever did.
         learnt_in: Option<u32>,
     },
-    /// It may have voted in views up to this one, and does not know how.
+    /// The authority may have cast votes that it has lost, so it must not vote in those views again.
     Silent {
         /// The last of those views.
         through: View,
@@ -51,13 +52,13 @@ pub(crate) enum Record {
 
 impl Record {
     pub(crate) fn to_journal(&self, epoch: u32) -> JournalRecord {
-        let bytes = Written { epoch, record: self.clone() }.to_canonical();
+        let bytes = StoredRecord { epoch, record: self.clone() }.to_canonical();
         JournalRecord { view: self.view(), bytes }
     }
 
-    /// The record, and the epoch that it is of.
+    /// Decodes a record and its epoch number.
     pub(crate) fn from_journal(record: &JournalRecord) -> Result<(u32, Self), DecodeError> {
-        let Written { epoch, record } = Written::from_canonical(&record.bytes)?;
+        let StoredRecord { epoch, record } = StoredRecord::from_canonical(&record.bytes)?;
         Ok((epoch, record))
     }
 

@@ -1,4 +1,4 @@
-//! Who leads which view.
+//! The leader of each view, under the three leader policies.
 //!
 //! * **Round robin**: leader(v) = ⌊(v − 1) / term⌋ mod n.
 //! * **Fixed**: leader(v, h) = (v − h) mod n, where h is the height of the block to be proposed. While
@@ -20,8 +20,7 @@ use voting_core::epoch::{Epoch, LeaderPolicy};
 use voting_core::ids::{AuthorityIndex, Height, View};
 use voting_core::preference::Preference;
 
-/// The authority that may propose a block of this height in this view, on a parent whose header carries this
-/// preference.
+/// Returns the authority that may propose a block of `height` in `view`. `preference` comes from the parent's header.
 #[must_use]
 pub fn leader(epoch: &Epoch, view: View, height: Height, preference: Option<&Preference>) -> AuthorityIndex {
     let n = epoch.len().max(1) as u64;

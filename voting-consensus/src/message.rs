@@ -1,4 +1,4 @@
-//! What authorities say to each other.
+//! The messages between authorities.
 
 use borsh::{BorshDeserialize, BorshSerialize};
 use voting_core::Canonical;
@@ -9,9 +9,9 @@ use voting_core::epoch::Epoch;
 use voting_core::ids::{AuthorityIndex, BlockHash, ChainId, Height, View};
 use voting_core::seams::transport::MAX_MESSAGE_BYTES;
 
-/// Finalized blocks in one answer.
+/// The maximum number of blocks in one [`Message::Blocks`].
 pub const MAX_CATCH_UP_BLOCKS: usize = 256;
-/// Skip certificates in one proposal; a longer gap is bridged by sending certificates first.
+/// The maximum number of Skip certificates in a proposal. The leader sends any others ahead of it.
 pub const MAX_PROPOSAL_SKIPS: usize = 128;
 
 /// A leader's proposal with everything that justifies it.
@@ -25,22 +25,22 @@ pub struct Proposal {
     pub parent: Option<Certificate>,
     /// Skip certificates of the views between the parent's and this one, ascending.
     pub skips: Vec<Certificate>,
-    /// Header of the parent, which says who may lead; only where leaders are elected and the parent is not genesis.
+    /// The parent's header, which determines an elected leader. Absent under other policies, and if the parent is genesis.
     pub parent_header: Option<BlockHeader>,
 }
 
-/// An authority says which view it is in.
+/// An authority's statement of its current view.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
 pub struct ViewReport {
-    /// The chain it is about.
+    /// The authority's chain.
     pub chain: ChainId,
-    /// The epoch it is in.
+    /// Its current epoch.
     pub epoch: u32,
-    /// The view it is in.
+    /// Its current view.
     pub view: View,
-    /// The question's.
+    /// The nonce of the [`Message::AskView`] request.
     pub nonce: [u8; 32],
-    /// Who says so.
+    /// The author.
     pub authority: AuthorityIndex,
 }
 
@@ -63,7 +63,7 @@ impl SignedView {
         Self { report, signature: key.sign(&report.to_tagged()) }
     }
 
-    /// The report, if the authority that it names signed it for this chain and epoch.
+    /// Returns the report if its author signed it for this chain and epoch.
     #[must_use]
     pub fn verify(&self, chain: ChainId, epoch: &Epoch) -> Option<ViewReport> {
         let author = epoch.authority(self.report.authority)?;
@@ -82,7 +82,7 @@ pub enum Message {
     Vote(Vote),
     /// A certificate.
     Certificate(Certificate),
-    /// States the sender's last final height: who is further sends its Finalize certificate.
+    /// Announces the sender's height. A peer that is ahead responds with its Finalize certificate.
     Hello {
         /// Height of the sender's last final block, 0 for none.
         height: Height,
@@ -96,19 +96,19 @@ pub enum Message {
     Blocks(Vec<FinalizedBlock>),
     /// Asks for one block that is notarized but not known to the sender.
     RequestBlock {
-        /// Which.
+        /// The block's hash.
         hash: BlockHash,
     },
-    /// The block asked for.
+    /// The response to [`Message::RequestBlock`].
     Block(Box<Block>),
     /// Asks which view the others are in: the sender has lost its journal.
     AskView {
-        /// Of this question.
+        /// A fresh value that the response must repeat.
         nonce: [u8; 32],
     },
-    /// The answer.
+    /// The response to [`Message::AskView`].
     InView {
-        /// The view, signed for this question.
+        /// The sender's view, signed together with the nonce.
         stated: Box<SignedView>,
         /// The certificate that let the authority enter it; absent only where the view is the first above a final block.
         entered: Option<Certificate>,
@@ -120,8 +120,8 @@ impl Canonical for Message {
     const MAX_BYTES: usize = MAX_MESSAGE_BYTES;
 }
 
-/// Cuts a run of blocks to what fits one message and ends in a block with its own certificate, so
-/// that the receiver can check it.
+/// Truncates `blocks` to fit one message. The last remaining block has its own certificate, so that the receiver can verify them
+/// all.
 pub fn trim_to_message(blocks: &mut Vec<FinalizedBlock>) {
     let mut bytes = 0;
     let size = |finalized: &FinalizedBlock| {

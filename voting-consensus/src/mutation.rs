@@ -1,84 +1,82 @@
-//! Defects put in on purpose, one line each at the place of the rule, to see whether the simulator notices them.
+//! The deliberate defects that mutation tests introduce, to prove that the simulator and the model checker detect them.
 //!
-//! Only tests can switch one on: without the feature `mutations` [`EngineConfig::mutated`] is a constant.
-//!
-//! [`EngineConfig::mutated`]: crate::EngineConfig
-#![cfg_attr(not(feature = "sim"), allow(dead_code, unreachable_pub, reason = "hosts other than the simulator have no use for it"))]
+//! `mutants.rs` implements the defects of the engine, and the simulator those of its host. Only a build with the feature
+//! `mutations` can enable one.
 
-/// A rule that is left out.
+/// A deliberate defect in the engine or its host.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Mutation {
     /// The disk reports writes as durable that a crash then loses.
     FsyncDropped,
-    /// An authority that finalized in a view may skip it.
+    /// An authority may vote Skip after Finalize in the same view.
     SkipAfterFinalize,
-    /// A block is taken although views between its parent's and its own have no Skip certificate.
+    /// A block may pass over views that have no Skip certificate.
     GapsIgnored,
-    /// Three of five are a quorum, and one of the five lies as twins.
+    /// The quorum is three of five, and one authority runs as twins.
     QuorumTooSmall,
-    /// Blocks are built and judged without regard to entries of unfinalized ancestors.
+    /// The host ignores the entries of unfinalized ancestors when it builds and validates blocks.
     AncestorsForgotten,
-    /// An authority that skipped a view may finalize in it.
+    /// An authority may vote Finalize after Skip in the same view.
     FinalizeAfterSkip,
-    /// A quorum is one vote less than the epoch says.
+    /// The engine's quorum is one less than the epoch's.
     QuorumOffByOne,
     /// A certificate may count the same authority twice.
     VotesCountedTwice,
-    /// Votes are counted without a look at their signature.
+    /// The signatures of votes are not verified.
     SignatureUnchecked,
-    /// Certificates are believed without a look at their signatures.
+    /// Certificates are not verified.
     CertificateUnchecked,
-    /// Certificates of the epoch before this one are taken for this one's.
+    /// Certificates of the previous epoch are accepted.
     EpochIgnored,
-    /// A block is taken whether or not its parent is notarized.
+    /// A block's parent need not be notarized.
     ParentUnchecked,
-    /// Whoever proposes is taken for the leader.
+    /// Any authority may propose.
     LeaderUnchecked,
-    /// A block that the host found invalid is voted for.
+    /// Invalid blocks get votes.
     InvalidNotarized,
-    /// A block is voted for whatever its time.
+    /// The time of a block is ignored.
     TimeUnchecked,
-    /// Blocks of a catch-up are believed without a look at their certificates.
+    /// Catch-up does not verify certificates.
     CatchUpUnverified,
-    /// Timers that ran once are never started again.
+    /// The view's timers are never restarted.
     TimerNeverRearmed,
-    /// At a standstill nothing is said again.
+    /// Nothing is resent at a standstill.
     StandstillSilent,
     /// Recovery forgets own Notarize votes.
     ReplayForgetsNotarize,
     /// Recovery forgets own Skip votes.
     ReplayForgetsSkip,
-    /// Recovery forgets own Finalize votes and the certificates that they rest on; either alone keeps it from skipping.
+    /// Recovery forgets own Finalize votes and all certificates. Either of the two alone would prevent a later Skip.
     ReplayForgetsFinalize,
-    /// Finalize votes are sent without being written down.
+    /// Finalize votes are not journalled.
     FinalizeUnwritten,
-    /// Blocks are voted for without being written down.
+    /// Blocks are not journalled with the votes for them.
     PayloadUnwritten,
     /// The journal is pruned one view too far.
     PrunedTooFar,
-    /// An authority that skips a view after it notarized is accused.
+    /// Every Skip vote is reported as evidence against its author.
     InnocentAccused,
-    /// Votes are kept however far ahead they are.
+    /// Votes are stored for views any distance ahead.
     VotesUnbounded,
     /// An authority that has lost its journal votes at once.
     LearnerVotesAtOnce,
-    /// An epoch goes on after its last block.
+    /// An epoch continues after its last block.
     EpochGoesOn,
-    /// What stands above the last block of an epoch is made final too.
+    /// The tail above an epoch's last block is committed too.
     TailFinal,
-    /// Recovery takes the records of other epochs for this one's.
+    /// Recovery replays the records of other epochs.
     ReplayMixesEpochs,
-    /// A wish to lead holds in the next epoch as well.
+    /// A leader preference still applies in the next epoch.
     PreferenceOutlivesEpoch,
-    /// Nobody who states to be further is asked for blocks.
+    /// Peers that announce a greater height are not asked for blocks.
     FurtherUnasked,
-    /// Acts that are not due yet count as work that a leader owes.
+    /// Acts that are not yet due count as work for the leader.
     EarlyActsWait,
 }
 
 impl Mutation {
-    /// All of them, in order.
+    /// All mutations, in order of declaration.
     pub const ALL: [Self; 33] = [
         Self::FsyncDropped,
         Self::SkipAfterFinalize,

@@ -1,4 +1,4 @@
-//! What an engine asks for.
+//! The actions that the engine asks its host to perform.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -12,7 +12,7 @@ use crate::evidence::Evidence;
 use crate::input::TimerId;
 use crate::message::Message;
 
-/// One thing to do.
+/// An action for the host.
 ///
 /// The host first makes every [`Output::Persist`] of a step durable, then carries out the rest in
 /// order. It may merge the records of several steps into one write, as long as nothing of those steps
@@ -28,21 +28,20 @@ pub enum Output {
     },
     /// Send to one authority.
     Send {
-        /// To whom.
+        /// The recipient.
         to: AuthorityIndex,
-        /// What.
+        /// The message.
         message: Message,
     },
     /// Send to all other authorities.
     Broadcast(Message),
-    /// Seal a block on top of a parent whose state the host holds. Whatever was asked for an earlier
-    /// view is no longer wanted.
+    /// Build a block on a parent whose state the host holds. This cancels any request for an earlier view.
     Build {
         /// The view to propose in.
         view: View,
         /// The block to build on.
         parent: Parent,
-        /// Too much is unfinalized: the block must have no entries.
+        /// Whether the block must be empty, because too many blocks are waiting for finality.
         empty: bool,
     },
     /// Check a block whose parent's state the host holds, and keep the state after it.
@@ -50,16 +49,16 @@ pub enum Output {
         /// The block.
         block: Arc<Block>,
     },
-    /// Start a timer, or start it anew.
+    /// Start or restart a timer.
     SetTimer {
-        /// Which.
+        /// The timer.
         timer: TimerId,
-        /// How long it runs.
+        /// The time until it expires.
         after: Duration,
     },
     /// Stop a timer.
     CancelTimer {
-        /// Which.
+        /// The timer.
         timer: TimerId,
     },
     /// A block is final. In order of height, without gaps, each height once per process. The host may
@@ -67,20 +66,20 @@ pub enum Output {
     Commit(FinalizedBlock),
     /// Read finalized blocks from the ledger and send them to an authority that lacks them.
     ReadBlocks {
-        /// To whom.
+        /// The recipient.
         to: AuthorityIndex,
         /// The first height wanted.
         from: Height,
     },
     /// An authority contradicted itself.
     Evidence(Evidence),
-    /// A quorum certified a block that does not descend from what is final here: more authorities lie
-    /// than the quorum rule tolerates. The host stops and keeps the certificate as evidence.
+    /// A quorum finalized a block that conflicts with the local ledger, so more authorities lie than the quorum tolerates. The
+    /// host stops, and stores the certificate as evidence.
     Conflict(Certificate),
 }
 
 impl Output {
-    /// Place in the order that a step's outputs are carried out in.
+    /// Returns the sort key that orders the outputs of one step.
     pub(crate) const fn rank(&self) -> u8 {
         match self {
             Self::Persist(_) | Self::Prune { .. } => 0,

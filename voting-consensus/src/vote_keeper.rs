@@ -1,7 +1,6 @@
-//! Counts the votes of one view.
+//! Collects the votes of one view into certificates.
 //!
-//! One vote per authority and kind is kept, so memory is bounded by the number of authorities; a
-//! second, different one is evidence and is not counted.
+//! Only the first vote of each authority and kind is stored, so the number of authorities bounds the memory.
 
 use std::collections::BTreeMap;
 
@@ -11,7 +10,7 @@ use voting_core::ids::AuthorityIndex;
 
 use crate::evidence::Evidence;
 
-/// Votes of one view, each verified before it comes here.
+/// The verified votes of one view.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct VoteKeeper {
     notarize: BTreeMap<AuthorityIndex, Vote>,
@@ -20,33 +19,22 @@ pub(crate) struct VoteKeeper {
     accused: Vec<AuthorityIndex>,
 }
 
-/// What counting a vote led to.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(crate) struct Counted {
-    /// A quorum is complete.
-    pub(crate) certificate: Option<Certificate>,
-    /// The author contradicted itself; reported once per author.
-    pub(crate) evidence: Option<Evidence>,
-}
-
 impl VoteKeeper {
-    /// The counted vote of this author that says the same.
-    pub(crate) fn counted(&self, vote: &Vote) -> Option<&Vote> {
+    /// Returns the stored vote with the same author and statement.
+    pub(crate) fn get(&self, vote: &Vote) -> Option<&Vote> {
         self.of_kind(&vote.statement).get(&vote.authority).filter(|known| known.statement == vote.statement)
     }
 
-    /// Counts a verified vote.
-    pub(crate) fn count(&mut self, vote: Vote, epoch: &Epoch) -> Counted {
-        let evidence = self.contradiction(&vote).filter(|_| !self.accused.contains(&vote.authority));
-        if evidence.is_some() {
+    /// Adds a verified vote. Returns the certificate if the vote completes a quorum.
+    pub(crate) fn add(&mut self, vote: Vote, epoch: &Epoch) -> Option<Certificate> {
+        if self.contradiction(&vote).is_some() && !self.is_accused(vote.authority) {
             self.accused.push(vote.authority);
         }
-        // A vote that contradicts another is still its author's: where it completes a quorum, nobody else may come to do so.
-        let certificate = if self.keep(vote) { self.completed_by(&vote, epoch) } else { None };
-        Counted { certificate, evidence }
+        // A contradictory vote must be able to complete the quorum too. Once it is stored, no later vote would.
+        if self.insert(vote) { self.completed_by(&vote, epoch) } else { None }
     }
 
-    /// The certificate for what a vote says, if it is the one that completes the quorum.
+    /// Returns a certificate if `vote` completes the quorum for its statement.
     fn completed_by(&self, vote: &Vote, epoch: &Epoch) -> Option<Certificate> {
         let same: Vec<Vote> =
             self.of_kind(&vote.statement).values().filter(|known| known.statement == vote.statement).copied().collect();
@@ -54,7 +42,7 @@ impl VoteKeeper {
         if same.len() == usize::from(epoch.quorum) { Certificate::from_votes(same, epoch).ok() } else { None }
     }
 
-    /// Authorities with a Skip vote.
+    /// Whether the authority has voted Skip.
     pub(crate) fn skipped_by(&self, authority: AuthorityIndex) -> bool {
         self.skip.contains_key(&authority)
     }
@@ -64,20 +52,20 @@ impl VoteKeeper {
         self.accused.contains(&authority)
     }
 
-    /// The votes kept, by kind: Notarize, Skip, Finalize, each ascending by author.
+    /// Returns the Notarize, Skip and Finalize votes, each sorted by author.
     #[cfg(feature = "testing")]
-    pub(crate) fn kept(&self) -> (impl Iterator<Item = &Vote>, impl Iterator<Item = &Vote>, impl Iterator<Item = &Vote>) {
+    pub(crate) fn by_kind(&self) -> (impl Iterator<Item = &Vote>, impl Iterator<Item = &Vote>, impl Iterator<Item = &Vote>) {
         (self.notarize.values(), self.skip.values(), self.finalize.values())
     }
 
-    /// Who was caught, in the order of the catching.
+    /// Returns the authorities that contradicted themselves, in order of detection.
     #[cfg(feature = "testing")]
     pub(crate) fn accused(&self) -> &[AuthorityIndex] {
         &self.accused
     }
 
-    /// Keeps the first vote of an author and kind; false if there was one.
-    fn keep(&mut self, vote: Vote) -> bool {
+    /// Stores the vote unless its author already has one of this kind. Returns whether it was stored.
+    fn insert(&mut self, vote: Vote) -> bool {
         let kind = match vote.statement {
             Statement::Notarize { .. } => &mut self.notarize,
             Statement::Skip { .. } => &mut self.skip,
@@ -96,7 +84,8 @@ impl VoteKeeper {
         }
     }
 
-    fn contradiction(&self, vote: &Vote) -> Option<Evidence> {
+    /// Returns evidence if `vote` contradicts a stored vote of its author.
+    pub(crate) fn contradiction(&self, vote: &Vote) -> Option<Evidence> {
         [&self.notarize, &self.skip, &self.finalize]
             .into_iter()
             .filter_map(|kind| kind.get(&vote.authority))

@@ -10,4 +10,5 @@ mod machines;
 mod model;
 mod mutations;
 mod peer;
+mod rules;
 mod simulation;

@@ -1,4 +1,4 @@
-//! Getting what this authority lacks, and giving others what they lack.
+//! Catch-up: requests missing blocks from peers, and serves their requests.
 //!
 //! A Finalize certificate authenticates its block and, through parent hashes, every block before it.
 //! So an authority that is behind needs one certificate to know where to go, and can take the blocks
@@ -8,30 +8,28 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use voting_core::block::{Block, FinalizedBlock};
-use voting_core::certificate::Certificate;
 use voting_core::ids::{AuthorityIndex, BlockHash, Height};
 
 use super::Engine;
 use crate::input::TimerId;
 use crate::message::{MAX_CATCH_UP_BLOCKS, Message};
-use crate::mutation::Mutation;
 use crate::output::Output;
 
 /// An unanswered request goes to the next authority after this long.
-const RETRY_AFTER: Duration = Duration::from_millis(250);
+const REQUEST_TIMEOUT: Duration = Duration::from_millis(250);
 
-/// Whom to ask.
+/// The state that decides which peer gets the next request.
 #[derive(Debug, Clone, Default)]
 pub(super) struct CatchUp {
-    /// A request is under way.
+    /// Whether a request is in flight.
     waiting: bool,
-    /// Who spoke of something unknown, and therefore has it.
+    /// The peer that last sent a new certificate. It probably has the block.
     preferred: Option<AuthorityIndex>,
-    /// Otherwise in turn.
+    /// The round-robin position, used when no peer is preferred.
     turn: u16,
-    /// Who states to be further than this authority, and how far. Nothing proves it but the blocks.
+    /// The peers that claim a greater height. Only their blocks can prove the claim.
     ahead: BTreeMap<AuthorityIndex, Height>,
-    /// Which of them was asked last.
+    /// The peer from `ahead` that got the last request.
     asked: Option<AuthorityIndex>,
 }
 
@@ -40,35 +38,31 @@ impl CatchUp {
         self.preferred = Some(authority);
     }
 
-    /// The next of those who state to be further: each in turn, so that nobody who makes it up keeps others from being asked.
+    /// Returns the next peer that claims to be ahead. They take turns, so that a false claim cannot starve the others.
     fn next_ahead(&mut self) -> Option<AuthorityIndex> {
         let after = self.asked.map_or(0, |asked| asked.0.saturating_add(1));
         let next = self.ahead.range(AuthorityIndex(after)..).chain(&self.ahead).next().map(|(authority, _)| *authority);
         self.asked = next.or(self.asked);
         next
     }
-
-    /// Whoever was asked has not shown what it stated.
-    fn disbelieve(&mut self, authority: Option<AuthorityIndex>) {
-        authority.map(|authority| self.ahead.remove(&authority));
-    }
 }
 
 impl Engine {
-    /// Asks one authority for what is missing, if anything is and no request is under way.
+    /// Requests missing blocks from one peer, unless a request is in flight.
     pub(super) fn request_missing(&mut self) {
         if self.catch_up.waiting {
             return;
         }
         let head = self.head.height;
         self.catch_up.ahead.retain(|_, height| *height > head);
-        let (behind, unknown) = self.missing();
+        let unknown = self.missing_block();
         let ahead = self.catch_up.next_ahead();
-        if !behind && unknown.is_none() && ahead.is_none() {
+        // A target is left only while blocks are missing to commit it.
+        let behind = self.target.is_some() || ahead.is_some();
+        if !behind && unknown.is_none() {
             return;
         }
         let Some(to) = ahead.or_else(|| self.next_peer()) else { return };
-        let behind = behind || ahead.is_some();
         self.catch_up.waiting = true;
         if behind {
             self.out.push(Output::Send { to, message: Message::RequestBlocks { from: self.head.height.next() } });
@@ -76,26 +70,26 @@ impl Engine {
         if let Some(hash) = unknown {
             self.out.push(Output::Send { to, message: Message::RequestBlock { hash } });
         }
-        self.set_timer(TimerId::CatchUp, RETRY_AFTER);
+        self.set_timer(TimerId::CatchUp, REQUEST_TIMEOUT);
     }
 
-    /// Nobody answered: ask the next.
+    /// Abandons an unanswered request, so that the next peer gets one.
     pub(super) fn on_catch_up_timer(&mut self) {
         self.catch_up.waiting = false;
         self.catch_up.preferred = None;
-        self.catch_up.disbelieve(self.catch_up.asked);
+        if let Some(peer) = self.catch_up.asked {
+            self.catch_up.ahead.remove(&peer);
+        }
     }
 
-    /// Whether final blocks are missing, and the lowest single block that is certified and unknown.
-    fn missing(&self) -> (bool, Option<BlockHash>) {
-        let behind = self.target.is_some(); // otherwise it would have been committed
+    /// Returns an unknown block that is certified, or is the ancestor of a certified block.
+    fn missing_block(&self) -> Option<BlockHash> {
         let certified = self.target.iter().filter_map(|target| target.statement.block());
         let notarized = self.views.values().filter_map(|state| state.notarized());
-        let unknown = certified.chain(notarized).find_map(|hash| self.first_unknown(hash));
-        (behind, unknown)
+        certified.chain(notarized).find_map(|hash| self.first_unknown(hash))
     }
 
-    /// The first ancestor that is not known, the block itself included.
+    /// Returns the first unknown block on the path from `hash` down to the head.
     fn first_unknown(&self, mut hash: BlockHash) -> Option<BlockHash> {
         while hash != self.head.hash {
             match self.blocks.get(&hash) {
@@ -121,54 +115,53 @@ impl Engine {
         Some(AuthorityIndex((after + self.catch_up.turn) % n))
     }
 
-    /// Finalized blocks. Believed as far as certificates and parent hashes carry.
+    /// Commits the blocks that a peer proves final. If there are none, forgets the peer's claim to be ahead.
     pub(super) fn on_blocks(&mut self, from: AuthorityIndex, blocks: Vec<FinalizedBlock>) {
         if blocks.len() > MAX_CATCH_UP_BLOCKS {
             return;
         }
         self.catch_up.waiting = false;
+        let chain = self.proven_chain(blocks);
+        if chain.is_empty() {
+            self.catch_up.ahead.remove(&from);
+        } else {
+            self.commit(chain);
+        }
+    }
+
+    /// Returns the longest run of `blocks` that extends the head within this epoch, and ends in a proof of finality.
+    fn proven_chain(&self, blocks: Vec<FinalizedBlock>) -> Vec<FinalizedBlock> {
         let (mut parent, mut height) = (self.head.hash, self.head.height);
-        let (mut chain, mut certain) = (Vec::new(), 0);
+        let (mut chain, mut proven_len) = (Vec::new(), 0);
         for mut finalized in blocks.into_iter().skip_while(|finalized| finalized.block.header.height <= self.head.height) {
-            let (header, hash) = (&finalized.block.header, finalized.block.hash());
-            let is_next = header.parent.hash == parent && header.height == height.next();
-            if !is_next || header.chain != self.config.chain || header.epoch != self.config.epoch.number {
+            let header = &finalized.block.header;
+            if header.parent.hash != parent || header.height != height.next() || !self.is_in_epoch(header) {
                 break;
             }
-            (parent, height) = (hash, header.height);
-            let ends = header.successor.is_some();
-            let vouches = |certificate: &&Certificate| {
-                self.config.is_certain(certificate) || self.config.mutated(Mutation::CatchUpUnverified)
-            };
-            let is_certain = finalized.proof().filter(vouches).is_some();
-            if !is_certain {
+            (parent, height) = (finalized.block.hash(), header.height);
+            let is_last = header.successor.is_some();
+            if self.rules.proves_finality(&self.config, &finalized) {
+                proven_len = chain.len() + 1;
+            } else {
                 finalized.certificate = None;
                 finalized.tail.clear();
             }
             chain.push(finalized);
-            if is_certain {
-                certain = chain.len();
-            }
-            if ends {
-                break; // what follows is for others to decide
+            if is_last {
+                break; // the next epoch's engine verifies the rest
             }
         }
-        chain.truncate(certain);
-        if chain.is_empty() {
-            self.catch_up.disbelieve(Some(from));
-        } else {
-            self.commit(chain);
-            self.progressed();
-        }
+        chain.truncate(proven_len);
+        chain
     }
 
-    /// A single block that was asked for.
+    /// Accepts a single block, if it is the one that the engine is missing.
     pub(super) fn on_block(&mut self, block: Block) {
         let (hash, header) = (block.hash(), &block.header);
-        if header.chain != self.config.chain || header.epoch != self.config.epoch.number || header.view <= self.head.view {
+        if !self.is_in_epoch(header) || header.view <= self.head.view {
             return;
         }
-        if self.missing().1 == Some(hash) {
+        if self.missing_block() == Some(hash) {
             self.catch_up.waiting = false;
             self.insert_block(hash, block);
         }
@@ -187,12 +180,12 @@ impl Engine {
         }
     }
 
-    /// Someone states how far they are. Whoever is further says so, and whoever is not asks for the blocks, which prove
-    /// themselves: certificates of an epoch that this authority has not come to yet would not.
+    /// Helps a peer that is behind, or remembers to request blocks from one that is ahead. A certificate would not do instead of
+    /// the blocks: it may belong to an epoch that this node has not reached.
     pub(super) fn on_hello(&mut self, from: AuthorityIndex, height: Height) {
         if height < self.head.height {
-            self.help(from);
-        } else if height > self.head.height && !self.config.mutated(Mutation::FurtherUnasked) {
+            self.send_head(from);
+        } else if self.rules.peer_is_ahead(self.head, height) {
             self.catch_up.ahead.insert(from, height);
         }
     }

@@ -1,46 +1,53 @@
-//! Certificates, and what becomes final by them.
+//! Certificates: verifies and stores them, and commits the blocks that they make final.
 
 use voting_core::block::FinalizedBlock;
 use voting_core::certificate::{Certificate, Statement};
 use voting_core::ids::AuthorityIndex;
+use voting_core::seams::LedgerHead;
 
 use super::Engine;
+use crate::input::TimerId;
 use crate::journal::Record;
-use crate::mutation::Mutation;
 use crate::output::Output;
 
 impl Engine {
-    /// A certificate from another authority, from any distance ahead.
+    /// Handles a peer's certificate, which may be for a view any distance ahead.
     pub(super) fn on_certificate(&mut self, from: AuthorityIndex, certificate: Certificate) {
         let view = certificate.statement.view();
         if view <= self.head.view {
             if view < self.head.view {
-                self.help(from);
+                self.send_head(from);
             }
             return;
         }
-        let known = self.views.get_mut(&view).is_some_and(|state| state.slot(&certificate.statement).is_some());
-        if known || !self.config.is_certain(&certificate) {
-            return;
+        if !self.has_certificate(&certificate.statement) && self.rules.certificate_is_valid(&self.config, &certificate) {
+            self.add_certificate(certificate);
+            self.catch_up.prefer(from);
         }
-        self.keep_certificate(certificate);
-        self.catch_up.prefer(from);
     }
 
-    /// Journals and notes a verified certificate.
-    pub(super) fn keep_certificate(&mut self, certificate: Certificate) {
-        let view = certificate.statement.view();
-        let slot = self.views.entry(view).or_default().slot(&certificate.statement);
-        if slot.is_some() {
-            return;
+    /// Journals and stores a verified certificate, unless its view already has one of that kind.
+    pub(super) fn add_certificate(&mut self, certificate: Certificate) {
+        if !self.has_certificate(&certificate.statement) {
+            self.changes += 1;
+            self.persist(&Record::Certificate(certificate.clone()));
+            self.store_certificate(certificate);
         }
-        *slot = Some(certificate.clone());
-        self.changes += 1;
-        self.persist(&Record::Certificate(certificate.clone()));
-        let is_finalize = matches!(certificate.statement, Statement::Finalize { .. });
-        if is_finalize && self.target.as_ref().is_none_or(|target| target.statement.view() < view) {
-            self.target = Some(certificate);
+    }
+
+    fn has_certificate(&mut self, statement: &Statement) -> bool {
+        self.views.get_mut(&statement.view()).is_some_and(|state| state.slot(statement).is_some())
+    }
+
+    /// Stores a certificate in memory. The highest Finalize certificate becomes the target of [`Self::try_commit`].
+    pub(super) fn store_certificate(&mut self, certificate: Certificate) {
+        let statement = certificate.statement;
+        if let Statement::Finalize { view, .. } = statement
+            && self.target.as_ref().is_none_or(|target| target.statement.view() < view)
+        {
+            self.target = Some(certificate.clone());
         }
+        *self.views.entry(statement.view()).or_default().slot(&statement) = Some(certificate);
     }
 
     /// Commits the block of the highest Finalize certificate with all its ancestors, if they are known.
@@ -54,9 +61,7 @@ impl Engine {
             let certificate = self.views.get(&header.view).and_then(|state| state.finalization.clone());
             let own = certificate.filter(|certificate| certificate.statement.block() == Some(hash));
             chain.push(FinalizedBlock { block: known.block.as_ref().clone(), certificate: own, tail: Vec::new() });
-            if header.parent.view < self.head.view || (header.parent.view == self.head.view && header.parent.hash != self.head.hash)
-            {
-                // Final, and not above what is final here: the assumption on liars is broken.
+            if self.rules.conflicts_with_head(self.head, header.parent) {
                 let conflicting = self.target.take();
                 self.out.extend(conflicting.map(Output::Conflict));
                 return;
@@ -64,25 +69,42 @@ impl Engine {
             hash = header.parent.hash;
         }
         chain.reverse();
-        if !self.config.mutated(Mutation::TailFinal) {
-            cut_at_end_of_epoch(&mut chain);
-        }
-        self.commit(chain);
-        self.progressed();
+        self.commit(self.rules.blocks_to_commit(chain));
     }
-}
 
-/// What stands above the last block of an epoch makes it final, and is not final itself: its headers, up to the first
-/// with a certificate, are that block's proof.
-fn cut_at_end_of_epoch(chain: &mut Vec<FinalizedBlock>) {
-    let Some(at) = chain.iter().position(|finalized| finalized.block.header.successor.is_some()) else { return };
-    let above = chain.split_off(at + 1);
-    let Some(last) = chain.last_mut().filter(|last| last.certificate.is_none()) else { return };
-    for finalized in above {
-        last.tail.push(finalized.block.header);
-        if finalized.certificate.is_some() {
-            last.certificate = finalized.certificate;
-            break;
+    /// Commits consecutive blocks, lowest first, and drops the state that they make obsolete.
+    pub(super) fn commit(&mut self, blocks: Vec<FinalizedBlock>) {
+        for finalized in blocks {
+            let header = &finalized.block.header;
+            debug_assert_eq!(header.parent.hash, self.head.hash, "blocks are committed without gaps");
+            self.head = LedgerHead::of(header);
+            self.head_header = Some(header.clone());
+            if finalized.certificate.is_some() {
+                self.head_certificate.clone_from(&finalized.certificate);
+            }
+            self.out.push(Output::Commit(finalized));
+            self.changes += 1;
         }
+        let head = self.head;
+        self.views.retain(|view, _| *view > head.view);
+        self.blocks.retain(|_, known| known.block.header.view > head.view && known.block.header.height > head.height);
+        if self.target.as_ref().is_some_and(|target| target.statement.view() <= head.view) {
+            self.target = None;
+        }
+        if self.head_header.as_ref().is_some_and(|header| self.rules.ends_epoch(header)) {
+            self.end_epoch();
+        }
+        self.out.push(Output::Prune { below: self.rules.prune_below(head) });
+        self.reset_view_timers();
+    }
+
+    /// Stops the engine after the epoch's last block.
+    fn end_epoch(&mut self) {
+        self.reset_view_timers();
+        self.out.extend([TimerId::CatchUp, TimerId::Standstill].map(|timer| Output::CancelTimer { timer }));
+        self.views.clear();
+        self.blocks.clear();
+        self.target = None;
+        self.ended = true;
     }
 }

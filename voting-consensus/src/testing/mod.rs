@@ -2,4 +2,16 @@
 
 pub mod fuzz;
 
-pub use crate::engine::essence::{BlockEssence, Essence, ViewEssence};
+pub use crate::engine::snapshot::{BlockSnapshot, EngineSnapshot, ViewSnapshot};
+
+/// The former name of [`EngineSnapshot`].
+#[deprecated(note = "renamed to `EngineSnapshot`")]
+pub type Essence = EngineSnapshot;
+
+/// The former name of [`ViewSnapshot`].
+#[deprecated(note = "renamed to `ViewSnapshot`")]
+pub type ViewEssence = ViewSnapshot;
+
+/// The former name of [`BlockSnapshot`].
+#[deprecated(note = "renamed to `BlockSnapshot`")]
+pub type BlockEssence = BlockSnapshot;

@@ -19,7 +19,7 @@
 use std::collections::BTreeSet;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
-use voting_consensus::testing::{Essence, ViewEssence};
+use voting_consensus::testing::{EngineSnapshot, ViewSnapshot};
 use voting_core::certificate::Statement;
 use voting_core::epoch::Epoch;
 use voting_core::ids::AuthorityIndex;
@@ -30,10 +30,10 @@ use super::setup::{QUORUM, Setup};
 use super::words::Step;
 
 /// Drops what the future does not depend on.
-pub(crate) fn canonical(mut essence: Essence, setup: &Setup, epoch: &Epoch) -> Essence {
-    let (current, liar) = (essence.view, AuthorityIndex(setup.liar));
-    essence.views.retain(|state| state.view.0 <= setup.views);
-    for state in &mut essence.views {
+pub(crate) fn canonical(mut snapshot: EngineSnapshot, setup: &Setup, epoch: &Epoch) -> EngineSnapshot {
+    let (current, liar) = (snapshot.view, AuthorityIndex(setup.liar));
+    snapshot.views.retain(|state| state.view.0 <= setup.views);
+    for state in &mut snapshot.views {
         let passed = state.view < current;
         let leaders = setup.leaders(epoch, state.view.0);
         let leads = |author: &AuthorityIndex| leaders.contains(&author.0);
@@ -48,26 +48,26 @@ pub(crate) fn canonical(mut essence: Essence, setup: &Setup, epoch: &Epoch) -> E
             state.asked_to_build = false;
         }
     }
-    for state in &essence.views {
+    for state in &snapshot.views {
         let beside = |hash: &_| state.notarization.is_some_and(|notarized| notarized != *hash);
-        essence.blocks.retain(|known| known.view != state.view || !beside(&known.hash));
+        snapshot.blocks.retain(|known| known.view != state.view || !beside(&known.hash));
     }
-    essence.views.retain(|state| *state != ViewEssence { view: state.view, ..ViewEssence::default() });
-    essence
+    snapshot.views.retain(|state| *state != ViewSnapshot { view: state.view, ..ViewSnapshot::default() });
+    snapshot
 }
 
 /// What the rules say of one authority alone.
-pub(crate) fn faults(machine: &Machine, essence: &Essence, recovered: &Essence) -> Faults {
+pub(crate) fn faults(machine: &Machine, snapshot: &EngineSnapshot, recovered: &EngineSnapshot) -> Faults {
     Faults {
         accuses: machine.accuses,
         conflict: machine.conflict,
         forgets: machine.said.iter().any(|said| said.view() > recovered.head.1 && !remembers(recovered, said)),
-        overlooks: essence.views.iter().any(overlooks),
+        overlooks: snapshot.views.iter().any(overlooks),
     }
 }
 
 /// Whether a vote is known after a restart, with the block that it speaks of.
-fn remembers(recovered: &Essence, said: &Statement) -> bool {
+fn remembers(recovered: &EngineSnapshot, said: &Statement) -> bool {
     let has = |block| recovered.blocks.iter().any(|known| known.hash == block);
     recovered.views.iter().find(|state| state.view == said.view()).is_some_and(|state| match *said {
         Statement::Notarize { block, .. } => state.my_notarize == Some(block) && has(block),
@@ -77,7 +77,7 @@ fn remembers(recovered: &Essence, said: &Statement) -> bool {
 }
 
 /// Whether votes of a quorum are kept for one statement that has no certificate.
-fn overlooks(state: &ViewEssence) -> bool {
+fn overlooks(state: &ViewSnapshot) -> bool {
     let quorum = QUORUM as usize;
     let has = |kept: &[(AuthorityIndex, _)], block| kept.iter().filter(|(_, other)| *other == block).count() >= quorum;
     let notarized = state.notarize.iter().any(|(_, block)| has(&state.notarize, *block)) && state.notarization.is_none();
@@ -104,7 +104,7 @@ fn mirrored(mut local: Local, (one, other): (AuthorityIndex, AuthorityIndex)) ->
         author if author == other => one,
         author => author,
     };
-    for state in local.essence.views.iter_mut().chain(&mut local.recovered.views) {
+    for state in local.snapshot.views.iter_mut().chain(&mut local.recovered.views) {
         let pairs = |kept: &BTreeSet<_>| kept.iter().map(|(author, block)| (swap(*author), *block)).collect::<BTreeSet<_>>();
         for kept in [&mut state.notarize, &mut state.finalize] {
             *kept = pairs(&kept.iter().copied().collect()).into_iter().collect();

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use voting_consensus::testing::Essence;
+use voting_consensus::testing::EngineSnapshot;
 use voting_consensus::{Engine, Evidence, Input, Message, Output};
 use voting_core::block::{FinalizedBlock, Parent};
 use voting_core::certificate::Statement;
@@ -29,9 +29,9 @@ pub(crate) struct Faults {
 /// the rules ask about them.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct Local {
-    pub(crate) essence: Essence,
+    pub(crate) snapshot: EngineSnapshot,
     /// What would be left after a crash.
-    pub(crate) recovered: Essence,
+    pub(crate) recovered: EngineSnapshot,
     pub(crate) wanted: Option<(View, BlockHash)>,
     pub(crate) said: BTreeSet<Statement>,
     /// Blocks proposed, with what each proposal brings along: whether its parent is proved by a Finalize certificate.

@@ -273,8 +273,8 @@ impl Table {
         let setup = &self.setup;
         let view = machine.engine.view();
         machine.wanted = machine.wanted.filter(|(wanted, _)| *wanted == view && view.0 <= setup.views);
-        let essence = machine.engine.essence();
-        let recovered = self.recovered(&machine).essence();
+        let snapshot = machine.engine.snapshot();
+        let recovered = self.recovered(&machine).snapshot();
         let may_lead = (1..=setup.views).any(|view| setup.leaders(&self.epoch, view).contains(&machine.me.0));
         let proposed = machine.proposals.iter().map(|message| key_of(message).expect("only proposals are kept"));
         let local = Local {
@@ -282,9 +282,9 @@ impl Table {
             said: machine.said.clone(),
             proposed: proposed.collect(),
             commits: machine.blocks.iter().map(|finalized| finalized.block.hash()).collect(),
-            faults: faults(&machine, &essence, &recovered),
+            faults: faults(&machine, &snapshot, &recovered),
             starts: if may_lead { machine.starts } else { 1 },
-            essence: canonical(essence, setup, &self.epoch),
+            snapshot: canonical(snapshot, setup, &self.epoch),
             recovered: canonical(recovered, setup, &self.epoch),
         };
         let prints = prints(&local, self.alike);
@@ -344,7 +344,7 @@ impl Names {
     }
 
     fn describe(&mut self, number: u32, machine: Machine, local: Local, prints: (u64, u64)) -> Node {
-        let view = local.essence.view;
+        let view = local.snapshot.view;
         let mut said: Vec<Word> = local.said.iter().filter_map(|statement| self.word(statement)).collect();
         said.sort_unstable();
         let proposals = machine.proposals.iter().filter_map(|message| {
@@ -364,18 +364,18 @@ impl Names {
 
     /// The lowest unknown ancestor of each certified block.
     fn missing(&self, local: &Local) -> Vec<BlockName> {
-        let certified = local.essence.views.iter().flat_map(|state| [state.notarization, state.finalization]).flatten();
+        let certified = local.snapshot.views.iter().flat_map(|state| [state.notarization, state.finalization]).flatten();
         let unknown = |mut hash: BlockHash| {
-            while hash != local.essence.head.2 {
+            while hash != local.snapshot.head.2 {
                 let name = self.by_hash.get(&hash)?;
-                if local.essence.blocks.iter().all(|known| known.hash != hash) {
+                if local.snapshot.blocks.iter().all(|known| known.hash != hash) {
                     return Some(*name);
                 }
                 hash = self.blocks.get(usize::from(name.number) - 1)?.1.header.parent.hash;
             }
             None
         };
-        let mut missing: Vec<BlockName> = certified.chain(local.essence.target).filter_map(unknown).collect();
+        let mut missing: Vec<BlockName> = certified.chain(local.snapshot.target).filter_map(unknown).collect();
         missing.sort_unstable();
         missing.dedup();
         missing

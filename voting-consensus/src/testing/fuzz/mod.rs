@@ -12,7 +12,7 @@ use voting_core::testing::fuzz::{Target, one_spelling};
 
 use crate::config::{EngineConfig, OBSERVER};
 use crate::engine::Engine;
-use crate::journal::{Record, Written};
+use crate::journal::{Record, StoredRecord};
 use crate::message::{Message, ViewReport};
 
 /// Every target of this crate.
@@ -30,7 +30,7 @@ pub fn message(data: &[u8]) {
 
 /// A record of a journal: an engine starts from it or refuses it, and starts from nothing else.
 pub fn journal(data: &[u8]) {
-    let written = one_spelling::<Written>(data);
+    let written = one_spelling::<StoredRecord>(data);
     let record = JournalRecord { view: View(u64::MAX), bytes: data.to_vec() };
     let (key, epoch) = host::authority(host::ME);
     let config = EngineConfig::new(host::CHAIN, epoch.clone(), host::ME, key.clone());
@@ -38,7 +38,7 @@ pub fn journal(data: &[u8]) {
     assert!(written.is_some() || started.is_err(), "what cannot be read is no journal");
     let observer = EngineConfig::new(host::CHAIN, epoch, OBSERVER, key);
     drop(Engine::recover(observer, None, std::slice::from_ref(&record)));
-    if let Some(Written { epoch, record }) = written {
+    if let Some(StoredRecord { epoch, record }) = written {
         let again = record.to_journal(epoch);
         assert_eq!(again.bytes, data);
         assert_eq!(Record::from_journal(&again), Ok((epoch, record)));

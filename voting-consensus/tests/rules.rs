@@ -1,0 +1,17 @@
+//! Checks that the protocol's page and the engine name the same rules.
+
+const PAGE: &str = include_str!("../../docs/consensus.md");
+const SOURCE: &str = include_str!("../src/engine/rules.rs");
+
+/// Returns the text between `prefix` and `end`, for each line that starts with `prefix`.
+fn names<'a>(text: &'a str, prefix: &str, end: char) -> Vec<&'a str> {
+    text.lines().filter_map(|line| line.strip_prefix(prefix)?.split(end).next()).collect()
+}
+
+#[test]
+fn the_page_lists_every_rule_in_order() {
+    let section = PAGE.split("\n## ").find(|section| section.starts_with("Rules\n")).expect("the page has a section `Rules`");
+    let implemented = names(SOURCE, "    fn ", '(');
+    assert!(!implemented.is_empty());
+    assert_eq!(names(section, "| `", '`'), implemented, "left: docs/consensus.md; right: engine/rules.rs");
+}
