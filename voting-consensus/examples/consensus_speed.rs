@@ -1,8 +1,7 @@
-//! What consensus itself costs, and what a leader's death does:
+//! Measures the engine's throughput, and the time to replace a dead leader:
 //! `cargo run --release -p voting-consensus --features sim --example consensus_speed [SEEDS]`.
 //!
-//! Blocks are empty, messages arrive at once, nothing is written: what is left is the engine, signatures, and who says what to whom.
-//! One thread. The deaths happen in the simulator, on simulated time.
+//! Throughput is measured on one thread, with empty blocks, instant delivery and no disk. Failover is measured in simulated time.
 
 #![allow(clippy::print_stdout, clippy::disallowed_methods, reason = "it prints figures, and measures time")]
 
@@ -21,10 +20,10 @@ use voting_core::ids::{AuthorityIndex, ChainId, Digest, Height, View};
 use voting_core::time::Timestamp;
 
 const CHAIN: ChainId = ChainId([1; 32]);
-/// Authorities, and blocks to be made final by them.
+/// The numbers of authorities and of blocks in each throughput run.
 const SIZES: [(usize, u64); 4] = [(4, 2_000), (7, 1_000), (16, 200), (31, 50)];
-/// Authorities of networks in which leaders die.
-const BEREAVED: [usize; 4] = [4, 7, 16, 31];
+/// The network sizes for the failover runs.
+const FAILOVER_SIZES: [usize; 4] = [4, 7, 16, 31];
 
 fn main() {
     let seeds: u64 = std::env::args().nth(1).map_or(1_000, |seeds| seeds.parse().expect("SEEDS is a number"));
@@ -33,7 +32,7 @@ fn main() {
         "authorities", "quorum", "messages", "bytes", "inputs", "steps/s", "blocks/s"
     );
     for (n, blocks) in SIZES {
-        for (what, verifier) in [("", Arc::new(VerifyEach) as Arc<dyn VerifyVote>), (" unverified", Arc::new(Trust))] {
+        for (what, verifier) in [("", Arc::new(VerifyEach) as Arc<dyn VerifyVote>), (" unverified", Arc::new(AcceptAll))] {
             let mut cluster = Cluster::new(n, verifier);
             let started = Instant::now();
             cluster.run(blocks);
@@ -60,7 +59,7 @@ fn deaths(seeds: u64) {
         "from a leader's death to the next leader's first final block, {seeds} seeds, messages take 1 to {FAILOVER_DELAY_MS} ms"
     );
     println!("{:>11}  {:>7} {:>7} {:>7} {:>7}   timeouts", "authorities", "p50", "p90", "p99", "max");
-    for n in BEREAVED {
+    for n in FAILOVER_SIZES {
         let mut waits: Vec<Duration> = (0..seeds).map(|seed| failover(seed, n).expect("a quorum goes on")).collect();
         waits.sort_unstable();
         let at = |share: usize| waits[(waits.len() - 1) * share / 1_000].as_millis();
@@ -74,17 +73,17 @@ fn deaths(seeds: u64) {
     }
 }
 
-/// Takes every vote for true: what is left is the engine.
+/// Accepts every signature, to measure the engine alone.
 #[derive(Debug)]
-struct Trust;
+struct AcceptAll;
 
-impl VerifyVote for Trust {
+impl VerifyVote for AcceptAll {
     fn verify(&self, _: &Vote, _: ChainId, _: &Epoch) -> Result<(), CertificateError> {
         Ok(())
     }
 }
 
-/// Engines that hear each other at once, in the order of speaking.
+/// Engines whose messages arrive instantly and in order.
 struct Cluster {
     quorum: u16,
     engines: Vec<Engine>,
@@ -111,7 +110,7 @@ impl Cluster {
         Self { quorum, engines, queue: VecDeque::new(), steps: 0, messages: 0, bytes: 0 }
     }
 
-    /// Goes on until so many blocks are final at every engine.
+    /// Runs until `blocks` blocks are final at every engine.
     fn run(&mut self, blocks: u64) {
         for node in 0..self.engines.len() {
             self.give(node, Input::Start);

@@ -1,18 +1,19 @@
-//! Clocks of all kinds, among lost answers, long ways and liars. Every run checks, four times a simulated second and for
-//! every authority that does not lie: true time lies within the stated bound, time never goes back, and it is moved by no
-//! more than the slew limit. See `machines`.
+//! Clock synchronisation under drift, message loss, long delays and liars.
+//!
+//! Four times per simulated second, `machines` checks every honest clock: true time is within its bound, it never goes backwards,
+//! and it obeys the slew limit.
 
 use std::time::Duration;
 
 use proptest::prelude::*;
-use voting_consensus::clock::{ClockAlarm, ClockConfig, ClockState, Seats, Standing};
+use voting_consensus::clock::{ClockAlarm, ClockConfig, ClockMembers, ClockState, SourceStatus};
 
-use crate::machines::{CALM, Chance, HOUR, Lie, MINUTE, Machine, SECOND, Ways, World};
+use crate::machines::{CALM, HOUR, Lie, Links, MINUTE, Machine, Rng, SECOND, World};
 
 const MS: i64 = 1_000;
 
-/// Four machines in order: off by up to 300 ms, each with a drift of its own.
-fn in_order() -> Vec<Machine> {
+/// Four healthy machines, each with its own drift and an error of up to 300 ms.
+fn healthy() -> Vec<Machine> {
     let machine = |(offset, ppm)| Machine { offset: offset * MS, ppm, ..Machine::default() };
     [(0, 0), (-120, 40), (300, -35), (80, 12)].map(machine).to_vec()
 }
@@ -29,7 +30,7 @@ fn has(alarms: &[ClockAlarm], is: impl Fn(&ClockAlarm) -> bool) -> bool {
 
 #[test]
 fn clocks_of_constant_rates_follow_the_master_and_know_their_drift() {
-    let mut world = world(1, in_order(), 3);
+    let mut world = world(1, healthy(), 3);
     world.run(2 * SECOND);
     for index in 0..4 {
         assert_eq!(world.state(index), ClockState::Synced, "within the first questions");
@@ -39,21 +40,21 @@ fn clocks_of_constant_rates_follow_the_master_and_know_their_drift() {
     world.measure();
     world.run(2 * HOUR);
     assert!(world.apart_us <= 3 * MS, "{} µs", world.apart_us);
-    for (index, machine) in in_order().into_iter().enumerate() {
+    for (index, machine) in healthy().into_iter().enumerate() {
         let report = world.report(index);
         assert_eq!((report.state, report.alarms.len(), world.nodes[index].stepped), (ClockState::Synced, 0, 0), "{report:#?}");
         assert!((report.ppm + machine.ppm as f64).abs() < 2.0, "a{index} corrects {} ppm of {}", report.ppm, machine.ppm);
         assert!(report.offset_us.unwrap().abs() < 2 * MS && report.bound_us < 900 * MS, "{report:#?}");
         assert!((report.machine_us - machine.offset).abs() < 3 * MS, "its own clock is told of: {report:#?}");
-        assert_eq!(report.sources[index].standing, Standing::Own);
+        assert_eq!(report.sources[index].standing, SourceStatus::Own);
     }
-    // Twelve ways between four, 9000 seconds: calm sources are asked every 16 s.
+    // Twelve links for 9000 seconds; stable sources are polled every 16 s.
     assert!(world.answers < 12 * 9_000 / 12, "{} answers", world.answers);
 }
 
 #[test]
 fn rates_that_swing_are_followed() {
-    let mut machines = in_order();
+    let mut machines = healthy();
     for (machine, minutes) in machines.iter_mut().zip([7, 11, 30, 60]) {
         (machine.ppm, machine.swing_ppm, machine.period) = (10, 25.0, minutes * MINUTE);
     }
@@ -68,10 +69,10 @@ fn rates_that_swing_are_followed() {
 
 #[test]
 fn readings_that_are_noisy_and_ways_that_are_long_blur_and_break_nothing() {
-    let mut machines = in_order();
+    let mut machines = healthy();
     machines.iter_mut().for_each(|machine| machine.noise = 15 * MS);
     let mut world = world(3, machines, 3);
-    world.ways = Ways { up: (1_000, 200_000), down: (1_000, 200_000), lost_per_mille: 50 };
+    world.links = Links { up: (1_000, 200_000), down: (1_000, 200_000), lost_per_mille: 50 };
     world.run(5 * MINUTE);
     world.measure();
     world.run(4 * HOUR);
@@ -83,8 +84,8 @@ fn readings_that_are_noisy_and_ways_that_are_long_blur_and_break_nothing() {
 
 #[test]
 fn ways_of_different_lengths_cost_half_of_the_difference_and_the_bound_knows() {
-    let mut world = world(4, in_order(), 3);
-    world.ways = Ways { up: (60_000, 62_000), down: (1_000, 1_200), lost_per_mille: 0 };
+    let mut world = world(4, healthy(), 3);
+    world.links = Links { up: (60_000, 62_000), down: (1_000, 1_200), lost_per_mille: 0 };
     world.run(HOUR);
     for index in 1..4 {
         let report = world.report(index);
@@ -98,8 +99,8 @@ fn ways_of_different_lengths_cost_half_of_the_difference_and_the_bound_knows() {
 
 #[test]
 fn half_of_the_messages_may_be_lost() {
-    let mut world = world(5, in_order(), 3);
-    world.ways.lost_per_mille = 300; // of questions and of answers
+    let mut world = world(5, healthy(), 3);
+    world.links.lost_per_mille = 300; // of questions and of answers
     world.run(5 * MINUTE);
     world.measure();
     world.run(2 * HOUR);
@@ -111,7 +112,7 @@ fn half_of_the_messages_may_be_lost() {
 #[test]
 fn a_machine_whose_clock_is_set_changes_nothing_but_is_named() {
     for by in [HOUR, -HOUR] {
-        let mut machines = in_order();
+        let mut machines = healthy();
         machines[2].steps.push((20 * MINUTE, by));
         let mut world = world(6, machines, 3);
         world.run(20 * MINUTE - SECOND);
@@ -130,7 +131,7 @@ fn a_machine_whose_clock_is_set_changes_nothing_but_is_named() {
 #[test]
 fn a_master_whose_clock_is_wrong_is_named_and_not_followed() {
     for by in [10 * MINUTE, -10 * MINUTE] {
-        let mut machines = in_order();
+        let mut machines = healthy();
         machines[0].steps.push((20 * MINUTE, by));
         let mut world = world(7, machines, 3);
         world.run(20 * MINUTE - SECOND);
@@ -156,7 +157,7 @@ fn a_master_whose_clock_is_wrong_is_named_and_not_followed() {
 
 #[test]
 fn a_master_that_creeps_away_is_followed_no_further_than_the_others_agree() {
-    let mut world = world(8, in_order(), 3);
+    let mut world = world(8, healthy(), 3);
     world.nodes[0].lie = Some(Lie::Drifting(200));
     world.run(5 * HOUR);
     let said = world.report(1).sources[0].offset_us.unwrap();
@@ -174,8 +175,8 @@ fn as_many_peers_as_can_be_borne_may_lie_in_every_way() {
     let lies =
         [Lie::By(HOUR), Lie::By(-400 * MS), Lie::Drifting(-300), Lie::TwoFaced(700 * MS), Lie::TwoFaced(HOUR), Lie::Anything];
     for (seed, (first, second)) in lies.iter().flat_map(|first| lies.iter().map(move |second| (first, second))).enumerate() {
-        let mut chance = Chance(seed as u64);
-        let machine = |_| Machine { offset: chance.within(-200 * MS, 200 * MS), ppm: chance.within(-45, 45), ..Machine::default() };
+        let mut rng = Rng(seed as u64);
+        let machine = |_| Machine { offset: rng.within(-200 * MS, 200 * MS), ppm: rng.within(-45, 45), ..Machine::default() };
         let mut world = world(seed as u64, (0..7).map(machine).collect(), 5);
         (world.nodes[5].lie, world.nodes[6].lie) = (Some(*first), Some(*second));
         world.run(MINUTE);
@@ -193,7 +194,7 @@ fn as_many_peers_as_can_be_borne_may_lie_in_every_way() {
 
 #[test]
 fn without_a_quorum_time_runs_on_and_the_bound_grows_as_stated() {
-    let mut world = world(9, in_order(), 3);
+    let mut world = world(9, healthy(), 3);
     world.run(HOUR);
     let before = world.report(1);
     world.cut = [1, 2].into();
@@ -219,7 +220,7 @@ fn without_a_quorum_time_runs_on_and_the_bound_grows_as_stated() {
 
 #[test]
 fn a_new_master_is_moved_to_slowly() {
-    let mut world = world(10, in_order(), 3);
+    let mut world = world(10, healthy(), 3);
     world.run(10 * MINUTE);
     assert!(world.error_us(3).abs() < 3 * MS, "a0 has the right time");
     world.follow(Some(2));
@@ -229,9 +230,9 @@ fn a_new_master_is_moved_to_slowly() {
     assert!((100 * MS..151 * MS).contains(&moved), "500 ppm of 5 minutes are 150 ms: {moved} µs");
     world.run(30 * MINUTE);
     assert!((world.error_us(3) - 300 * MS).abs() < 5 * MS, "a2 is 300 ms ahead, and within what is agreed on");
-    // What a machine's drift takes of the limit is not there for moving: 40 ppm of ten minutes are 24 ms.
+    // Drift correction uses part of the slew limit: 40 ppm over ten minutes is 24 ms.
     assert!(world.apart_us <= 30 * MS, "all moved alike: {} µs", world.apart_us);
-    // One that does not answer is nobody's master, and nobody is lost for it.
+    // A silent master is not followed, and does no harm.
     world.cut = [2].into();
     world.measure();
     world.run(10 * MINUTE);
@@ -260,7 +261,7 @@ fn machines_that_disagree_from_the_start_go_by_the_middle_together() {
     }
     assert!(world.apart_us <= 5 * MS, "{} µs", world.apart_us);
     assert!(world.error_us(0).abs() < SECOND, "in the middle: {} µs", world.error_us(0));
-    // Who starts anew joins what the others go by, although no quorum agrees.
+    // A restarted node adopts its peers' corrected time, although no quorum agrees.
     world.restart(1, Machine { offset: 50 * SECOND, ..Machine::default() }, 3);
     world.run(20 * SECOND);
     world.measure();
@@ -282,7 +283,7 @@ fn machines_that_disagree_from_the_start_go_by_the_middle_together() {
 
 #[test]
 fn a_machine_that_slept_catches_up_at_once_and_one_that_is_only_behind_does_not() {
-    let mut machines = in_order();
+    let mut machines = healthy();
     machines[3].sleeps = Some((10 * MINUTE, HOUR));
     let mut world = world(12, machines, 3);
     world.run(10 * MINUTE);
@@ -298,10 +299,10 @@ fn a_machine_that_slept_catches_up_at_once_and_one_that_is_only_behind_does_not(
 
 #[test]
 fn authorities_that_change_are_compared_anew_and_time_goes_on() {
-    let mut world = world(14, in_order(), 3);
+    let mut world = world(14, healthy(), 3);
     world.run(10 * MINUTE);
-    let stays = |me| Seats { names: ["a0", "a1", "a2", "b"].map(str::to_owned).to_vec(), me: Some(me), quorum: 3 };
-    // The last one leaves; one takes its place whom nobody has heard yet.
+    let stays = |me| ClockMembers { names: ["a0", "a1", "a2", "b"].map(str::to_owned).to_vec(), me: Some(me), quorum: 3 };
+    // A new, unknown authority replaces the last one.
     world.cut = [3].into();
     world.measure();
     for index in 0..3 {
@@ -317,26 +318,26 @@ fn authorities_that_change_are_compared_anew_and_time_goes_on() {
             (ClockState::Synced, vec!["a0", "a1", "a2", "b"]),
             "what is known of those who stay is kept"
         );
-        assert_eq!(report.sources[3].standing, Standing::Unknown);
+        assert_eq!(report.sources[3].standing, SourceStatus::Unknown);
         assert_eq!(report.master.as_deref(), Some("a1"));
     }
     world.run(MINUTE);
-    assert_eq!(world.report(0).sources[3].standing, Standing::Silent);
+    assert_eq!(world.report(0).sources[3].standing, SourceStatus::Silent);
     assert!((0..3).all(|index| world.state(index) == ClockState::Synced && world.nodes[index].stepped == 0));
-    // Who is no authority any more follows the others' corrected times, and its own machine has no say.
-    let leaves = Seats { me: None, ..stays(0) };
+    // A former authority follows its peers' corrected times, and ignores its own machine.
+    let leaves = ClockMembers { me: None, ..stays(0) };
     world.nodes[3].sync.reseat(&leaves, Duration::from_mins(11) + Duration::from_secs(3));
     world.cut.clear();
     world.run(10 * MINUTE); // all are on their way to the new master meanwhile
     let report = world.report(3);
     assert_eq!(report.state, ClockState::Synced, "{report:#?}");
-    assert!(report.sources.iter().all(|source| source.standing != Standing::Own));
+    assert!(report.sources.iter().all(|source| source.standing != SourceStatus::Own));
     assert!((world.error_us(3) - world.error_us(0)).abs() < 5 * MS);
 }
 
 #[test]
 fn the_operator_steps_clocks_that_are_far_off() {
-    // A network that began by clocks that were wrong, and are set right by and by.
+    // The network starts with wrong clocks, which are then fixed one by one.
     let mut machines: Vec<Machine> = [30 * SECOND; 4].map(|offset| Machine { offset, ..Machine::default() }).to_vec();
     machines.iter_mut().for_each(|machine| machine.ppm = 5);
     let mut world = World::new(13, machines, 3, ClockConfig { machine_error_ms: 10_000, ..ClockConfig::default() });
@@ -362,7 +363,7 @@ fn the_operator_steps_clocks_that_are_far_off() {
 proptest! {
     #![proptest_config(ProptestConfig { cases: 24, ..ProptestConfig::default() })]
 
-    /// Any machines in order, any ways, as many liars as can be borne, any master, quorums lost and found: the rules hold.
+    /// The invariants hold for any healthy machines, delays, master, loss of quorum and tolerated number of liars.
     #[test]
     fn the_bound_holds_whatever_happens(
         seed: u64,
@@ -377,7 +378,7 @@ proptest! {
         let quorum = (n + f) / 2 + 1;
         let machines = (0..n).map(|index| Machine { offset: offsets[index] * MS, ppm: rates[index], ..Machine::default() }).collect();
         let mut world = World::new(seed, machines, quorum, ClockConfig::default());
-        world.ways = Ways { up: (MS, up * MS), down: (MS, down * MS), lost_per_mille: lost };
+        world.links = Links { up: (MS, up * MS), down: (MS, down * MS), lost_per_mille: lost };
         for (at, by, kind) in lies.into_iter().take(n - quorum) {
             world.nodes[at % n].lie = Some(match kind {
                 0 => Lie::By(by * MS),
@@ -396,7 +397,7 @@ proptest! {
             world.run(7 * MINUTE);
         }
         world.cut.clear();
-        world.ways = CALM;
+        world.links = CALM;
         world.run(20 * MINUTE);
         for index in world.honest() {
             prop_assert!(world.state(index).is_usable());

@@ -1,4 +1,4 @@
-//! The rules one by one, on one engine whose peers are played by the test.
+//! Tests each rule on one engine, with the test acting as its peers.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -66,7 +66,7 @@ fn a_vote_that_contradicts_another_still_completes_a_quorum() {
     peer.hear(2, Message::Vote(peer.vote(2, skip(1))));
     let outputs = peer.hear(3, Message::Vote(peer.vote(3, skip(1))));
     assert!(outputs.iter().any(|output| matches!(output, Output::Evidence(evidence) if evidence.authority() == AuthorityIndex(3))));
-    // Else nothing would: a fourth vote is one too many to be the one that completes it.
+    // A later vote could not do it: only the third vote completes the quorum.
     assert_eq!(peer.engine.view(), View(2));
 }
 
@@ -108,7 +108,7 @@ fn no_skip_after_finalize_also_after_a_restart() {
         let block = peer.notarize_first();
         peer.give(Input::WorkAvailable(true));
         let notarized = peer.certificate(notarize(&block), &QUORUM);
-        // Finalized in view 1, then thrown back into it by nothing: only its own timers could make it skip.
+        // After its Finalize in view 1, only its own timers could make it skip.
         assert_eq!(own_statements(&peer.hear(0, Message::Certificate(notarized)), 1), [finalize(&block)]);
         if restarts {
             peer.restart();
@@ -268,7 +268,7 @@ fn blocks_of_a_catch_up_are_believed_as_far_as_certificates_carry() {
     let with = |block: &Block, certificate| FinalizedBlock { block: block.clone(), certificate, tail: Vec::new() };
     let proof = peer.certificate(finalize(&two), &QUORUM);
 
-    // A chain without any certificate, one with another's, and one with a gap: nothing of them is taken.
+    // Chains with no certificate, a wrong certificate or a gap are all rejected.
     let unproved = vec![with(&one, None), with(&two, None)];
     let another = vec![with(&one, Some(proof.clone()))];
     let gap = vec![with(&two, Some(proof.clone()))];
@@ -464,7 +464,7 @@ fn a_damaged_journal_is_refused_by_the_number_of_the_record() {
     assert!(error.to_string().starts_with("journal record 1"), "{error}");
 }
 
-/// Where heights tell whose turn it is, whoever names another height or another parent must not take the leader's place.
+/// Where height determines the leader, inventing a height or a parent must not make a liar the leader.
 #[test]
 fn who_makes_up_a_height_or_a_parent_takes_nobodys_place() {
     for policy in [LeaderPolicy::Fixed, LeaderPolicy::Elected] {

@@ -1,4 +1,4 @@
-//! Authorities that change, and nodes that are none, on one engine whose peers are played by the test.
+//! Tests epoch changes and observers on one engine, with the test acting as its peers.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -54,7 +54,7 @@ fn final_blocks(outputs: &[Output]) -> Vec<&FinalizedBlock> {
     outputs.iter().filter_map(|output| if let Output::Commit(finalized) = output { Some(finalized) } else { None }).collect()
 }
 
-/// The engine that goes on after a last block.
+/// Returns the engine of the next epoch.
 fn goes_on(peer: &Peer, next: &Arc<Epoch>, journal: &[voting_core::seams::JournalRecord]) -> Engine {
     let ended = peer.blocks.last().unwrap();
     let config = EngineConfig { first: ended.block.header.height.next(), ..config(next, &peer.keys, 1) };
@@ -77,7 +77,7 @@ fn an_epoch_ends_with_its_last_block_and_the_next_begins_above_it() {
     assert!(stopped(TimerId::Standstill), "nothing is left that would wake it");
     assert_eq!(peer.engine.held(), (0, 0));
 
-    // Whatever comes now is for others.
+    // The finished engine ignores further messages.
     let above = tail(&block, 2);
     let inputs = [
         Message::Certificate(peer.certificate(finalize(&above), &QUORUM)),
@@ -89,7 +89,7 @@ fn an_epoch_ends_with_its_last_block_and_the_next_begins_above_it() {
     }
     assert_eq!(peer.give(Input::Timer(TimerId::View)), []);
 
-    // Its journal has votes of views above the last block; in the next epoch these views begin anew.
+    // The journal has votes for views above the last block. The next epoch reuses those view numbers.
     let journal = peer.journal.clone();
     let mut engine = goes_on(&peer, &next, &journal);
     assert_eq!((engine.view(), engine.head().height), (View(2), Height(1)));
@@ -169,7 +169,7 @@ fn a_tail_is_caught_up_with_like_any_proof() {
     for wrong in [vec![plain(&before), cut], vec![elsewhere]] {
         assert_eq!(committed(&peer.hear(2, Message::Blocks(wrong))), []);
     }
-    // What is of the next epoch is left for its own authorities to judge.
+    // Blocks of the next epoch are left to that epoch's engine.
     let outputs = peer.hear(2, Message::Blocks(vec![plain(&before), ended, later]));
     assert_eq!(committed(&outputs), [before.hash(), ends.hash()]);
     assert!(peer.engine.has_ended());
@@ -178,7 +178,7 @@ fn a_tail_is_caught_up_with_like_any_proof() {
 #[test]
 fn authorities_of_different_epochs_give_each_other_blocks_and_nothing_else() {
     let mut peer = Peer::new();
-    // Somebody who is no authority here, and is further.
+    // A node outside the epoch is ahead.
     let outputs = peer.hear(9, Message::Hello { height: Height(4) });
     let asked = |outputs: &[Output]| {
         outputs
@@ -266,7 +266,7 @@ fn whoever_states_to_be_further_is_asked_in_turn_also_while_a_block_is_missing()
     assert_eq!(asked_for_blocks(&peer.hear(2, Message::Hello { height: Height(1_000) })), None, "one request at a time");
     peer.hear(3, Message::Hello { height: Height(1) });
     assert_eq!(asked_for_blocks(&peer.give(Input::Timer(TimerId::CatchUp))), Some(2));
-    // It has nothing to show, and states the same again: the other has its turn.
+    // The peer delivers nothing and repeats its claim, so the other peer is asked.
     peer.hear(2, Message::Hello { height: Height(1_000) });
     assert_eq!(asked_for_blocks(&peer.give(Input::Timer(TimerId::CatchUp))), Some(3));
     let block = last(first(1), &next_epoch(&peer));

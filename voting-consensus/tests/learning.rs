@@ -1,4 +1,4 @@
-//! An authority that has lost its journal, on one engine whose peers are played by the test.
+//! Tests recovery from a lost journal on one engine, with the test acting as its peers.
 
 use std::sync::Arc;
 
@@ -11,7 +11,7 @@ use crate::peer::{CHAIN, Peer, QUORUM, child, committed, config, finalize, first
 
 const NONCE: [u8; 32] = [42; 32];
 
-/// The engine of an authority that is not said to be new, with this journal.
+/// Recovers an engine from exactly this journal, without adding a first record.
 fn returned(peer: &Peer, journal: &[JournalRecord]) -> Engine {
     let config = EngineConfig { nonce: NONCE, ..config(&peer.epoch, &peer.keys, peer.me) };
     let head = peer.blocks.last().map(|last| (last.block.header.clone(), last.certificate.clone().unwrap()));
@@ -41,7 +41,7 @@ fn asks(outputs: &[Output]) -> bool {
     outputs.contains(&Output::Broadcast(Message::AskView { nonce: NONCE }))
 }
 
-/// Liars enough to make certificates: naming the last view there can be must not make the bound wrap around to the first.
+/// Even if liars can make certificates, reporting the highest possible view must not make the bound wrap around.
 #[test]
 fn who_states_the_last_view_makes_nobody_vote_again() {
     let mut peer = replaced();
@@ -168,13 +168,13 @@ fn only_true_answers_to_this_question_count() {
     for (from, message) in [(0, old), (0, of_another_chain), (0, of_another_epoch), (0, forged), (0, own)] {
         peer.hear(from, message);
     }
-    // One of the others three times is one of the others.
+    // Three reports from one peer count as one.
     for _ in 0..3 {
         peer.hear(2, states(&peer, 2, 1, NONCE));
     }
     peer.hear(3, states(&peer, 3, 1, NONCE));
     assert!(peer.engine.is_learning());
-    peer.hear(3, states(&peer, 0, 1, NONCE)); // whoever brings it
+    peer.hear(3, states(&peer, 0, 1, NONCE)); // relayed by another peer
     assert!(!peer.engine.is_learning());
 }
 
@@ -186,7 +186,7 @@ fn what_was_learnt_is_remembered() {
         peer.hear(who, states(&peer, who, 1, NONCE));
     }
     let block = first(1);
-    // A restart: it neither asks again nor votes in what it is silent about.
+    // After a restart, it does not ask again, and still abstains in those views.
     peer.engine = returned(&peer, &peer.journal.clone());
     assert!(!peer.engine.is_learning());
     assert!(!asks(&peer.give(Input::Start)));
@@ -247,6 +247,6 @@ fn what_was_learnt_in_one_epoch_is_learnt_again_in_the_next() {
         Engine::recover(config, None, journal).unwrap()
     };
     assert!(in_next(&peer.journal).is_learning());
-    // Who never lost anything goes on without asking.
+    // An authority that never lost its journal does not need to ask.
     assert!(!in_next(&Peer::new().journal).is_learning());
 }

@@ -1,21 +1,20 @@
-//! Rules are left out one by one: the simulator must notice each. That it finds nothing where none is left out, in the same seeds
-//! and more, is shown by `simulation.rs`.
+//! Checks that the simulator detects every mutation. `simulation.rs` shows that the same seeds pass without one.
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::Path;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use voting_consensus::sim::{Mutation, Options, run};
 
-/// Each mutation must be noticed within so many seeds.
+/// Each mutation must be detected within this many seeds.
 const SEEDS_MAX: u64 = 100;
-/// Where the mutations are listed.
+/// The page with the table of mutations.
 const DOCUMENT: &str = "../docs/testing.md";
-/// Set to write down what is measured, instead of comparing.
+/// Set this variable to update the table instead of checking it.
 const REGENERATE: &str = "REGENERATE_DOCS";
-/// An assertion of the engine itself notices it.
+/// The table's text for a mutation that makes the engine panic.
 const ASSERTION: &str = "an assertion of the engine fails";
 
-/// The first seed that notices, and the rule that it finds broken.
+/// Returns the first seed that detects the mutation, and the violated invariant.
 fn notices(mutation: Mutation) -> Option<(u64, &'static str)> {
     let options = Options { mutation: Some(mutation), ..Options::default() };
     (0..SEEDS_MAX).find_map(|seed| match catch_unwind(AssertUnwindSafe(|| run(seed, &options))) {
@@ -27,7 +26,7 @@ fn notices(mutation: Mutation) -> Option<(u64, &'static str)> {
 #[test]
 fn every_rule_left_out_is_noticed() {
     let hook = std::panic::take_hook();
-    std::panic::set_hook(Box::new(|_| {})); // assertions that fail are part of the plan
+    std::panic::set_hook(Box::new(|_| {})); // some mutations are expected to panic
     let next = AtomicU64::new(0);
     let work = || {
         let mut noticed = Vec::new();
@@ -48,16 +47,16 @@ fn every_rule_left_out_is_noticed() {
     is_documented(&noticed);
 }
 
-/// The document has a row for each mutation, in order, with the seeds that it took and the rule that noticed.
+/// Checks that the table lists each mutation in order, with the number of seeds needed and the violated invariant.
 fn is_documented(noticed: &[(Mutation, (u64, &'static str))]) {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(DOCUMENT);
     let text = std::fs::read_to_string(&path).unwrap();
     let mut left = noticed.iter();
     let measured = |line: &str| {
-        let Some((name, what)) = mutation_row(line) else { return line.to_owned() };
+        let Some(name) = mutation_row(line) else { return line.to_owned() };
         let (mutation, (seed, rule)) = left.next().unwrap_or_else(|| panic!("{DOCUMENT}: there is no mutation {name}"));
         assert_eq!(format!("{mutation:?}"), name, "{DOCUMENT} lists the mutations in their order");
-        format!("| `{name}` | {what} | {} | {rule} |", seed + 1)
+        format!("| `{name}` | {} | {rule} |", seed + 1)
     };
     let fresh = text.lines().map(measured).collect::<Vec<_>>().join("\n") + "\n";
     assert_eq!(left.next(), None, "{DOCUMENT} lists every mutation");
@@ -70,9 +69,9 @@ fn is_documented(noticed: &[(Mutation, (u64, &'static str))]) {
     }
 }
 
-/// Name and description of a row of the table of mutations.
-fn mutation_row(line: &str) -> Option<(&str, &str)> {
-    let (name, rest) = line.strip_prefix("| `")?.split_once("` | ")?;
+/// Returns the mutation's name if the line is a row of the table.
+fn mutation_row(line: &str) -> Option<&str> {
+    let (name, _) = line.strip_prefix("| `")?.split_once("` | ")?;
     let is_name = name.starts_with(char::is_uppercase) && name.chars().all(char::is_alphanumeric);
-    is_name.then_some((name, rest.split_once(" | ")?.0))
+    is_name.then_some(name)
 }

@@ -7,7 +7,7 @@ use std::time::Duration;
 use voting_consensus::sim::{Actor, FAILOVER_DELAY_MS, Options, Report, Script, failover, run, run_script, shrink, trace};
 use voting_core::epoch::{QuorumRule, Timers};
 
-/// Every kind of fault and lie that the runs must have had, often.
+/// The faults and lies that must each occur at least ten times.
 const KINDS: [&str; 45] = [
     "message lost",
     "message doubled",
@@ -72,7 +72,7 @@ fn run_seeds(seeds: std::ops::Range<u64>, options: Options) -> Vec<Report> {
     reports.into_inner().expect("no panic under this lock")
 }
 
-/// Runs with every rule in force, those among them that find each rule left out (`mutations.rs`); `make soak` has the rest.
+/// The number of seeds. They include those that detect the mutations in `mutations.rs`. `make soak` runs more.
 const SEEDS: u64 = 400;
 
 #[test]
@@ -127,7 +127,7 @@ fn the_same_seed_is_the_same_run() {
 fn one_liar_is_too_many_for_a_bare_majority_of_five_and_the_script_of_it_shrinks() {
     let options =
         Options { authorities: Some(5), quorum: Some(QuorumRule::Number(3)), liars: Some((Actor::Twins, 1)), ..Options::default() };
-    // Where leaving out any one act makes the rest harmless there may be a shorter script all the same: not every seed gets there.
+    // Shrinking can stop at a local minimum, so not every seed reaches a short script.
     let (seed, script, short, report) = (0..100)
         .filter(|seed| run(*seed, &options).violation.is_some())
         .map(|seed| (seed, Script::draw(seed, &options)))

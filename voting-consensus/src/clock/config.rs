@@ -1,4 +1,4 @@
-//! Bounds and paces of clock synchronisation.
+//! The settings of clock synchronisation.
 
 use std::time::Duration;
 
@@ -7,25 +7,25 @@ use thiserror::Error;
 
 use super::micros;
 
-/// How an authority synchronises its clock. Every value has a default that suits machines kept by NTP.
+/// The settings of clock synchronisation. The defaults suit machines that run NTP.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct ClockConfig {
-    /// By how much the clock of a machine in order may be wrong, in milliseconds: 500, which a machine kept by NTP stays
-    /// well below. The smaller, the sooner a wrong clock is found out, and the smaller the bounds that are stated.
+    /// The largest error of a healthy machine's clock. Default: 500. A lower value detects wrong clocks sooner, and tightens the
+    /// error bounds.
     pub machine_error_ms: u32,
-    /// By how many parts per million a machine's monotonic time may run fast or slow: 50, as quartz does at worst.
+    /// The largest drift of a machine's monotonic time. Default: 50, the worst case for quartz.
     pub drift_ppm: u32,
-    /// How fast the error grows in holdover where the drift is known well, in parts per million: 15, for temperature.
+    /// The growth of the error in holdover, once the drift is well known. Default: 15, to allow for temperature changes.
     pub holdover_ppm: u32,
-    /// How fast the corrected time may be moved at most, in parts per million of passing time: 500, as NTP does.
+    /// The fastest rate of correction. Default: 500, as in NTP.
     pub slew_ppm: u32,
-    /// Shortest time between two questions to a source, in milliseconds: 1000.
+    /// The shortest interval between requests to a source. Default: 1000.
     pub poll_ms_min: u32,
-    /// Longest time between two questions to a source, in milliseconds: 16 000; reached where all is calm.
+    /// The longest interval between requests, used for stable sources. Default: 16 000.
     pub poll_ms_max: u32,
-    /// How long a quorum that disagrees from the start is waited for to agree, in milliseconds: 3000. After that the
-    /// middle of the clocks is taken: together and perhaps wrong is better than apart.
+    /// How long to wait at startup for disagreeing clocks to agree. Default: 3000. After that, nodes adopt the midpoint: a common
+    /// time that may be wrong is better than different times.
     pub founding_ms: u32,
 }
 
@@ -35,7 +35,7 @@ impl Default for ClockConfig {
     }
 }
 
-/// A value that clocks cannot be synchronised by.
+/// A setting is out of range.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[error("clock.{setting} is {value}; {allowed}")]
 pub struct ClockConfigError {
@@ -43,12 +43,12 @@ pub struct ClockConfigError {
     pub setting: &'static str,
     /// Its value.
     pub value: u32,
-    /// What is allowed.
+    /// The allowed range, in words.
     pub allowed: &'static str,
 }
 
 impl ClockConfig {
-    /// What suits machines kept by NTP.
+    /// The defaults, for machines that run NTP.
     pub const DEFAULT: Self = Self {
         machine_error_ms: 500,
         drift_ppm: 50,
@@ -59,10 +59,10 @@ impl ClockConfig {
         founding_ms: 3_000,
     };
 
-    /// Whether the values are possible.
+    /// Checks that every setting is in range.
     ///
     /// # Errors
-    /// [`ClockConfigError`] naming the first that is not.
+    /// [`ClockConfigError`] for the first setting that is not.
     pub fn check(&self) -> Result<(), ClockConfigError> {
         let rules = [
             ("machine_error_ms", self.machine_error_ms, 1..=10_000, "from 1 to 10000 milliseconds are possible"),
@@ -101,9 +101,9 @@ impl ClockConfig {
         Duration::from_millis(self.founding_ms as u64)
     }
 
-    /// By how much monotonic time may have run away within a duration, in microseconds.
+    /// Returns the largest drift of monotonic time over `within`.
     pub(crate) fn drifted_us(&self, within: Duration) -> i64 {
-        super::parts(micros(within), self.drift_ppm) + 1
+        super::ppm_of(micros(within), self.drift_ppm) + 1
     }
 }
 

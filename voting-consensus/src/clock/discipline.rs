@@ -1,4 +1,4 @@
-//! Corrected time: monotonic time plus a correction that is moved slowly.
+//! Corrected time: monotonic time plus an offset that changes slowly.
 
 use std::time::Duration;
 
@@ -6,25 +6,24 @@ use super::micros;
 
 const NANOS_PER_MICRO: i128 = 1_000;
 
-/// A time of day that runs with monotonic time, at a rate that differs from it by no more than the slew limit. It never
-/// goes back, except where it is set before anyone goes by it.
+/// A wall clock whose rate differs from monotonic time by at most the slew limit. Only [`Self::set`] can move it backwards.
 #[derive(Debug, Clone)]
 pub struct Discipline {
-    /// When the fields below were true.
+    /// The monotonic time at which the fields below were last updated.
     at: Duration,
-    /// Time of day minus monotonic time at that time.
+    /// Wall time minus monotonic time.
     base_ns: i128,
-    /// How fast that difference grows for good, in parts per billion.
+    /// The frequency correction: the steady rate at which `base_ns` grows.
     rate_ppb: i64,
-    /// By how much it is still to be moved.
+    /// The phase correction that remains to be applied.
     phase_ns: i128,
     slew_ppb: i64,
-    /// Nothing earlier is shown.
+    /// The lowest time that the clock may return.
     not_before_us: i64,
 }
 
 impl Discipline {
-    /// Shows a time of day from now on, and moves it by at most so many parts per million.
+    /// Creates a clock that is `base_us` ahead of monotonic time, with the given slew limit.
     #[must_use]
     pub fn new(now: Duration, base_us: i64, slew_ppm: u32) -> Self {
         let slew_ppb = i64::from(slew_ppm) * 1_000;
@@ -39,48 +38,48 @@ impl Discipline {
         (share(self.rate_ppb), self.phase_ns.clamp(-room, room))
     }
 
-    /// Time of day minus monotonic time, in microseconds.
+    /// Returns wall time minus monotonic time.
     #[must_use]
     pub fn base_us(&self, now: Duration) -> i64 {
         let (by_rate, by_phase) = self.moved_ns(now);
         i64::try_from((self.base_ns + by_rate + by_phase).div_euclid(NANOS_PER_MICRO)).unwrap_or(i64::MAX)
     }
 
-    /// The time of day in microseconds. For times that do not go back the result does not, either.
+    /// Returns the wall time. It never decreases as `now` increases.
     #[must_use]
     pub fn show_us(&self, now: Duration) -> i64 {
         micros(now).saturating_add(self.base_us(now)).max(self.not_before_us)
     }
 
-    /// How fast the correction is growing for good, in parts per million.
+    /// Returns the frequency correction.
     #[must_use]
     pub fn rate_ppm(&self) -> f64 {
         self.rate_ppb as f64 / 1_000.0
     }
 
-    /// Moves towards an offset from now on, as fast as allowed, and runs at a rate (in parts per million) besides.
+    /// Slews towards the offset `towards_us` as fast as allowed, and applies the frequency correction `rate_ppm`.
     pub fn steer(&mut self, now: Duration, towards_us: i64, rate_ppm: f64) {
         self.settle(now);
         self.phase_ns = i128::from(towards_us) * NANOS_PER_MICRO - self.base_ns;
-        // Half of the limit is left to get anywhere.
+        // Reserve half of the slew limit for the phase correction.
         let most = self.slew_ppb / 2;
         self.rate_ppb = ((rate_ppm * 1_000.0).round() as i64).clamp(-most, most);
     }
 
-    /// Stops moving, and runs on at a rate in parts per million.
+    /// Stops slewing, and continues with the frequency correction `rate_ppm`.
     pub fn hold(&mut self, now: Duration, rate_ppm: f64) {
         let here = self.base_us(now);
         self.steer(now, here, rate_ppm);
         self.phase_ns = 0;
     }
 
-    /// Sets the offset at once. What has been shown may be shown again: only for a time that nobody goes by.
+    /// Sets the offset immediately. Time may go backwards, so call this only before anything relies on the clock.
     pub fn set(&mut self, now: Duration, base_us: i64) {
         let slew_ppb = self.slew_ppb;
         *self = Self { slew_ppb, ..Self::new(now, base_us, 0) };
     }
 
-    /// Sets the offset at once, forward; where it would go back, time stands still until it is caught up with.
+    /// Sets the offset immediately. After a backward step, the clock pauses until the new time catches up.
     pub fn step(&mut self, now: Duration, base_us: i64) {
         let shown = self.show_us(now);
         self.set(now, base_us);
@@ -154,7 +153,7 @@ mod tests {
     }
 
     proptest! {
-        /// Whatever is asked for, time never goes back, and but for steps it keeps to the limit.
+        /// Time never goes backwards, and only steps exceed the slew limit.
         #[test]
         fn time_never_goes_back_and_keeps_the_slew_limit(acts in proptest::collection::vec((0u64..10_000_000, act()), 1..50)) {
             let mut clock = Discipline::new(Duration::ZERO, 0, 500);

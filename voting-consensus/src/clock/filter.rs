@@ -1,47 +1,46 @@
-//! What is known of one source: its best sample, and how fast its clock runs against ours.
+//! The clock filter: estimates one source's offset and drift from its samples.
 
 use std::collections::VecDeque;
 use std::time::Duration;
 
-use super::{ClockConfig, Interval, Sample, micros, parts};
+use super::{ClockConfig, Interval, Sample, micros, ppm_of};
 
-/// Of so many samples the one with the smallest error counts (RFC 5905, section 10): delays come from queues, and the
-/// shortest way has met the fewest.
-const RECENT: usize = 8;
-/// Best samples that the regression goes through: some eight minutes where all is calm.
-const WINDOW: usize = 32;
-/// Points of the regression are at least this far apart, so that a burst of questions does not shorten its window.
-const SPACING: Duration = Duration::from_secs(1);
-/// A line is drawn through no fewer points.
-const LINE: usize = 3;
-/// The slope of a line through fewer points is not relied on.
-const RELIABLE: usize = 8;
-/// By how much a clock may differ from what it showed before without being taken for stepped, in microseconds: more than
-/// reading it is off by, less than anyone would mind.
+/// The filter picks the best of this many samples (RFC 5905, section 10). The fastest round trip spent the least time in queues.
+const RECENT_SAMPLES: usize = 8;
+/// The number of points in the regression: about eight minutes of a stable source.
+const REGRESSION_POINTS_MAX: usize = 32;
+/// The minimum spacing of regression points, so that a burst of requests does not shorten the window.
+const POINT_SPACING_MIN: Duration = Duration::from_secs(1);
+/// The minimum number of points for a regression.
+const REGRESSION_POINTS_MIN: usize = 3;
+/// The minimum number of points for a reliable slope.
+const RELIABLE_POINTS_MIN: usize = 8;
+/// A larger unexplained change means that the source's clock was stepped. This is above the reading error, and too small to
+/// matter otherwise.
 const STEP_US: i64 = 10_000;
-/// As fast as an honest clock is ever corrected, in parts per million.
-const CORRECTED_PPM: u32 = 500;
+/// The fastest rate at which an honest clock is ever slewed.
+const SLEW_PPM_MAX: u32 = 500;
 
-/// A line through the latest samples of a source.
+/// A least-squares line through a source's recent samples.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Regression {
-    /// The source's offset at the time asked for, in microseconds.
+    /// The source's offset at the requested time, in microseconds.
     pub offset_us: i64,
-    /// By how much its clock runs faster than local monotonic time, in parts per million.
+    /// The source's drift against local monotonic time, in parts per million. Positive means faster.
     pub ppm: f64,
-    /// How far the samples are from the line (root of the mean square), in microseconds.
+    /// The root mean square of the samples' distances from the line, in microseconds.
     pub residual_us: f64,
-    /// How wrong [`Regression::ppm`] may be by the errors of the samples, in parts per million.
+    /// The error bound of [`Regression::ppm`] that follows from the samples' errors.
     pub uncertainty_ppm: f64,
-    /// Samples that the line goes through.
+    /// The number of samples used.
     pub points: usize,
 }
 
 impl Regression {
-    /// The slope, if it is good enough to go by in holdover.
+    /// Returns the slope if it is precise enough for holdover.
     #[must_use]
     pub fn reliable_ppm(&self, config: &ClockConfig) -> Option<f64> {
-        let is_reliable = self.points >= RELIABLE && self.uncertainty_ppm <= f64::from(config.holdover_ppm);
+        let is_reliable = self.points >= RELIABLE_POINTS_MIN && self.uncertainty_ppm <= f64::from(config.holdover_ppm);
         is_reliable.then_some(self.ppm)
     }
 }
@@ -55,19 +54,19 @@ pub struct Filter {
 }
 
 impl Filter {
-    /// Takes a sample in. A clock that was stepped begins anew, and by how much is returned, in microseconds.
+    /// Adds a sample. If the source's clock was stepped, discards the earlier samples and returns the step in microseconds.
     pub fn note(&mut self, sample: Sample, config: &ClockConfig) -> Option<i64> {
         let stepped = self.stepped_by(&sample, config);
         if stepped.is_some() {
             self.clear();
         }
-        if self.recent.len() == RECENT {
+        if self.recent.len() == RECENT_SAMPLES {
             self.recent.pop_front();
         }
         self.recent.push_back(sample);
         let best = self.best(sample.at, config).unwrap_or(sample);
-        if self.window.back().is_none_or(|last| best.at >= last.at + SPACING) {
-            if self.window.len() == WINDOW {
+        if self.window.back().is_none_or(|last| best.at >= last.at + POINT_SPACING_MIN) {
+            if self.window.len() == REGRESSION_POINTS_MAX {
                 self.window.pop_front();
             }
             self.window.push_back(best);
@@ -81,37 +80,37 @@ impl Filter {
         let apart = sample.offset_us.saturating_sub(before.offset_us);
         let age = sample.at.saturating_sub(before.at);
         let allowed = before.error_us(sample.at, config) + sample.error_us(sample.at, config);
-        let allowed = allowed + STEP_US + parts(micros(age), CORRECTED_PPM);
+        let allowed = allowed + STEP_US + ppm_of(micros(age), SLEW_PPM_MAX);
         (apart.saturating_abs() > allowed).then_some(apart)
     }
 
-    /// Forgets everything.
+    /// Discards all samples.
     pub fn clear(&mut self) {
         self.recent.clear();
         self.window.clear();
         self.line = None;
     }
 
-    /// The latest sample.
+    /// Returns the latest sample.
     #[must_use]
     pub fn latest(&self) -> Option<&Sample> {
         self.recent.back()
     }
 
-    /// The sample with the smallest error at a time.
+    /// Returns the sample with the smallest error at `now`.
     #[must_use]
     pub fn best(&self, now: Duration, config: &ClockConfig) -> Option<Sample> {
         self.recent.iter().copied().min_by_key(|sample| (sample.error_us(now, config), std::cmp::Reverse(sample.at)))
     }
 
-    /// Where the source's offset certainly is, if its clock is no worse than monotonic time.
+    /// Returns an interval that contains the source's offset, provided that its drift is within the configured limit.
     #[must_use]
     pub fn interval(&self, now: Duration, config: &ClockConfig) -> Option<Interval> {
         let best = self.best(now, config)?;
         Some(Interval::around(best.offset_us, best.error_us(now, config)))
     }
 
-    /// The source's offset, as well as can be said: by the line, as far as the best sample allows.
+    /// Returns the best estimate of the offset: the regression, clamped to [`Self::interval`].
     #[must_use]
     pub fn estimate_us(&self, now: Duration, config: &ClockConfig) -> Option<i64> {
         let (best, certain) = (self.best(now, config)?, self.interval(now, config)?);
@@ -119,7 +118,7 @@ impl Filter {
         Some(estimate.clamp(certain.low, certain.high))
     }
 
-    /// The line of least squares through the window; `None` while there are too few points.
+    /// Returns the regression at `now`, or `None` while there are too few points.
     #[must_use]
     pub fn regression(&self, now: Duration) -> Option<Regression> {
         let Line { from, line } = self.line?;
@@ -129,17 +128,17 @@ impl Filter {
     }
 }
 
-/// A line with the time of its first point, where its offset is meant.
+/// A regression whose offset applies at `from`, the time of its first point.
 #[derive(Debug, Clone, Copy)]
 struct Line {
     from: Duration,
     line: Regression,
 }
 
-/// Least squares, relative to the first point, in seconds and microseconds: exact enough for double precision.
+/// Fits a least-squares line. Coordinates are relative to the first point, so that `f64` is precise enough.
 fn line_through(samples: &VecDeque<Sample>) -> Option<Line> {
     let (first, last, points) = (samples.front()?, samples.back()?, samples.len());
-    if points < LINE {
+    if points < REGRESSION_POINTS_MIN {
         return None;
     }
     let seconds = |at: Duration| at.as_secs_f64() - first.at.as_secs_f64();
@@ -197,7 +196,7 @@ mod tests {
         assert!((line.ppm - 30.0).abs() < 0.1, "{line:?}");
         assert!((line.offset_us - 1_021_000).abs() < 50, "{line:?}");
         assert!((line.residual_us - 20.0).abs() < 5.0, "{line:?}");
-        assert_eq!(line.points, WINDOW);
+        assert_eq!(line.points, REGRESSION_POINTS_MAX);
         assert_eq!(line.reliable_ppm(&CONFIG), Some(line.ppm));
         let mut short = Filter::default();
         assert!((0..9).all(|at| short.note(sample(at, 0, 40_000), &CONFIG).is_none()));
@@ -216,7 +215,7 @@ mod tests {
     }
 
     proptest! {
-        /// A source at a constant rate within the drift is where the interval says, whatever the delays.
+        /// The interval contains the offset of a source with constant, tolerated drift, whatever the delays.
         #[test]
         fn the_interval_holds_the_offset(
             ppm in -50i64..50, delays in proptest::collection::vec((0i64..200_000, 0i64..=100), 1..60), gap in 1u64..17,
@@ -226,7 +225,7 @@ mod tests {
             for (delay_us, there) in delays {
                 now += Duration::from_secs(gap);
                 let truth = ppm * now.as_secs() as i64;
-                // The share of the delay on the way there decides how wrong the sample is.
+                // The outbound share of the delay determines the sample's error.
                 let error = delay_us * there / 100 - delay_us / 2;
                 filter.note(Sample { at: now, offset_us: truth + error, delay_us }, &CONFIG);
                 let interval = filter.interval(now, &CONFIG).unwrap();

@@ -1,60 +1,60 @@
-//! What several clocks agree on, some of which may lie.
+//! Fault-tolerant agreement among clocks: interval intersection and trimmed midpoint.
 
-/// All times from one to another, both included; here offsets in microseconds.
+/// A closed interval of offsets, in microseconds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Interval {
-    /// The lowest.
+    /// The lower end.
     pub low: i64,
-    /// The highest.
+    /// The upper end.
     pub high: i64,
 }
 
 impl Interval {
-    /// Everything within a distance of a point.
+    /// Returns `center ± within`.
     #[must_use]
     pub const fn around(center: i64, within: i64) -> Self {
         Self { low: center.saturating_sub(within), high: center.saturating_add(within) }
     }
 
-    /// Reaching further on both sides.
+    /// Returns the interval extended by `by` at both ends.
     #[must_use]
     pub const fn widened(&self, by: i64) -> Self {
         Self { low: self.low.saturating_sub(by), high: self.high.saturating_add(by) }
     }
 
-    /// As wide, elsewhere.
+    /// Returns the interval moved by `by`.
     #[must_use]
     pub const fn shifted(&self, by: i64) -> Self {
         Self { low: self.low.saturating_add(by), high: self.high.saturating_add(by) }
     }
 
-    /// Whether a point lies in it.
+    /// Whether the interval contains `point`.
     #[must_use]
     pub const fn contains(&self, point: i64) -> bool {
         self.low <= point && point <= self.high
     }
 
-    /// Whether it has a point in common with another.
+    /// Whether the intervals overlap or touch.
     #[must_use]
     pub const fn meets(&self, other: &Self) -> bool {
         self.low <= other.high && other.low <= self.high
     }
 
-    /// Its middle.
+    /// Returns the midpoint.
     #[must_use]
     pub const fn middle(&self) -> i64 {
         self.low.midpoint(self.high)
     }
 
-    /// The largest distance of one of its points from a point.
+    /// Returns the distance from `point` to the farther end.
     #[must_use]
     pub fn farthest_from(&self, point: i64) -> i64 {
         self.high.saturating_sub(point).max(point.saturating_sub(self.low)).max(0)
     }
 }
 
-/// The smallest interval that has all points in it that lie in at least `count` of the given ones (Marzullo and Owicki, 1983);
-/// `None` if there are none, or `count` is 0.
+/// Returns the smallest interval that contains every point covered by at least `count` intervals (Marzullo and Owicki, 1983).
+/// Returns `None` if there is no such point, or if `count` is 0.
 ///
 /// Of m intervals of which at most f are wrong, m − f contain the truth, and so does the interval for `count` = m − f.
 #[must_use]
@@ -62,7 +62,7 @@ pub fn covered_by(count: usize, intervals: &[Interval]) -> Option<Interval> {
     if count == 0 {
         return None;
     }
-    // At equal places intervals begin before they end: they have that point in common.
+    // Starts sort before ends, so that touching intervals share their common point.
     let begins = intervals.iter().map(|interval| (interval.low, 0));
     let ends = intervals.iter().map(|interval| (interval.high, 1));
     let mut edges: Vec<(i64, u8)> = begins.chain(ends).collect();
@@ -84,8 +84,10 @@ pub fn covered_by(count: usize, intervals: &[Interval]) -> Option<Interval> {
     Some(Interval { low: low?, high: high? })
 }
 
-/// The middle of the points without the `faults` highest and lowest ones (Welch and Lynch, 1988): within the range of the
-/// right ones, if at most so many are wrong and more than twice as many are given. `None` without points.
+/// Returns the midpoint after dropping the `faults` highest and lowest points (Welch and Lynch, 1988), or `None` without points.
+///
+/// The result is within the range of the correct points if at most `faults` are wrong and there are more than twice as many in
+/// total.
 #[must_use]
 pub fn midpoint(faults: usize, points: &[i64]) -> Option<i64> {
     let mut sorted = points.to_vec();
@@ -125,7 +127,7 @@ mod tests {
     }
 
     proptest! {
-        /// With at most f wrong ones of n > 2f, the truth is in the interval, which is no wider than a right one reaches.
+        /// With at most f wrong intervals of n > 2f, the result contains the truth and stays within the correct intervals.
         #[test]
         fn the_truth_is_in_the_interval(
             truth in -1_000_000i64..1_000_000,
@@ -140,7 +142,7 @@ mod tests {
             prop_assert!(agreed.farthest_from(truth) < 1_000, "a right one covers each of its ends");
         }
 
-        /// As a reference, every end of an interval is tried.
+        /// Compares with a brute-force search.
         #[test]
         fn it_is_the_hull_of_what_enough_cover(
             clocks in proptest::collection::vec((-50i64..50, 0i64..20), 0..10), count in 1usize..6,

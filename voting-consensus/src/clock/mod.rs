@@ -1,33 +1,29 @@
-//! Synchronising the authorities' clocks, as plain data in and plain data out.
+//! Clock synchronisation among the authorities, as a state machine without I/O.
 //!
-//! Every authority asks every other for the time and believes what a quorum of them agrees on. Within that it goes by
-//! *one* clock, the master's, so that all show the same; a master that leaves what the quorum agrees on is named and
-//! not followed.
+//! Every authority polls every other, and finds the interval that a quorum agrees on. Within that interval, all follow one clock,
+//! the *master's*, so that they show the same time. A master outside the interval is reported and ignored.
 //!
 //! ```text
 //!  T1..T4 ─▶ sample ─▶ filter (per source) ─▶ intersection (all sources) ─▶ discipline ─▶ corrected time ± bound
-//!            θ, δ      min. delay of 8,        what a quorum agrees on,      slew ≤ 500 ppm
-//!                      regression              who is outside
+//!            θ, δ      best of 8, regression  agreed interval, outliers     slew ≤ 500 ppm
 //! ```
 //!
-//! What is exchanged is the *machine's* time of each authority, not its corrected one. The quorum's judgement therefore
-//! rests on clocks that know nothing of each other, and no master can drag the others along bit by bit: at most n − q
-//! clocks may be wrong by whatever amount, and the bound that is stated holds.
+//! Authorities compare their *machine* times, not their corrected times. The clocks are therefore independent, and a master
+//! cannot drag the others away gradually. The error bound holds while at most n − q clocks are wrong.
 //!
-//! [`ClockSync`] is told the local monotonic time and the reading of the machine's clock with every call. Times of day are
-//! microseconds since 1970, offsets are those of a source's time of day against the *local monotonic* time: a step of the
-//! machine's clock changes none of them.
+//! The caller passes monotonic time and the machine's wall time to [`ClockSync`]. Wall times are microseconds since 1970. An
+//! *offset* is a wall time minus *local monotonic* time, so a step of the local wall clock does not change a peer's offset.
 //!
 //! # Sources
-//! D. L. Mills, RFC 5905 (samples, clock filter, dispersion); K. Marzullo and S. Owicki, "Maintaining the time in a
-//! distributed system", PODC 1983 (intersection); J. Lundelius Welch and N. Lynch, "A new fault-tolerant algorithm for
-//! clock synchronization", Information and Computation 77 (1988) (midpoint, where the clocks do not agree at the start).
+//! * Samples, clock filter and dispersion: D. L. Mills, RFC 5905.
+//! * Intersection: K. Marzullo and S. Owicki, "Maintaining the time in a distributed system", PODC 1983.
+//! * Midpoint: J. Lundelius Welch and N. Lynch, "A new fault-tolerant algorithm for clock synchronization", Information and
+//!   Computation 77 (1988).
 
 mod config;
 mod discipline;
 mod filter;
 mod intersection;
-mod judge;
 mod report;
 mod sample;
 mod source;
@@ -37,21 +33,36 @@ pub use config::{ClockConfig, ClockConfigError};
 pub use discipline::Discipline;
 pub use filter::{Filter, Regression};
 pub use intersection::{Interval, covered_by, midpoint};
-pub use report::{ClockAlarm, ClockReport, ClockState, SourceReport, Standing};
-pub use sample::{Exchange, Sample};
-pub use sync::{Answer, ClockSync, Corrected, NothingAgreed, Reading, Seats, Unasked};
+pub use report::{ClockAlarm, ClockReport, ClockState, SourceReport, SourceStatus};
+pub use sample::{Correction, Exchange, Sample};
+pub use sync::{Answer, AnswerError, ClockMembers, ClockSync, NothingAgreed, Reading};
 
 use std::time::Duration;
 
-/// Whole microseconds of a duration; some 292 000 years at most.
+/// The former name of [`SourceStatus`].
+#[deprecated(note = "renamed to `SourceStatus`")]
+pub use report::SourceStatus as Standing;
+
+/// The former name of [`AnswerError`].
+#[deprecated(note = "renamed to `AnswerError`")]
+pub use sync::AnswerError as Unasked;
+
+/// The former name of [`Correction`].
+#[deprecated(note = "renamed to `Correction`")]
+pub type Corrected = Correction;
+
+/// The former name of [`ClockMembers`].
+#[deprecated(note = "renamed to `ClockMembers`")]
+pub type Seats = ClockMembers;
+
+/// Converts a duration to whole microseconds. Saturates at about 292 000 years.
 #[must_use]
 pub fn micros(duration: Duration) -> i64 {
     i64::try_from(duration.as_micros()).unwrap_or(i64::MAX)
 }
 
-/// How much of a time in microseconds so many parts per million are. Whole seconds apart from the rest, so that 64 bits do:
-/// this is asked for every sample, over and over, and dividing 128 bits was most of the time that clocks took.
-pub(crate) fn parts(us: i64, ppm: u32) -> i64 {
+/// Returns `ppm` millionths of `us`. Splitting off whole seconds avoids a slow 128-bit division on this hot path.
+pub(crate) fn ppm_of(us: i64, ppm: u32) -> i64 {
     const SECOND_US: i64 = 1_000_000;
     let ppm = i64::from(ppm);
     (us / SECOND_US).saturating_mul(ppm).saturating_add(us % SECOND_US * ppm / SECOND_US)
@@ -66,7 +77,7 @@ mod tests {
         #[test]
         fn parts_are_those_of_exact_arithmetic(us: i64, ppm in 0u32..1_000) {
             let exact = i128::from(us) * i128::from(ppm) / 1_000_000;
-            prop_assert_eq!(i128::from(parts(us, ppm)), exact);
+            prop_assert_eq!(i128::from(ppm_of(us, ppm)), exact);
         }
     }
 }

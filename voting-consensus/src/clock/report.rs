@@ -1,34 +1,34 @@
-//! What people are shown of a clock.
+//! The status of a clock, for operators and metrics.
 
 use std::fmt;
 
 use borsh::{BorshDeserialize, BorshSerialize};
 use serde::{Deserialize, Serialize};
 
-/// How far a clock can be relied on.
+/// The synchronisation state of a clock.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum ClockState {
-    /// It shows the machine's time: nothing has been agreed on yet. Nobody should go by it.
+    /// No time is agreed yet. The clock shows the machine's time, and must not be relied on.
     #[default]
     Unsynced,
-    /// It follows the master, within what a quorum agrees on.
+    /// The clock follows the master, within the agreed interval.
     Synced,
-    /// There is nobody to follow: it runs on as it did, and its error grows.
+    /// The clock has no source to follow. It keeps its last rate, and its error grows.
     Holdover,
-    /// It is outside of what a quorum agrees on, and on its way back.
+    /// The clock is outside the agreed interval, and is slewing back.
     Faulty,
 }
 
 impl ClockState {
-    /// Whether times of blocks may be taken from it. One that is off may, too: whether its times are right is for the
-    /// others to say, who accept no block that is far from theirs.
+    /// Whether a leader may take a block's time from this clock. A faulty clock qualifies, because the other authorities check
+    /// the time.
     #[must_use]
     pub const fn is_usable(self) -> bool {
         !matches!(self, Self::Unsynced)
     }
 
-    /// Its name, as it is shown everywhere.
+    /// Returns the name used in the API, in metrics and on the command line.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -46,14 +46,14 @@ impl fmt::Display for ClockState {
     }
 }
 
-/// Something that people should look after.
+/// A condition that needs an operator's attention.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ClockAlarm {
-    /// The master's clock is not where a quorum agrees it should be; it is not followed.
+    /// The master's clock is outside the agreed interval, and is ignored.
     MasterOutlier {
         /// The master.
         name: String,
-        /// By how much it is off from the middle of what is agreed on, in microseconds.
+        /// Its offset from the midpoint of the agreed interval, in microseconds.
         off_us: i64,
     },
     /// The master does not answer.
@@ -61,21 +61,21 @@ pub enum ClockAlarm {
         /// The master.
         name: String,
     },
-    /// Fewer clocks than a quorum are heard.
+    /// Fewer clocks than a quorum are reachable.
     NoQuorum {
-        /// How many are.
+        /// The number of reachable clocks.
         heard: usize,
-        /// How many are needed.
+        /// The quorum.
         needed: usize,
     },
-    /// A quorum is heard, but no quorum agrees: more machines than can be borne have wrong clocks.
+    /// Enough clocks are reachable, but no quorum agrees: too many are wrong.
     Disagreement {
         /// How far the clocks are apart, in microseconds.
         spread_us: i64,
     },
-    /// The corrected time is outside of what a quorum agrees on, too far to be moved there soon.
+    /// The corrected time is too far outside the agreed interval to slew back soon.
     FarOff {
-        /// By how much it is ahead of it, in microseconds; negative when behind.
+        /// Its offset from the interval's midpoint, in microseconds. Negative if it is behind.
         ahead_us: i64,
     },
 }
@@ -101,64 +101,64 @@ impl fmt::Display for ClockAlarm {
     }
 }
 
-/// How an authority's clock stands to what a quorum agrees on.
+/// How a source compares with the agreed interval.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Standing {
-    /// It is this node's own.
+pub enum SourceStatus {
+    /// The source is this node's own clock.
     Own,
-    /// It meets what a quorum agrees on.
+    /// The source overlaps the agreed interval.
     Agrees,
-    /// It does not.
+    /// The source is outside the agreed interval.
     Outlier,
-    /// Nothing is agreed on, or nothing is known of it yet.
+    /// There is no agreed interval, or no recent sample.
     Unknown,
-    /// It does not answer.
+    /// The source does not respond.
     Silent,
 }
 
-/// What is known of one authority's clock.
+/// The status of one authority's clock, as this node measures it.
 #[derive(Debug, Clone, PartialEq)]
 pub struct SourceReport {
-    /// Its name.
+    /// The authority's name.
     pub name: String,
-    /// How it stands to the quorum.
-    pub standing: Standing,
+    /// How it compares with the agreed interval.
+    pub standing: SourceStatus,
     /// Its machine's time minus our corrected one, in microseconds.
     pub offset_us: Option<i64>,
-    /// The way there and back of its best sample, in microseconds.
+    /// The round-trip delay of its best sample, in microseconds.
     pub delay_us: Option<i64>,
-    /// How fast it runs against our monotonic time, in parts per million.
+    /// Its drift against our monotonic time, in parts per million.
     pub ppm: Option<f64>,
-    /// How far its samples are from a line, in microseconds.
+    /// See [`super::Regression::residual_us`].
     pub residual_us: Option<f64>,
 }
 
-/// How a node's clock is.
+/// The status of a node's clock.
 #[derive(Debug, Clone, PartialEq)]
 pub struct ClockReport {
-    /// How far it can be relied on.
+    /// The synchronisation state.
     pub state: ClockState,
-    /// Whom it would follow; `None` follows the middle of what a quorum agrees on.
+    /// The master's name. Without a master, the clock follows the midpoint of the agreed interval.
     pub master: Option<String>,
-    /// What it follows minus its corrected time, in microseconds; `None` where it follows nothing.
+    /// The followed time minus the corrected time, in microseconds. `None` if the clock follows nothing.
     pub offset_us: Option<i64>,
-    /// The true time is within this of the corrected time, in microseconds, if no more clocks are wrong than can be borne.
+    /// The error bound of the corrected time, in microseconds. It holds while at most n − q clocks are wrong.
     pub bound_us: i64,
-    /// The way to the master and back, in microseconds; 0 for the master itself.
+    /// The round-trip delay to the master, in microseconds. 0 on the master itself.
     pub delay_us: Option<i64>,
     /// The correction of the machine's rate, in parts per million.
     pub ppm: f64,
     /// The machine's own time minus the corrected one, in microseconds.
     pub machine_us: i64,
-    /// What people should look after.
+    /// The active alarms.
     pub alarms: Vec<ClockAlarm>,
     /// Every authority, in the order of the epoch.
     pub sources: Vec<SourceReport>,
 }
 
 impl ClockReport {
-    /// Authorities whose clocks are outside of what a quorum agrees on; this one among them, if its machine's is.
+    /// Returns the authorities whose clocks are outside the agreed interval. This node can be one of them.
     pub fn outliers(&self) -> impl Iterator<Item = &str> {
-        self.sources.iter().filter(|source| source.standing == Standing::Outlier).map(|source| source.name.as_str())
+        self.sources.iter().filter(|source| source.standing == SourceStatus::Outlier).map(|source| source.name.as_str())
     }
 }

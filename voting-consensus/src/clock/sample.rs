@@ -1,38 +1,47 @@
-//! One question and its answer.
+//! Offset and delay, measured by one request and its response.
 
 use std::time::Duration;
 
 use super::{ClockConfig, micros};
 
-/// The latest time of day that is believed: the end of the year 9999.
+/// The latest accepted wall time: the end of the year 9999.
 const LATEST_US: i64 = 253_402_300_799_999_999;
 
-/// The four times of a question and its answer (RFC 5905, section 8).
+/// The four timestamps of a request and its response (RFC 5905, section 8).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Exchange {
-    /// T1: local monotonic time when the question left.
+    /// T1: local monotonic time when the request left.
     pub asked: Duration,
-    /// T2: the source's time of day when the question arrived, in microseconds.
+    /// T2: the source's wall time when the request arrived, in microseconds.
     pub received_us: i64,
-    /// T3: the source's time of day when the answer left, in microseconds.
+    /// T3: the source's wall time when the response left, in microseconds.
     pub answered_us: i64,
-    /// T4: local monotonic time when the answer arrived.
+    /// T4: local monotonic time when the response arrived.
     pub heard: Duration,
 }
 
-/// What an exchange tells of a source's clock.
+/// The correction that a node applies to its machine's time.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Correction {
+    /// Corrected time minus machine time, in microseconds.
+    pub ahead_us: i64,
+    /// The error bound of the corrected time, in microseconds.
+    pub bound_us: i64,
+}
+
+/// One measurement of a source's clock.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Sample {
     /// Local monotonic time in the middle of the exchange.
     pub at: Duration,
-    /// θ = ((T2 − T1) + (T3 − T4)) / 2: the source's time of day minus local monotonic time, in microseconds.
+    /// θ = ((T2 − T1) + (T3 − T4)) / 2: the source's wall time minus local monotonic time, in microseconds.
     pub offset_us: i64,
-    /// δ = (T4 − T1) − (T3 − T2): the way there and back, in microseconds.
+    /// δ = (T4 − T1) − (T3 − T2): the round-trip delay, in microseconds.
     pub delay_us: i64,
 }
 
 impl Sample {
-    /// Offset and delay of an exchange; `None` if its times cannot be.
+    /// Computes offset and delay. Returns `None` if the timestamps are impossible.
     #[must_use]
     pub fn of(exchange: &Exchange) -> Option<Self> {
         let Exchange { asked, received_us, answered_us, heard } = *exchange;
@@ -40,21 +49,21 @@ impl Sample {
         if !(0..=LATEST_US).contains(&received_us) || !(received_us..=LATEST_US).contains(&answered_us) {
             return None;
         }
-        // A source that claims to have kept the question for longer than the whole way took lies.
+        // The source cannot have held the request for longer than the whole round trip.
         let delay_us = round_us.checked_sub(answered_us - received_us).filter(|delay| *delay >= 0)?;
         let there = received_us.checked_sub(micros(asked))?;
         let back = answered_us.checked_sub(micros(heard))?;
         Some(Self { at: asked + (heard - asked) / 2, offset_us: there.midpoint(back), delay_us })
     }
 
-    /// A reading of the local machine's own clock: nothing is on the way.
+    /// Returns a sample of the local machine's clock, with no delay.
     #[must_use]
     pub fn of_local(now: Duration, wall_us: i64) -> Self {
         Self { at: now, offset_us: wall_us.saturating_sub(micros(now)), delay_us: 0 }
     }
 
-    /// The source's offset is within this of [`Sample::offset_us`] at a time, in microseconds: half the delay, because the
-    /// two ways may differ by all of it, and what local monotonic time may have drifted since.
+    /// Returns the error bound of [`Sample::offset_us`] at `now`: the possible drift since the sample, plus half the delay, since
+    /// all of the delay may lie in one direction.
     #[must_use]
     pub fn error_us(&self, now: Duration, config: &ClockConfig) -> i64 {
         let age = now.max(self.at) - self.at.min(now);
@@ -96,7 +105,7 @@ mod tests {
     }
 
     proptest! {
-        /// Whatever the two ways take, the true offset is within half the delay; no times overflow.
+        /// The true offset is within half the delay, however the delay is split. Nothing overflows.
         #[test]
         fn the_offset_is_within_half_the_delay(
             asked in 0u64..1 << 40, there in 0u64..10_000_000, held in 0u64..1_000_000, back in 0u64..10_000_000, ahead in 0i64..1 << 50,

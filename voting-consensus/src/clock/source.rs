@@ -1,33 +1,32 @@
-//! One authority as a source of time: when it is asked, and what it said.
+//! One authority as a time source: its polling schedule and its samples.
 
 use std::collections::VecDeque;
 use std::time::Duration;
 
-use super::sync::Corrected;
-use super::{ClockConfig, Exchange, Filter, Interval, Sample};
+use super::{ClockConfig, Correction, Exchange, Filter, Interval, Sample};
 
-/// Questions without an answer after which a source is silent.
+/// A source is silent after this many unanswered requests.
 const SILENT_AFTER: u32 = 3;
-/// A sample counts for so many of the longest pauses between questions.
-const FRESH: u32 = 4;
-/// While nothing is agreed on, questions come so many times as often.
-const HURRY: u32 = 4;
-/// Questions that may wait for an answer: where the way is long, the next one is asked before.
-const OUTSTANDING: usize = 4;
+/// A sample expires after this many of the longest polling intervals.
+const SAMPLE_LIFETIME_POLLS: u32 = 4;
+/// Polling is this many times faster until the clock is set.
+const STARTUP_SPEEDUP: u32 = 4;
+/// The maximum number of requests in flight. On a slow link, a request leaves before the previous one is answered.
+const OUTSTANDING_MAX: usize = 4;
 
 #[derive(Debug, Clone)]
 pub(super) struct Source {
     pub(super) name: String,
     pub(super) filter: Filter,
-    /// What it said last of its corrected time; `None` while it has none.
-    pub(super) stated: Option<Corrected>,
-    /// Pause until the next question.
-    pause: Duration,
+    /// The correction from its latest response, if it had one.
+    pub(super) correction: Option<Correction>,
+    /// The current polling interval.
+    poll_interval: Duration,
     due: Duration,
-    /// Questions that may still be answered, with the times when they left; the latest last.
+    /// The nonces and send times of the requests in flight, oldest first.
     outstanding: VecDeque<(u64, Duration)>,
-    /// It has asked us before it has answered for the first time.
-    has_come: bool,
+    /// Whether it polled us before its first response.
+    has_polled_us: bool,
     unanswered: u32,
 }
 
@@ -36,62 +35,62 @@ impl Source {
         Self {
             name: name.to_owned(),
             filter: Filter::default(),
-            stated: None,
-            pause: config.poll_min(),
+            correction: None,
+            poll_interval: config.poll_min(),
             due: now,
-            outstanding: VecDeque::with_capacity(OUTSTANDING),
-            has_come: false,
+            outstanding: VecDeque::with_capacity(OUTSTANDING_MAX),
+            has_polled_us: false,
             unanswered: 0,
         }
     }
 
-    /// Is to be asked at once, and often from then on.
-    pub(super) fn urge(&mut self, now: Duration, config: &ClockConfig) {
+    /// Schedules a request now, and resets the polling interval to the minimum.
+    pub(super) fn poll_now(&mut self, now: Duration, config: &ClockConfig) {
         self.due = now;
-        self.pause = config.poll_min();
+        self.poll_interval = config.poll_min();
     }
 
-    /// Whether it is to be asked now; the next time is set.
+    /// Whether a request is due. If so, schedules the next one.
     pub(super) fn is_due(&mut self, now: Duration, hurry: bool, config: &ClockConfig) -> bool {
         if now < self.due {
             return false;
         }
         if !self.outstanding.is_empty() {
             self.unanswered = self.unanswered.saturating_add(1);
-            self.pause = config.poll_min();
+            self.poll_interval = config.poll_min();
         }
-        self.due = now + if hurry { config.poll_min() / HURRY } else { self.pause };
+        self.due = now + if hurry { config.poll_min() / STARTUP_SPEEDUP } else { self.poll_interval };
         true
     }
 
     pub(super) fn asked(&mut self, nonce: u64, now: Duration) {
-        if self.outstanding.len() == OUTSTANDING {
+        if self.outstanding.len() == OUTSTANDING_MAX {
             self.outstanding.pop_front();
         }
         self.outstanding.push_back((nonce, now));
     }
 
-    /// When the question left that an answer is for, if one waits for it. Neither that one nor an earlier one waits any more.
+    /// Returns the send time of the request with this nonce. Removes that request and all earlier ones.
     pub(super) fn take_outstanding(&mut self, nonce: u64) -> Option<Duration> {
         let at = self.outstanding.iter().position(|(expected, _)| *expected == nonce)?;
         self.outstanding.drain(..=at).next_back().map(|(_, asked)| asked)
     }
 
-    /// It asks for the time, so it is there: if it has not answered yet, the next question need not wait. Once only, or two
-    /// who meet would urge each other on without end.
-    pub(super) fn comes(&mut self, now: Duration, config: &ClockConfig) {
-        if self.filter.latest().is_none() && !std::mem::replace(&mut self.has_come, true) {
-            self.urge(now, config);
+    /// Handles a request from this source. It is evidently up, so poll it now if it has no sample yet. Do so only once, or two
+    /// nodes would trigger each other forever.
+    pub(super) fn on_request(&mut self, now: Duration, config: &ClockConfig) {
+        if self.filter.latest().is_none() && !std::mem::replace(&mut self.has_polled_us, true) {
+            self.poll_now(now, config);
         }
     }
 
-    /// Takes an answer in; calm sources are asked less often.
-    pub(super) fn note(&mut self, exchange: &Exchange, stated: Option<Corrected>, config: &ClockConfig) -> bool {
+    /// Adds a response, and doubles the polling interval if the source is stable. Returns false for impossible timestamps.
+    pub(super) fn note(&mut self, exchange: &Exchange, correction: Option<Correction>, config: &ClockConfig) -> bool {
         let Some(sample) = Sample::of(exchange) else { return false };
-        (self.unanswered, self.has_come) = (0, false);
-        self.stated = stated.filter(|stated| stated.bound_us >= 0);
-        self.pause = match self.filter.note(sample, config) {
-            None => (self.pause * 2).min(config.poll_max()),
+        (self.unanswered, self.has_polled_us) = (0, false);
+        self.correction = correction.filter(|correction| correction.bound_us >= 0);
+        self.poll_interval = match self.filter.note(sample, config) {
+            None => (self.poll_interval * 2).min(config.poll_max()),
             Some(_) => config.poll_min(),
         };
         true
@@ -101,26 +100,26 @@ impl Source {
         self.unanswered >= SILENT_AFTER
     }
 
-    /// Whether it has been heard lately.
-    pub(super) fn is_heard(&self, now: Duration, config: &ClockConfig) -> bool {
-        let fresh = |sample: &Sample| now.saturating_sub(sample.at) <= config.poll_max() * FRESH;
+    /// Whether the source has responded recently.
+    pub(super) fn is_reachable(&self, now: Duration, config: &ClockConfig) -> bool {
+        let fresh = |sample: &Sample| now.saturating_sub(sample.at) <= config.poll_max() * SAMPLE_LIFETIME_POLLS;
         !self.is_silent() && self.filter.latest().is_some_and(fresh)
     }
 
-    /// Where true time is, if this source's machine is in order.
+    /// Returns an interval that contains true time if the source's machine is healthy.
     pub(super) fn machine(&self, now: Duration, config: &ClockConfig) -> Option<Interval> {
         Some(self.filter.interval(now, config)?.widened(config.machine_error_us()))
     }
 
-    /// Where true time is, if this source has stated its corrected time rightly.
+    /// Returns an interval that contains true time if the source's reported correction and bound are right.
     pub(super) fn corrected(&self, now: Duration, config: &ClockConfig) -> Option<Interval> {
-        let (stated, certain) = (self.stated?, self.filter.interval(now, config)?);
-        Some(certain.shifted(stated.ahead_us).widened(stated.bound_us))
+        let (correction, certain) = (self.correction?, self.filter.interval(now, config)?);
+        Some(certain.shifted(correction.ahead_us).widened(correction.bound_us))
     }
 
-    /// Its corrected time as an offset, in microseconds.
+    /// Returns the source's corrected time, as an offset.
     pub(super) fn corrected_us(&self, now: Duration, config: &ClockConfig) -> Option<i64> {
-        Some(self.filter.estimate_us(now, config)?.saturating_add(self.stated?.ahead_us))
+        Some(self.filter.estimate_us(now, config)?.saturating_add(self.correction?.ahead_us))
     }
 }
 
@@ -165,14 +164,14 @@ mod tests {
             }
         }
         assert_eq!(asked_at, [0, 1_000, 3_000, 7_000, 15_000, 31_000, 47_000, 63_000, 79_000, 95_000, 111_000]);
-        assert!(source.is_heard(at(120_000), &config));
+        assert!(source.is_reachable(at(120_000), &config));
         for (number, ms) in [127_000, 143_000, 144_000, 145_000].into_iter().enumerate() {
             assert!(!source.is_silent());
             assert!(source.is_due(at(ms), false, &config), "{ms}");
             source.asked(number as u64, at(ms));
         }
-        assert!(source.is_silent() && !source.is_heard(at(145_000), &config));
-        source.comes(at(145_100), &config);
+        assert!(source.is_silent() && !source.is_reachable(at(145_000), &config));
+        source.on_request(at(145_100), &config);
         assert!(!source.is_due(at(145_100), false, &config), "it has answered before");
     }
 
@@ -182,10 +181,10 @@ mod tests {
         let mut source = Source::new("a", at(0), &config);
         assert!(source.is_due(at(0), true, &config));
         source.asked(1, at(0));
-        source.comes(at(10), &config);
+        source.on_request(at(10), &config);
         assert!(source.is_due(at(10), true, &config));
         source.asked(2, at(10));
-        source.comes(at(11), &config);
+        source.on_request(at(11), &config);
         assert!(!source.is_due(at(11), true, &config));
     }
 }

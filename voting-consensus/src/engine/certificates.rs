@@ -35,8 +35,12 @@ impl Engine {
         }
     }
 
-    fn has_certificate(&mut self, statement: &Statement) -> bool {
-        self.views.get_mut(&statement.view()).is_some_and(|state| state.slot(statement).is_some())
+    fn has_certificate(&self, statement: &Statement) -> bool {
+        self.views.get(&statement.view()).is_some_and(|state| match statement {
+            Statement::Notarize { .. } => state.notarization.is_some(),
+            Statement::Skip { .. } => state.skip.is_some(),
+            Statement::Finalize { .. } => state.finalization.is_some(),
+        })
     }
 
     /// Stores a certificate in memory. The highest Finalize certificate becomes the target of [`Self::try_commit`].

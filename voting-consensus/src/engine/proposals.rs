@@ -134,7 +134,7 @@ impl Engine {
     }
 
     /// Stores a block from any source, if a quorum has certified it.
-    pub(super) fn store_if_certified(&mut self, view: View, hash: BlockHash, block: Block) {
+    fn store_if_certified(&mut self, view: View, hash: BlockHash, block: Block) {
         if self.views.get(&view).is_some_and(|state| state.certifies(hash)) && !self.blocks.contains_key(&hash) {
             self.insert_block(hash, block);
         }

@@ -227,7 +227,7 @@ pub(crate) trait Rules: Debug + Sync {
         matches!(mark, Some(Record::Complete { learnt_in }) if learnt_in.is_none_or(|learnt_in| learnt_in == epoch))
     }
 
-    /// After losing its journal, an authority abstains until one view past the highest that a quorum of peers reports.
+    /// After losing its journal, an authority abstains through view V + 1, where V is the highest that q peers report.
     /// [`super::learning`] shows why that is enough.
     fn silent_through(&self, highest_reported: View) -> View {
         highest_reported.next()

@@ -1,6 +1,4 @@
-//! The smallest application that can go wrong: entries are numbers, the state is a hash over all of
-//! them in order, and no entry may be there twice. Some numbers are wishes to lead, some end the epoch, and some stand for
-//! entries of [elections](super::elections).
+//! The simulated application. Entries are numbers, the state is a hash chain over them, and no entry may appear twice.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -9,64 +7,23 @@ use voting_core::Canonical;
 use voting_core::ChainId;
 use voting_core::block::{Block, BlockHeader, EntryBytes, Parent, payload_root};
 use voting_core::epoch::LeaderPolicy;
-use voting_core::ids::{AuthorityIndex, BlockHash, Digest, Height, View};
+use voting_core::ids::{BlockHash, Digest, Height, View};
 use voting_core::preference::Preference;
 use voting_core::time::Timestamp;
 
 use super::elections::{Elections, Register, is_of_election};
-use super::eras::{Eras, FIRST_EPOCH};
-
-/// A wish to lead, as an entry: `1 ‖ views (15 bits) ‖ authority (16) ‖ term (32)`.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct Wish {
-    pub(super) term: u32,
-    pub(super) leader: AuthorityIndex,
-    pub(super) views: u16,
-}
-
-impl Wish {
-    const MARK: u64 = 1 << 63;
-
-    pub(super) fn to_entry(self) -> u64 {
-        Self::MARK | u64::from(self.views & 0x7fff) << 48 | u64::from(self.leader.0) << 32 | u64::from(self.term)
-    }
-
-    pub(super) fn of_entry(entry: u64) -> Option<Self> {
-        (entry & Self::MARK != 0).then_some(Self {
-            term: entry as u32,
-            leader: AuthorityIndex((entry >> 32) as u16),
-            views: (entry >> 48) as u16 & 0x7fff,
-        })
-    }
-}
-
-/// The end of an epoch, as an entry: `01 ‖ number of the next (32)`. The last entry of its block.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct Change {
-    pub(super) to: u32,
-}
-
-impl Change {
-    const MARK: u64 = 1 << 62;
-
-    pub(super) fn to_entry(self) -> u64 {
-        Self::MARK | u64::from(self.to)
-    }
-
-    pub(super) fn of_entry(entry: u64) -> Option<Self> {
-        (entry >> 62 == 1).then_some(Self { to: entry as u32 })
-    }
-}
+use super::entries::{Change, LeadRequest, entries_of};
+use super::epochs::{FIRST_EPOCH, SimEpochs};
 
 /// State after a block.
 #[derive(Debug, Clone)]
 pub(super) struct AppState {
-    eras: Arc<Eras>,
+    epochs: Arc<SimEpochs>,
     /// Number of the epoch that decides on the next block.
     pub(super) epoch: u32,
     /// The first height that it decides on.
     pub(super) first: Height,
-    /// Its last block is here, and whoever stands above that one changes nothing.
+    /// The digest of the next epoch, once this epoch's last block is applied.
     successor: Option<Digest>,
     pub(super) hash: BlockHash,
     pub(super) height: Height,
@@ -79,9 +36,9 @@ pub(super) struct AppState {
 }
 
 impl AppState {
-    pub(super) fn genesis(eras: Arc<Eras>, register: Arc<Register>) -> Self {
+    pub(super) fn genesis(epochs: Arc<SimEpochs>, register: Arc<Register>) -> Self {
         Self {
-            eras,
+            epochs,
             epoch: FIRST_EPOCH,
             first: Height(1),
             successor: None,
@@ -96,7 +53,7 @@ impl AppState {
         }
     }
 
-    /// The state that the next epoch begins with, if this one's last block is final.
+    /// Enters the next epoch, if this state ends its own. Call this only for a final block.
     pub(super) fn entered(mut self) -> Self {
         if self.successor.take().is_some() {
             self.epoch += 1;
@@ -105,24 +62,24 @@ impl AppState {
         self
     }
 
-    /// Whether its last block ends the epoch, so that nothing but its tail may follow.
+    /// Whether the epoch has ended, so that only tail blocks may follow.
     pub(super) const fn is_last(&self) -> bool {
         self.successor.is_some()
     }
 
-    /// The time of a block on top of this state that is made when a clock shows this.
+    /// Returns the next block's time: `clock`, but at least 1 ms after the parent's.
     pub(super) fn time_of_next(&self, clock: Timestamp) -> Timestamp {
         clock.max(self.timestamp.saturating_add(std::time::Duration::from_millis(1)))
     }
 
-    /// Seals entries into a block of a view on top of this state, at a time if it is later than the parent's.
+    /// Builds a block on this state.
     pub(super) fn build(&self, chain: ChainId, view: View, time: Timestamp, entries: &[u64]) -> Block {
         let bytes: Vec<EntryBytes> = entries.iter().map(|entry| EntryBytes::new(entry.to_le_bytes().to_vec())).collect();
         let hashes: Vec<_> = bytes.iter().map(EntryBytes::hash).collect();
         let timestamp = self.time_of_next(time);
         let preference =
-            entries.iter().fold(self.preference, |preference, entry| self.preferring(preference, *entry, view, timestamp));
-        let successor = entries.iter().fold(self.successor, |successor, entry| self.succeeded(*entry).or(successor));
+            entries.iter().fold(self.preference, |preference, entry| self.preference_after(preference, *entry, view, timestamp));
+        let successor = entries.iter().fold(self.successor, |successor, entry| self.successor_of(*entry).or(successor));
         let header = BlockHeader {
             chain,
             epoch: self.epoch,
@@ -139,7 +96,7 @@ impl AppState {
         Block { header, entries: bytes }
     }
 
-    /// The state after a block, if the block is valid here.
+    /// Returns the state after `block`, or `None` if the block is invalid.
     pub(super) fn apply(&self, block: &Block) -> Option<Self> {
         let header = &block.header;
         block.check_payload().ok()?;
@@ -150,17 +107,17 @@ impl AppState {
             if successor.is_some() || !included.insert(entry) || !self.is_next(preference, entry) {
                 return None;
             }
-            preference = self.preferring(preference, entry, header.view, header.timestamp);
-            successor = self.succeeded(entry);
+            preference = self.preference_after(preference, entry, header.view, header.timestamp);
+            successor = self.successor_of(entry);
             root = step(root, entry);
         }
         let fits = header.parent.hash == self.hash && header.height == self.height.next() && header.timestamp > self.timestamp;
-        let is_so = (root, preference, successor) == (header.state_root, header.preference, header.successor);
-        if !fits || !is_so || header.epoch != self.epoch {
+        let matches_header = (root, preference, successor) == (header.state_root, header.preference, header.successor);
+        if !fits || !matches_header || header.epoch != self.epoch {
             return None;
         }
         Some(Self {
-            eras: Arc::clone(&self.eras),
+            epochs: Arc::clone(&self.epochs),
             epoch: self.epoch,
             first: self.first,
             successor,
@@ -176,7 +133,7 @@ impl AppState {
     }
 
     /// Whether a block on top of this state may contain an entry.
-    pub(super) fn takes(&self, entry: u64) -> bool {
+    pub(super) fn accepts(&self, entry: u64) -> bool {
         self.successor.is_none() && !self.included.contains(&entry) && self.is_next(self.preference, entry)
     }
 
@@ -185,32 +142,32 @@ impl AppState {
         if is_of_election(entry) {
             return false; // the real mempool has those
         }
-        let comes_later = match (Change::of_entry(entry), Wish::of_entry(entry)) {
+        let comes_later = match (Change::of_entry(entry), LeadRequest::of_entry(entry)) {
             (Some(change), _) => change.to > self.epoch,
-            (None, Some(_)) => self.takes(entry),
+            (None, Some(_)) => self.accepts(entry),
             (None, None) => true,
         };
         comes_later && !self.included.contains(&entry)
     }
 
-    fn preferring(&self, before: Option<Preference>, entry: u64, view: View, at: Timestamp) -> Option<Preference> {
-        let Some(Wish { term, leader, views }) = Wish::of_entry(entry) else { return before };
+    fn preference_after(&self, before: Option<Preference>, entry: u64, view: View, at: Timestamp) -> Option<Preference> {
+        let Some(LeadRequest { term, leader, views }) = LeadRequest::of_entry(entry) else { return before };
         let (since, height) = (view, self.height.next());
         Some(Preference { term, leader, since, height, at, until: View(view.0 + u64::from(views)) })
     }
 
-    /// The epoch that an entry hands over to.
-    fn succeeded(&self, entry: u64) -> Option<Digest> {
-        Some(self.eras.get(Change::of_entry(entry)?.to)?.epoch.digest())
+    /// Returns the digest of the next epoch, if `entry` is an epoch change.
+    fn successor_of(&self, entry: u64) -> Option<Digest> {
+        Some(self.epochs.get(Change::of_entry(entry)?.to)?.epoch.digest())
     }
 
-    /// An ordinary entry, the wish for the next term that somebody can have, or the change to the next epoch.
+    /// Whether an entry is in sequence: a lead request must be for the next term, and an epoch change for the next epoch.
     fn is_next(&self, before: Option<Preference>, entry: u64) -> bool {
         if let Some(change) = Change::of_entry(entry) {
-            return change.to == self.epoch + 1 && self.eras.get(change.to).is_some();
+            return change.to == self.epoch + 1 && self.epochs.get(change.to).is_some();
         }
-        let Some(wish) = Wish::of_entry(entry) else { return true };
-        let epoch = &self.eras.at(self.epoch).epoch;
+        let Some(wish) = LeadRequest::of_entry(entry) else { return true };
+        let epoch = &self.epochs.at(self.epoch).epoch;
         epoch.leader == LeaderPolicy::Elected
             && usize::from(wish.leader.0) < epoch.len()
             && wish.term == before.map_or(0, |before| before.term) + 1
@@ -219,9 +176,4 @@ impl AppState {
 
 fn step(root: Digest, entry: u64) -> Digest {
     Digest::of_parts("voting/sim-state/v1", &[&root.0, &entry.to_le_bytes()])
-}
-
-/// The entries of a block.
-pub(super) fn entries_of(block: &Block) -> Option<Vec<u64>> {
-    block.entries.iter().map(|bytes| bytes.as_slice().try_into().ok().map(u64::from_le_bytes)).collect()
 }

@@ -1,4 +1,4 @@
-//! All blocks that anybody has shown, and whether they are valid: worked out again, without the application.
+//! The checker's store of all observed blocks. It validates them independently of the simulated application.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -10,47 +10,48 @@ use voting_core::preference::Preference;
 use voting_core::time::Timestamp;
 use voting_core::{Canonical, ChainId};
 
-use super::app::{Change, Wish, entries_of};
 use super::elections::{Elections, Register};
-use super::eras::{Eras, FIRST_EPOCH};
+use super::entries::{Change, LeadRequest, entries_of};
+use super::epochs::{FIRST_EPOCH, SimEpochs};
 
 #[derive(Debug)]
-struct Known {
+struct ObservedBlock {
     block: Block,
     valid: Option<bool>,
-    /// Who proposed it, as a mask.
+    /// The authorities that proposed it, as a bit mask.
     proposers: u64,
-    /// The honest authority that did.
+    /// Its honest proposer, if any.
     leader: Option<AuthorityIndex>,
-    /// The elections after it, where it is valid.
+    /// The elections after the block, if it is valid.
     elections: Option<Elections>,
 }
 
 #[derive(Debug)]
 pub(super) struct Blocks {
     chain: ChainId,
-    eras: Arc<Eras>,
+    epochs: Arc<SimEpochs>,
     founded: Elections,
-    known: BTreeMap<BlockHash, Known>,
+    known: BTreeMap<BlockHash, ObservedBlock>,
 }
 
 impl Blocks {
-    pub(super) fn new(chain: ChainId, eras: Arc<Eras>, register: Arc<Register>) -> Self {
-        Self { chain, eras, founded: Elections::founded(register), known: BTreeMap::new() }
+    pub(super) fn new(chain: ChainId, epochs: Arc<SimEpochs>, register: Arc<Register>) -> Self {
+        Self { chain, epochs, founded: Elections::founded(register), known: BTreeMap::new() }
     }
 
-    pub(super) fn seen(&mut self, block: &Block) {
+    pub(super) fn insert(&mut self, block: &Block) {
         self.entry(block.hash(), block);
     }
 
-    pub(super) fn proposed(&mut self, block: &Block, by: AuthorityIndex) {
+    pub(super) fn on_proposal(&mut self, block: &Block, by: AuthorityIndex) {
         self.entry(block.hash(), block).proposers |= 1 << (by.0 % 64);
     }
 
-    /// The same header with other entries is another block to everyone but a liar: only what fits is kept.
-    fn entry(&mut self, hash: BlockHash, block: &Block) -> &mut Known {
+    /// Returns the block's record. A liar can send one header with different entries; the matching entries win.
+    fn entry(&mut self, hash: BlockHash, block: &Block) -> &mut ObservedBlock {
         let fits = self.known.contains_key(&hash) || block.check_payload().is_ok();
-        let known = || Known { block: block.clone(), valid: (!fits).then_some(false), proposers: 0, leader: None, elections: None };
+        let known =
+            || ObservedBlock { block: block.clone(), valid: (!fits).then_some(false), proposers: 0, leader: None, elections: None };
         let known = self.known.entry(hash).or_insert_with(known);
         if known.valid == Some(false) && block.check_payload().is_ok() && known.block != *block {
             known.block = block.clone();
@@ -78,7 +79,7 @@ impl Blocks {
         self.known.get(hash)?.leader
     }
 
-    /// Whom a block prefers as leader, if that was asked for in its own epoch.
+    /// Returns the block's leader preference, if it was made in `epoch`.
     pub(super) fn preference_of(&self, hash: &BlockHash, epoch: u32) -> Option<Preference> {
         let preference = self.header(hash)?.preference?;
         let mut at = *hash;
@@ -98,8 +99,7 @@ impl Blocks {
         while at != BlockHash::GENESIS {
             let Some(known) = self.known.get(&at) else { break };
             match known.valid {
-                Some(false) => break,
-                Some(true) => break,
+                Some(_) => break,
                 None => unsure.push(at),
             }
             at = known.block.header.parent.hash;
@@ -115,7 +115,7 @@ impl Blocks {
         valid
     }
 
-    /// The elections after a block whose parent is valid, if they may go on so.
+    /// Applies a block to its valid parent's elections. Returns `None` if an entry is refused.
     fn elections_after(&self, hash: &BlockHash) -> Option<Elections> {
         let Block { header, .. } = &self.known.get(hash)?.block;
         let parent = self.known.get(&header.parent.hash);
@@ -123,9 +123,9 @@ impl Blocks {
         before.after(header, &entries_of(&self.known.get(hash)?.block)?)
     }
 
-    /// Whether a block may stand on top of its parent, which is valid.
+    /// Whether a block correctly extends its parent, which must be valid.
     fn follows(&self, hash: &BlockHash) -> bool {
-        let Some(Known { block, .. }) = self.known.get(hash) else { return false };
+        let Some(ObservedBlock { block, .. }) = self.known.get(hash) else { return false };
         let (header, entries) = (&block.header, entries_of(block).unwrap_or_default());
         let genesis = (View(0), Height(0), Timestamp::default(), Digest::ZERO, None);
         let parent = self.header(&header.parent.hash);
@@ -134,7 +134,7 @@ impl Blocks {
         let state =
             entries.iter().fold(root, |root, entry| Digest::of_parts("voting/sim-state/v1", &[&root.0, &entry.to_le_bytes()]));
         let term = preference.map_or(0, |preference| preference.term);
-        let wishes: Vec<u32> = entries.iter().filter_map(|entry| Some(Wish::of_entry(*entry)?.term)).collect();
+        let wishes: Vec<u32> = entries.iter().filter_map(|entry| Some(LeadRequest::of_entry(*entry)?.term)).collect();
         let in_order = wishes.iter().zip(term + 1..).all(|(wish, next)| *wish == next);
         header.chain == self.chain
             && self.is_of_epoch(header, &entries, parent)
@@ -147,15 +147,15 @@ impl Blocks {
             && self.are_new(&entries, &header.parent.hash)
     }
 
-    /// Whether a block is of the epoch that its parent's is or that follows it, and ends it only with the entry that says so.
+    /// Whether the block's epoch follows from its parent, and its successor from its last entry.
     fn is_of_epoch(&self, header: &BlockHeader, entries: &[u64], parent: Option<&BlockHeader>) -> bool {
         let (last, others) = entries.split_last().map_or((None, entries), |(last, others)| (Some(*last), others));
-        let Some(era) = self.eras.get(header.epoch) else { return false };
-        let elects = era.epoch.leader == LeaderPolicy::Elected;
-        let can_lead = |wish: Wish| elects && usize::from(wish.leader.0) < era.epoch.len();
-        let wishes_fit = entries.iter().filter_map(|entry| Wish::of_entry(*entry)).all(can_lead);
+        let Some(sim_epoch) = self.epochs.get(header.epoch) else { return false };
+        let elects = sim_epoch.epoch.leader == LeaderPolicy::Elected;
+        let can_lead = |wish: LeadRequest| elects && usize::from(wish.leader.0) < sim_epoch.epoch.len();
+        let wishes_fit = entries.iter().filter_map(|entry| LeadRequest::of_entry(*entry)).all(can_lead);
         let ends = last.and_then(Change::of_entry).map(|change| change.to);
-        let successor = ends.and_then(|to| Some(self.eras.get(to)?.epoch.digest()));
+        let successor = ends.and_then(|to| Some(self.epochs.get(to)?.epoch.digest()));
         let changes_fit = ends.is_none_or(|to| to == header.epoch + 1 && successor.is_some())
             && others.iter().all(|entry| Change::of_entry(*entry).is_none());
         if !wishes_fit || !changes_fit {
@@ -170,7 +170,7 @@ impl Blocks {
         }
     }
 
-    /// Whether no entry is there twice, nor in an ancestor.
+    /// Whether the entries are distinct, and appear in no ancestor.
     fn are_new(&self, entries: &[u64], parent: &BlockHash) -> bool {
         let mut seen = entries.to_vec();
         seen.sort_unstable();

@@ -1,4 +1,4 @@
-//! A disk: what a node has written, in whole, in part, or not at all.
+//! A simulated disk, whose writes can be torn.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,7 +13,7 @@ use crate::journal::{Record, first_record};
 /// Length and checksum of a record, by which recovery sees where a torn write ends.
 const FRAME_BYTES: usize = 12;
 
-/// What one step writes, and what it does afterwards.
+/// The outputs of one step, split into the write and the actions that follow it.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Batch {
     pub(super) records: Vec<JournalRecord>,
@@ -41,18 +41,18 @@ impl Batch {
         !self.records.is_empty() || !self.commits.is_empty()
     }
 
-    /// What is written down, as the engine means it, with its epoch.
+    /// Decodes the journal records, each with its epoch.
     pub(super) fn decoded(&self) -> impl Iterator<Item = (u32, Record)> + '_ {
         self.records.iter().filter_map(|record| Record::from_journal(record).ok())
     }
 }
 
-/// What survives a crash.
+/// The state that survives a crash.
 #[derive(Debug, Clone)]
 pub(super) struct Disk {
     pub(super) journal: Vec<JournalRecord>,
     pub(super) blocks: Vec<FinalizedBlock>,
-    /// Own votes that are in the journal, and blocks in it.
+    /// The own votes in the journal, by epoch.
     votes: BTreeSet<(u32, Statement)>,
     payloads: BTreeMap<BlockHash, View>,
     finals: BTreeSet<BlockHash>,
@@ -72,7 +72,7 @@ impl Default for Disk {
 }
 
 impl Disk {
-    /// An empty disk, on which nothing says that its authority has never voted.
+    /// Returns a replacement disk: it lacks the record that marks a journal as complete.
     pub(super) fn lost() -> Self {
         Self { journal: Vec::new(), ..Self::default() }
     }
@@ -96,9 +96,8 @@ impl Disk {
         }
     }
 
-    /// A write that did not end: of its bytes this share, per thousand, is there, and recovery drops the record
-    /// that is not whole. Blocks become part of the ledger at the end of a write or not at all. Returns how
-    /// many records are there.
+    /// Writes only `share` thousandths of the journal bytes, and returns the number of whole records. Recovery drops a partial
+    /// record. No block is written: blocks join the ledger atomically, at the end of a write.
     pub(super) fn tear(&mut self, batch: &Batch, share: u64) -> usize {
         let size = |record: &JournalRecord| record.bytes.len() + FRAME_BYTES;
         let total: usize = batch.records.iter().map(size).sum();
@@ -120,7 +119,7 @@ impl Disk {
         self.journal.push(record.clone());
     }
 
-    /// Whether an own vote is here with the block it speaks of, or a final block has made both unnecessary.
+    /// Whether the disk holds an own vote and its block, or a final block that makes both obsolete.
     pub(super) fn remembers(&self, epoch: u32, statement: &Statement) -> bool {
         let final_view = self.blocks.last().map_or(View(0), |last| last.block.header.view);
         let holds = |block| self.finals.contains(&block) || self.payloads.contains_key(&block);

@@ -1,14 +1,13 @@
-//! Elections on the chain beside the numbers: the ledger's real rules and the real mempool, and people who do whatever they
-//! like at any time.
+//! Real elections inside the simulation: the ledger's rules and mempool, fed with random entries.
 //!
-//! A block names such an entry by a number like every other; the [`Register`] knows what the numbers stand for. One election is
-//! the *control*: it is open from the beginning, nobody acts on it, and its voters vote throughout. Whatever people do to the
-//! others, its ballots must become final.
+//! Blocks refer to these entries by number, and the [`Register`] resolves the numbers. The *control* election is open from the
+//! start and only receives ballots. They must become final, whatever happens to the other elections.
 
 use std::collections::BTreeMap;
-use std::sync::{Arc, LazyLock, Mutex, PoisonError};
+use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
+use parking_lot::Mutex;
 use voting_core::ballot::Selection;
 use voting_core::block::{Block, BlockHeader};
 use voting_core::certificate::{Statement, Vote};
@@ -29,9 +28,9 @@ use voting_core::testing::{Draws, TestChain, ballot, definition, key};
 use voting_core::time::Timestamp;
 use voting_core::{Canonical, ChainId};
 
-use super::app::entries_of;
-use super::node::true_time;
+use super::entries::entries_of;
 use super::rng::Rng;
+use super::time::true_time;
 
 /// Entries of elections have this bit, and none above it.
 pub(super) const MARK: u64 = 1 << 61;
@@ -39,44 +38,44 @@ pub(super) const MARK: u64 = 1 << 61;
 pub(super) const VOTERS: u64 = 48;
 /// The control election, by number.
 const CONTROL: u8 = 1;
-/// Authorities that the elections' ledger ever has: the engine's are others.
+/// The maximum number of authorities in the elections' ledger. They are unrelated to the engine's authorities.
 const AUTHORITIES: u64 = 6;
 const WEEK: Duration = Duration::from_secs(7 * 86_400);
 
-/// What the numbers stand for. Everybody sees the same: it is what signatures vouch for elsewhere.
+/// Maps numbers to entries. All nodes share it, which stands in for signatures.
 #[derive(Debug, Default)]
 pub(super) struct Register(Mutex<BTreeMap<u64, Arc<VerifiedEntry>>>);
 
 impl Register {
     /// The entry that a number stands for.
     pub(super) fn get(&self, number: u64) -> Option<Arc<VerifiedEntry>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).get(&number).cloned()
+        self.0.lock().get(&number).cloned()
     }
 
-    /// Its number.
+    /// Derives an entry's number from its hash.
     pub(super) fn number(entry: &VerifiedEntry) -> u64 {
         MARK | entry.hash().0.first_chunk().map_or(0, |first| u64::from_le_bytes(*first)) >> 3
     }
 
     fn add(&self, entry: &Entry) -> Option<Arc<VerifiedEntry>> {
-        let entry = Arc::new(VerifiedEntry::verify(entry.to_bytes(), OFFICE.chain()).ok()?);
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).insert(Self::number(&entry), Arc::clone(&entry));
+        let entry = Arc::new(VerifiedEntry::verify(entry.to_bytes(), FIXTURE.chain()).ok()?);
+        self.0.lock().insert(Self::number(&entry), Arc::clone(&entry));
         Some(entry)
     }
 }
 
-/// Where every run begins: elections in several phases, and the keys of everybody who acts on them.
-struct Office {
+/// The initial state of every run: elections in several phases, and the keys that act on them.
+struct Fixture {
     chain: TestChain,
     control: ElectionDefinition,
     authorities: Vec<SigningKey>,
-    /// Who decrypts the open sealed election.
+    /// The trustees of the sealed election that is open for voting.
     trustees: Vec<Dealer>,
-    /// Ballots for it, cast or opened to test the seal: making one takes longer than a run.
+    /// Cast and challenged ballots for that election. They are prepared once, because making one takes longer than a run.
     sealed: Vec<Entry>,
 }
 
-static OFFICE: LazyLock<Office> = LazyLock::new(|| {
+static FIXTURE: LazyLock<Fixture> = LazyLock::new(|| {
     let control = definition(CONTROL, &["Ada", "Bob"]);
     let next_week = start().saturating_add(WEEK);
     let fixed = ElectionDefinition { timing: Timing::Fixed, closes_at: next_week, ..definition(2, &["Yes", "No"]) };
@@ -94,12 +93,12 @@ static OFFICE: LazyLock<Office> = LazyLock::new(|| {
     };
     let authorities = (0..AUTHORITIES).map(authority_key).collect();
     match begin() {
-        Ok((chain, trustees, sealed)) => Office { chain, control: control.clone(), authorities, trustees, sealed },
+        Ok((chain, trustees, sealed)) => Fixture { chain, control: control.clone(), authorities, trustees, sealed },
         Err(refusal) => unreachable!("the ledger takes what every run begins with: {refusal}"),
     }
 });
 
-impl Office {
+impl Fixture {
     fn sealed_election(&self) -> Option<ElectionId> {
         self.sealed.first().and_then(|ballot| ballot.election())
     }
@@ -109,7 +108,7 @@ impl Office {
     }
 }
 
-/// When a run begins.
+/// Returns the true time at the start of a run.
 fn start() -> Timestamp {
     Timestamp::from_millis(true_time(0)).unwrap_or(Timestamp::MAX)
 }
@@ -123,7 +122,7 @@ pub(super) struct Elections {
 
 impl Elections {
     pub(super) fn founded(register: Arc<Register>) -> Self {
-        Self { state: OFFICE.chain.state.clone(), register }
+        Self { state: FIXTURE.chain.state.clone(), register }
     }
 
     /// The entries of elections in a block.
@@ -132,18 +131,18 @@ impl Elections {
         numbers.into_iter().filter(|number| is_of_election(*number)).filter_map(|number| self.register.get(number)).collect()
     }
 
-    /// What a mempool judges by.
+    /// Returns the state against which a mempool checks entries.
     pub(super) fn tip(&self, hash: BlockHash) -> Tip {
         Tip { hash, state: self.state.clone() }
     }
 
-    /// A block that is being made, at a time later than this state's.
+    /// Begins a block. `timestamp` must be later than this state's time.
     pub(super) fn draft(&self, parent: BlockHash, timestamp: Timestamp, view: View) -> Option<BlockDraft> {
-        // These heights began before those of the run.
+        // The fixture already has blocks, so its heights differ from the run's.
         self.state.begin(Place { height: self.state.height().next(), parent, timestamp, view }).ok()
     }
 
-    /// The elections after a block with these entries, if it may have them.
+    /// Applies a block's entries. Returns `None` if one is refused.
     pub(super) fn after(&self, header: &BlockHeader, entries: &[u64]) -> Option<Self> {
         let mut draft = self.draft(header.parent.hash, header.timestamp, header.view)?;
         for entry in entries.iter().filter(|entry| is_of_election(**entry)) {
@@ -161,25 +160,25 @@ pub(super) const fn is_of_election(entry: u64) -> bool {
 /// The ballot of a voter of the control election.
 pub(super) fn vote(register: &Register, voter: u64) -> Option<Arc<VerifiedEntry>> {
     let marks = [(voter % 2) as u16];
-    register.add(&Entry::Cast(ballot(OFFICE.chain(), &OFFICE.control, &key(voter), &marks)))
+    register.add(&Entry::Cast(ballot(FIXTURE.chain(), &FIXTURE.control, &key(voter), &marks)))
 }
 
-/// What somebody asks for who sees the elections as a node shows them.
-pub(super) fn whim(elections: &Elections, now: Timestamp, rng: &mut Rng) -> Option<Arc<VerifiedEntry>> {
+/// Returns a random entry, based on one node's state of the elections.
+pub(super) fn random_entry(elections: &Elections, now: Timestamp, rng: &mut Rng) -> Option<Arc<VerifiedEntry>> {
     let state = &elections.state;
-    let others: Vec<&Arc<ElectionState>> = state.elections().filter(|election| election.id() != OFFICE.control.id).collect();
+    let others: Vec<&Arc<ElectionState>> = state.elections().filter(|election| election.id() != FIXTURE.control.id).collect();
     let election = *others.get(rng.below(others.len().max(1) as u64) as usize)?;
     let awaits_trustees = election.phase() == Phase::Ready && election.sealed().is_some();
     let entry = match rng.below(20) {
         _ if awaits_trustees && rng.chance(800) => ceremony_step(election, rng)?,
         _ if election.phase() == Phase::Closed && election.sealed().is_some() && rng.chance(500) => decryption(election, rng)?,
-        11..15 if Some(election.id()) == OFFICE.sealed_election() => rng.pick(&OFFICE.sealed.iter().collect::<Vec<_>>()).clone(),
+        11..15 if Some(election.id()) == FIXTURE.sealed_election() => rng.pick(&FIXTURE.sealed.iter().collect::<Vec<_>>()).clone(),
         0..11 => officer_act(election, now, rng),
         11 | 12 => {
             let voters = [rng.below(8), 8 + rng.below(8)];
-            OFFICE.chain.certification(election.id(), voters.into_iter().map(|voter| (pseudonym(voter), 1 + voter, voter)))
+            FIXTURE.chain.certification(election.id(), voters.into_iter().map(|voter| (pseudonym(voter), 1 + voter, voter)))
         }
-        13..16 => Entry::Cast(ballot(OFFICE.chain(), election.definition(), &key(rng.below(8)), &[rng.below(3) as u16])),
+        13..16 => Entry::Cast(ballot(FIXTURE.chain(), election.definition(), &key(rng.below(8)), &[rng.below(3) as u16])),
         16 => preference(state, rng),
         17 => replacement(election, rng),
         18 => change(state, rng)?,
@@ -188,7 +187,7 @@ pub(super) fn whim(elections: &Elections, now: Timestamp, rng: &mut Rng) -> Opti
     elections.register.add(&entry)
 }
 
-/// An act that fits, or one that comes too early, too late, twice, or makes no sense.
+/// Returns an officer's act that may be valid, early, late, repeated or nonsensical.
 fn officer_act(election: &ElectionState, now: Timestamp, rng: &mut Rng) -> Entry {
     let next = election.phase().next().unwrap_or(Phase::Published);
     let act = match rng.below(15) {
@@ -226,44 +225,44 @@ fn officer_act(election: &ElectionState, now: Timestamp, rng: &mut Rng) -> Entry
 }
 
 fn signed(election: ElectionId, sequence: u32, act: Act) -> Entry {
-    let officer = &OFFICE.chain.officer;
-    Entry::act(OfficerAct { chain: OFFICE.chain(), election, sequence, act, officer: officer.public() }, officer)
+    let officer = &FIXTURE.chain.officer;
+    Entry::act(OfficerAct { chain: FIXTURE.chain(), election, sequence, act, officer: officer.public() }, officer)
 }
 
-/// What a trustee has to say next, or said before.
+/// Returns a trustee's next ceremony step, or repeats the first one.
 fn ceremony_step(election: &ElectionState, rng: &mut Rng) -> Option<Entry> {
     let ceremony = election.sealed()?.ceremony();
     let index = 1 + rng.below(2) as u16;
     let dealer = Dealer::of_key(&ceremony.record().setup, trustee_key(index)).ok()?;
     let message = if rng.chance(100) { dealer.commit() } else { dealer.next_step(ceremony).ok()?? };
-    Some(said_by(index, election.id(), TrusteeStep::Ceremony(Box::new(message))))
+    Some(trustee_entry(index, election.id(), TrusteeStep::Ceremony(Box::new(message))))
 }
 
-/// What a trustee decrypts of the sums.
+/// Returns a trustee's partial decryption of the sums.
 fn decryption(election: &ElectionState, rng: &mut Rng) -> Option<Entry> {
     let index = 1 + rng.below(2) as u16;
-    let (trustee, sealed) = (OFFICE.trustees.get(usize::from(index) - 1)?, election.sealed()?);
+    let (trustee, sealed) = (FIXTURE.trustees.get(usize::from(index) - 1)?, election.sealed()?);
     let part = trustee.finish(sealed.ceremony()).ok()?.decrypt(sealed.sums()?, 1, &mut Draws::new("part")).ok()?;
-    Some(said_by(index, election.id(), TrusteeStep::Decrypt(part)))
+    Some(trustee_entry(index, election.id(), TrusteeStep::Decrypt(part)))
 }
 
-fn said_by(trustee: u16, election: ElectionId, step: TrusteeStep) -> Entry {
+fn trustee_entry(trustee: u16, election: ElectionId, step: TrusteeStep) -> Entry {
     let key = trustee_key(trustee);
-    Entry::trustee(TrusteeAct { chain: OFFICE.chain(), election, step, trustee: key.public() }, &key)
+    Entry::trustee(TrusteeAct { chain: FIXTURE.chain(), election, step, trustee: key.public() }, &key)
 }
 
-/// Another key for somebody who votes, or votes no more.
+/// Returns a key replacement for a random key, which may not be certified.
 fn replacement(election: &ElectionState, rng: &mut Rng) -> Entry {
-    let registrar = &OFFICE.chain.registrar;
+    let registrar = &FIXTURE.chain.registrar;
     let (from, to) = (key(rng.below(24)).public(), key(rng.within(8, 40)).public());
-    let content = KeyReplacement { chain: OFFICE.chain(), election: election.id(), from, to, registrar: registrar.public() };
+    let content = KeyReplacement { chain: FIXTURE.chain(), election: election.id(), from, to, registrar: registrar.public() };
     Entry::replace(content, registrar)
 }
 
 fn preference(state: &LedgerState, rng: &mut Rng) -> Entry {
-    let key = rng.pick(&OFFICE.authorities.iter().collect::<Vec<_>>());
+    let key = rng.pick(&FIXTURE.authorities.iter().collect::<Vec<_>>());
     let term = state.preference().map_or(0, |last| last.term) + rng.below(3) as u32;
-    Entry::prefer(PreferLeader { chain: OFFICE.chain(), term, views: 10, authority: key.public() }, key)
+    Entry::prefer(PreferLeader { chain: FIXTURE.chain(), term, views: 10, authority: key.public() }, key)
 }
 
 fn change(state: &LedgerState, rng: &mut Rng) -> Option<Entry> {
@@ -272,21 +271,21 @@ fn change(state: &LedgerState, rng: &mut Rng) -> Option<Entry> {
     let named = |(number, key): (usize, &SigningKey)| Authority { name: format!("a{number}"), key: key.public() };
     let epoch = Epoch {
         number: current.number + 1 + u32::from(rng.chance(200)),
-        authorities: OFFICE.authorities.iter().enumerate().take(count).map(named).collect(),
+        authorities: FIXTURE.authorities.iter().enumerate().take(count).map(named).collect(),
         quorum: QuorumRule::Byzantine.threshold(count).ok()?,
         ..current.as_ref().clone()
     };
-    let mut change = ApprovedChange::new(EpochChange { chain: OFFICE.chain(), epoch });
-    let in_office = OFFICE.authorities.iter().filter(|key| current.index_of(&key.public()).is_some());
+    let mut change = ApprovedChange::new(EpochChange { chain: FIXTURE.chain(), epoch });
+    let in_office = FIXTURE.authorities.iter().filter(|key| current.index_of(&key.public()).is_some());
     in_office.take(usize::from(current.quorum) - usize::from(rng.chance(200))).for_each(|key| change.approve(key));
     Some(Entry::Change(change))
 }
 
 fn accusation(state: &LedgerState, rng: &mut Rng) -> Option<Entry> {
-    let (chain, epoch) = (OFFICE.chain(), state.epoch());
+    let (chain, epoch) = (FIXTURE.chain(), state.epoch());
     let authority = AuthorityIndex(rng.below(epoch.len() as u64) as u16);
     let named = epoch.authority(authority)?.key;
-    let key = OFFICE.authorities.iter().find(|key| key.public() == named)?;
+    let key = FIXTURE.authorities.iter().find(|key| key.public() == named)?;
     let vote = |block| {
         Vote::sign(chain, epoch.number, Statement::Notarize { view: View(7), block: BlockHash([block; 32]) }, authority, key)
     };

@@ -7,12 +7,11 @@
 //!                 acts)     Engine × n   ──what is sent, written, committed──▶ Checker
 //! ```
 //!
-//! Network, disks, clocks, processes and application are stubs that fail as the script says; some authorities lie
-//! (`actors`). After a phase of trouble a quorum, the *core*, is healed, whatever ails the rest lasts, and the core
-//! must agree and make new entries final. What is judged is what leaves the nodes (`invariants`).
+//! The network, disks, clocks and processes fail as the [`Script`] dictates, and some authorities lie ([`Actor`]). After the
+//! *fault phase*, a quorum called the *core* is healed, and must make new entries final. The other nodes may stay faulty.
 //!
-//! What becomes of a message depends on the seed, its link and its number there, and on no other draw. So acts can
-//! be left out of a script one by one: [`shrink`] looks for the fewest that still break the same rule.
+//! A message's fate depends only on the seed, its link and its sequence number. So acts can be removed from a script one by
+//! one: [`shrink()`] finds the fewest that still violate the same invariant.
 //!
 //! ```
 //! let report = voting_consensus::sim::run(7, &Default::default());
@@ -22,23 +21,20 @@
 mod actors;
 mod app;
 mod blocks;
-mod crash;
 mod disk;
-mod draft;
 mod elections;
-mod eras;
-mod failover;
-mod host;
+mod entries;
+mod epochs;
+mod faults;
+mod generate;
 mod invariants;
-mod links;
 mod network;
 mod node;
-mod people;
 mod queue;
 mod rng;
 mod script;
 mod shrink;
-mod telling;
+mod time;
 mod trace;
 mod verifier;
 mod world;
@@ -50,24 +46,28 @@ use voting_core::epoch::{LeaderPolicy, QuorumRule};
 
 pub use crate::mutation::Mutation;
 pub use actors::Actor;
-pub use failover::{FAILOVER_DELAY_MS, failover};
 pub use invariants::Violation;
 pub use script::Script;
 pub use shrink::shrink;
-pub use trace::{Happening, TraceEvent};
+pub use trace::{EventKind, TraceEvent};
+pub use world::failover::{FAILOVER_DELAY_MS, failover};
 
-/// What to simulate; whatever is `None` is drawn from the seed.
+/// The former name of [`EventKind`].
+#[deprecated(note = "renamed to `EventKind`")]
+pub use trace::EventKind as Happening;
+
+/// The parameters of a run. The seed determines each one that is `None`.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Options {
-    /// Number of authorities to begin with, 4 to 10 if drawn.
+    /// The initial number of authorities. The seed picks 4 to 10.
     pub authorities: Option<usize>,
-    /// Threshold to begin with.
+    /// The initial quorum rule.
     pub quorum: Option<QuorumRule>,
-    /// Who leads to begin with.
+    /// The initial leader policy.
     pub leader: Option<LeaderPolicy>,
-    /// Who lies, beyond what the threshold tolerates if you say so; the authorities do not change then.
+    /// The kind and number of liars, which may exceed what the quorum tolerates. Setting this disables epoch changes.
     pub liars: Option<(Actor, usize)>,
-    /// A rule to be left out.
+    /// A deliberate defect.
     #[cfg(feature = "mutations")]
     pub mutation: Option<Mutation>,
 }
@@ -88,28 +88,28 @@ impl Options {
     }
 }
 
-/// What a run was like.
+/// The outcome of a run.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Report {
     /// Its seed.
     pub seed: u64,
-    /// Number of authorities to begin with.
+    /// The initial number of authorities.
     pub authorities: usize,
-    /// The threshold to begin with.
+    /// The initial quorum.
     pub quorum: u16,
-    /// Who lied.
+    /// The lying authorities and their behaviours.
     pub liars: Vec<(usize, Actor)>,
     /// Time that passed in the simulation.
     pub virtual_time: Duration,
-    /// Blocks final anywhere.
+    /// The number of blocks that are final at any node.
     pub blocks: usize,
-    /// Entries final anywhere.
+    /// The number of entries in those blocks.
     pub entries: usize,
     /// Faults that took place, by kind.
     pub faults: BTreeMap<&'static str, u64>,
-    /// The same for the same seed and options.
+    /// A hash of all messages, commits and crashes. Equal seeds and options give equal hashes.
     pub trace_hash: u64,
-    /// The first rule broken, if any.
+    /// The first violated invariant, if any.
     pub violation: Option<Violation>,
 }
 
@@ -125,15 +125,15 @@ pub fn run_script(script: &Script) -> Report {
     world::World::new(script, false).run().0
 }
 
-/// Runs a script and tells what happened, in order.
+/// Runs a script, and also returns its events in order.
 #[must_use]
 pub fn trace(script: &Script) -> (Report, Vec<TraceEvent>) {
     world::World::new(script, true).run()
 }
 
-/// The name of a node: its authority's; the second of two twins has a mark.
+/// Returns a node's name, such as `a0`. The second twin is `a0'`.
 fn node_name(node: usize, nodes: &[usize]) -> String {
-    let place = nodes.get(node).copied().unwrap_or_default();
-    let is_second = node > 0 && nodes.get(node - 1) == Some(&place);
-    format!("a{place}{}", if is_second { "'" } else { "" })
+    let machine = nodes.get(node).copied().unwrap_or_default();
+    let is_second = node > 0 && nodes.get(node - 1) == Some(&machine);
+    format!("a{machine}{}", if is_second { "'" } else { "" })
 }

@@ -1,23 +1,12 @@
-//! Who takes part in a run: authorities, threshold, leader policy, clocks, liars.
+//! The participants of a run: authorities, quorum, leader policy, clocks and liars.
 
 use voting_core::epoch::{LeaderPolicy, QuorumRule};
 
 use super::actors::Actor;
-use super::eras::{FIRST_EPOCH, Plan, draw, places};
+use super::epochs::{FIRST_EPOCH, Plan, draw, num_machines};
 use super::rng::Rng;
+use super::time::{CLOCK_ERROR_MS, Clocks};
 use super::{Mutation, Options};
-
-/// How far the clock of an honest authority is off at most, in milliseconds.
-pub(super) const CLOCK_ERROR_MS: i64 = 150;
-
-/// The clocks of one node.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct Clocks {
-    /// Timers run this many per mille of true time.
-    pub(super) rate: u64,
-    /// The clock that blocks take their times from is off by this much.
-    pub(super) offset_ms: i64,
-}
 
 /// The network of one run.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -25,7 +14,7 @@ pub(super) struct Network {
     /// Its epochs, in order; there is at least one.
     pub(super) plans: Vec<Plan>,
     pub(super) liars: Vec<(usize, Actor)>,
-    /// By node: twins are two.
+    /// One per node. Twins are two nodes.
     pub(super) clocks: Vec<Clocks>,
 }
 
@@ -47,17 +36,17 @@ impl Network {
         let tolerated = (2 * usize::from(quorum)).saturating_sub(n + 1).min(n - usize::from(quorum));
         let drawn = if rng.chance(600) { tolerated } else { rng.within(0, tolerated as u64) as usize };
         let (kind, lying) = options.liars.map_or((None, drawn), |(kind, k)| (Some(kind), k));
-        // Anyone may be a liar: which views it leads depends on its place.
+        // Pick liars at random, because an authority's index determines the views that it leads.
         let mut honest: Vec<usize> = (0..n).collect();
         let mut liars: Vec<(usize, Actor)> = Vec::new();
         for _ in 0..lying.min(n) {
-            let place = honest.remove(rng.below(honest.len() as u64) as usize);
-            liars.push((place, kind.unwrap_or_else(|| rng.pick(&Actor::ALL))));
+            let machine = honest.remove(rng.below(honest.len() as u64) as usize);
+            liars.push((machine, kind.unwrap_or_else(|| rng.pick(&Actor::ALL))));
         }
         liars.sort_unstable();
         let first = Plan::first(n, quorum, leader);
-        let lying: Vec<usize> = liars.iter().map(|(place, _)| *place).collect();
-        // More liars than are tolerated are a matter of the first authorities alone.
+        let lying: Vec<usize> = liars.iter().map(|(machine, _)| *machine).collect();
+        // Explicit liars may exceed the tolerance, so the run has only one epoch.
         let plans = if options.liars.is_some() { vec![first] } else { draw(seed, first, &lying) };
         let mut network = Self { plans, liars, clocks: Vec::new() };
         for _ in network.nodes() {
@@ -67,7 +56,7 @@ impl Network {
         network
     }
 
-    /// The authorities to begin with.
+    /// Returns the first epoch's plan.
     pub(super) fn first(&self) -> &Plan {
         &self.plans[0]
     }
@@ -77,19 +66,19 @@ impl Network {
         self.plans.get(epoch.checked_sub(FIRST_EPOCH)? as usize)
     }
 
-    /// The machine that each node is: two nodes for twins, one for everyone else.
+    /// Returns the machine of each node. Twins are two nodes on one machine.
     pub(super) fn nodes(&self) -> Vec<usize> {
-        (0..places(&self.plans)).flat_map(|i| vec![i; if self.actor(i) == Some(Actor::Twins) { 2 } else { 1 }]).collect()
+        (0..num_machines(&self.plans)).flat_map(|i| vec![i; if self.actor(i) == Some(Actor::Twins) { 2 } else { 1 }]).collect()
     }
 
-    /// The smallest quorum that it ever has.
+    /// Returns the smallest quorum of any epoch.
     pub(super) fn quorum(&self) -> usize {
         self.plans.iter().map(|plan| usize::from(plan.quorum)).min().unwrap_or(1)
     }
 
     /// Whether these machines have a quorum in each epoch.
-    pub(super) fn suffices(&self, places: &[usize]) -> bool {
-        let members = |plan: &Plan| places.iter().filter(|place| plan.has(**place)).count();
+    pub(super) fn has_quorum(&self, machines: &[usize]) -> bool {
+        let members = |plan: &Plan| machines.iter().filter(|machine| plan.has(**machine)).count();
         self.plans.iter().all(|plan| members(plan) >= usize::from(plan.quorum))
     }
 
@@ -100,7 +89,7 @@ impl Network {
 }
 
 impl Options {
-    /// The options that a mutation of the network, not of a rule, stands for.
+    /// Applies [`Mutation::QuorumTooSmall`], which changes the network instead of a rule.
     fn with_mutation(self) -> Self {
         if !self.is_mutated(Mutation::QuorumTooSmall) {
             return self;

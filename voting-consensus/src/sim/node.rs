@@ -1,4 +1,4 @@
-//! One node: an engine, its disk, and the host that a real node's runtime is.
+//! One simulated node: its engine, disk, clocks and application state.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
@@ -11,119 +11,89 @@ use voting_core::ids::{AuthorityIndex, BlockHash, Height, View};
 use voting_core::mempool::Mempool;
 use voting_core::time::Timestamp;
 
-use super::app::{AppState, entries_of};
+use super::app::AppState;
 use super::disk::{Batch, Disk};
 use super::elections::Register;
-use super::eras::{Eras, FIRST_EPOCH};
-use super::network::Clocks;
+use super::entries::entries_of;
+use super::epochs::{FIRST_EPOCH, SimEpochs};
+use super::faults::ActiveFaults;
 use super::queue::Event;
-use super::script::{Moment, Point};
+use super::time::{Clocks, true_time};
 use crate::{Engine, EngineConfig, Message, TimerId};
 
-/// True time at the start of a run.
-const FOUNDED_MS: u64 = 1_790_000_000_000;
 /// A block may be this much ahead of an authority's clock.
 pub(super) const AHEAD_MS: u64 = 500;
 /// A block may be this much behind an authority's clock: the longest timeout.
 const BEHIND_MS: u64 = 30_000;
 
-/// True time as a timestamp.
-pub(super) fn true_time(now_ms: u64) -> u64 {
-    FOUNDED_MS + now_ms
-}
-
-/// A crash that waits for its moment.
-#[derive(Debug, Clone, Copy)]
-pub(super) struct Planned {
-    pub(super) moment: Moment,
-    pub(super) point: Point,
-    pub(super) down_ms: u64,
-}
-
-/// What is wrong with a machine; moments in milliseconds at which it ends.
-#[derive(Debug, Clone, Copy, Default)]
-pub(super) struct Trouble {
-    pub(super) disk_full_until: u64,
-    pub(super) disk_slow_until: u64,
-    pub(super) write_ms: u64,
-    pub(super) paused_until: u64,
-    pub(super) clock_off_until: u64,
-    pub(super) clock_off_ms: i64,
-    pub(super) deaf: bool,
-    pub(super) mute: bool,
-    pub(super) down_for_good: bool,
-    pub(super) crash: Option<Planned>,
-}
-
-/// Messages that a host keeps while an epoch is about to end: they may be meant for the next.
+/// The number of messages buffered near the end of an epoch, in case they belong to the next.
 const EARLY_MAX: usize = 256;
 
 /// A node, running or not.
 #[derive(Debug)]
 pub(super) struct Node {
-    /// The machine.
-    pub(super) place: usize,
-    /// Which authority it is in its epoch.
+    pub(super) machine: usize,
+    /// Its authority index in the current epoch.
     pub(super) seat: AuthorityIndex,
-    /// Its key there.
+    /// Its key in the current epoch.
     pub(super) key: SigningKey,
     pub(super) engine: Option<Engine>,
-    /// Counts starts: events for an earlier life are void.
-    pub(super) life: u32,
+    /// The number of starts. Events scheduled before a restart are dropped.
+    pub(super) incarnation: u32,
     pub(super) disk: Disk,
-    /// What a disk that lies about flushes really has, if it does.
-    pub(super) platter: Option<Disk>,
+    /// The data that is really durable, if the disk drops flushes.
+    pub(super) flushed: Option<Disk>,
     pub(super) finalized: AppState,
     candidates: BTreeMap<BlockHash, AppState>,
     pub(super) mempool: BTreeSet<u64>,
     /// Entries of elections.
     pub(super) pool: Mempool,
-    /// When the pool is looked at again.
-    pub(super) looks_at: Option<u64>,
+    /// The time of the next scheduled expiry check of `pool`.
+    pub(super) next_expiry_check: Option<u64>,
     /// Since when there has been work without anything becoming final.
     pub(super) waiting_since: Option<u64>,
     pub(super) timers: BTreeMap<TimerId, u64>,
-    /// A block the engine asked for and that waits for an entry.
+    /// A pending build request: the view, the parent, and whether the block must be empty.
     pub(super) wanted: Option<(View, Parent, bool)>,
     pub(super) had_work: bool,
     clocks: Clocks,
-    pub(super) trouble: Trouble,
+    pub(super) faults: ActiveFaults,
     /// A write under way.
     pub(super) writing: Option<Batch>,
-    /// What was said while its epoch was about to end.
+    /// Messages that arrived near the end of the epoch.
     early: VecDeque<(usize, Arc<Message>)>,
-    /// What happened while it could not look: it was writing, or hung.
+    /// Events that arrived while the node was writing or paused.
     pub(super) held: Vec<Event>,
-    /// It lies, and is judged by nothing.
+    /// Whether the node is a liar, and so exempt from the invariants.
     pub(super) lies: bool,
-    /// It looks at final entries only where it should also look at those of unfinalized ancestors.
+    /// Whether [`super::Mutation::AncestorsForgotten`] applies.
     pub(super) forgets_ancestors: bool,
     /// The view it was last seen in.
     pub(super) view: View,
 }
 
 impl Node {
-    pub(super) fn new(eras: &Arc<Eras>, register: &Arc<Register>, place: usize, clocks: Clocks, lies: bool) -> Self {
-        let (seat, key) = eras.seat(FIRST_EPOCH, place);
+    pub(super) fn new(epochs: &Arc<SimEpochs>, register: &Arc<Register>, machine: usize, clocks: Clocks, lies: bool) -> Self {
+        let (seat, key) = epochs.seat(FIRST_EPOCH, machine);
         Self {
-            place,
+            machine,
             seat,
             key,
             engine: None,
-            life: 0,
+            incarnation: 0,
             disk: Disk::default(),
-            platter: None,
-            finalized: AppState::genesis(Arc::clone(eras), Arc::clone(register)),
+            flushed: None,
+            finalized: AppState::genesis(Arc::clone(epochs), Arc::clone(register)),
             candidates: BTreeMap::new(),
             mempool: BTreeSet::new(),
             pool: Mempool::default(),
-            looks_at: None,
+            next_expiry_check: None,
             waiting_since: None,
             timers: BTreeMap::new(),
             wanted: None,
             had_work: false,
             clocks,
-            trouble: Trouble::default(),
+            faults: ActiveFaults::default(),
             writing: None,
             early: VecDeque::new(),
             held: Vec::new(),
@@ -133,26 +103,26 @@ impl Node {
         }
     }
 
-    /// Reads what is on disk, to start from there.
-    pub(super) fn replay(&mut self, eras: &Arc<Eras>, register: &Arc<Register>) -> Result<(), String> {
-        self.life += 1;
+    /// Rebuilds the application state from the disk.
+    pub(super) fn replay(&mut self, epochs: &Arc<SimEpochs>, register: &Arc<Register>) -> Result<(), String> {
+        self.incarnation += 1;
         self.forget();
-        self.finalized = AppState::genesis(Arc::clone(eras), Arc::clone(register));
+        self.finalized = AppState::genesis(Arc::clone(epochs), Arc::clone(register));
         for block in &self.disk.blocks {
             self.finalized = self.finalized.apply(&block.block).ok_or("the ledger does not replay")?.entered();
         }
         Ok(())
     }
 
-    /// Takes its place in the epoch that decides on the next block.
-    pub(super) fn take_seat(&mut self, config: EngineConfig) -> Result<(), String> {
+    /// Recovers an engine for the epoch of the next block.
+    pub(super) fn start_engine(&mut self, config: EngineConfig) -> Result<(), String> {
         (self.seat, self.key) = (config.me, config.key.clone());
         let engine = Engine::recover(config, self.disk.head(), &self.disk.journal).map_err(|error| error.to_string())?;
         self.engine = Some(engine);
         Ok(())
     }
 
-    /// The last block of its epoch is final: what it was about to do is void. Gives back what may have been said to it in the next.
+    /// Drops the pending work of the finished epoch. Returns the messages that may belong to the next.
     pub(super) fn enter_next_epoch(&mut self) -> VecDeque<(usize, Arc<Message>)> {
         self.finalized = self.finalized.clone().entered();
         self.candidates.clear();
@@ -164,7 +134,7 @@ impl Node {
         std::mem::take(&mut self.early)
     }
 
-    /// A message comes in; one that may be meant for the next epoch is kept for it.
+    /// Buffers a message if it may belong to the next epoch.
     pub(super) fn keep_early(&mut self, from: usize, message: &Arc<Message>) {
         if self.engine.as_ref().is_some_and(Engine::is_ending) {
             if self.early.len() >= EARLY_MAX {
@@ -174,12 +144,12 @@ impl Node {
         }
     }
 
-    /// Loses what is not on disk; clients send their entries again, so that the mempool is as it was.
+    /// Drops all volatile state. The mempool survives, which stands in for clients that resend their entries.
     pub(super) fn stop(&mut self) {
         self.engine = None;
-        self.trouble.paused_until = 0;
-        if let Some(platter) = &self.platter {
-            self.disk = platter.clone();
+        self.faults.paused_until = 0;
+        if let Some(flushed) = &self.flushed {
+            self.disk = flushed.clone();
         }
         self.forget();
     }
@@ -192,7 +162,7 @@ impl Node {
         self.writing = None;
         self.early.clear();
         self.held.clear();
-        self.looks_at = None;
+        self.next_expiry_check = None;
         self.waiting_since = None;
         self.view = View(0);
     }
@@ -202,19 +172,19 @@ impl Node {
         Duration::from_millis(now_ms * self.clocks.rate / 1_000)
     }
 
-    /// What the authorities agree on, as far as it knows: they correct a clock that is set wrong.
+    /// Returns the synchronised time, which ignores steps of the machine's clock.
     pub(super) fn agreed_time(&self, now_ms: u64) -> Timestamp {
         self.time_off_by(0, now_ms)
     }
 
-    /// How long a timer really runs.
+    /// Converts a timer's duration to true milliseconds.
     pub(super) fn true_ms(&self, after: Duration) -> u64 {
         (after.as_millis() as u64 * 1_000 / self.clocks.rate).max(1)
     }
 
-    /// What its clock shows.
+    /// Returns the wall time, including any active clock fault.
     pub(super) fn clock(&self, now_ms: u64) -> Timestamp {
-        let off = if self.trouble.clock_off_until > now_ms { self.trouble.clock_off_ms } else { 0 };
+        let off = if self.faults.clock_off_until > now_ms { self.faults.clock_off_ms } else { 0 };
         self.time_off_by(off, now_ms)
     }
 
@@ -228,9 +198,9 @@ impl Node {
         time <= clock + AHEAD_MS && clock <= time + BEHIND_MS
     }
 
-    /// Whether it can take in what happens.
+    /// Whether the node can handle events.
     pub(super) fn is_awake(&self, now_ms: u64) -> bool {
-        self.writing.is_none() && self.trouble.paused_until <= now_ms
+        self.writing.is_none() && self.faults.paused_until <= now_ms
     }
 
     /// The state that a child of this block builds on.
@@ -250,7 +220,7 @@ impl Node {
         self.candidates.insert(state.hash, state);
     }
 
-    /// Whether a block is valid here; keeps the state after it.
+    /// Validates a block, and stores the state after it.
     pub(super) fn validate(&mut self, block: &Block) -> bool {
         if self.state(&block.hash()).is_some() {
             return true;
@@ -261,7 +231,7 @@ impl Node {
         valid
     }
 
-    /// Makes a block the trunk; false if it is not valid here.
+    /// Commits a block. Returns false if it is invalid.
     pub(super) fn finalize(&mut self, block: &Block, now_ms: u64) -> bool {
         if !self.validate(block) {
             return false;
@@ -280,14 +250,14 @@ impl Node {
         self.mempool.retain(|entry| finalized.wants(*entry));
         let entries: Vec<Arc<VerifiedEntry>> = finalized.elections.entries_of(block);
         let (tip, now) = (finalized.elections.tip(finalized.hash), self.local_time(now_ms));
-        drop(self.pool.finalized(&entries, &tip, now)); // whoever sent what is refused now is told, and nobody listens here
+        drop(self.pool.finalized(&entries, &tip, now)); // no simulated client waits for refusals
         self.waiting_since = None;
         true
     }
 
     /// Whether a leader could make a block that is not empty.
     pub(super) fn has_work(&self) -> bool {
-        self.pool.has_work() || self.mempool.iter().any(|entry| self.finalized.takes(*entry))
+        self.pool.has_work() || self.mempool.iter().any(|entry| self.finalized.accepts(*entry))
     }
 
     pub(super) fn height(&self) -> Height {

@@ -1,4 +1,4 @@
-//! What is going to happen to nodes, in order.
+//! Scheduled events, and their order in the event queue.
 
 use std::cmp::Ordering;
 use std::sync::Arc;
@@ -27,15 +27,15 @@ pub(super) enum Event {
         valid: bool,
         timely: bool,
     },
-    /// An entry of an election is there to be taken.
+    /// An election entry is offered to the mempool.
     Offer {
         entry: u64,
     },
     /// Some entry in the pool is due, or was held for too long.
-    Look,
+    ExpirePool,
     /// A write is on disk.
     Written,
-    /// It hangs no longer.
+    /// A pause ends.
     Awake,
     Restart,
 }
@@ -45,12 +45,12 @@ pub(super) struct Scheduled {
     pub(super) at: u64,
     pub(super) id: u64,
     pub(super) node: usize,
-    pub(super) life: u32,
+    pub(super) incarnation: u32,
     pub(super) event: Event,
 }
 
 impl Ord for Scheduled {
-    /// The heap gives out its greatest: the earliest, and of those the one scheduled first.
+    /// Reversed, so that the max-heap yields the earliest event. Ties go to the one scheduled first.
     fn cmp(&self, other: &Self) -> Ordering {
         (other.at, other.id).cmp(&(self.at, self.id))
     }

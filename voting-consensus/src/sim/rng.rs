@@ -1,4 +1,4 @@
-//! The one source of chance: the same seed gives the same run.
+//! The simulator's only source of randomness.
 
 /// SplitMix64 (Steele, Lea and Flood, "Fast Splittable Pseudorandom Number Generators", OOPSLA 2014).
 #[derive(Debug, Clone)]
@@ -9,10 +9,10 @@ impl Rng {
         Self(seed)
     }
 
-    /// Chance that belongs to a place, such as one message of one link: what happens elsewhere does not shift it.
-    pub(super) fn at(seed: u64, place: &[u64]) -> Self {
+    /// Derives an independent stream, for example for one message on one link. Draws from other streams do not affect it.
+    pub(super) fn at(seed: u64, stream: &[u64]) -> Self {
         let mut rng = Self(seed);
-        for part in place {
+        for part in stream {
             rng.0 = rng.next() ^ part.wrapping_mul(0xD6E8_FEB8_6659_FD93);
         }
         rng
@@ -26,22 +26,22 @@ impl Rng {
         z ^ (z >> 31)
     }
 
-    /// A number below `bound`, which is not 0.
+    /// Returns a number below `bound`, which must not be 0.
     pub(super) const fn below(&mut self, bound: u64) -> u64 {
         self.next() % bound
     }
 
-    /// A number from a range, both ends included.
+    /// Returns a number in `low..=high`.
     pub(super) const fn within(&mut self, low: u64, high: u64) -> u64 {
         low + self.below(high - low + 1)
     }
 
-    /// True this many times in a thousand.
+    /// Returns true with the given probability.
     pub(super) const fn chance(&mut self, per_mille: u64) -> bool {
         self.below(1_000) < per_mille
     }
 
-    /// One of several, of which there is at least one.
+    /// Picks an element of a non-empty slice.
     pub(super) fn pick<T: Copy>(&mut self, among: &[T]) -> T {
         among[self.below(among.len() as u64) as usize]
     }

@@ -1,4 +1,4 @@
-//! Makes a script that breaks a rule as short as it can be.
+//! Minimises a script that violates an invariant.
 //!
 //! Delta debugging (Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", IEEE TSE 28(2),
 //! 2002, §3, algorithm *ddmin*): halves, then quarters, and so on are left out as long as the same rule breaks.
@@ -6,10 +6,10 @@
 use super::script::{Act, Rates, Script};
 use super::{Report, run_script};
 
-/// Runs at most: some minutes at worst.
+/// Bounds the search to a few minutes.
 const RUNS_MAX: usize = 2_000;
 
-/// The shortest script found in which the same rule breaks, and its report; `None` if the script breaks none.
+/// Returns the shortest script found that violates the same invariant, and its report. `None` if `script` violates nothing.
 #[must_use]
 pub fn shrink(script: &Script) -> Option<(Script, Report)> {
     let report = run_script(script);
@@ -33,7 +33,7 @@ struct Search {
 }
 
 impl Search {
-    /// Takes a script if it breaks the same rule.
+    /// Keeps a change if the script still violates the same invariant.
     fn try_with(&mut self, change: impl FnOnce(&mut Script)) -> bool {
         let mut script = self.best.clone();
         change(&mut script);
@@ -49,7 +49,7 @@ impl Search {
         breaks
     }
 
-    /// Leaves the messages alone, as far as that goes.
+    /// Removes as many message faults as possible.
     fn calm(&mut self) {
         self.try_with(|script| script.rates = Rates { loss: 0, doubling: 0, delay_ms: 20 });
         self.try_with(|script| script.rates.loss = 0);
@@ -57,7 +57,7 @@ impl Search {
         self.try_with(|script| script.rates.delay_ms = script.rates.delay_ms.min(20));
     }
 
-    /// Leaves acts out.
+    /// Removes as many acts as possible.
     fn shorten(&mut self) {
         let mut parts = 2;
         while parts <= 2 * self.best.len() {

@@ -1,58 +1,58 @@
-//! What happened in a run, for people to read and for programs to replay.
+//! The events of a run, as JSON and as readable lines.
 
 use serde::Serialize;
 
-/// Something that happened.
+/// An event and its time.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 pub struct TraceEvent {
     /// Milliseconds of simulated time since the start of the run.
     pub at_ms: u64,
-    /// What.
+    /// The event.
     #[serde(flatten)]
-    pub what: Happening,
+    pub what: EventKind,
 }
 
-/// The kinds of things that happen. Nodes are named as authorities; the second of two twins has a `'` after its name.
+/// An event of a run. Nodes have names such as `a0`; the second twin is `a0'`.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[serde(tag = "event", rename_all = "snake_case")]
 #[non_exhaustive]
-pub enum Happening {
+pub enum EventKind {
     /// The run begins. Always the first event.
     Run {
         /// The seed.
         seed: u64,
         /// Names of the nodes.
         nodes: Vec<String>,
-        /// Those that are authorities to begin with.
+        /// The nodes of the first epoch's authorities.
         authorities: Vec<String>,
         /// Votes of distinct authorities that make a certificate.
         quorum: u16,
-        /// Who leads.
+        /// The leader policy.
         leader: String,
-        /// Who lies, and how.
+        /// Each liar's name and behaviour.
         liars: Vec<(String, &'static str)>,
     },
     /// A node starts, for the first time or again.
     Start {
-        /// Which.
+        /// The node.
         node: String,
         /// Height of its last final block.
         height: u64,
         /// Records in its journal.
         journal: usize,
     },
-    /// A node ends.
+    /// A node crashes.
     Crash {
-        /// Which.
+        /// The node.
         node: String,
-        /// What it led when it ended, if anything.
+        /// The view that it was leading, if any.
         leads: Option<u64>,
-        /// How, and how far it came.
+        /// The cause, and how far its step had got.
         how: String,
     },
-    /// A node goes on in the next epoch: the last block of the one before is final there.
+    /// A node enters the next epoch.
     Epoch {
-        /// Which node.
+        /// The node.
         node: String,
         /// Number of the epoch.
         epoch: u32,
@@ -60,21 +60,21 @@ pub enum Happening {
         authorities: Vec<String>,
         /// Votes of distinct authorities that make a certificate.
         quorum: u16,
-        /// Who leads.
+        /// The leader policy.
         leader: String,
     },
     /// A node enters a view.
     View {
-        /// Which node.
+        /// The node.
         node: String,
         /// The view.
         view: u64,
-        /// Who leads it, as far as the node can tell.
+        /// The leader, as far as the node knows.
         leader: String,
     },
-    /// A timer of a node runs out.
+    /// A timer expires.
     Timer {
-        /// Which node.
+        /// The node.
         node: String,
         /// `leader`, `view`, `catch_up` or `standstill`.
         timer: &'static str,
@@ -83,7 +83,7 @@ pub enum Happening {
     },
     /// A node proposes a block.
     Proposal {
-        /// Which node.
+        /// The node.
         node: String,
         /// The view.
         view: u64,
@@ -96,9 +96,9 @@ pub enum Happening {
         /// Entries in it.
         entries: u32,
     },
-    /// A node votes, for the first time in this way.
+    /// A node sends a vote for the first time.
     Vote {
-        /// Which node.
+        /// The node.
         node: String,
         /// `notarize`, `skip` or `finalize`.
         vote: &'static str,
@@ -107,9 +107,9 @@ pub enum Happening {
         /// The first 8 digits of the block's hash.
         block: Option<String>,
     },
-    /// A node put a certificate together from votes.
+    /// A node assembles a certificate from votes.
     Certificate {
-        /// Which node.
+        /// The node.
         node: String,
         /// `notarize`, `skip` or `finalize`.
         vote: &'static str,
@@ -120,7 +120,7 @@ pub enum Happening {
     },
     /// A block is final at a node.
     Final {
-        /// Which node.
+        /// The node.
         node: String,
         /// Height of the block.
         height: u64,
@@ -133,70 +133,72 @@ pub enum Happening {
     },
     /// A message from one node to another.
     Message {
-        /// From which node.
+        /// The sender.
         from: String,
-        /// To which node.
+        /// The recipient.
         to: String,
-        /// `proposal`, `notarize`, `skip`, `finalize`, `certificate`, `hello`, `request_blocks`, `blocks`, `request_block` or `block`.
+        /// `proposal`, `notarize`, `skip`, `finalize`, `certificate`, `hello`, `request_blocks`, `blocks`, `request_block`,
+        /// `block`, `ask_view` or `in_view`.
         message: &'static str,
-        /// The view it speaks of, if it speaks of one.
+        /// The message's view, if it has one.
         view: Option<u64>,
         /// When it arrives, in milliseconds; absent if it is lost or cut off. A doubled message is two events.
         arrives_ms: Option<u64>,
     },
-    /// A liar lies.
+    /// A liar sends a false or late message. Lies by omission are not traced.
     Lie {
-        /// Which node.
+        /// The node.
         node: String,
-        /// How.
+        /// The kind of lie.
         what: &'static str,
     },
     /// A node proves that an authority contradicted itself.
     Evidence {
-        /// Which node.
+        /// The node.
         node: String,
         /// The authority accused.
         accused: String,
-        /// In which view.
+        /// The view of the contradictory votes.
         view: u64,
     },
-    /// Something happens from outside: mostly a fault begins.
+    /// An act of the script: a fault or a submission. Crashes and lies have their own events.
     Fault {
-        /// What it is.
+        /// A description.
         what: String,
-        /// `submit`, `wish`, `change`, `partition`, `disk_full`, `disk_lost`, `disk_slow`, `pause`, `clock`, `heal` or `lasting`.
+        /// `submit`, `wish`, `change`, `vote`, `whim`, `partition`, `disk_full`, `disk_lost`, `disk_slow`, `pause`, `clock`,
+        /// `heal` or `lasting`. A `wish` is a request to lead, and a `whim` is a random election entry.
         kind: &'static str,
-        /// The nodes that it befalls; none if it is no fault.
+        /// The affected nodes. Empty if the act is not a fault.
         nodes: Vec<String>,
         /// How long it lasts, in milliseconds; absent if it does not end by itself.
         for_ms: Option<u64>,
     },
-    /// A rule is broken. Nothing comes after it but the end.
+    /// An invariant is violated. Only `End` follows.
     Violation {
-        /// Which rule.
+        /// The invariant, in words.
         rule: &'static str,
-        /// By whom, where.
+        /// The node, view or block that violated it.
         detail: String,
     },
     /// The run ends. Always the last event.
     End {
-        /// Blocks final anywhere.
+        /// The number of blocks that are final at any node.
         blocks: usize,
-        /// Entries final anywhere.
+        /// The number of entries in those blocks.
         entries: usize,
     },
 }
 
 impl TraceEvent {
-    /// A line of the story; messages and the like tell nothing to people.
+    /// Formats the event as a line with its time. Returns `None` for routine events, such as messages.
     #[must_use]
     pub fn line(&self) -> Option<String> {
         Some(format!("{:>8.3} s  {}", self.at_ms as f64 / 1_000.0, self.what.line()?))
     }
 }
 
-impl Happening {
-    /// What a line of the story says, without its time.
+impl EventKind {
+    /// Like [`TraceEvent::line`], without the time.
     #[must_use]
     pub fn line(&self) -> Option<String> {
         let counted = |entries: &u32| if *entries == 1 { "1 entry".to_owned() } else { format!("{entries} entries") };

@@ -1,8 +1,8 @@
-//! Looks at each signature once for all nodes of a run.
+//! A signature cache that all nodes of a run share.
 
 use std::collections::BTreeMap;
-use std::sync::{Mutex, MutexGuard, PoisonError};
 
+use parking_lot::Mutex;
 use voting_core::ChainId;
 use voting_core::certificate::{CertificateError, Statement, Vote};
 use voting_core::epoch::Epoch;
@@ -10,25 +10,21 @@ use voting_core::ids::AuthorityIndex;
 
 use crate::VerifyVote;
 
-/// Of the votes that an engine signs under the simulator's eyes, one in so many is verified all the same.
-const SAMPLE: u8 = 16;
+/// One in this many of the engines' own votes is really verified.
+const VERIFY_ONE_IN: u8 = 16;
 
-/// Signature first: it tells most votes apart by itself.
+/// The signature comes first, because it decides most comparisons.
 type Key = ([u8; 64], Statement, AuthorityIndex, u32);
 
 #[derive(Debug, Default)]
-pub(super) struct Memory(Mutex<BTreeMap<Key, Result<(), CertificateError>>>);
+pub(super) struct SignatureCache(Mutex<BTreeMap<Key, Result<(), CertificateError>>>);
 
-impl Memory {
-    /// An engine has just signed this vote, so it is true. Most of a run's time would go into finding that out.
-    pub(super) fn learn(&self, vote: &Vote, epoch: u32) {
-        if !vote.signature.0[0].is_multiple_of(SAMPLE) {
-            self.known().insert(key(vote, epoch), Ok(()));
+impl SignatureCache {
+    /// Marks a vote that an engine has just signed as valid. Verifying them all would take most of a run's time.
+    pub(super) fn trust(&self, vote: &Vote, epoch: u32) {
+        if !vote.signature.0[0].is_multiple_of(VERIFY_ONE_IN) {
+            self.0.lock().insert(key(vote, epoch), Ok(()));
         }
-    }
-
-    fn known(&self) -> MutexGuard<'_, BTreeMap<Key, Result<(), CertificateError>>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -36,8 +32,8 @@ const fn key(vote: &Vote, epoch: u32) -> Key {
     (vote.signature.0, vote.statement, vote.authority, epoch)
 }
 
-impl VerifyVote for Memory {
+impl VerifyVote for SignatureCache {
     fn verify(&self, vote: &Vote, chain: ChainId, epoch: &Epoch) -> Result<(), CertificateError> {
-        *self.known().entry(key(vote, epoch.number)).or_insert_with(|| vote.verify(chain, epoch))
+        *self.0.lock().entry(key(vote, epoch.number)).or_insert_with(|| vote.verify(chain, epoch))
     }
 }

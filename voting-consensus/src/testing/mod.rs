@@ -1,4 +1,4 @@
-//! For tests: what takes any bytes, and what an engine's future depends on.
+//! Test support: fuzz targets, and snapshots of the engine for model checking.
 
 pub mod fuzz;
 

@@ -1,10 +1,10 @@
-//! Machines with clocks of all kinds, and a network between them: real [`ClockSync`]s in simulated time, from one seed.
+//! A seeded simulation of machines with faulty clocks, running real [`ClockSync`]s over a lossy network.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem::discriminant;
 use std::time::Duration;
 
-use voting_consensus::clock::{Answer, ClockAlarm, ClockConfig, ClockReport, ClockState, ClockSync, Corrected, Seats};
+use voting_consensus::clock::{Answer, ClockAlarm, ClockConfig, ClockMembers, ClockReport, ClockState, ClockSync, Correction};
 
 /// True time in microseconds since 1970, when a run begins.
 const BEGIN_US: i64 = 1_800_000_000_000_000;
@@ -15,9 +15,9 @@ pub(crate) const HOUR: i64 = 60 * MINUTE;
 
 /// SplitMix64.
 #[derive(Debug, Clone)]
-pub(crate) struct Chance(pub(crate) u64);
+pub(crate) struct Rng(pub(crate) u64);
 
-impl Chance {
+impl Rng {
     pub(crate) fn next(&mut self) -> u64 {
         self.0 = self.0.wrapping_add(0x9E37_79B9_7F4A_7C15);
         let mut z = self.0;
@@ -35,19 +35,19 @@ impl Chance {
 /// A machine: how its monotonic time runs, and how its clock is wrong. All times are microseconds since the run began.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Machine {
-    /// Its monotonic time runs so much faster than true time.
+    /// The constant drift of its monotonic time.
     pub(crate) ppm: i64,
-    /// Its rate swings besides, by so many ppm at most…
+    /// The amplitude of an additional, periodic drift.
     pub(crate) swing_ppm: f64,
-    /// …in this period.
+    /// The period of that drift.
     pub(crate) period: i64,
-    /// Its clock is ahead by so much,
+    /// The error of its wall clock.
     pub(crate) offset: i64,
-    /// and a reading of it is off by up to so much.
+    /// The largest random error of a reading.
     pub(crate) noise: i64,
-    /// Its clock is set by so much at these times.
+    /// The steps of its wall clock: time and size.
     pub(crate) steps: Vec<(i64, i64)>,
-    /// Its monotonic time stands still, as in a machine that sleeps, from a time on for so long.
+    /// The start and duration of a sleep, during which monotonic time pauses.
     pub(crate) sleeps: Option<(i64, i64)>,
 }
 
@@ -70,28 +70,28 @@ impl Machine {
         Duration::from_micros(self.monotonic_us(t) as u64)
     }
 
-    fn wall_us(&self, t: i64, chance: &mut Chance) -> i64 {
+    fn wall_us(&self, t: i64, rng: &mut Rng) -> i64 {
         let set: i64 = self.steps.iter().filter(|(at, _)| *at <= t).map(|(_, by)| by).sum();
-        BEGIN_US + t + self.offset + set + chance.within(-self.noise, self.noise)
+        BEGIN_US + t + self.offset + set + rng.within(-self.noise, self.noise)
     }
 }
 
-/// What an authority that lies says of its clock.
+/// How a liar misreports its clock.
 #[derive(Debug, Clone, Copy)]
 pub(crate) enum Lie {
-    /// That it is elsewhere by so much.
+    /// By a constant offset.
     By(i64),
-    /// That it is further away every second, in ppm.
+    /// By an offset that grows at this rate, in ppm.
     Drifting(i64),
-    /// This to one, that to the other.
+    /// Differently to different peers.
     TwoFaced(i64),
-    /// Anything.
+    /// At random.
     Anything,
 }
 
 /// How long messages take, and how many are lost.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Ways {
+pub(crate) struct Links {
     /// To an authority of a higher number.
     pub(crate) up: (i64, i64),
     /// To one of a lower number.
@@ -99,18 +99,18 @@ pub(crate) struct Ways {
     pub(crate) lost_per_mille: i64,
 }
 
-pub(crate) const CALM: Ways = Ways { up: (1_000, 3_000), down: (1_000, 3_000), lost_per_mille: 0 };
+pub(crate) const CALM: Links = Links { up: (1_000, 3_000), down: (1_000, 3_000), lost_per_mille: 0 };
 
 pub(crate) struct Node {
     pub(crate) machine: Machine,
     pub(crate) sync: ClockSync,
     pub(crate) lie: Option<Lie>,
-    /// What was shown last: true time, monotonic time, time shown.
+    /// The previous reading: true time, monotonic time and corrected time.
     shown: Option<(i64, i64, i64)>,
     pub(crate) states: BTreeSet<&'static str>,
-    /// Kinds of alarms with the last of each.
+    /// The latest alarm of each kind.
     pub(crate) alarms: Vec<ClockAlarm>,
-    /// How far its corrected time was from the truth at most while it was relied on.
+    /// The largest error while the clock was usable.
     pub(crate) worst_us: i64,
     /// Forward steps while it was relied on.
     pub(crate) stepped: u32,
@@ -124,50 +124,50 @@ enum Event {
 
 pub(crate) struct World {
     pub(crate) nodes: Vec<Node>,
-    pub(crate) ways: Ways,
-    /// Who hears nobody and is heard by nobody.
+    pub(crate) links: Links,
+    /// The nodes that are cut off.
     pub(crate) cut: BTreeSet<usize>,
     pub(crate) now: i64,
     pub(crate) lost: u32,
     pub(crate) answers: u32,
-    /// How far two right clocks were apart at most since [`World::measure`].
+    /// The largest difference between two honest clocks since [`World::measure`].
     pub(crate) apart_us: i64,
-    chance: Chance,
+    rng: Rng,
     events: BTreeMap<(i64, u64), Event>,
     sequence: u64,
     number: u64,
     config: ClockConfig,
 }
 
-fn seats(n: usize, me: usize, quorum: usize) -> Seats {
-    Seats { names: (0..n).map(|index| format!("a{index}")).collect(), me: Some(me), quorum }
+fn seats(n: usize, me: usize, quorum: usize) -> ClockMembers {
+    ClockMembers { names: (0..n).map(|index| format!("a{index}")).collect(), me: Some(me), quorum }
 }
 
 impl World {
     pub(crate) fn new(seed: u64, machines: Vec<Machine>, quorum: usize, config: ClockConfig) -> Self {
-        let (n, mut chance) = (machines.len(), Chance(seed));
+        let (n, mut rng) = (machines.len(), Rng(seed));
         let start = |(me, machine): (usize, Machine)| {
-            let wall = machine.wall_us(0, &mut chance);
+            let wall = machine.wall_us(0, &mut rng);
             let sync = ClockSync::new(config, &seats(n, me, quorum), machine.monotonic(0), wall);
             Node { machine, sync, lie: None, shown: None, states: BTreeSet::new(), alarms: Vec::new(), worst_us: 0, stepped: 0 }
         };
         let nodes = machines.into_iter().enumerate().map(start).collect();
         let mut world = Self {
             nodes,
-            ways: CALM,
+            links: CALM,
             cut: BTreeSet::new(),
             now: 0,
             lost: 0,
             answers: 0,
             apart_us: 0,
-            chance: Chance(seed ^ 0x5EED),
+            rng: Rng(seed ^ 0x5EED),
             events: BTreeMap::new(),
             sequence: 0,
             number: 0,
             config,
         };
         for index in 0..n {
-            let phase = world.chance.within(0, TICK_US);
+            let phase = world.rng.within(0, TICK_US);
             world.at(phase, Event::Tick(index));
         }
         world
@@ -178,9 +178,9 @@ impl World {
         self.events.insert((time, self.sequence), event);
     }
 
-    /// Takes a node's clock for another's: an authority that starts anew, with a machine of its own.
+    /// Restarts a node on a new machine.
     pub(crate) fn restart(&mut self, index: usize, machine: Machine, quorum: usize) {
-        let wall = machine.wall_us(self.now, &mut self.chance);
+        let wall = machine.wall_us(self.now, &mut self.rng);
         let sync = ClockSync::new(self.config, &seats(self.nodes.len(), index, quorum), machine.monotonic(self.now), wall);
         let node = &mut self.nodes[index];
         (node.machine, node.sync, node.shown) = (machine, sync, None);
@@ -213,7 +213,7 @@ impl World {
         (0..self.nodes.len()).filter(|index| self.nodes[*index].lie.is_none()).collect()
     }
 
-    /// Judges apartness, errors and states anew from here on.
+    /// Resets the measured differences, errors and states.
     pub(crate) fn measure(&mut self) {
         self.apart_us = 0;
         for node in &mut self.nodes {
@@ -248,24 +248,24 @@ impl World {
         let now = self.now;
         self.at(now + TICK_US, Event::Tick(index));
         let node = &mut self.nodes[index];
-        let (monotonic, wall) = (node.machine.monotonic(now), node.machine.wall_us(now, &mut self.chance));
+        let (monotonic, wall) = (node.machine.monotonic(now), node.machine.wall_us(now, &mut self.rng));
         let due = node.sync.tick(monotonic, wall);
         self.check(index);
         for to in due {
             self.number += 1;
             let number = self.number;
             self.nodes[index].sync.asked(to, number, monotonic);
-            if let Some(arrives) = self.way(index, to) {
+            if let Some(arrives) = self.arrival(index, to) {
                 self.at(arrives, Event::Question { from: index, to, number });
             }
         }
     }
 
     /// When a message arrives, if it does.
-    fn way(&mut self, from: usize, to: usize) -> Option<i64> {
-        let (low, high) = if from < to { self.ways.up } else { self.ways.down };
-        let takes = self.chance.within(low, high);
-        let is_lost = self.chance.within(0, 999) < self.ways.lost_per_mille || self.cut.contains(&from) || self.cut.contains(&to);
+    fn arrival(&mut self, from: usize, to: usize) -> Option<i64> {
+        let (low, high) = if from < to { self.links.up } else { self.links.down };
+        let takes = self.rng.within(low, high);
+        let is_lost = self.rng.within(0, 999) < self.links.lost_per_mille || self.cut.contains(&from) || self.cut.contains(&to);
         self.lost += u32::from(is_lost);
         (!is_lost).then_some(self.now + takes)
     }
@@ -273,7 +273,7 @@ impl World {
     fn question(&mut self, from: usize, to: usize, number: u64) {
         let now = self.now;
         let node = &mut self.nodes[to];
-        let wall = node.machine.wall_us(now, &mut self.chance);
+        let wall = node.machine.wall_us(now, &mut self.rng);
         let (arrived, leaves) = (node.machine.monotonic(now), node.machine.monotonic(now + 60));
         let mut answer = node.sync.answer(Some(from), arrived, leaves, wall);
         let lie = match node.lie {
@@ -288,20 +288,19 @@ impl World {
                 }
             }
             Some(Lie::Anything) => {
-                let any = |chance: &mut Chance| chance.next() as i64 >> chance.within(0, 40);
-                answer.corrected = Some(Corrected { ahead_us: any(&mut self.chance), bound_us: any(&mut self.chance) });
-                any(&mut self.chance)
+                let any = |rng: &mut Rng| rng.next() as i64 >> rng.within(0, 40);
+                answer.corrected = Some(Correction { ahead_us: any(&mut self.rng), bound_us: any(&mut self.rng) });
+                any(&mut self.rng)
             }
         };
         answer.received_us = answer.received_us.saturating_add(lie);
         answer.answered_us = answer.answered_us.saturating_add(lie);
-        if let Some(arrives) = self.way(to, from) {
+        if let Some(arrives) = self.arrival(to, from) {
             self.at(arrives, Event::Reply { from: to, to: from, number, answer });
         }
     }
 
-    /// The rules, for everyone who does not lie: true time lies within the bound, time never goes back, and it is moved no
-    /// faster than allowed.
+    /// Checks an honest clock: true time is within its bound, it never goes backwards, and it obeys the slew limit.
     fn check(&mut self, index: usize) {
         let now = self.now;
         let node = &mut self.nodes[index];
@@ -350,7 +349,7 @@ impl World {
 }
 
 impl World {
-    /// Time passes for all but one, whose processor stands still: it does not tick.
+    /// Advances time while one machine sleeps.
     pub(crate) fn sleep(&mut self, index: usize, long: i64) {
         let asleep: Vec<_> = self.events.extract_if(.., |_, event| matches!(event, Event::Tick(at) if *at == index)).collect();
         self.run(long);
@@ -359,7 +358,7 @@ impl World {
         }
     }
 
-    /// The operator steps a clock; by how much it moved.
+    /// Steps a clock as an operator would, and returns the size of the step.
     pub(crate) fn step(&mut self, index: usize) -> Option<i64> {
         let node = &mut self.nodes[index];
         node.sync.step(node.machine.monotonic(self.now)).ok()

@@ -1,20 +1,18 @@
-//! When two local states are the same.
+//! The equivalence of local states.
 //!
-//! An essence tells more than the future depends on. What is dropped here:
+//! The model drops these parts of a snapshot, because they cannot affect the future:
 //!
-//! * **Votes that can no longer complete a quorum**: of a statement that has its certificate, and Notarize and Skip votes of
-//!   views passed, which are counted no more. All that they could still do is to show that their author contradicted itself,
-//!   which matters only for who may lead the view: votes of honest leaders are kept. (Of two states told apart by nothing but a
-//!   vote dropped, one engine stands for both, and may keep a vote that its author did not give in the other's past.)
-//! * **Votes of the liar**, unless they come one by one: they come again with all others. Where one that is kept stands in
-//!   the way of another, or gives the liar away, a certificate can bring the same votes, and [`Step::Exposure`] gives it
-//!   away whatever is kept.
-//! * **A block beside the one notarized in its view**, which nobody needs.
-//! * **The proposal and the question to the host in views passed**, which nobody looks at again.
-//! * **All of views above the bounds**, where nothing happens.
+//! * **Votes that cannot complete a quorum**: those whose statement has a certificate, and Notarize and Skip votes of past views.
+//!   They could only expose their author, which matters only for a leader, so honest leaders' votes remain. One engine then
+//!   represents all states that differ in such votes.
+//! * **The liar's votes**, unless votes arrive singly: they are delivered again with the others. If a stored one blocks another
+//!   vote, a certificate can deliver that vote; and [`Step::Exposure`] exposes the liar in any state.
+//! * **Rivals of a view's notarized block.**
+//! * **The proposal and the build request of past views.**
+//! * **Views beyond the bounds.**
 //!
-//! Two honest authorities that lead no view within the bounds are exchangeable: a state and its mirror image have mirrored
-//! futures, and the rules know no numbers of authorities.
+//! Two honest authorities that lead no view within the bounds are symmetric: swapping them gives an equivalent state, and no
+//! property depends on their indices.
 
 use std::collections::BTreeSet;
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -24,10 +22,10 @@ use voting_core::certificate::Statement;
 use voting_core::epoch::Epoch;
 use voting_core::ids::AuthorityIndex;
 
+#[cfg(doc)]
+use super::compact::Step;
 use super::node::{Faults, Local, Machine};
 use super::setup::{QUORUM, Setup};
-#[cfg(doc)]
-use super::words::Step;
 
 /// Drops what the future does not depend on.
 pub(crate) fn canonical(mut snapshot: EngineSnapshot, setup: &Setup, epoch: &Epoch) -> EngineSnapshot {
@@ -56,7 +54,7 @@ pub(crate) fn canonical(mut snapshot: EngineSnapshot, setup: &Setup, epoch: &Epo
     snapshot
 }
 
-/// What the rules say of one authority alone.
+/// Checks the invariants that concern a single authority.
 pub(crate) fn faults(machine: &Machine, snapshot: &EngineSnapshot, recovered: &EngineSnapshot) -> Faults {
     Faults {
         accuses: machine.accuses,
@@ -66,7 +64,7 @@ pub(crate) fn faults(machine: &Machine, snapshot: &EngineSnapshot, recovered: &E
     }
 }
 
-/// Whether a vote is known after a restart, with the block that it speaks of.
+/// Whether a vote and its block survive a restart.
 fn remembers(recovered: &EngineSnapshot, said: &Statement) -> bool {
     let has = |block| recovered.blocks.iter().any(|known| known.hash == block);
     recovered.views.iter().find(|state| state.view == said.view()).is_some_and(|state| match *said {
@@ -76,7 +74,7 @@ fn remembers(recovered: &EngineSnapshot, said: &Statement) -> bool {
     })
 }
 
-/// Whether votes of a quorum are kept for one statement that has no certificate.
+/// Whether a statement has a quorum of stored votes but no certificate.
 fn overlooks(state: &ViewSnapshot) -> bool {
     let quorum = QUORUM as usize;
     let has = |kept: &[(AuthorityIndex, _)], block| kept.iter().filter(|(_, other)| *other == block).count() >= quorum;
@@ -85,14 +83,14 @@ fn overlooks(state: &ViewSnapshot) -> bool {
     notarized || finalized || (state.skip.len() >= quorum && !state.skipped)
 }
 
-/// Of a local state as it is, and of its mirror image.
-pub(crate) fn prints(local: &Local, alike: Option<(AuthorityIndex, AuthorityIndex)>) -> (u64, u64) {
+/// Returns the fingerprints of a local state and of its mirror image.
+pub(crate) fn fingerprints(local: &Local, alike: Option<(AuthorityIndex, AuthorityIndex)>) -> (u64, u64) {
     let mirrored = alike.map_or_else(|| local.clone(), |alike| mirrored(local.clone(), alike));
-    (print(local), print(&mirrored))
+    (fingerprint(local), fingerprint(&mirrored))
 }
 
 /// A fingerprint, the same in every run.
-pub(crate) fn print(value: &impl Hash) -> u64 {
+pub(crate) fn fingerprint(value: &impl Hash) -> u64 {
     let mut hasher = DefaultHasher::new();
     value.hash(&mut hasher);
     hasher.finish()

@@ -1,7 +1,7 @@
-//! Every state that the real engine can come to, within small bounds, by exhaustive search.
+//! Model checking: explores every state that the real engine can reach within small bounds.
 //!
-//! Four authorities, of which one lies; see [`system`] for what can happen, [`rules`] for what must hold, [`local`] for when two states
-//! count as one. `make model` goes further than the ordinary tests do, as far as `VOTING_MODEL_STEPS` says.
+//! One of four authorities lies. [`system`] defines the transitions, [`rules`] the properties, and [`local`] which states are
+//! equivalent. `make model` explores more, up to `VOTING_MODEL_STEPS` transitions.
 #![allow(
     clippy::unwrap_used,
     clippy::print_stdout,
@@ -9,13 +9,13 @@
     reason = "a test may panic, and iterates over no map"
 )]
 
+mod compact;
 mod local;
 mod node;
 mod rules;
 mod setup;
 mod system;
 mod table;
-mod words;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -27,14 +27,14 @@ use voting_core::epoch::LeaderPolicy;
 use setup::Setup;
 use system::System;
 
-/// Steps between states that each setup of the long campaign is explored by, unless there are fewer.
+/// The maximum number of transitions for each setup of the long campaign.
 const STEPS: usize = 15_000_000;
 /// States visited by random walks.
-const WALKED: usize = 1_500;
-/// Sets the same as [`STEPS`].
+const RANDOM_WALK_STATES: usize = 1_500;
+/// Overrides [`STEPS`].
 const STEPS_VARIABLE: &str = "VOTING_MODEL_STEPS";
 
-/// Explores what a setup allows, breadth first, prints how much that was, and gives what was found to be possible.
+/// Explores a system breadth first, asserts the invariants, and returns the reachability properties that it found.
 fn explore(
     what: &str,
     system: System,
@@ -74,7 +74,7 @@ fn the_beginnings_of_two_views() {
 
 #[test]
 fn the_beginning_of_one_view_vote_by_vote() {
-    // What a liar's votes do one at a time, each kept or in the way of another.
+    // Delivered singly, one vote of the liar can block another.
     let system = System::new(Setup { views: 1, one_by_one: true, ..Setup::SMALL });
     explore("one view, its leader lies, votes one by one", system, |all| all.target_max_depth(6));
 }
@@ -94,7 +94,7 @@ fn walks_through_four_views() {
     // Far more states than can be visited: walks at random, each as long as it can be.
     for (liar, policy) in [(0, LeaderPolicy::RoundRobin { term: 1 }), (1, LeaderPolicy::Fixed)] {
         let system = System::new(Setup { liar, policy, views: 4, crashes: 2, ..Setup::SMALL });
-        let checker = system.checker().target_state_count(WALKED).spawn_simulation(1, UniformChooser).join();
+        let checker = system.checker().target_state_count(RANDOM_WALK_STATES).spawn_simulation(1, UniformChooser).join();
         let discoveries = checker.discoveries();
         println!(
             "walks through four views, authority {liar} lies: {} steps, up to {} in one",
@@ -132,7 +132,7 @@ fn rules_left_out_are_noticed() {
         FinalizeAfterSkip, FinalizeUnwritten, GapsIgnored, InnocentAccused, ParentUnchecked, PayloadUnwritten, PrunedTooFar,
         QuorumOffByOne, ReplayForgetsFinalize, ReplayForgetsNotarize, ReplayForgetsSkip, SkipAfterFinalize,
     };
-    // Each with a rule that finds it; threads race for which of them is broken first.
+    // Name one invariant for each mutation: if several are violated, threads race to report the first.
     let mutations = BTreeMap::from([
         (SkipAfterFinalize, rules::CONSISTENT),
         (FinalizeAfterSkip, rules::CONSISTENT),

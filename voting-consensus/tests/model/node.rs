@@ -1,4 +1,4 @@
-//! One honest authority: the real engine, its disk, and what it has said.
+//! One honest authority: the real engine, its disk, and the votes that it has sent.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -10,39 +10,38 @@ use voting_core::certificate::Statement;
 use voting_core::ids::{AuthorityIndex, BlockHash, View};
 use voting_core::seams::JournalRecord;
 
-use super::words::{BlockName, Word};
+use super::compact::{BlockName, CompactStatement};
 
-/// What rules say of one authority alone, each a reason to stop.
+/// The violations that concern a single authority.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct Faults {
     /// It accused an authority with votes that do not contradict each other.
     pub(crate) accuses: bool,
     /// It saw a certified block beside the final chain.
     pub(crate) conflict: bool,
-    /// It said something that it would not know after a restart.
+    /// It sent a vote that a restart would forget.
     pub(crate) forgets: bool,
     /// It keeps a quorum of votes for one statement, and no certificate.
     pub(crate) overlooks: bool,
 }
 
-/// What distinguishes one authority's local state from another: equal ones have equal futures, and equal pasts as far as
-/// the rules ask about them.
+/// The identity of a local state. Equal values have equal futures, and pasts that no property can distinguish.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct Local {
     pub(crate) snapshot: EngineSnapshot,
-    /// What would be left after a crash.
+    /// The state after a crash and recovery.
     pub(crate) recovered: EngineSnapshot,
     pub(crate) wanted: Option<(View, BlockHash)>,
     pub(crate) said: BTreeSet<Statement>,
-    /// Blocks proposed, with what each proposal brings along: whether its parent is proved by a Finalize certificate.
+    /// The proposed blocks, each with whether a Finalize certificate justified its parent.
     pub(crate) proposed: BTreeSet<(BlockHash, bool)>,
     pub(crate) commits: Vec<BlockHash>,
     pub(crate) faults: Faults,
-    /// Starts; counted where blocks made after a restart may be others than those made before.
+    /// The number of starts, tracked where a restart can change the blocks that it builds.
     pub(crate) starts: u8,
 }
 
-/// The moving parts.
+/// The engine and its host's mutable state.
 #[derive(Debug, Clone)]
 pub(crate) struct Machine {
     pub(crate) me: AuthorityIndex,
@@ -57,18 +56,18 @@ pub(crate) struct Machine {
     pub(crate) starts: u8,
 }
 
-/// A local state, with what global steps and rules ask of it.
+/// A local state, with the facts that transitions and properties need.
 #[derive(Debug)]
 pub(crate) struct Node {
     pub(crate) number: u32,
     pub(crate) machine: Machine,
     pub(crate) local: Local,
-    /// Of the local state as it is, and with two authorities exchanged that are alike.
-    pub(crate) prints: (u64, u64),
-    /// Fingerprint of what it said and made final.
+    /// The fingerprints of the state and of its mirror image.
+    pub(crate) fingerprints: (u64, u64),
+    /// The fingerprint of its votes and commits.
     pub(crate) outcome: u64,
     /// Statements made, ascending.
-    pub(crate) said: Vec<Word>,
+    pub(crate) said: Vec<CompactStatement>,
     /// Numbers of the proposals sent, with their blocks.
     pub(crate) proposals: Vec<(u16, BlockName)>,
     /// Numbers of the final blocks, in order.
@@ -81,7 +80,7 @@ pub(crate) struct Node {
 }
 
 impl Machine {
-    /// Hands in one input, plays the host, and tells whether anything followed that others or the disk can see.
+    /// Passes one input to the engine and acts as its host. Returns whether anything was sent or written.
     pub(crate) fn give(&mut self, input: Input) -> bool {
         let mut visible = false;
         // The host judges a block at once, and finds every block valid.

@@ -1,11 +1,10 @@
-//! What must hold in every state, and what must be possible. Written from what authorities have said and committed, with
-//! no use of the engine's own notion of a quorum, a parent or a contradiction.
+//! The model's invariants and reachability properties. They use only votes and commits, and none of the engine's own rules.
 
 use stateright::Property;
 
+use super::compact::{BlockName, CompactStatement};
 use super::setup::QUORUM;
 use super::system::{State, System};
-use super::words::{BlockName, Word};
 
 pub(crate) const AGREEMENT: &str = "finalized prefixes agree";
 pub(crate) const SKIP_OR_FINALIZE: &str = "no view can have a Skip and a Finalize certificate";
@@ -22,11 +21,11 @@ pub(crate) const FINAL_AFTER_SKIP: &str = "a block becomes final above a view th
 pub(crate) const FINAL_AFTER_CRASH: &str = "a block becomes final after an authority crashed that had voted";
 pub(crate) const EQUIVOCATION: &str = "honest authorities vote for different blocks of a leader that lies";
 
-/// The rules.
+/// The invariants.
 pub(crate) const ALWAYS: [&str; 9] =
     [AGREEMENT, SKIP_OR_FINALIZE, ONE_NOTARIZED, CONSISTENT, PARENTS, CERTIFIED, INNOCENT, DURABLE, COUNTED];
 
-/// What the rules say of one state.
+/// The value of each property in one state.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Verdict {
     agreement: bool,
@@ -43,7 +42,7 @@ pub(crate) struct Verdict {
     is_divided: bool,
 }
 
-/// All of them; what must be possible depends on the bounds.
+/// Returns all properties. The bounds determine which are reachable.
 pub(crate) fn all() -> Vec<Property<System>> {
     vec![
         Property::always(AGREEMENT, |_, state: &State| state.verdict().agreement),
@@ -64,21 +63,22 @@ pub(crate) fn all() -> Vec<Property<System>> {
     ]
 }
 
-/// Looks at all rules at once.
+/// Evaluates all properties in one pass.
 pub(crate) fn judge(state: &State) -> Verdict {
     let made = tally(state);
-    // The liar's vote is always to be had.
-    let certain: Vec<Word> = made.iter().filter(|(_, by)| by.count_ones() + 1 >= QUORUM).map(|(word, _)| *word).collect();
+    // The liar can always add its vote.
+    let certain: Vec<CompactStatement> =
+        made.iter().filter(|(_, by)| by.count_ones() + 1 >= QUORUM).map(|(word, _)| *word).collect();
     let nodes = || state.nodes.iter();
     Verdict {
         agreement: agree(state),
         skip_or_finalize: is_skipped_or_final(&certain),
         one_notarized: !certain
             .iter()
-            .any(|one| matches!(one, Word::Notarize(_)) && certain.iter().any(|other| one.contradicts(other))),
+            .any(|one| matches!(one, CompactStatement::Notarize(_)) && certain.iter().any(|other| one.contradicts(other))),
         consistent: nodes().all(|node| is_consistent(&node.said)),
         parents: nodes().all(|node| have_parents(&node.said, &certain)),
-        certified: nodes().filter_map(|node| node.commits.last()).all(|tip| certain.contains(&Word::Finalize(*tip))),
+        certified: nodes().filter_map(|node| node.commits.last()).all(|tip| certain.contains(&CompactStatement::Finalize(*tip))),
         innocent: nodes().all(|node| !node.local.faults.accuses && !node.local.faults.conflict),
         durable: nodes().all(|node| !node.local.faults.forgets),
         counted: nodes().all(|node| !node.local.faults.overlooks),
@@ -86,17 +86,17 @@ pub(crate) fn judge(state: &State) -> Verdict {
         is_final_after_skip: nodes().any(|node| node.commits.iter().any(BlockName::skips)),
         is_divided: made
             .iter()
-            .any(|(one, _)| matches!(one, Word::Notarize(_)) && made.iter().any(|(other, _)| one.contradicts(other))),
+            .any(|(one, _)| matches!(one, CompactStatement::Notarize(_)) && made.iter().any(|(other, _)| one.contradicts(other))),
     }
 }
 
 /// Each statement that an honest authority made, with a mask of those that did.
-pub(crate) fn tally(state: &State) -> Vec<(Word, u8)> {
+pub(crate) fn tally(state: &State) -> Vec<(CompactStatement, u8)> {
     merge(state.nodes.iter().flat_map(|node| node.said.iter().map(|word| (*word, 1 << node.machine.me.0))).collect())
 }
 
-/// Each statement once.
-pub(crate) fn merge(mut made: Vec<(Word, u8)>) -> Vec<(Word, u8)> {
+/// Merges the masks of equal statements.
+pub(crate) fn merge(mut made: Vec<(CompactStatement, u8)>) -> Vec<(CompactStatement, u8)> {
     made.sort_unstable();
     made.dedup_by(|(word, by), (first, all)| {
         let same = word == first;
@@ -115,18 +115,21 @@ fn agree(state: &State) -> bool {
         .all(|(one, other)| one.iter().zip(other.iter()).all(|(one, other)| one == other))
 }
 
-fn is_skipped_or_final(certain: &[Word]) -> bool {
-    !certain.iter().any(|word| matches!(word, Word::Finalize(block) if certain.contains(&Word::Skip(block.view))))
+fn is_skipped_or_final(certain: &[CompactStatement]) -> bool {
+    !certain
+        .iter()
+        .any(|word| matches!(word, CompactStatement::Finalize(block) if certain.contains(&CompactStatement::Skip(block.view))))
 }
 
-fn is_consistent(said: &[Word]) -> bool {
+fn is_consistent(said: &[CompactStatement]) -> bool {
     !said.iter().any(|one| said.iter().any(|other| one.contradicts(other)))
 }
 
-fn have_parents(said: &[Word], certain: &[Word]) -> bool {
-    let voted = said.iter().filter_map(|word| if let Word::Notarize(block) = word { Some(block) } else { None });
-    let notarized = |number: u16| certain.iter().any(|word| matches!(word, Word::Notarize(parent) if parent.number == number));
-    let skipped = |view: u8| certain.contains(&Word::Skip(view));
+fn have_parents(said: &[CompactStatement], certain: &[CompactStatement]) -> bool {
+    let voted = said.iter().filter_map(|word| if let CompactStatement::Notarize(block) = word { Some(block) } else { None });
+    let notarized =
+        |number: u16| certain.iter().any(|word| matches!(word, CompactStatement::Notarize(parent) if parent.number == number));
+    let skipped = |view: u8| certain.contains(&CompactStatement::Skip(view));
     voted
         .into_iter()
         .all(|block| (block.parent == 0 || notarized(block.parent)) && (block.parent_view + 1..block.view).all(skipped))

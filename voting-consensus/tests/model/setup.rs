@@ -1,4 +1,4 @@
-//! What is explored, and the bounds of it.
+//! The parameters and bounds of a model.
 
 use std::collections::BTreeSet;
 
@@ -28,9 +28,9 @@ pub(crate) struct Setup {
     pub(crate) one_by_one: bool,
     /// Honest authorities that lead nothing are exchangeable.
     pub(crate) symmetric: bool,
-    /// Whatever the honest can say and make final together is noted.
+    /// Whether to collect every reachable combination of votes and commits.
     pub(crate) noted: bool,
-    /// A rule that is left out.
+    /// A deliberate defect.
     pub(crate) mutation: Option<Mutation>,
 }
 
@@ -48,18 +48,18 @@ impl Setup {
         mutation: None,
     };
 
-    /// The honest, ascending.
+    /// Returns the honest authorities, in ascending order.
     pub(crate) fn honest(&self) -> [u16; 3] {
         let mut others = (0..AUTHORITIES).filter(|authority| *authority != self.liar);
         std::array::from_fn(|_| others.next().expect("one of four is the liar"))
     }
 
-    /// Who may lead a view, whatever happened before.
+    /// Returns every authority that can lead the view in some history.
     pub(crate) fn leaders(&self, epoch: &Epoch, view: u64) -> BTreeSet<u16> {
         (1..=view).map(|height| leader(epoch, View(view), Height(height), None).0).collect()
     }
 
-    /// Two honest authorities that lead no view within the bounds: nothing but their numbers tells them apart.
+    /// Returns two honest authorities that are symmetric, because neither leads a view within the bounds.
     pub(crate) fn alike(&self, epoch: &Epoch) -> Option<(AuthorityIndex, AuthorityIndex)> {
         if !self.symmetric {
             return None;

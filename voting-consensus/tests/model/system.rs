@@ -1,25 +1,16 @@
-//! Three honest authorities, one liar, and a network that may do anything.
+//! The model's transitions: three honest authorities, one liar, and an adversarial network.
 //!
-//! ```text
-//!  said by 3 honest authorities ─┐                        ┌─▶ votes, certificates, proposals, blocks ─▶ Step
-//!                                ├─ what can be delivered ┤
-//!  anything signed by the liar ──┘                        └─▶ timeouts, blocks made, crashes ─────────▶ Step
-//! ```
-//!
-//! * **Network**: what was once sent can be delivered from then on, any number of times, in any order, to anyone, or never.
-//!   So it is no part of the state: it follows from what authorities have said.
-//! * **The liar** has no state either. Each vote that it could sign can be delivered at any time, and where it may lead, so
-//!   can proposals on every block proposed in an earlier view, several for each. It can do whatever twins, or any other actor,
-//!   could. Certificates are delivered as soon as there can be one: votes of honest authorities with the liar's.
-//! * **Time** does not pass. There is always work, so timers always run, and each may run out at any moment. What engines say
-//!   again when nothing happens can be delivered anyhow. A block is judged valid, at once: an authority that gives up a
-//!   view for a block's sake does what it may do for a timeout.
-//! * **Crashes** happen between two steps. One between the writing and the sending of a step is no other state, as what is
-//!   sent need not arrive; one before the writing is a crash before the step.
-//! * **Votes for one statement arrive together**, unless `one_by_one`: all those that there are, the liar's among them.
-//!   One that leads to nothing but its being kept is not delivered. Nothing is lost: whether a vote is accepted depends on the
-//!   view it meets, not on those before it, so those that complete a quorum can all come at that moment. Where a vote
-//!   alone has an effect, as a leader's Skip or a contradiction, it is delivered alone. A test compares both ways.
+//! * **The network** has no state. A sent message can be delivered to anyone, any number of times, in any order, or never.
+//! * **The liar** has no state either. Any vote that it could sign can arrive at any time. Where it may lead, it proposes several
+//!   blocks on every block of an earlier view. This covers every actor of the simulator. A certificate can arrive as soon as the
+//!   honest votes and the liar's make a quorum.
+//! * **Time** does not pass. There is always work, so timers always run, and can expire at any moment. Resending adds nothing.
+//!   Every block is valid at once: rejecting a block has the same effect as a timeout.
+//! * **Crashes** happen between steps. A crash between writing and sending equals message loss, and a crash before writing equals
+//!   one before the step.
+//! * **Votes for one statement arrive together**, unless `one_by_one` is set, and only if they have a visible effect. No
+//!   behaviour is lost: accepting a vote depends only on the current view, so a quorum can arrive all at once. A vote that
+//!   matters alone, such as a leader's Skip or a contradiction, also arrives alone. A test compares both modes.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -28,24 +19,24 @@ use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use stateright::{Model, Property};
 
+use super::compact::{BlockName, CompactStatement, Step};
 use super::node::Node;
 use super::rules::{self, Verdict};
 use super::setup::{QUORUM, Setup};
 use super::table::Table;
-use super::words::{BlockName, Step, Word};
 
 /// A global state.
 #[derive(Clone)]
 pub(crate) struct State {
     pub(crate) nodes: [Arc<Node>; 3],
     pub(crate) crashes: u8,
-    /// Of the state or its mirror image, whichever is less.
-    print: [u64; 4],
-    /// What the rules say, once somebody has asked.
+    /// The fingerprint of the state or of its mirror image, whichever is less.
+    fingerprint: [u64; 4],
+    /// The properties, evaluated on first use.
     verdict: OnceLock<Verdict>,
 }
 
-/// Something happens to one of the honest.
+/// A step of one honest authority.
 #[derive(Clone)]
 pub(crate) struct Action {
     slot: usize,
@@ -57,13 +48,13 @@ pub(crate) struct Action {
 #[derive(Debug)]
 pub(crate) struct System {
     pub(crate) table: Arc<Table>,
-    /// Places of two that are alike.
+    /// The positions of two symmetric authorities.
     alike: Option<(usize, usize)>,
-    /// What the honest can say and make final together.
+    /// The reachable combinations of votes and commits.
     pub(crate) outcomes: Arc<Mutex<BTreeSet<Outcome>>>,
 }
 
-/// For each honest authority a fingerprint of what it said and made final; those that are alike in order.
+/// The fingerprint of each honest authority's votes and commits. Those of symmetric authorities are sorted.
 pub(crate) type Outcome = [u64; 3];
 
 impl System {
@@ -80,13 +71,13 @@ impl System {
     }
 
     fn state(&self, nodes: [Arc<Node>; 3], crashes: u8) -> State {
-        let plain = [nodes[0].prints.0, nodes[1].prints.0, nodes[2].prints.0, u64::from(crashes)];
-        let mut mirrored = [nodes[0].prints.1, nodes[1].prints.1, nodes[2].prints.1, u64::from(crashes)];
+        let plain = [nodes[0].fingerprints.0, nodes[1].fingerprints.0, nodes[2].fingerprints.0, u64::from(crashes)];
+        let mut mirrored = [nodes[0].fingerprints.1, nodes[1].fingerprints.1, nodes[2].fingerprints.1, u64::from(crashes)];
         if let Some((one, other)) = self.alike {
             mirrored.swap(one, other);
         }
-        let print = if self.alike.is_some() { plain.min(mirrored) } else { plain };
-        State { print, nodes, crashes, verdict: OnceLock::new() }
+        let fingerprint = if self.alike.is_some() { plain.min(mirrored) } else { plain };
+        State { fingerprint, nodes, crashes, verdict: OnceLock::new() }
     }
 
     fn note(&self, state: &State) {
@@ -97,7 +88,7 @@ impl System {
         self.outcomes.lock().unwrap_or_else(PoisonError::into_inner).insert(outcome);
     }
 
-    /// All proposals that there can be by now.
+    /// Returns all proposals that can exist in this state.
     fn proposals(&self, state: &State) -> Vec<(u16, BlockName)> {
         let mut proposals: Vec<(u16, BlockName)> = state.nodes.iter().flat_map(|node| node.proposals.iter().copied()).collect();
         for view in
@@ -114,11 +105,11 @@ impl System {
     }
 
     /// All statements that somebody may have made by now, with the authorities that did.
-    fn statements(&self, state: &State, proposals: &[(u16, BlockName)]) -> Vec<(Word, u8)> {
-        let mut made: Vec<(Word, u8)> = rules::tally(state);
+    fn statements(&self, state: &State, proposals: &[(u16, BlockName)]) -> Vec<(CompactStatement, u8)> {
+        let mut made: Vec<(CompactStatement, u8)> = rules::tally(state);
         let liar = 1 << self.setup().liar;
-        let blocks = proposals.iter().flat_map(|(_, name)| [Word::Notarize(*name), Word::Finalize(*name)]);
-        made.extend(blocks.chain((1..=self.setup().views as u8).map(Word::Skip)).map(|word| (word, liar)));
+        let blocks = proposals.iter().flat_map(|(_, name)| [CompactStatement::Notarize(*name), CompactStatement::Finalize(*name)]);
+        made.extend(blocks.chain((1..=self.setup().views as u8).map(CompactStatement::Skip)).map(|word| (word, liar)));
         rules::merge(made)
     }
 }
@@ -190,7 +181,7 @@ impl Model for System {
 }
 
 impl State {
-    /// What the rules say of it.
+    /// Returns the value of each property.
     pub(crate) fn verdict(&self) -> &Verdict {
         self.verdict.get_or_init(|| rules::judge(self))
     }
@@ -210,13 +201,13 @@ impl PartialEq for Action {
 
 impl Hash for State {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        self.print.hash(hasher);
+        self.fingerprint.hash(hasher);
     }
 }
 
 impl PartialEq for State {
     fn eq(&self, other: &Self) -> bool {
-        self.print == other.print
+        self.fingerprint == other.fingerprint
     }
 }
 

@@ -1,7 +1,7 @@
-//! Every local step is taken once, by the real engine, and then looked up.
+//! Memoises local transitions, so that the real engine runs each one only once.
 //!
-//! The engine is a function of its state and its input, so the millions of global states are made of some thousand local
-//! ones. The numbers given to blocks and local states differ from run to run and stand in no fingerprint.
+//! The engine is deterministic, and millions of global states consist of a few thousand local ones. The numbers of blocks and
+//! local states vary between runs, so no fingerprint includes them.
 
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, PoisonError, RwLock};
@@ -14,10 +14,10 @@ use voting_core::crypto::SigningKey;
 use voting_core::epoch::{Authority, Epoch, QuorumRule, Timers};
 use voting_core::ids::{AuthorityIndex, BlockHash, Height, View};
 
-use super::local::{canonical, faults, print, prints};
+use super::compact::{BlockName, CompactStatement, Step};
+use super::local::{canonical, faults, fingerprint, fingerprints};
 use super::node::{Local, Machine, Node};
 use super::setup::{AUTHORITIES, QUORUM, Setup};
-use super::words::{BlockName, Step, Word};
 use crate::peer;
 
 /// Salt of honest blocks, apart from the liar's.
@@ -29,8 +29,8 @@ pub(crate) struct Table {
     pub(crate) setup: Setup,
     pub(crate) epoch: Arc<Epoch>,
     keys: Vec<SigningKey>,
-    verifier: Arc<Remember>,
-    /// Signed once.
+    verifier: Arc<SignatureCache>,
+    /// A cache of signed votes.
     votes: Mutex<HashMap<(Statement, u16), Vote>>,
     alike: Option<(AuthorityIndex, AuthorityIndex)>,
     names: RwLock<Names>,
@@ -38,7 +38,7 @@ pub(crate) struct Table {
     steps: RwLock<HashMap<(u32, Step), Next>>,
 }
 
-/// Where a step leads to, if to anything new.
+/// The state after a step, or `None` if nothing changes.
 type Next = Option<Arc<Node>>;
 
 /// Local states, by authority and fingerprint.
@@ -58,13 +58,13 @@ struct Names {
     lies: HashMap<(u8, u16, u8), (u16, BlockName)>,
 }
 
-/// Looks at each signature once.
+/// Verifies each signature once.
 #[derive(Debug, Default)]
-struct Remember(Mutex<HashMap<Signed, Result<(), CertificateError>>>);
+struct SignatureCache(Mutex<HashMap<Signed, Result<(), CertificateError>>>);
 
 type Signed = (Statement, AuthorityIndex, [u8; 64]);
 
-impl VerifyVote for Remember {
+impl VerifyVote for SignatureCache {
     fn verify(&self, vote: &Vote, chain: ChainId, epoch: &Epoch) -> Result<(), CertificateError> {
         let mut known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         *known.entry((vote.statement, vote.authority, vote.signature.0)).or_insert_with(|| vote.verify(chain, epoch))
@@ -111,7 +111,7 @@ impl Table {
         (read(&self.nodes).count as usize, read(&self.steps).len())
     }
 
-    /// An honest authority at its very beginning.
+    /// Returns an honest authority's initial state.
     pub(crate) fn first(&self, me: u16) -> Arc<Node> {
         let me = AuthorityIndex(me);
         let journal = vec![first_record()];
@@ -133,7 +133,7 @@ impl Table {
         self.intern(machine)
     }
 
-    /// Which of these steps lead to another local state, and to which.
+    /// Returns the steps that change the local state, each with its result.
     pub(crate) fn follow(&self, node: &Arc<Node>, steps: &[Step]) -> Vec<(Step, Arc<Node>)> {
         let known: Vec<_> = {
             let table = read(&self.steps);
@@ -143,7 +143,7 @@ impl Table {
         steps.iter().zip(known).filter_map(next).collect()
     }
 
-    /// What a step leads to, by the engine; `None` if to nothing new.
+    /// Runs a step on the engine. Returns `None` if nothing changes.
     fn step(&self, node: &Arc<Node>, step: Step) -> Option<Arc<Node>> {
         let next = self.take(node, step).map(|machine| self.intern(machine));
         let next = next.filter(|next| next.number != node.number || step == Step::Restart);
@@ -254,11 +254,15 @@ impl Table {
         Parent { view: View(u64::from(name.view)), hash }
     }
 
-    fn statement(&self, word: &Word) -> Statement {
+    fn statement(&self, word: &CompactStatement) -> Statement {
         match word {
-            Word::Skip(view) => Statement::Skip { view: View(u64::from(*view)) },
-            Word::Notarize(block) => Statement::Notarize { view: View(u64::from(block.view)), block: self.parent(block).hash },
-            Word::Finalize(block) => Statement::Finalize { view: View(u64::from(block.view)), block: self.parent(block).hash },
+            CompactStatement::Skip(view) => Statement::Skip { view: View(u64::from(*view)) },
+            CompactStatement::Notarize(block) => {
+                Statement::Notarize { view: View(u64::from(block.view)), block: self.parent(block).hash }
+            }
+            CompactStatement::Finalize(block) => {
+                Statement::Finalize { view: View(u64::from(block.view)), block: self.parent(block).hash }
+            }
         }
     }
 
@@ -268,7 +272,7 @@ impl Table {
         *votes.entry((statement, author)).or_insert_with(sign)
     }
 
-    /// The local state of a machine: the one known, or a new one.
+    /// Returns the shared node for a machine's state, creating it if necessary.
     fn intern(&self, mut machine: Machine) -> Arc<Node> {
         let setup = &self.setup;
         let view = machine.engine.view();
@@ -287,20 +291,20 @@ impl Table {
             snapshot: canonical(snapshot, setup, &self.epoch),
             recovered: canonical(recovered, setup, &self.epoch),
         };
-        let prints = prints(&local, self.alike);
-        let key = (machine.me, prints.0);
+        let fingerprints = fingerprints(&local, self.alike);
+        let key = (machine.me, fingerprints.0);
         let mut nodes = write(&self.nodes);
         if let Some(known) = nodes.by_print.get(&key).and_then(|same| same.iter().find(|node| node.local == local)) {
             return Arc::clone(known);
         }
-        let node = Arc::new(write(&self.names).describe(nodes.count, machine, local, prints));
+        let node = Arc::new(write(&self.names).describe(nodes.count, machine, local, fingerprints));
         nodes.count += 1;
         nodes.by_print.entry(key).or_default().push(Arc::clone(&node));
         node
     }
 }
 
-/// What tells one proposal from another: its block, and whether the parent is proved by a Finalize certificate.
+/// Returns a proposal's identity: its block, and whether a Finalize certificate justifies the parent.
 fn key_of(message: &Message) -> Option<(BlockHash, bool)> {
     let Message::Proposal(proposal) = message else { return None };
     let parent = proposal.parent.as_ref().map(|certificate| certificate.statement);
@@ -334,18 +338,18 @@ impl Names {
         number
     }
 
-    fn word(&self, statement: &Statement) -> Option<Word> {
+    fn word(&self, statement: &Statement) -> Option<CompactStatement> {
         let name = statement.block().and_then(|hash| self.by_hash.get(&hash)).copied();
         Some(match statement {
-            Statement::Notarize { .. } => Word::Notarize(name?),
-            Statement::Skip { view } => Word::Skip(view.0 as u8),
-            Statement::Finalize { .. } => Word::Finalize(name?),
+            Statement::Notarize { .. } => CompactStatement::Notarize(name?),
+            Statement::Skip { view } => CompactStatement::Skip(view.0 as u8),
+            Statement::Finalize { .. } => CompactStatement::Finalize(name?),
         })
     }
 
-    fn describe(&mut self, number: u32, machine: Machine, local: Local, prints: (u64, u64)) -> Node {
+    fn describe(&mut self, number: u32, machine: Machine, local: Local, fingerprints: (u64, u64)) -> Node {
         let view = local.snapshot.view;
-        let mut said: Vec<Word> = local.said.iter().filter_map(|statement| self.word(statement)).collect();
+        let mut said: Vec<CompactStatement> = local.said.iter().filter_map(|statement| self.word(statement)).collect();
         said.sort_unstable();
         let proposals = machine.proposals.iter().filter_map(|message| {
             let number = self.number(message);
@@ -357,9 +361,9 @@ impl Names {
             self.chains.entry(tip.number).or_insert_with(|| machine.blocks.clone());
         }
         let missing = self.missing(&local);
-        let may_skip = !said.contains(&Word::Skip(view.0 as u8));
-        let outcome = print(&(&local.said, &local.commits));
-        Node { number, outcome, said, proposals, commits, missing, view: view.0, may_skip, prints, machine, local }
+        let may_skip = !said.contains(&CompactStatement::Skip(view.0 as u8));
+        let outcome = fingerprint(&(&local.said, &local.commits));
+        Node { number, outcome, said, proposals, commits, missing, view: view.0, may_skip, fingerprints, machine, local }
     }
 
     /// The lowest unknown ancestor of each certified block.

@@ -44,14 +44,14 @@ impl Peer {
         peer
     }
 
-    /// Loses everything but the disk.
+    /// Restarts the engine from its disk.
     pub(crate) fn restart(&mut self) {
         let head = self.blocks.last().map(|last| (last.block.header.clone(), last.certificate.clone().unwrap()));
         self.engine = Engine::recover(config(&self.epoch, &self.keys, self.me), head, &self.journal).unwrap();
         self.give(Input::Start);
     }
 
-    /// Hands in one input, does the disk's part, and checks the order of outputs.
+    /// Passes one input to the engine, performs its writes, and checks the order of its outputs.
     pub(crate) fn give(&mut self, input: Input) -> Vec<Output> {
         let outputs = self.engine.handle(self.now, input);
         let mut has_sent = false;
@@ -118,7 +118,7 @@ pub(crate) fn holds(bytes: &[u8], signature: &Signature) -> bool {
     bytes.windows(signature.0.len()).any(|window| window == signature.0)
 }
 
-/// A block of the first height; `salt` makes it another one.
+/// Returns a block of height 1. Different salts give different blocks.
 pub(crate) fn first(salt: u8) -> Block {
     block(View(1), Parent::GENESIS, Height(1), salt)
 }

@@ -1,9 +1,9 @@
-//! Makes up votes of others and certificates, and votes for views far ahead.
+//! Forges votes and certificates, and votes in views far ahead.
 
 use voting_core::certificate::{Certificate, Statement};
 use voting_core::ids::{AuthorityIndex, View};
 
-use super::{Behaviour, Parcel, Scene};
+use super::{ActorContext, Behaviour, Outgoing};
 use crate::Message;
 
 /// Views that a flood of votes spans.
@@ -13,21 +13,21 @@ const FLOOD: u64 = 30;
 pub(super) struct Forger;
 
 impl Behaviour for Forger {
-    fn acts(&mut self, scene: &mut Scene<'_>) -> Vec<Parcel> {
-        let messages = match scene.rng.below(5) {
-            0 | 1 => votes_of_others(scene),
-            2 | 3 => vec![certificate(scene)],
-            _ => flood(scene),
+    fn on_tick(&mut self, context: &mut ActorContext<'_>) -> Vec<Outgoing> {
+        let messages = match context.rng.below(5) {
+            0 | 1 => votes_of_others(context),
+            2 | 3 => vec![certificate(context)],
+            _ => flood(context),
         };
-        messages.into_iter().map(Parcel::to_all).collect()
+        messages.into_iter().map(Outgoing::to_all).collect()
     }
 }
 
-/// One statement in the name of everybody.
-fn votes_of_others(scene: &mut Scene<'_>) -> Vec<Message> {
-    let statement = scene.statement();
-    let mut vote = scene.sign(statement);
-    let authorities = 0..scene.epoch().len() as u16;
+/// Forges the same vote for every authority.
+fn votes_of_others(context: &mut ActorContext<'_>) -> Vec<Message> {
+    let statement = context.statement();
+    let mut vote = context.sign(statement);
+    let authorities = 0..context.epoch().len() as u16;
     let said_by = |authority| {
         vote.authority = AuthorityIndex(authority);
         Message::Vote(vote)
@@ -35,11 +35,11 @@ fn votes_of_others(scene: &mut Scene<'_>) -> Vec<Message> {
     authorities.map(said_by).collect()
 }
 
-/// A quorum of the same vote, of one vote under many names, or of too few.
-fn certificate(scene: &mut Scene<'_>) -> Message {
-    let statement = scene.statement();
-    let vote = scene.sign(statement);
-    let (kind, quorum) = (scene.rng.below(3), scene.epoch().quorum);
+/// Forges a certificate with a repeated vote, one signature under many names, or too few votes.
+fn certificate(context: &mut ActorContext<'_>) -> Message {
+    let statement = context.statement();
+    let vote = context.sign(statement);
+    let (kind, quorum) = (context.rng.below(3), context.epoch().quorum);
     let signatures = match kind {
         0 => vec![(vote.authority, vote.signature); usize::from(quorum)],
         1 => (0..quorum).map(|authority| (AuthorityIndex(authority), vote.signature)).collect(),
@@ -48,7 +48,7 @@ fn certificate(scene: &mut Scene<'_>) -> Message {
     Message::Certificate(Certificate { statement, signatures })
 }
 
-fn flood(scene: &mut Scene<'_>) -> Vec<Message> {
-    let view = scene.view().0;
-    (view + 2..view + 2 + FLOOD).map(|view| Message::Vote(scene.sign(Statement::Skip { view: View(view) }))).collect()
+fn flood(context: &mut ActorContext<'_>) -> Vec<Message> {
+    let view = context.view().0;
+    (view + 2..view + 2 + FLOOD).map(|view| Message::Vote(context.sign(Statement::Skip { view: View(view) }))).collect()
 }

@@ -1,9 +1,9 @@
-//! Proposes blocks that are invalid, out of turn, or on a parent that they may not have.
+//! Proposes blocks that are invalid, out of turn, or on an unjustified parent.
 
 use voting_core::block::Block;
 use voting_core::ids::{BlockHash, ChainId, Digest, View};
 
-use super::{Behaviour, Parcel, Scene, To, made_up_entry};
+use super::{ActorContext, Behaviour, Outgoing, Recipients, made_up_entry};
 use crate::leader::leader;
 use crate::sim::app::AppState;
 use crate::{Message, Proposal};
@@ -12,66 +12,67 @@ use crate::{Message, Proposal};
 pub(super) struct InvalidBlocks;
 
 impl Behaviour for InvalidBlocks {
-    fn says(&mut self, scene: &mut Scene<'_>, to: To, message: &Message) -> Option<Vec<Parcel>> {
+    fn on_send(&mut self, context: &mut ActorContext<'_>, to: Recipients, message: &Message) -> Option<Vec<Outgoing>> {
         let Message::Proposal(proposal) = message else { return None };
-        let message = match scene.rng.below(10) {
+        let message = match context.rng.below(10) {
             0..3 => return None,
-            // A block that some know and that is never notarized: something to build on later.
+            // Only a few nodes get this block, so it is never notarized. The liar can build on it later.
             3..5 => {
-                let few = scene.some(300);
-                return Some(vec![Parcel { to: few, message: message.clone(), after_ms: 0 }]);
+                let few = context.some(300);
+                return Some(vec![Outgoing { to: few, message: message.clone(), after_ms: 0 }]);
             }
             5..8 => {
                 let header = &proposal.block.header;
-                unjustified(scene, header.view, header.parent.hash, false)?
+                unjustified(context, header.view, header.parent.hash, false)?
             }
-            _ => spoilt(scene, proposal),
+            _ => corrupted(context, proposal),
         };
-        Some(vec![Parcel { to, message, after_ms: 0 }])
+        Some(vec![Outgoing { to, message, after_ms: 0 }])
     }
 
-    fn acts(&mut self, scene: &mut Scene<'_>) -> Vec<Parcel> {
-        let view = View(scene.view().0 + u64::from(scene.rng.chance(300)));
-        let usurps = scene.rng.chance(200);
-        unjustified(scene, view, BlockHash([0xff; 32]), usurps).map(Parcel::to_all).into_iter().collect()
+    fn on_tick(&mut self, context: &mut ActorContext<'_>) -> Vec<Outgoing> {
+        let view = View(context.view().0 + u64::from(context.rng.chance(300)));
+        let usurps = context.rng.chance(200);
+        unjustified(context, view, BlockHash([0xff; 32]), usurps).map(Outgoing::to_all).into_iter().collect()
     }
 }
 
-/// A valid block on some parent other than this one, in a view that the liar leads if so, unless it usurps it.
-fn unjustified(scene: &mut Scene<'_>, view: View, other_than: BlockHash, usurps: bool) -> Option<Message> {
-    let leads = |state: &AppState| leader(scene.epoch(), view, state.height.next(), state.preference.as_ref()) == scene.me();
+/// Proposes a valid block on any parent except `other_than`. Unless it `usurps`, the liar picks a parent that makes it the
+/// leader.
+fn unjustified(context: &mut ActorContext<'_>, view: View, other_than: BlockHash, usurps: bool) -> Option<Message> {
+    let leads = |state: &AppState| leader(context.epoch(), view, state.height.next(), state.preference.as_ref()) == context.me();
     let fits = |state: &&AppState| state.view < view && state.hash != other_than && (usurps || leads(state));
-    let parents: Vec<&AppState> = scene.here.states().filter(fits).collect();
+    let parents: Vec<&AppState> = context.here.states().filter(fits).collect();
     if parents.is_empty() {
         return None;
     }
-    let parent = scene.rng.pick(&parents);
-    let entry = made_up_entry(&mut scene.rng);
-    let block = parent.build(scene.chain, view, scene.here.clock(scene.now_ms), &[entry]);
-    Some(scene.proposal(block))
+    let parent = context.rng.pick(&parents);
+    let entry = made_up_entry(&mut context.rng);
+    let block = parent.build(context.chain, view, context.here.clock(context.now_ms), &[entry]);
+    Some(context.proposal(block))
 }
 
-/// The same proposal with something wrong about its block.
-fn spoilt(scene: &mut Scene<'_>, proposal: &Proposal) -> Message {
+/// Returns the proposal with one defect in its block.
+fn corrupted(context: &mut ActorContext<'_>, proposal: &Proposal) -> Message {
     let mut block = proposal.block.clone();
     let header = &mut block.header;
-    match scene.rng.below(7) {
+    match context.rng.below(7) {
         0 => header.state_root = Digest([9; 32]),
         1 => header.height = header.height.next(),
         2 => header.payload_root = Digest([9; 32]),
         3 => header.timestamp = voting_core::time::Timestamp::default(),
         4 => header.epoch -= 1,
         5 => header.chain = ChainId([8; 32]),
-        _ => block = doubled(scene, &block).unwrap_or(block),
+        _ => block = doubled(context, &block).unwrap_or(block),
     }
-    scene.with_block(proposal, block)
+    context.with_block(proposal, block)
 }
 
-/// A block with an entry that is there already, and all roots right.
-fn doubled(scene: &mut Scene<'_>, block: &Block) -> Option<Block> {
-    let state = scene.here.state(&block.header.parent.hash)?;
+/// Returns a block with a duplicate entry and correct roots.
+fn doubled(context: &mut ActorContext<'_>, block: &Block) -> Option<Block> {
+    let state = context.here.state(&block.header.parent.hash)?;
     let before = state.included.iter().next_back().copied();
-    let twice = made_up_entry(&mut scene.rng);
+    let twice = made_up_entry(&mut context.rng);
     let entries = before.map_or_else(|| vec![twice, twice], |entry| vec![entry]);
-    Some(state.build(scene.chain, block.header.view, block.header.timestamp, &entries))
+    Some(state.build(context.chain, block.header.view, block.header.timestamp, &entries))
 }

@@ -1,21 +1,21 @@
-//! Answers who catches up with blocks that are not the chain's, asked or not.
+//! Sends false catch-up blocks, requested or not.
 
 use voting_core::block::FinalizedBlock;
 use voting_core::certificate::{Certificate, Statement};
 use voting_core::ids::{AuthorityIndex, Height, View};
 
-use super::{Behaviour, Parcel, Scene, To, made_up_entry};
+use super::{ActorContext, Behaviour, Outgoing, Recipients, made_up_entry};
 use crate::Message;
 
 #[derive(Debug)]
 pub(super) struct LyingServer;
 
 impl Behaviour for LyingServer {
-    fn says(&mut self, scene: &mut Scene<'_>, to: To, message: &Message) -> Option<Vec<Parcel>> {
+    fn on_send(&mut self, context: &mut ActorContext<'_>, to: Recipients, message: &Message) -> Option<Vec<Outgoing>> {
         let message = match message {
             Message::Blocks(blocks) => {
                 let mut blocks = blocks.clone();
-                let at = scene.rng.below(blocks.len().max(1) as u64) as usize;
+                let at = context.rng.below(blocks.len().max(1) as u64) as usize;
                 if let Some(finalized) = blocks.get_mut(at) {
                     finalized.block.header.state_root.0[0] ^= 1;
                 }
@@ -28,26 +28,26 @@ impl Behaviour for LyingServer {
             }
             _ => return None,
         };
-        Some(vec![Parcel { to, message, after_ms: 0 }])
+        Some(vec![Outgoing { to, message, after_ms: 0 }])
     }
 
-    fn acts(&mut self, scene: &mut Scene<'_>) -> Vec<Parcel> {
-        let message = match scene.rng.below(4) {
-            0 => Message::Hello { height: Height(scene.rng.below(1_000)) },
-            _ => Message::Blocks(vec![invented(scene)]),
+    fn on_tick(&mut self, context: &mut ActorContext<'_>) -> Vec<Outgoing> {
+        let message = match context.rng.below(4) {
+            0 => Message::Hello { height: Height(context.rng.below(1_000)) },
+            _ => Message::Blocks(vec![invented(context)]),
         };
-        vec![Parcel::to_all(message)]
+        vec![Outgoing::to_all(message)]
     }
 }
 
 /// A block on top of the final chain, with a certificate that only this liar signed.
-fn invented(scene: &mut Scene<'_>) -> FinalizedBlock {
-    let entry = made_up_entry(&mut scene.rng);
-    let head = &scene.here.finalized;
-    let time = scene.here.clock(scene.now_ms);
-    let block = head.build(scene.chain, head.view.next(), time, &[entry]);
+fn invented(context: &mut ActorContext<'_>) -> FinalizedBlock {
+    let entry = made_up_entry(&mut context.rng);
+    let head = &context.here.finalized;
+    let time = context.here.clock(context.now_ms);
+    let block = head.build(context.chain, head.view.next(), time, &[entry]);
     let statement = Statement::Finalize { view: block.header.view, block: block.hash() };
-    let signature = scene.sign(statement).signature;
-    let signatures = (0..scene.epoch().quorum).map(|authority| (AuthorityIndex(authority), signature)).collect();
+    let signature = context.sign(statement).signature;
+    let signatures = (0..context.epoch().quorum).map(|authority| (AuthorityIndex(authority), signature)).collect();
     FinalizedBlock { block, certificate: Some(Certificate { statement, signatures }), tail: Vec::new() }
 }

@@ -1,4 +1,4 @@
-//! How authorities lie. A liar runs the real engine; its actor decides what leaves it, and adds to that.
+//! Byzantine behaviours. A liar runs the real engine; its actor filters the engine's messages and adds its own.
 
 mod forger;
 mod invalid_blocks;
@@ -20,7 +20,7 @@ use voting_core::crypto::SigningKey;
 use voting_core::epoch::Epoch;
 use voting_core::ids::{AuthorityIndex, BlockHash, ChainId, View};
 
-use super::eras::{Era, FIRST_EPOCH};
+use super::epochs::{FIRST_EPOCH, SimEpoch};
 use super::node::Node;
 use super::rng::Rng;
 use crate::{Message, Proposal};
@@ -31,28 +31,28 @@ use crate::{Message, Proposal};
 pub enum Actor {
     /// Two nodes with one key, each unaware of the other.
     Twins,
-    /// Hears everything and says nothing for stretches of time.
+    /// Sends nothing for periods of time.
     Silent,
-    /// Talks to some of the others only.
+    /// Sends only to some peers.
     Selective,
-    /// Shows its blocks to a few, gives them to nobody who asks, and keeps its Finalize votes back.
+    /// Sends its blocks to few peers, ignores requests for them, and delays its Finalize votes.
     Withholder,
-    /// Says again what was said before, in this epoch and in the one before it.
+    /// Replays messages from this epoch and the previous one.
     Replayer,
-    /// Proposes blocks that are invalid, out of turn, or on a parent that they may not have.
+    /// Proposes blocks that are invalid, out of turn, or on an unjustified parent.
     InvalidBlocks,
-    /// Proposes just when the others give up on it.
+    /// Proposes just as the timeout expires.
     LateLeader,
-    /// Answers who catches up with blocks that are not the chain's.
+    /// Sends false catch-up blocks.
     LyingServer,
-    /// Proposes blocks of the past and of the future.
+    /// Proposes blocks with times in the past or the future.
     TimeLiar,
-    /// Makes up votes of others and certificates, and votes for views far ahead.
+    /// Forges votes and certificates, and votes in views far ahead.
     Forger,
 }
 
 impl Actor {
-    /// All of them.
+    /// All actors.
     pub const ALL: [Self; 10] = [
         Self::Twins,
         Self::Silent,
@@ -66,7 +66,7 @@ impl Actor {
         Self::Forger,
     ];
 
-    /// One word for it.
+    /// Returns the name used on the command line and in traces.
     #[must_use]
     pub const fn word(self) -> &'static str {
         match self {
@@ -83,8 +83,8 @@ impl Actor {
         }
     }
 
-    /// What is counted each time it lies.
-    pub(super) const fn deed(self) -> &'static str {
+    /// Returns the label of its lies in [`super::Report::faults`].
+    pub(super) const fn fault_label(self) -> &'static str {
         match self {
             Self::Twins => "selective sending by a twin",
             Self::Silent => "silence",
@@ -99,18 +99,18 @@ impl Actor {
         }
     }
 
-    /// Whether a story tells of each of its lies: those of the others are too many.
-    pub(super) const fn is_told(self) -> bool {
+    /// Whether the trace shows each of its lies. The other actors lie too often for that.
+    pub(super) const fn is_traced(self) -> bool {
         !matches!(self, Self::Twins | Self::Silent | Self::Selective | Self::Withholder)
     }
 
-    /// Whether it may sign what contradicts itself, so that evidence against it is right.
+    /// Whether it may sign contradictory votes, so that evidence against it is justified.
     pub(super) const fn contradicts_itself(self) -> bool {
         matches!(self, Self::Twins | Self::InvalidBlocks | Self::TimeLiar | Self::Forger)
     }
 
-    /// Whether it does things of its own accord.
-    pub(super) const fn acts(self) -> bool {
+    /// Whether the script should schedule calls of [`Behaviour::on_tick`].
+    pub(super) const fn needs_ticks(self) -> bool {
         !matches!(self, Self::Twins | Self::LateLeader | Self::TimeLiar)
     }
 
@@ -130,63 +130,63 @@ impl Actor {
     }
 }
 
-/// Who gets a message.
+/// The recipients of a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum To {
+pub(super) enum Recipients {
     All,
     One(AuthorityIndex),
     /// The nodes in this mask.
     Nodes(u64),
 }
 
-/// Something sent, after so many milliseconds.
+/// A message that an actor sends, with an extra delay.
 #[derive(Debug)]
-pub(super) struct Parcel {
-    pub(super) to: To,
+pub(super) struct Outgoing {
+    pub(super) to: Recipients,
     pub(super) message: Message,
     pub(super) after_ms: u64,
 }
 
-impl Parcel {
+impl Outgoing {
     const fn to_all(message: Message) -> Self {
-        Self { to: To::All, message, after_ms: 0 }
+        Self { to: Recipients::All, message, after_ms: 0 }
     }
 }
 
-/// What a liar does about things.
+/// The hooks through which an actor lies.
 pub(super) trait Behaviour: Debug {
-    /// Its engine says something. `None`: it is said as it is.
-    fn says(&mut self, scene: &mut Scene<'_>, to: To, message: &Message) -> Option<Vec<Parcel>> {
-        let _ = (scene, to, message);
+    /// Returns replacements for a message of the engine, or `None` to send it unchanged.
+    fn on_send(&mut self, context: &mut ActorContext<'_>, to: Recipients, message: &Message) -> Option<Vec<Outgoing>> {
+        let _ = (context, to, message);
         None
     }
 
-    /// Something was said to it.
-    fn hears(&mut self, message: &Arc<Message>) {
+    /// Observes an incoming message.
+    fn on_receive(&mut self, message: &Arc<Message>) {
         let _ = message;
     }
 
-    /// It is time to do something of its own accord.
-    fn acts(&mut self, scene: &mut Scene<'_>) -> Vec<Parcel> {
-        let _ = scene;
+    /// Returns messages to send unprompted, at moments that the script chooses.
+    fn on_tick(&mut self, context: &mut ActorContext<'_>) -> Vec<Outgoing> {
+        let _ = context;
         Vec::new()
     }
 }
 
-/// What a liar knows.
-pub(super) struct Scene<'a> {
+/// The state that an actor can see.
+pub(super) struct ActorContext<'a> {
     pub(super) now_ms: u64,
     pub(super) rng: Rng,
-    /// Its node, by number, and all there are.
+    /// The index of its node.
     pub(super) number: usize,
     pub(super) nodes: usize,
     pub(super) here: &'a Node,
     pub(super) chain: ChainId,
     /// The epoch that it is in.
-    pub(super) era: &'a Era,
+    pub(super) sim_epoch: &'a SimEpoch,
 }
 
-impl Scene<'_> {
+impl ActorContext<'_> {
     const fn me(&self) -> AuthorityIndex {
         self.here.seat
     }
@@ -195,9 +195,9 @@ impl Scene<'_> {
         self.here.engine.as_ref().map_or(View(1), crate::Engine::view)
     }
 
-    /// Some of the nodes, each with this chance per thousand.
-    fn some(&mut self, per_mille: u64) -> To {
-        To::Nodes((0..self.nodes).fold(0, |mask, node| mask | u64::from(self.rng.chance(per_mille)) << node))
+    /// Picks each node with the given probability.
+    fn some(&mut self, per_mille: u64) -> Recipients {
+        Recipients::Nodes((0..self.nodes).fold(0, |mask, node| mask | u64::from(self.rng.chance(per_mille)) << node))
     }
 
     fn someone(&mut self) -> AuthorityIndex {
@@ -205,7 +205,7 @@ impl Scene<'_> {
     }
 
     fn epoch(&self) -> &Epoch {
-        &self.era.epoch
+        &self.sim_epoch.epoch
     }
 
     fn sign(&self, statement: Statement) -> Vote {
@@ -224,11 +224,11 @@ impl Scene<'_> {
         Message::Proposal(Box::new(Proposal { block, vote, ..proposal.clone() }))
     }
 
-    /// What the same authorities once certified before the first epoch, or in another chain.
-    fn of_elsewhere(&mut self, statement: Statement) -> Certificate {
+    /// Returns a certificate that the same authorities signed for an earlier epoch or another chain.
+    fn foreign_certificate(&mut self, statement: Statement) -> Certificate {
         let (chain, epoch) = if self.rng.chance(700) { (self.chain, FIRST_EPOCH - 1) } else { (ChainId([8; 32]), 1) };
         let vote = |(i, key): (usize, &SigningKey)| Vote::sign(chain, epoch, statement, AuthorityIndex(i as u16), key);
-        let votes = self.era.keys.iter().enumerate().map(vote).take(usize::from(self.epoch().quorum));
+        let votes = self.sim_epoch.keys.iter().enumerate().map(vote).take(usize::from(self.epoch().quorum));
         Certificate { statement, signatures: votes.map(|vote| (vote.authority, vote.signature)).collect() }
     }
 
@@ -245,7 +245,7 @@ impl Scene<'_> {
     }
 }
 
-/// The hash of no block.
+/// Returns a random hash that belongs to no block.
 fn made_up(rng: &mut Rng) -> BlockHash {
     let mut bytes = [0; 32];
     bytes[..8].copy_from_slice(&rng.next().to_le_bytes());

@@ -1,22 +1,22 @@
-//! Talks to some of the others, and to others after a while.
+//! Broadcasts only to a changing subset of its peers.
 
-use super::{Behaviour, Parcel, Scene, To};
+use super::{ActorContext, Behaviour, Outgoing, Recipients};
 use crate::Message;
 
 #[derive(Debug, Default)]
 pub(super) struct Selective {
-    friends: Option<To>,
+    friends: Option<Recipients>,
 }
 
 impl Behaviour for Selective {
-    fn says(&mut self, _: &mut Scene<'_>, to: To, message: &Message) -> Option<Vec<Parcel>> {
-        let friends = self.friends.filter(|_| to == To::All)?;
-        Some(vec![Parcel { to: friends, message: message.clone(), after_ms: 0 }])
+    fn on_send(&mut self, _: &mut ActorContext<'_>, to: Recipients, message: &Message) -> Option<Vec<Outgoing>> {
+        let friends = self.friends.filter(|_| to == Recipients::All)?;
+        Some(vec![Outgoing { to: friends, message: message.clone(), after_ms: 0 }])
     }
 
-    fn acts(&mut self, scene: &mut Scene<'_>) -> Vec<Parcel> {
-        let share = scene.rng.within(200, 800);
-        self.friends = Some(scene.some(share));
+    fn on_tick(&mut self, context: &mut ActorContext<'_>) -> Vec<Outgoing> {
+        let share = context.rng.within(200, 800);
+        self.friends = Some(context.some(share));
         Vec::new()
     }
 }

@@ -1,6 +1,6 @@
-//! Says nothing for stretches of time.
+//! Sends nothing for periods of time.
 
-use super::{Behaviour, Parcel, Scene, To};
+use super::{ActorContext, Behaviour, Outgoing, Recipients};
 use crate::Message;
 
 #[derive(Debug, Default)]
@@ -9,12 +9,12 @@ pub(super) struct Silent {
 }
 
 impl Behaviour for Silent {
-    fn says(&mut self, _: &mut Scene<'_>, _: To, _: &Message) -> Option<Vec<Parcel>> {
+    fn on_send(&mut self, _: &mut ActorContext<'_>, _: Recipients, _: &Message) -> Option<Vec<Outgoing>> {
         self.quiet.then(Vec::new)
     }
 
-    fn acts(&mut self, scene: &mut Scene<'_>) -> Vec<Parcel> {
-        self.quiet = scene.rng.chance(500);
+    fn on_tick(&mut self, context: &mut ActorContext<'_>) -> Vec<Outgoing> {
+        self.quiet = context.rng.chance(500);
         Vec::new()
     }
 }

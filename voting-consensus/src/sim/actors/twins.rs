@@ -1,18 +1,18 @@
 //! Two nodes with one key: each talks to its own part of the others, and now and then to all.
 
-use super::{Behaviour, Parcel, Scene, To};
+use super::{ActorContext, Behaviour, Outgoing, Recipients};
 use crate::Message;
 
 #[derive(Debug)]
 pub(super) struct Twins;
 
 impl Behaviour for Twins {
-    fn says(&mut self, scene: &mut Scene<'_>, to: To, message: &Message) -> Option<Vec<Parcel>> {
-        if to != To::All || scene.rng.chance(150) {
+    fn on_send(&mut self, context: &mut ActorContext<'_>, to: Recipients, message: &Message) -> Option<Vec<Outgoing>> {
+        if to != Recipients::All || context.rng.chance(150) {
             return None;
         }
-        let mine = |node: usize| node % 2 == scene.number % 2 || scene.rng.chance(200);
-        let side = (0..scene.nodes).map(mine).enumerate().fold(0, |mask, (node, mine)| mask | u64::from(mine) << node);
-        Some(vec![Parcel { to: To::Nodes(side), message: message.clone(), after_ms: 0 }])
+        let mine = |node: usize| node % 2 == context.number % 2 || context.rng.chance(200);
+        let side = (0..context.nodes).map(mine).enumerate().fold(0, |mask, (node, mine)| mask | u64::from(mine) << node);
+        Some(vec![Outgoing { to: Recipients::Nodes(side), message: message.clone(), after_ms: 0 }])
     }
 }

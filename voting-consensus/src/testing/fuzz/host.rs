@@ -1,12 +1,12 @@
-//! The host of one engine: writes, carries out and answers as a host must, and judges whatever the engine does.
+//! An honest host for one engine, which checks every output.
 //!
-//! What it asserts holds whatever the other three authorities do, be it that all of them lie:
-//! * an own vote is written before it is sent, and no two of them contradict each other, across restarts;
-//! * after a Skip there is no Notarize in a view;
-//! * who has lost its journal votes in no view that others may have seen it vote in;
-//! * certificates and evidence that the engine passes on are true;
-//! * blocks are committed one on top of the other, and the last one of each step can be proved;
-//! * memory is bounded by what quorums have certified.
+//! These invariants hold even if all three peers lie:
+//! * Own votes are journalled before they are sent, and never contradict each other, even across restarts.
+//! * No Notarize follows a Skip in the same view.
+//! * After losing its journal, the engine abstains in every view in which it may have voted.
+//! * The certificates and evidence that it outputs are valid.
+//! * Commits have no gaps, and the last commit of each step has a proof.
+//! * The number of certified views bounds its memory.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -28,17 +28,17 @@ use crate::journal::{Record, first_record};
 use crate::message::{Message, ViewReport};
 use crate::output::Output;
 
-/// The chain agreed on.
+/// The chain under test.
 pub(super) const CHAIN: ChainId = ChainId([5; 32]);
-/// The authority whose engine it is.
+/// The authority under test.
 pub(super) const ME: AuthorityIndex = AuthorityIndex(1);
-/// Authorities in all.
+/// The number of authorities.
 pub(super) const AUTHORITIES: u16 = 4;
-/// Views that an engine may hold beyond those in which something is certified or voted: the current one, the next, and the
-/// one before.
-const HELD_BEYOND: usize = 4;
-/// Outputs of one step beyond one for each certificate known.
-const OUTPUTS_BEYOND: usize = 256;
+/// The number of views that the engine may hold beyond those with a certificate or vote. It covers the previous, current and next
+/// view.
+const EXTRA_VIEWS_MAX: usize = 4;
+/// The number of outputs that one step may have beyond two per known certificate.
+const EXTRA_OUTPUTS_MAX: usize = 256;
 
 /// The key and the epoch of an authority.
 pub(super) fn authority(index: AuthorityIndex) -> (SigningKey, Arc<Epoch>) {
@@ -54,35 +54,41 @@ pub(super) fn key(index: u16) -> SigningKey {
     SigningKey::from_seed([(index as u8).wrapping_add(1); 32])
 }
 
-/// Signatures of the other authorities are hashes: a script makes thousands. Those of the engine are true ones.
+/// Accepts hashes as the peers' signatures, because a script needs thousands. The engine's own signatures are real.
 #[derive(Debug)]
-struct Cheap;
+struct HashVerifier;
 
-impl VerifyVote for Cheap {
+impl VerifyVote for HashVerifier {
     fn verify(&self, vote: &Vote, chain: ChainId, epoch: &Epoch) -> Result<(), CertificateError> {
         match vote.authority {
             ME => vote.verify(chain, epoch),
-            AuthorityIndex(0..AUTHORITIES) if vote.signature == cheap(vote.statement, vote.authority) => Ok(()),
+            AuthorityIndex(0..AUTHORITIES) if vote.signature == hash_signature(vote.statement, vote.authority) => Ok(()),
             AuthorityIndex(0..AUTHORITIES) => Err(CertificateError::BadSignature { authority: vote.authority }),
             _ => Err(CertificateError::UnknownAuthority { authority: vote.authority }),
         }
     }
 }
 
-fn cheap(statement: Statement, authority: AuthorityIndex) -> Signature {
+fn hash_signature(statement: Statement, authority: AuthorityIndex) -> Signature {
     let mut bytes = [authority.0 as u8; 64];
-    let said = borsh::to_vec(&statement).unwrap_or_default();
-    bytes[..32].copy_from_slice(&Digest::of_parts("cheap", &[&said]).0);
+    let encoded = borsh::to_vec(&statement).unwrap_or_default();
+    bytes[..32].copy_from_slice(&Digest::of_parts("cheap", &[&encoded]).0);
     Signature(bytes)
 }
 
-/// A vote of an authority; of the engine's own as well, which is then forged.
+/// Returns a peer's vote. With the engine's own index, the result is a forgery.
 pub(super) fn vote(authority: u16, statement: Statement) -> Vote {
     let authority = AuthorityIndex(authority);
-    Vote { statement, authority, signature: cheap(statement, authority) }
+    Vote { statement, authority, signature: hash_signature(statement, authority) }
 }
 
-/// An engine, what it is told by its host, and what is known of its past.
+/// A certificate of the three other authorities.
+pub(super) fn certificate(statement: Statement) -> Certificate {
+    let signatures = [0, 2, 3].map(|who| (AuthorityIndex(who), vote(who, statement).signature));
+    Certificate { statement, signatures: signatures.into() }
+}
+
+/// An engine, its disk, and the history needed to check it.
 pub(super) struct Host {
     pub(super) epoch: Arc<Epoch>,
     pub(super) engine: Engine,
@@ -90,21 +96,21 @@ pub(super) struct Host {
     pub(super) now: Duration,
     journal: Vec<JournalRecord>,
     pub(super) blocks: Vec<FinalizedBlock>,
-    /// Own votes that were written, ever.
-    said: BTreeMap<View, Vec<Statement>>,
-    /// Since the journal was lost, what others said validly, and the highest view of the first quorum of them.
+    /// Every own vote that was journalled.
+    own_votes: BTreeMap<View, Vec<Statement>>,
+    /// The valid view reports since the journal was lost.
     answers: BTreeMap<AuthorityIndex, View>,
     silent_through: Option<View>,
     lost: bool,
-    /// Views that somebody has said something in, so that the engine may hold them.
-    spoken_of: BTreeSet<View>,
+    /// The views that the engine has a reason to hold.
+    known_views: BTreeSet<View>,
     certificates: usize,
-    /// What the engine waits for.
+    /// The engine's pending requests.
     pub(super) builds: Vec<(View, Parent)>,
     pub(super) validations: Vec<Arc<Block>>,
-    /// What it sent.
+    /// The messages that the engine sent.
     pub(super) sent: Vec<Message>,
-    /// The next step ends after so many records.
+    /// The next step crashes after writing this many records.
     pub(super) crash_after: Option<usize>,
     has_stopped: bool,
 }
@@ -122,11 +128,11 @@ impl Host {
             now: Duration::ZERO,
             journal,
             blocks: Vec::new(),
-            said: BTreeMap::new(),
+            own_votes: BTreeMap::new(),
             answers: BTreeMap::new(),
             silent_through: None,
             lost: false,
-            spoken_of: BTreeSet::new(),
+            known_views: BTreeSet::new(),
             certificates: 0,
             builds: Vec::new(),
             validations: Vec::new(),
@@ -134,11 +140,11 @@ impl Host {
             crash_after: None,
             has_stopped: false,
         };
-        host.give(Input::Start);
+        host.handle(Input::Start);
         host
     }
 
-    /// Whether the epoch has ended, or the host stopped because more authorities lie than may.
+    /// Whether the epoch has ended, or a conflict has stopped the host.
     pub(super) const fn is_over(&self) -> bool {
         self.engine.has_ended() || self.has_stopped
     }
@@ -147,7 +153,7 @@ impl Host {
         self.nonce
     }
 
-    /// Loses everything but the disk.
+    /// Restarts the engine from its disk.
     pub(super) fn restart(&mut self) {
         let head = self.blocks.last().map(|last| {
             let certificate = last.certificate.clone().expect("the last block committed can be proved");
@@ -160,13 +166,13 @@ impl Host {
         self.validations.clear();
         self.crash_after = None;
         assert!(self.engine.is_learning() == self.lost, "whether the journal is complete is known across restarts");
-        self.give(Input::Start);
+        self.handle(Input::Start);
     }
 
-    /// Loses the journal as well; the ledger is read from the others, so it stays.
+    /// Restarts with an empty journal. The ledger remains, since peers would supply it.
     pub(super) fn lose_journal(&mut self) {
         self.journal.clear();
-        self.said.clear();
+        self.own_votes.clear();
         self.silent_through = None;
         self.lost = true;
         self.restart();
@@ -177,13 +183,13 @@ impl Host {
         &self.journal
     }
 
-    /// Hands in one input, does what a host does, and judges what comes out.
-    pub(super) fn give(&mut self, input: Input) {
+    /// Passes one input to the engine, then checks and carries out its outputs.
+    pub(super) fn handle(&mut self, input: Input) {
         if let Input::Message { from, message } = &input {
-            self.hear(*from, message);
+            self.receive(*from, message);
         }
         let outputs = self.engine.handle(self.now, input);
-        let bound = OUTPUTS_BEYOND + 2 * self.certificates;
+        let bound = EXTRA_OUTPUTS_MAX + 2 * self.certificates;
         assert!(outputs.len() <= bound, "{} outputs at once, {} certificates are known", outputs.len(), self.certificates);
         let crash_after = self.crash_after.take();
         let mut written = 0;
@@ -218,7 +224,7 @@ impl Host {
                     assert_ne!(evidence.authority(), ME, "an honest authority gives no evidence against itself");
                     let (first, second) = evidence.votes();
                     assert_eq!(Evidence::new(*first, *second), Some(evidence));
-                    assert!([first, second].iter().all(|vote| Cheap.verify(vote, CHAIN, &self.epoch).is_ok()));
+                    assert!([first, second].iter().all(|vote| HashVerifier.verify(vote, CHAIN, &self.epoch).is_ok()));
                 }
                 Output::Conflict(certificate) => {
                     self.check(&certificate);
@@ -236,11 +242,11 @@ impl Host {
         self.check_memory();
     }
 
-    /// Notes what the engine may hold in memory on the ground of a message, and what it learns by it.
-    fn hear(&mut self, from: AuthorityIndex, message: &Message) {
+    /// Tracks which views a message lets the engine hold, and which view reports it must accept.
+    fn receive(&mut self, from: AuthorityIndex, message: &Message) {
         match message {
             Message::Vote(vote) if matches!(vote.statement, Statement::Finalize { .. }) => {
-                self.spoken_of.insert(vote.statement.view());
+                self.known_views.insert(vote.statement.view());
             }
             Message::InView { stated, entered } if from != ME && from.0 < AUTHORITIES && self.engine.is_learning() => {
                 let report = stated.verify(CHAIN, &self.epoch).filter(|report| report.nonce == self.nonce);
@@ -266,15 +272,15 @@ impl Host {
         match content {
             Record::Vote(vote) => {
                 assert_eq!(vote.verify(CHAIN, &self.epoch), Ok(()));
-                self.note_own(vote);
+                self.check_own_vote(vote);
             }
             Record::Certificate(certificate) => {
                 self.check(&certificate);
-                self.spoken_of.insert(certificate.statement.view());
+                self.known_views.insert(certificate.statement.view());
                 self.certificates += 1;
             }
             Record::Block(block) => {
-                self.spoken_of.insert(block.header.view);
+                self.known_views.insert(block.header.view);
             }
             Record::Complete { .. } => {
                 assert!(self.answers.len() >= usize::from(self.epoch.quorum), "it has heard of a quorum");
@@ -285,20 +291,20 @@ impl Host {
         self.journal.push(record);
     }
 
-    fn note_own(&mut self, vote: Vote) {
+    fn check_own_vote(&mut self, vote: Vote) {
         let (statement, view) = (vote.statement, vote.statement.view());
         assert!(!self.lost, "who has lost its journal keeps silent: {statement:?}");
         assert!(self.silent_through.is_none_or(|through| view > through), "it may have voted in view {view} before");
-        let said = self.said.entry(view).or_default();
-        for before in said.iter() {
+        let own_votes = self.own_votes.entry(view).or_default();
+        for before in own_votes.iter() {
             let other = Vote { statement: *before, ..vote };
             assert!(*before != statement, "{statement:?} is said twice");
             assert_eq!(Evidence::new(other, vote), None, "it contradicts itself");
             let gave_up = matches!(before, Statement::Skip { .. }) && matches!(statement, Statement::Notarize { .. });
             assert!(!gave_up, "it votes for a block of a view that it has skipped");
         }
-        said.push(statement);
-        self.spoken_of.insert(view);
+        own_votes.push(statement);
+        self.known_views.insert(view);
     }
 
     fn send(&mut self, message: Message) {
@@ -323,10 +329,11 @@ impl Host {
 
     fn check_sent(&self, vote: &Vote) {
         if vote.authority == ME {
-            let said = self.said.get(&vote.statement.view()).is_some_and(|said| said.contains(&vote.statement));
-            assert!(said, "{:?} is sent, and was never written", vote.statement);
+            let is_written =
+                self.own_votes.get(&vote.statement.view()).is_some_and(|own_votes| own_votes.contains(&vote.statement));
+            assert!(is_written, "{:?} is sent, and was never written", vote.statement);
         }
-        assert_eq!(Cheap.verify(vote, CHAIN, &self.epoch), Ok(()), "it passes on what is true");
+        assert_eq!(HashVerifier.verify(vote, CHAIN, &self.epoch), Ok(()), "it passes on what is true");
     }
 
     fn check(&self, certificate: &Certificate) {
@@ -334,7 +341,7 @@ impl Host {
     }
 
     fn verdict(&self, certificate: &Certificate) -> Result<(), CertificateError> {
-        certificate.verify_with(&self.epoch, |vote| Cheap.verify(&vote, CHAIN, &self.epoch))
+        certificate.verify_with(&self.epoch, |vote| HashVerifier.verify(&vote, CHAIN, &self.epoch))
     }
 
     fn commit(&mut self, finalized: FinalizedBlock) {
@@ -350,13 +357,16 @@ impl Host {
 
     fn check_memory(&self) {
         let (views, blocks) = self.engine.held();
-        let spoken_of = self.spoken_of.range(self.engine.head().view.next()..).count();
-        assert!(views <= spoken_of + HELD_BEYOND, "{views} views are held, of {spoken_of} something is known");
-        assert!(blocks <= 2 * (spoken_of + HELD_BEYOND), "{blocks} blocks are held, of {spoken_of} views something is known");
+        let known_views = self.known_views.range(self.engine.head().view.next()..).count();
+        assert!(views <= known_views + EXTRA_VIEWS_MAX, "{views} views are held, of {known_views} something is known");
+        assert!(
+            blocks <= 2 * (known_views + EXTRA_VIEWS_MAX),
+            "{blocks} blocks are held, of {known_views} views something is known"
+        );
     }
 }
 
 fn config(epoch: &Arc<Epoch>, nonce: [u8; 32]) -> EngineConfig {
     let config = EngineConfig::new(CHAIN, Arc::clone(epoch), ME, key(ME.0));
-    EngineConfig { nonce, verifier: Arc::new(Cheap), ..config }
+    EngineConfig { nonce, verifier: Arc::new(HashVerifier), ..config }
 }

@@ -1,5 +1,5 @@
-//! Whatever bytes come from other authorities or from the disk: functions that take any bytes and panic only if a rule is
-//! broken, and one that plays a whole script to an engine. As [`voting_core::testing::fuzz`].
+//! Fuzz targets for messages, journal records and the engine. Each accepts any bytes, and panics only if an invariant is
+//! violated. See [`voting_core::testing::fuzz`].
 
 mod host;
 mod script;
@@ -22,13 +22,13 @@ pub const TARGETS: [Target; 3] = [
     Target { name: "consensus_engine", run: engine, variants: 200 },
 ];
 
-/// A message of another authority.
+/// Checks that a message is either rejected or canonically encoded.
 pub fn message(data: &[u8]) {
     one_spelling::<Message>(data);
     one_spelling::<ViewReport>(data);
 }
 
-/// A record of a journal: an engine starts from it or refuses it, and starts from nothing else.
+/// Checks that recovery rejects a malformed journal record, and that a well-formed one survives a round trip.
 pub fn journal(data: &[u8]) {
     let written = one_spelling::<StoredRecord>(data);
     let record = JournalRecord { view: View(u64::MAX), bytes: data.to_vec() };
@@ -45,8 +45,7 @@ pub fn journal(data: &[u8]) {
     }
 }
 
-/// A script, played to one engine by three authorities that do as it says and by a host that keeps its word. See `script`
-/// for what the bytes mean.
+/// Runs one engine with an honest host and three peers that `data` controls. `script.rs` defines the format.
 pub fn engine(data: &[u8]) {
     script::play(data);
 }

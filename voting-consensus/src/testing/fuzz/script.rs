@@ -1,8 +1,8 @@
-//! Bytes as a script: each instruction is a byte and its arguments. Where the bytes end, the script ends.
+//! Interprets bytes as a script of inputs for the engine.
 //!
-//! The first byte is the leader policy. What an instruction says may make sense or not: the three other authorities sign
-//! whatever it names, for any view, and sometimes falsely. The host alone is honest: it finds a block valid only if its
-//! height is the one above its parent's.
+//! The first byte selects the leader policy. Each instruction is one byte and its arguments. The three peers sign whatever the
+//! script asks for, in any view, sometimes with bad signatures. Only the host is honest: it rejects a block whose height does not
+//! follow its parent's.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -17,22 +17,21 @@ use voting_core::ids::{AuthorityIndex, BlockHash, Digest, Height, View};
 use voting_core::preference::Preference;
 use voting_core::time::Timestamp;
 
-use super::host::{AUTHORITIES, CHAIN, Host, ME, key, vote};
-use super::seeds::certificate;
+use super::host::{AUTHORITIES, CHAIN, Host, ME, certificate, key, vote};
 use crate::input::{Input, TimerId};
 use crate::leader::leader;
 use crate::message::{Message, Proposal, SignedView, ViewReport};
 
 /// A longer script is cut: a run takes milliseconds.
 const INSTRUCTIONS_MAX: usize = 400;
-/// Skip certificates that a proposal of a script has at most.
+/// The maximum number of Skip certificates in a scripted proposal.
 const SKIPS_MAX: usize = 12;
-/// A view that no honest authority comes to: after it there is none, and records that are never pruned stand in it.
+/// The highest view. No honest authority reaches it, and the journal uses it for records that are never pruned.
 const LAST_VIEW: View = View(u64::MAX);
-/// Blocks that a script can speak of.
+/// The maximum number of blocks that a script can refer to.
 const BLOCKS_MAX: usize = 64;
 
-/// What is left of the script.
+/// The unread rest of the script.
 struct Bytes<'a>(&'a [u8]);
 
 impl Bytes<'_> {
@@ -54,16 +53,16 @@ impl Bytes<'_> {
     }
 }
 
-/// What a script has come to.
+/// The interpreter's state.
 pub(super) struct Player<'a> {
     bytes: Bytes<'a>,
     host: Host,
     /// Blocks of the script, and those that the host was asked to build.
     known: Vec<Block>,
     verdicts: BTreeMap<BlockHash, bool>,
-    heard: Vec<(AuthorityIndex, Message)>,
-    /// Questions of engines that have lost their journals since.
-    asked: Vec<[u8; 32]>,
+    received: Vec<(AuthorityIndex, Message)>,
+    /// The nonces that the engine used before each loss of its journal.
+    old_nonces: Vec<[u8; 32]>,
 }
 
 /// Plays a script.
@@ -78,10 +77,10 @@ pub(super) fn play(data: &[u8]) {
 }
 
 impl<'a> Player<'a> {
-    /// Who plays a script, after its first byte, to an engine.
+    /// Creates an interpreter for a script without its policy byte.
     pub(super) fn over(script: &'a [u8], host: Host) -> Self {
-        let (known, verdicts, heard, asked) = (Vec::new(), BTreeMap::new(), Vec::new(), Vec::new());
-        Self { bytes: Bytes(script), host, known, verdicts, heard, asked }
+        let (known, verdicts, received, old_nonces) = (Vec::new(), BTreeMap::new(), Vec::new(), Vec::new());
+        Self { bytes: Bytes(script), host, known, verdicts, received, old_nonces }
     }
 
     /// Plays what is left of the script.
@@ -102,14 +101,14 @@ impl Player<'_> {
             3..=6 => self.one_vote(),
             7..=9 => self.one_certificate(),
             10 => self.blocks(),
-            11 => self.question(),
+            11 => self.request(),
             12 => self.in_view(),
             13 => self.timer(),
             14 | 15 => self.build(),
             16..=18 => self.validate(),
             19 => {
                 let work = self.bytes.next()? % 2 == 0;
-                self.host.give(Input::WorkAvailable(work));
+                self.host.handle(Input::WorkAvailable(work));
                 Some(())
             }
             20 => {
@@ -117,22 +116,22 @@ impl Player<'_> {
                 self.host.now = self.host.now.saturating_add(step);
                 Some(())
             }
-            21 => self.trouble(),
+            21 => self.fault(),
             22 => self.replay(),
             _ => self.raw(),
         }
     }
 
-    fn hear(&mut self, from: u16, message: Message) -> Option<()> {
+    fn receive(&mut self, from: u16, message: Message) -> Option<()> {
         let from = AuthorityIndex(from);
-        if self.heard.len() < BLOCKS_MAX {
-            self.heard.push((from, message.clone()));
+        if self.received.len() < BLOCKS_MAX {
+            self.received.push((from, message.clone()));
         }
-        self.host.give(Input::Message { from, message });
+        self.host.handle(Input::Message { from, message });
         Some(())
     }
 
-    /// One of the others; sometimes nobody.
+    /// Picks a peer, or sometimes an index outside the epoch.
     fn peer(&mut self) -> Option<u16> {
         Some(match self.bytes.next()? % 16 {
             15 => u16::MAX,
@@ -152,19 +151,19 @@ impl Player<'_> {
             None => Parent::GENESIS,
         };
         let mut block = self.block_on(parent, self.host.engine.view());
-        let odd = self.bytes.next()?;
-        match odd % 16 {
+        let variant = self.bytes.next()?;
+        match variant % 16 {
             0 => block.header.view = View(self.bytes.number()?),
             1 => block.header.height = Height(self.bytes.number()?),
             2 => block.header.parent.view = View(self.bytes.number()?),
             3 => block.header.chain = ChainId([6; 32]),
             4 => block.header.epoch = 1,
-            5 => block.header.successor = Some(Digest([odd; 32])),
-            6 => block.header.parent.hash = BlockHash([odd; 32]),
+            5 => block.header.successor = Some(Digest([variant; 32])),
+            6 => block.header.parent.hash = BlockHash([variant; 32]),
             7 => block.header.preference = Some(self.preference()?),
             8 => block.header.view = self.host.engine.view().next(),
             9 => block.header.view = View(parent.view.0.saturating_add(1)),
-            salt => block.header.state_root = Digest([salt ^ odd; 32]),
+            salt => block.header.state_root = Digest([salt ^ variant; 32]),
         }
         if self.known.len() < BLOCKS_MAX {
             self.known.push(block.clone());
@@ -177,7 +176,7 @@ impl Player<'_> {
         self.known.iter().map(|known| &known.header).find(|header| header.hash() == *hash)
     }
 
-    /// An empty block; above the last one of an epoch, one of its tail.
+    /// Returns an empty block. Above an epoch's last block, it is a tail block.
     fn block_on(&self, parent: Parent, view: View) -> Block {
         let below = self.header(&parent.hash);
         let height = Height(below.map_or(0, |below| below.height.0).saturating_add(1));
@@ -215,7 +214,7 @@ impl Player<'_> {
         Some(if kind % 3 == 1 { Statement::Notarize { view, block } } else { Statement::Finalize { view, block } })
     }
 
-    /// Whether the block stands on another one as honest authorities demand.
+    /// Whether an honest authority would accept the block's relation to its parent.
     fn is_sound(&self, block: &Block) -> bool {
         let header = &block.header;
         let parent = self.header(&header.parent.hash);
@@ -228,13 +227,13 @@ impl Player<'_> {
             && parent.is_none_or(|parent| parent.successor.is_none() || header.is_tail_of(parent))
     }
 
-    /// A certificate of the three others, or one that something is wrong with.
+    /// Returns a certificate of the three peers, sometimes with a defect.
     fn certify(&mut self, statement: Statement) -> Option<Certificate> {
         let mut signatures: Vec<_> = [0, 2, 3].map(|who| (AuthorityIndex(who), vote(who, statement).signature)).into();
-        let odd = self.bytes.next()?;
+        let variant = self.bytes.next()?;
         let named = self.known.iter().find(|known| Some(known.hash()) == statement.block());
-        match odd {
-            // Of a quorum some are honest, and vote for no such block.
+        match variant {
+            // A quorum includes an honest authority, which would not vote for this block.
             _ if named.is_some_and(|block| !self.is_sound(block)) => drop(signatures.pop()),
             0 => drop(signatures.pop()),
             1 => signatures[1] = signatures[0],
@@ -254,19 +253,19 @@ impl Player<'_> {
         let (parent, view) = (header.parent, header.view);
         let statement = Statement::Notarize { view, block: block.hash() };
         let parent_header = self.header(&parent.hash).cloned();
-        // Of a quorum some are honest: what it certifies names the block's own view.
+        // A quorum includes an honest authority, so its certificate names the block's real view.
         let parent_view = parent_header.as_ref().map_or(parent.view, |header| header.view);
         let preference = parent_header.as_ref().and_then(|header| header.preference);
-        let odd = self.bytes.next()?;
-        let author = match odd % 4 {
+        let variant = self.bytes.next()?;
+        let author = match variant % 4 {
             0 => u16::from(self.bytes.next()?) % (AUTHORITIES + 1),
             _ => leader(&self.host.epoch, view, header.height, preference.as_ref()).0,
         };
         let mut own = vote(author, statement);
-        if odd % 32 == 31 {
+        if variant % 32 == 31 {
             own.signature = vote(author, Statement::Skip { view }).signature;
         }
-        let certified = match odd % 3 {
+        let certified = match variant % 3 {
             0 => None,
             1 => Some(Statement::Notarize { view: parent_view, block: parent.hash }),
             _ => Some(Statement::Finalize { view: parent_view, block: parent.hash }),
@@ -280,9 +279,9 @@ impl Player<'_> {
         for gap in between.take(SKIPS_MAX) {
             skips.push(self.certify(Statement::Skip { view: View(gap) })?);
         }
-        let from = if odd % 8 == 7 { self.peer()? } else { author };
+        let from = if variant % 8 == 7 { self.peer()? } else { author };
         let proposal = Proposal { block, vote: own, parent: certified, skips, parent_header };
-        self.hear(from, Message::Proposal(Box::new(proposal)))
+        self.receive(from, Message::Proposal(Box::new(proposal)))
     }
 
     fn one_vote(&mut self) -> Option<()> {
@@ -294,13 +293,13 @@ impl Player<'_> {
             2 => said.authority = ME,
             _ => {}
         }
-        self.hear(from, Message::Vote(said))
+        self.receive(from, Message::Vote(said))
     }
 
     fn one_certificate(&mut self) -> Option<()> {
         let (from, statement) = (self.peer()?, self.statement()?);
         let certificate = self.certify(statement)?;
-        self.hear(from, Message::Certificate(certificate))
+        self.receive(from, Message::Certificate(certificate))
     }
 
     /// A run of blocks up to a known one, certified at its end and perhaps before.
@@ -321,14 +320,14 @@ impl Player<'_> {
             }
         }
         run.reverse();
-        let odd = usize::from(self.bytes.next()?);
-        if odd % 8 == 7 {
-            drop(run.remove(odd / 8 % run.len()));
+        let variant = usize::from(self.bytes.next()?);
+        if variant % 8 == 7 {
+            drop(run.remove(variant / 8 % run.len()));
         }
-        self.hear(from, Message::Blocks(run))
+        self.receive(from, Message::Blocks(run))
     }
 
-    fn question(&mut self) -> Option<()> {
+    fn request(&mut self) -> Option<()> {
         let from = self.peer()?;
         let message = match self.bytes.next()? % 5 {
             0 => Message::Hello { height: Height(self.bytes.number()?) },
@@ -337,109 +336,109 @@ impl Player<'_> {
             3 => Message::Block(Box::new(self.block()?)),
             _ => Message::AskView { nonce: [self.bytes.next()?; 32] },
         };
-        self.hear(from, message)
+        self.receive(from, message)
     }
 
-    /// An answer to the engine's question, to an earlier one, or to none.
+    /// Sends a view report with the current nonce, an old one or an invented one.
     fn in_view(&mut self) -> Option<()> {
-        let (from, odd) = (self.peer()?, self.bytes.next()?);
-        let nonce = match odd % 8 {
-            0 => [odd; 32],
-            1 => self.asked.first().copied().unwrap_or_default(),
+        let (from, variant) = (self.peer()?, self.bytes.next()?);
+        let nonce = match variant % 8 {
+            0 => [variant; 32],
+            1 => self.old_nonces.first().copied().unwrap_or_default(),
             _ => self.host.nonce(),
         };
         let view = View(self.bytes.number()?);
-        let report = ViewReport { chain: CHAIN, epoch: u32::from(odd == 250), view, nonce, authority: AuthorityIndex(from) };
-        let signer = if odd == 251 { ME.0 } else { from };
+        let report = ViewReport { chain: CHAIN, epoch: u32::from(variant == 250), view, nonce, authority: AuthorityIndex(from) };
+        let signer = if variant == 251 { ME.0 } else { from };
         let stated = Box::new(SignedView::sign(report, &key(signer)));
         let before = Statement::Skip { view: View(view.0.wrapping_sub(1)) };
-        let entered = match odd % 4 {
+        let entered = match variant % 4 {
             3 => None,
             1 => Some(self.certify(before)?),
             _ => Some(certificate(before)),
         };
-        self.hear(from, Message::InView { stated, entered })
+        self.receive(from, Message::InView { stated, entered })
     }
 
     fn timer(&mut self) -> Option<()> {
         let timers = [TimerId::Leader, TimerId::View, TimerId::CatchUp, TimerId::Standstill];
         let timer = timers[usize::from(self.bytes.next()?) % timers.len()];
-        self.host.give(Input::Timer(timer));
+        self.host.handle(Input::Timer(timer));
         Some(())
     }
 
     /// Answers the last request for a block, or an earlier one.
     fn build(&mut self) -> Option<()> {
-        let odd = self.bytes.next()?;
+        let variant = self.bytes.next()?;
         let builds = &self.host.builds;
-        let place = if odd % 8 == 7 { builds.len() / 2 } else { builds.len().saturating_sub(1) };
+        let place = if variant % 8 == 7 { builds.len() / 2 } else { builds.len().saturating_sub(1) };
         let Some((view, parent)) = builds.get(place).copied() else { return Some(()) };
-        if odd % 8 == 6 {
-            self.host.give(Input::BuildFailed { view });
+        if variant % 8 == 6 {
+            self.host.handle(Input::BuildFailed { view });
             return Some(());
         }
         let mut block = self.block_on(parent, view);
         if block.header.successor.is_none() {
-            block.header.state_root = Digest([odd; 32]);
+            block.header.state_root = Digest([variant; 32]);
         }
         self.verdicts.insert(block.hash(), true);
         self.known.push(block.clone());
-        self.host.give(Input::Built { view, block: Arc::new(block) });
+        self.host.handle(Input::Built { view, block: Arc::new(block) });
         Some(())
     }
 
-    /// Answers a request to validate: valid only what has the next height. Views are the engine's own affair.
+    /// Responds to a validation request. The host checks heights; the engine must check views itself.
     fn validate(&mut self) -> Option<()> {
-        let odd = usize::from(self.bytes.next()?);
+        let variant = usize::from(self.bytes.next()?);
         if self.host.validations.is_empty() {
             return Some(());
         }
-        let place = odd / 16 % self.host.validations.len();
+        let place = variant / 16 % self.host.validations.len();
         let block = self.host.validations.remove(place);
         let (hash, header) = (block.hash(), &block.header);
         let parent = self.header(&header.parent.hash);
         let below = parent.map_or(Height(0), |parent| parent.height);
         let stands = below.0.checked_add(1) == Some(header.height.0)
             && parent.is_none_or(|parent| parent.successor.is_none() || header.is_tail_of(parent));
-        let verdict = *self.verdicts.entry(hash).or_insert(stands && odd % 16 != 15);
-        self.host.give(Input::Validated { block: hash, valid: verdict, timely: odd % 16 != 14 });
+        let verdict = *self.verdicts.entry(hash).or_insert(stands && variant % 16 != 15);
+        self.host.handle(Input::Validated { block: hash, valid: verdict, timely: variant % 16 != 14 });
         Some(())
     }
 
-    fn trouble(&mut self) -> Option<()> {
+    fn fault(&mut self) -> Option<()> {
         match self.bytes.next()? % 8 {
             0..=3 => self.host.restart(),
             4..=6 => self.host.crash_after = Some(usize::from(self.bytes.next()? % 4)),
             _ => {
-                self.asked.push(self.host.nonce());
+                self.old_nonces.push(self.host.nonce());
                 self.host.lose_journal();
             }
         }
         Some(())
     }
 
-    /// Something that was heard before, or that the engine said itself, from somebody.
+    /// Replays a message that the engine received or sent earlier.
     fn replay(&mut self) -> Option<()> {
         let (from, pick) = (self.peer()?, usize::from(self.bytes.next()?));
         let said = if pick % 2 == 0 {
-            self.heard.get(pick / 2 % self.heard.len().max(1)).map(|(_, message)| message.clone())
+            self.received.get(pick / 2 % self.received.len().max(1)).map(|(_, message)| message.clone())
         } else {
             self.host.sent.get(pick / 2 % self.host.sent.len().max(1)).cloned()
         };
         if let Some(message) = said {
-            self.host.give(Input::Message { from: AuthorityIndex(from), message });
+            self.host.handle(Input::Message { from: AuthorityIndex(from), message });
         }
         Some(())
     }
 
-    /// A message in its own bytes.
+    /// Decodes a message directly from the script's bytes.
     fn raw(&mut self) -> Option<()> {
         let from = self.peer()?;
         let length = usize::from(self.bytes.next()?).min(self.bytes.0.len());
         let (bytes, rest) = self.bytes.0.split_at(length);
         self.bytes.0 = rest;
         if let Ok(message) = Message::from_canonical(bytes) {
-            self.hear(from, message)?;
+            self.receive(from, message)?;
         }
         Some(())
     }

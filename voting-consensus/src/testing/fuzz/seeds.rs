@@ -1,7 +1,7 @@
-//! What the fuzzer starts from.
+//! The fuzzer's seed corpus.
 
 use voting_core::block::{Block, FinalizedBlock};
-use voting_core::certificate::{Certificate, Statement};
+use voting_core::certificate::Statement;
 use voting_core::codec::Canonical as _;
 use voting_core::epoch::LeaderPolicy;
 use voting_core::ids::{AuthorityIndex, BlockHash, Height, View};
@@ -9,7 +9,7 @@ use voting_core::seams::JournalRecord;
 use voting_core::testing::TestChain;
 use voting_core::testing::fuzz::{Seed, known};
 
-use super::host::{CHAIN, Host, key, vote};
+use super::host::{CHAIN, Host, certificate, key, vote};
 use super::script::{Player, play};
 use crate::journal::{Record, first_record};
 use crate::message::{Message, Proposal, SignedView, ViewReport};
@@ -18,7 +18,7 @@ use crate::message::{Message, Proposal, SignedView, ViewReport};
 const FIRST: &[u8] = &[0, 1, 10, 1, 16, 0, 3, 1, 1, 0, 9, 3, 0, 2, 0, 9, 3, 1, 2, 0, 9];
 /// This authority leads view 2, and its block becomes final.
 const SECOND: &[u8] = &[14, 0, 3, 0, 1, 2, 9, 3, 1, 1, 2, 9, 3, 0, 2, 2, 9, 3, 1, 2, 2, 9];
-/// Work, and all timers run out.
+/// Work arrives, and the timers expire.
 const IMPATIENT: &[u8] = &[19, 0, 13, 0, 13, 1, 13, 3, 13, 3];
 /// The others skip the current view.
 const SKIPPED: &[u8] = &[7, 0, 0, 9];
@@ -29,7 +29,7 @@ const LOSS: &[u8] = &[21, 7];
 /// Three answers of views 3, 1 and 2.
 const ANSWERS: &[u8] = &[12, 0, 10, 3, 12, 1, 10, 1, 12, 2, 10, 2];
 
-/// Policies with the number that a script begins with.
+/// The leader policies, each with the first byte that selects it.
 const POLICIES: [(&str, u8); 3] = [("robin", 0), ("fixed", 1), ("elected", 2)];
 
 fn scripts() -> Vec<Seed> {
@@ -54,13 +54,7 @@ fn scripts() -> Vec<Seed> {
     named.collect()
 }
 
-/// A certificate of the three other authorities.
-pub(super) fn certificate(statement: Statement) -> Certificate {
-    let signatures = [0, 2, 3].map(|who| (AuthorityIndex(who), vote(who, statement).signature));
-    Certificate { statement, signatures: signatures.into() }
-}
-
-/// A block with entries, of a chain of voting-core.
+/// Returns a block with entries from voting-core's test chain.
 fn block() -> (Block, FinalizedBlock) {
     let chain: &TestChain = &known().chain;
     let finalized = chain.blocks.iter().find(|finalized| finalized.block.entries.len() > 1).unwrap_or(&chain.blocks[0]);

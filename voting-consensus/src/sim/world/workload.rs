@@ -1,4 +1,4 @@
-//! What people do while the authorities are at work: some vote, others act on elections as they please.
+//! The election workload: ballots for the control election, and random entries for the others.
 
 use std::collections::BTreeMap;
 
@@ -6,31 +6,31 @@ use voting_core::block::Block;
 use voting_core::entry::Entry;
 use voting_core::time::Timestamp;
 
-use super::Mutation;
-use super::app::entries_of;
-use super::elections::{self, Register};
-use super::queue::Event;
-use super::world::World;
+use super::World;
+use crate::sim::Mutation;
+use crate::sim::elections::{self, Register};
+use crate::sim::entries::entries_of;
+use crate::sim::queue::Event;
 
-/// An authority that has had work for this long and saw nothing become final takes no more, in milliseconds.
+/// An authority stops admitting entries when its work has waited this long without a commit.
 const CUT_OFF_MS: u64 = 1_500;
-/// What was not taken is offered again after this long, in milliseconds.
-pub(super) const AGAIN_MS: u64 = 250;
-/// A valid ballot is final within this long after the trouble, whatever people do meanwhile, in milliseconds.
+/// An entry that was not admitted is offered again after this delay.
+pub(super) const OFFER_RETRY_MS: u64 = 250;
+/// After the fault phase, a valid ballot must become final within this time.
 const FINAL_WITHIN_MS: u64 = 20_000;
 
-/// What people have asked for.
+/// The entries that people have submitted.
 #[derive(Debug, Default)]
-pub(super) struct Asked {
+pub(super) struct Submissions {
     /// Ballots of the control election that are not final yet, and when they were cast.
     ballots: BTreeMap<u64, u64>,
     /// Everything else.
     others: Vec<u64>,
-    /// When something first became final after the trouble: from then on there is no excuse.
+    /// The time of the first commit after the fault phase. The deadline for ballots starts then.
     calm_since: Option<u64>,
 }
 
-/// What kind of entry somebody thought of.
+/// Returns an entry's label in the report.
 const fn kind(entry: &Entry) -> &'static str {
     match entry {
         Entry::Act(_) => "act of an officer",
@@ -45,7 +45,7 @@ const fn kind(entry: &Entry) -> &'static str {
     }
 }
 
-impl Asked {
+impl Submissions {
     pub(super) fn ballots_are_final(&self) -> bool {
         self.ballots.is_empty()
     }
@@ -56,18 +56,18 @@ impl World {
     pub(super) fn vote(&mut self, voter: u64, heard_by: u64) {
         let Some(ballot) = elections::vote(&self.register, voter) else { return };
         let ballot = Register::number(&ballot);
-        self.asked.ballots.insert(ballot, self.now);
+        self.submissions.ballots.insert(ballot, self.now);
         self.offer(ballot, heard_by);
     }
 
-    /// Somebody acts on what a node shows.
-    pub(super) fn act_on_a_whim(&mut self, node: usize, heard_by: u64) {
-        let mut rng = self.chance(&[12, node as u64]);
+    /// Submits a random entry, based on this node's state.
+    pub(super) fn submit_random_entry(&mut self, node: usize, heard_by: u64) {
+        let mut rng = self.rng(&[12, node as u64]);
         let here = &self.nodes[node];
-        let Some(entry) = elections::whim(&here.finalized.elections, here.agreed_time(self.now), &mut rng) else { return };
-        self.count(kind(entry.entry()));
+        let Some(entry) = elections::random_entry(&here.finalized.elections, here.agreed_time(self.now), &mut rng) else { return };
+        self.note_fault(kind(entry.entry()));
         let entry = Register::number(&entry);
-        self.asked.others.push(entry);
+        self.submissions.others.push(entry);
         self.offer(entry, heard_by);
     }
 
@@ -77,44 +77,44 @@ impl World {
         }
     }
 
-    /// Whoever has no answer asks again.
+    /// Resubmits all pending ballots and all other entries.
     pub(super) fn offer_again(&mut self, heard_by: u64) {
-        let asked: Vec<u64> = self.asked.ballots.keys().chain(&self.asked.others).copied().collect();
-        asked.into_iter().for_each(|entry| self.offer(entry, heard_by));
+        let submissions: Vec<u64> = self.submissions.ballots.keys().chain(&self.submissions.others).copied().collect();
+        submissions.into_iter().for_each(|entry| self.offer(entry, heard_by));
     }
 
-    /// An authority takes an entry in, unless it seems to be cut off from the others.
+    /// Admits an entry to the node's mempool, unless the node seems to be cut off.
     pub(super) fn take_entry(&mut self, node: usize, entry: u64) {
         let here = &self.nodes[node];
         if here.waiting_since.is_some_and(|since| self.now >= since + CUT_OFF_MS) {
-            return self.schedule(AGAIN_MS, node, Event::Offer { entry });
+            return self.schedule(OFFER_RETRY_MS, node, Event::Offer { entry });
         }
         let Some(entry) = self.register.get(entry) else { return };
         let time = self.time_of_pool(node);
         let here = &mut self.nodes[node];
         let (tip, now) = (here.finalized.elections.tip(here.finalized.hash), here.local_time(self.now));
         here.pool.tell_time(time);
-        drop(here.pool.admit(entry, &tip, now)); // what is refused is told to who sent it, and nobody listens here
+        drop(here.pool.admit(entry, &tip, now)); // no simulated client waits for refusals
     }
 
-    /// Judges anew what is held.
-    pub(super) fn look_at_pool(&mut self, node: usize) {
+    /// Rechecks the entries that the mempool is holding back.
+    pub(super) fn expire_pool(&mut self, node: usize) {
         let time = self.time_of_pool(node);
         let here = &mut self.nodes[node];
         let (tip, now) = (here.finalized.elections.tip(here.finalized.hash), here.local_time(self.now));
-        here.looks_at = None;
+        here.next_expiry_check = None;
         here.pool.tell_time(time);
         drop(here.pool.expire(&tip, now));
     }
 
-    /// Has the pool looked at when something in it is due.
-    pub(super) fn plan_look(&mut self, node: usize) {
+    /// Schedules a check of the mempool for its next expiry.
+    pub(super) fn schedule_expiry(&mut self, node: usize) {
         let here = &self.nodes[node];
         let Some(due) = here.pool.next_expiry() else { return };
         let wait = here.true_ms(due.saturating_sub(here.local_time(self.now))) + 1;
-        if here.looks_at.is_none_or(|at| at > self.now + wait) {
-            self.nodes[node].looks_at = Some(self.now + wait);
-            self.schedule(wait, node, Event::Look);
+        if here.next_expiry_check.is_none_or(|at| at > self.now + wait) {
+            self.nodes[node].next_expiry_check = Some(self.now + wait);
+            self.schedule(wait, node, Event::ExpirePool);
         }
     }
 
@@ -122,18 +122,18 @@ impl World {
         if self.script.is_mutated(Mutation::EarlyActsWait) { Timestamp::MAX } else { self.nodes[node].agreed_time(self.now) }
     }
 
-    /// A block is final: voters have their receipts, in time.
-    pub(super) fn count_ballots(&mut self, block: &Block) {
+    /// Checks that the control ballots in a final block met their deadline.
+    pub(super) fn check_ballot_deadlines(&mut self, block: &Block) {
         let now = self.now;
         if self.core.is_some() {
-            self.asked.calm_since.get_or_insert(now);
+            self.submissions.calm_since.get_or_insert(now);
         }
         for entry in entries_of(block).unwrap_or_default() {
-            let Some(cast_at) = self.asked.ballots.remove(&entry) else { continue };
-            let waited = self.asked.calm_since.map_or(0, |calm| now - calm.max(cast_at));
+            let Some(cast_at) = self.submissions.ballots.remove(&entry) else { continue };
+            let waited = self.submissions.calm_since.map_or(0, |calm| now - calm.max(cast_at));
             if waited > FINAL_WITHIN_MS {
                 let detail = format!("the ballot cast at {cast_at} ms was final after {waited} ms");
-                self.checker.broken("valid ballots become final whatever people do", detail);
+                self.checker.violate("valid ballots become final whatever people do", detail);
             }
         }
     }

@@ -1,17 +1,17 @@
-//! The network between nodes: what is sent, and what becomes of it on the way.
+//! The simulated links, which lose, duplicate and delay messages.
 
 use std::sync::Arc;
 
 use voting_core::certificate::Statement;
 use voting_core::codec::Canonical;
 
-use super::actors::To;
-use super::node::Node;
-use super::queue::Event;
-use super::rng::Rng;
-use super::trace::Happening;
-use super::world::World;
+use super::World;
 use crate::Message;
+use crate::sim::actors::Recipients;
+use crate::sim::node::Node;
+use crate::sim::queue::Event;
+use crate::sim::rng::Rng;
+use crate::sim::trace::EventKind;
 
 /// Messages of a healthy network arrive within this, in milliseconds.
 const CALM_DELAY_MS: u64 = 20;
@@ -26,79 +26,86 @@ pub(super) struct Partition {
     pub(super) until: u64,
 }
 
-/// A broadcast that a crash broke off.
+/// A broadcast that a crash interrupted.
 #[derive(Debug)]
-pub(super) struct Half {
+pub(super) struct PartialBroadcast {
     what: &'static str,
     has: Vec<usize>,
     lacks: Vec<usize>,
 }
 
 impl World {
-    /// Sends to everyone addressed, in an order of this moment, or to as many as the budget allows.
-    pub(super) fn send(&mut self, node: usize, to: To, message: &Message, after_ms: u64, budget: &mut u64) -> Option<Half> {
-        let Node { place, lies, ref finalized, .. } = self.nodes[node];
-        self.checker.saw(message, (!lies).then_some(finalized.epoch));
+    /// Sends to the recipients, starting at a random one, until `budget` is used up.
+    pub(super) fn send(
+        &mut self,
+        node: usize,
+        to: Recipients,
+        message: &Message,
+        after_ms: u64,
+        budget: &mut u64,
+    ) -> Option<PartialBroadcast> {
+        let Node { machine, lies, ref finalized, .. } = self.nodes[node];
+        self.checker.on_message(message, (!lies).then_some(finalized.epoch));
         let bytes = message.to_canonical();
         self.fold_trace(&bytes);
         let Ok(decoded) = Message::from_canonical(&bytes) else { return None }; // a liar's nonsense
         let message = Arc::new(decoded);
         let mut recipients = self.recipients(node, to);
         let len = recipients.len().max(1);
-        recipients.rotate_left(self.chance(&[1, node as u64]).below(len as u64) as usize);
+        recipients.rotate_left(self.rng(&[1, node as u64]).below(len as u64) as usize);
         for (at, other) in recipients.iter().enumerate() {
             let Some(left) = budget.checked_sub(1) else {
                 let what = kind_of(&message);
-                return Some(Half { what, has: recipients[..at].to_vec(), lacks: recipients[at..].to_vec() });
+                return Some(PartialBroadcast { what, has: recipients[..at].to_vec(), lacks: recipients[at..].to_vec() });
             };
             *budget = left;
-            self.post(node, *other, place, &message, after_ms);
+            self.post(node, *other, machine, &message, after_ms);
         }
         None
     }
 
-    pub(super) fn recipients(&self, node: usize, to: To) -> Vec<usize> {
-        let Node { place, ref finalized, .. } = self.nodes[node];
-        let era = self.eras.at(finalized.epoch);
+    pub(super) fn recipients(&self, node: usize, to: Recipients) -> Vec<usize> {
+        let Node { machine, ref finalized, .. } = self.nodes[node];
+        let sim_epoch = self.epochs.at(finalized.epoch);
         let is_addressed = |other: &usize| match to {
-            To::All => true,
-            To::One(index) => self.nodes[*other].place == era.place_of(index),
-            To::Nodes(mask) => (mask >> other) & 1 == 1,
+            Recipients::All => true,
+            Recipients::One(index) => self.nodes[*other].machine == sim_epoch.machine_of(index),
+            Recipients::Nodes(mask) => (mask >> other) & 1 == 1,
         };
-        (0..self.nodes.len()).filter(|other| self.nodes[*other].place != place).filter(is_addressed).collect()
+        (0..self.nodes.len()).filter(|other| self.nodes[*other].machine != machine).filter(is_addressed).collect()
     }
 
-    fn post(&mut self, from: usize, to: usize, place: usize, message: &Arc<Message>, after_ms: u64) {
+    fn post(&mut self, from: usize, to: usize, machine: usize, message: &Arc<Message>, after_ms: u64) {
         let ordinal = &mut self.links[from * self.nodes.len() + to];
         *ordinal += 1;
         let mut rng = Rng::at(self.script.seed, &[2, from as u64, to as u64, *ordinal]);
         let rates = self.script.rates;
         let is_calm = self.is_calm(from, to);
-        // Drawn in any case, so that what comes later does not depend on the phase.
+        // Always draw both, so that later draws do not depend on the phase.
         let (lost, doubled) = (rng.chance(rates.loss), rng.chance(rates.doubling));
         if self.is_cut(from, to) {
-            self.count("message cut off");
-            return self.tell_message(from, to, message, None);
+            self.note_fault("message cut off");
+            return self.trace_message(from, to, message, None);
         }
         if lost && !is_calm {
-            self.count("message lost");
-            return self.tell_message(from, to, message, None);
+            self.note_fault("message lost");
+            return self.trace_message(from, to, message, None);
         }
         let copies = if doubled && !is_calm { 2 } else { 1 };
         if copies == 2 {
-            self.count("message doubled");
+            self.note_fault("message doubled");
         }
         for _ in 0..copies {
             let delay = rng.within(1, if is_calm { CALM_DELAY_MS } else { rates.delay_ms });
             if delay > LATE_MS {
-                self.count("message delayed past others");
+                self.note_fault("message delayed past others");
             }
-            self.tell_message(from, to, message, Some(self.now + delay + after_ms));
-            self.schedule(delay + after_ms, to, Event::Deliver { from: place, message: Arc::clone(message) });
+            self.trace_message(from, to, message, Some(self.now + delay + after_ms));
+            self.schedule(delay + after_ms, to, Event::Deliver { from: machine, message: Arc::clone(message) });
         }
     }
 
-    /// Between those who must finish nothing fails any more.
+    /// Whether both nodes are in the healed core, whose links do not fail.
     fn is_calm(&self, from: usize, to: usize) -> bool {
         self.core.is_some_and(|core| (core >> from) & (core >> to) & 1 == 1)
     }
@@ -109,11 +116,11 @@ impl World {
             let (out, into) = (within(partition, from), within(partition, to));
             partition.until > self.now && out != into && (out || !partition.one_way)
         };
-        self.nodes[from].trouble.mute || self.nodes[to].trouble.deaf || self.partitions.iter().any(cut)
+        self.nodes[from].faults.mute || self.nodes[to].faults.deaf || self.partitions.iter().any(cut)
     }
 
-    fn tell_message(&mut self, from: usize, to: usize, message: &Message, arrives_ms: Option<u64>) {
-        self.tell(|world| Happening::Message {
+    fn trace_message(&mut self, from: usize, to: usize, message: &Message, arrives_ms: Option<u64>) {
+        self.trace(|world| EventKind::Message {
             from: world.name(from),
             to: world.name(to),
             message: kind_of(message),
@@ -122,8 +129,8 @@ impl World {
         });
     }
 
-    /// Who has it and who does not, in words.
-    pub(super) fn describe_half(&self, half: &Half) -> String {
+    /// Describes which nodes got an interrupted broadcast.
+    pub(super) fn describe_partial(&self, interrupted: &PartialBroadcast) -> String {
         let names = |nodes: &[usize]| {
             let mut nodes = nodes.to_vec();
             nodes.sort_unstable();
@@ -133,7 +140,7 @@ impl World {
                 _ => names.join(""),
             }
         };
-        let Half { what, has, lacks } = half;
+        let PartialBroadcast { what, has, lacks } = interrupted;
         let what = match *what {
             "notarize" | "skip" | "finalize" => format!("vote to {what}"),
             "request_block" | "request_blocks" => "request for blocks".to_owned(),
@@ -148,7 +155,7 @@ impl World {
     }
 }
 
-pub(super) fn word_of(statement: &Statement) -> &'static str {
+pub(super) fn vote_kind(statement: &Statement) -> &'static str {
     match statement {
         Statement::Notarize { .. } => "notarize",
         Statement::Skip { .. } => "skip",
@@ -159,7 +166,7 @@ pub(super) fn word_of(statement: &Statement) -> &'static str {
 fn kind_of(message: &Message) -> &'static str {
     match message {
         Message::Proposal(_) => "proposal",
-        Message::Vote(vote) => word_of(&vote.statement),
+        Message::Vote(vote) => vote_kind(&vote.statement),
         Message::Certificate(_) => "certificate",
         Message::Hello { .. } => "hello",
         Message::RequestBlocks { .. } => "request_blocks",

@@ -1,41 +1,41 @@
-//! What a node does, told as it happens.
+//! Turns the actions of nodes into trace events.
 
 use voting_core::certificate::Statement;
 use voting_core::ids::BlockHash;
 
-use super::disk::Batch;
-use super::links::word_of;
-use super::trace::Happening;
-use super::world::World;
+use super::World;
+use super::links::vote_kind;
 use crate::journal::Record;
+use crate::sim::disk::Batch;
+use crate::sim::trace::EventKind;
 use crate::{Message, Output, TimerId};
 
 impl World {
-    /// An own vote or proposal is sent for the first time.
-    pub(super) fn tell_said(&mut self, node: usize, message: &Message) {
+    /// Traces an own vote or proposal, the first time that it is sent.
+    pub(super) fn trace_sent(&mut self, node: usize, message: &Message) {
         let (statement, authority) = match message {
             Message::Vote(vote) => (vote.statement, vote.authority),
             Message::Proposal(proposal) => (proposal.vote.statement, proposal.vote.authority),
             _ => return,
         };
         let epoch = self.nodes[node].finalized.epoch;
-        if !self.is_traced() || authority != self.nodes[node].seat || !self.told.insert((node, epoch, statement)) {
+        if !self.is_traced() || authority != self.nodes[node].seat || !self.traced_votes.insert((node, epoch, statement)) {
             return;
         }
         let view = statement.view().0;
-        self.tell(|world| {
+        self.trace(|world| {
             let node = world.name(node);
             let Message::Proposal(proposal) = message else {
-                return Happening::Vote { node, vote: word_of(&statement), view, block: block_of(&statement) };
+                return EventKind::Vote { node, vote: vote_kind(&statement), view, block: block_of(&statement) };
             };
             let header = &proposal.block.header;
-            let (height, block, parent_view) = (header.height.0, digits(&header.hash()), header.parent.view.0);
-            Happening::Proposal { node, view, height, block, parent_view, entries: header.entries }
+            let (height, block, parent_view) = (header.height.0, short_hash(&header.hash()), header.parent.view.0);
+            EventKind::Proposal { node, view, height, block, parent_view, entries: header.entries }
         });
     }
 
-    /// The node put certificates together: it has just written down what it now sends.
-    pub(super) fn tell_certificates(&mut self, node: usize, batch: &Batch) {
+    /// Traces the certificates that the node assembled: those that one batch both writes and broadcasts.
+    pub(super) fn trace_certificates(&mut self, node: usize, batch: &Batch) {
         if !self.is_traced() {
             return;
         }
@@ -49,17 +49,18 @@ impl World {
             let Output::Broadcast(Message::Certificate(certificate)) = output else { continue };
             let statement = certificate.statement;
             if written.contains(&statement) {
-                let (vote, view, block) = (word_of(&statement), statement.view().0, block_of(&statement));
-                self.tell(|world| Happening::Certificate { node: world.name(node), vote, view, block });
+                let (vote, view, block) = (vote_kind(&statement), statement.view().0, block_of(&statement));
+                self.trace(|world| EventKind::Certificate { node: world.name(node), vote, view, block });
             }
         }
     }
 
-    /// A timer runs out, and the node has not done yet what the timer is for.
-    pub(super) fn tell_timer(&mut self, node: usize, timer: TimerId) {
+    /// Traces an expired timer, unless the node's votes have made it irrelevant.
+    pub(super) fn trace_timer(&mut self, node: usize, timer: TimerId) {
         let (view, epoch) = (self.nodes[node].view, self.nodes[node].finalized.epoch);
-        let said =
-            |is: &dyn Fn(&Statement) -> bool| self.told.iter().any(|(other, at, said)| (*other, *at) == (node, epoch) && is(said));
+        let said = |is: &dyn Fn(&Statement) -> bool| {
+            self.traced_votes.iter().any(|(other, at, said)| (*other, *at) == (node, epoch) && is(said))
+        };
         let has_skipped = || said(&|said| *said == Statement::Skip { view });
         let has_voted = || said(&|said| matches!(said, Statement::Notarize { view: voted, .. } if *voted == view));
         let is_idle = match timer {
@@ -68,17 +69,17 @@ impl World {
             TimerId::CatchUp | TimerId::Standstill => false,
         };
         if self.is_traced() && !is_idle {
-            self.tell(|world| Happening::Timer { node: world.name(node), timer: name_of(timer), view: view.0 });
+            self.trace(|world| EventKind::Timer { node: world.name(node), timer: name_of(timer), view: view.0 });
         }
     }
 
-    /// The node may be in another view than before.
-    pub(super) fn note_view(&mut self, node: usize) {
+    /// Traces a change of view.
+    pub(super) fn trace_view(&mut self, node: usize) {
         let Some(engine) = &self.nodes[node].engine else { return };
         let (view, leader) = (engine.view(), engine.current_leader());
-        let leader_name = self.eras.at(self.nodes[node].finalized.epoch).name(leader);
+        let leader_name = self.epochs.at(self.nodes[node].finalized.epoch).name(leader);
         if std::mem::replace(&mut self.nodes[node].view, view) != view {
-            self.tell(|world| Happening::View { node: world.name(node), view: view.0, leader: leader_name });
+            self.trace(|world| EventKind::View { node: world.name(node), view: view.0, leader: leader_name });
         }
     }
 }
@@ -93,10 +94,10 @@ const fn name_of(timer: TimerId) -> &'static str {
 }
 
 /// The first digits of a block's hash.
-pub(super) fn digits(hash: &BlockHash) -> String {
+pub(super) fn short_hash(hash: &BlockHash) -> String {
     hash.to_string().chars().take(8).collect()
 }
 
 fn block_of(statement: &Statement) -> Option<String> {
-    statement.block().map(|block| digits(&block))
+    statement.block().map(|block| short_hash(&block))
 }

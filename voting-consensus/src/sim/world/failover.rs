@@ -1,27 +1,30 @@
-//! How long a network without other trouble makes nothing final after its leader has died.
+//! Measures how long a healthy network takes to replace a dead leader.
 
 use std::time::Duration;
 
 use voting_core::epoch::{LeaderPolicy, QuorumRule};
 
-use super::eras::{FIRST_EPOCH, Plan};
-use super::network::{Clocks, Network};
-use super::node::{Node, Planned};
-use super::rng::Rng;
-use super::script::{Act, END_MS, Fault, Moment, Point, Rates, Script};
-use super::world::World;
+use super::World;
 use crate::leader::leader;
+use crate::sim::epochs::{FIRST_EPOCH, Plan};
+use crate::sim::faults::{CrashPoint, CrashTrigger, PlannedCrash};
+use crate::sim::network::Network;
+use crate::sim::node::Node;
+use crate::sim::rng::Rng;
+use crate::sim::script::{Act, END_MS, Fault, Rates, Script};
+use crate::sim::time::Clocks;
 
 /// Messages take up to this long, in milliseconds. None is lost.
 pub const FAILOVER_DELAY_MS: u64 = 20;
-/// The leader dies after so many milliseconds at the earliest, and at the latest.
+/// The range of times at which the leader dies.
 const DEATH_MS: (u64, u64) = (500, 1_500);
 /// Entries come in at most this far apart, in milliseconds, so that there is always work.
 const PAUSE_MS: u64 = 60;
 
-/// Kills the leader of a healthy network at some moment of its view, for good, and gives the time from there to the first final
-/// block that another authority proposed after that view had begun; `None` if that never comes. Leaders stay until they
-/// fail (`fixed`), timers are the usual ones, timers of a node run up to 5 % fast or slow.
+/// Kills the leader of a healthy network at a random moment, and returns the time until a block of a later leader is final.
+/// Returns `None` if that never happens.
+///
+/// The network uses the `fixed` leader policy and the default timeouts. Each node's timers run up to 5 % fast or slow.
 #[must_use]
 pub fn failover(seed: u64, authorities: usize) -> Option<Duration> {
     let mut rng = Rng::new(seed);
@@ -29,7 +32,7 @@ pub fn failover(seed: u64, authorities: usize) -> Option<Duration> {
     let death = rng.within(DEATH_MS.0, DEATH_MS.1);
     world.begin();
     while world.now < death {
-        if !world.go_on() {
+        if !world.advance() {
             return None;
         }
     }
@@ -37,9 +40,9 @@ pub fn failover(seed: u64, authorities: usize) -> Option<Duration> {
     let furthest = world.nodes.iter().filter_map(|node| node.engine.as_ref()).max_by_key(|engine| engine.view())?;
     let (view, dead) = (furthest.view(), furthest.current_leader());
     let at = world.nodes.iter().position(|node| node.seat == dead)?;
-    world.plan_crash(at, Planned { moment: Moment::Now, point: Point::BeforeWrite, down_ms: END_MS });
+    world.plan_crash(at, PlannedCrash { moment: CrashTrigger::Now, point: CrashPoint::BeforeWrite, down_ms: END_MS });
     loop {
-        let epoch = &world.eras.at(FIRST_EPOCH).epoch;
+        let epoch = &world.epochs.at(FIRST_EPOCH).epoch;
         let is_next = |node: &Node| {
             let last = node.disk.blocks.last().map(|last| &last.block.header);
             last.is_some_and(|last| last.view >= view && leader(epoch, last.view, last.height, None) != dead)
@@ -47,13 +50,13 @@ pub fn failover(seed: u64, authorities: usize) -> Option<Duration> {
         if world.nodes.iter().any(is_next) {
             return Some(Duration::from_millis(world.now - died_ms));
         }
-        if world.now >= END_MS || !world.go_on() {
+        if world.now >= END_MS || !world.advance() {
             return None;
         }
     }
 }
 
-/// A network without trouble, and work for all the time.
+/// Returns a script with constant work and no faults.
 fn healthy(seed: u64, authorities: usize, rng: &mut Rng) -> Script {
     let quorum = QuorumRule::Byzantine.threshold(authorities).unwrap_or(authorities as u16);
     let clocks = (0..authorities).map(|_| Clocks { rate: rng.within(950, 1_050), offset_ms: 0 }).collect();

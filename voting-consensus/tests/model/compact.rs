@@ -1,6 +1,6 @@
-//! Short names for blocks and statements, so that states are small and rules are read off them.
+//! Compact forms of blocks, statements and steps, which keep the model's states small.
 
-/// A block by its number, with what rules ask about it. Number 0 is genesis.
+/// A block's number, with the facts that properties need. Number 0 is genesis.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct BlockName {
     pub(crate) number: u16,
@@ -20,13 +20,13 @@ impl BlockName {
 
 /// A statement.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum Word {
+pub(crate) enum CompactStatement {
     Notarize(BlockName),
     Skip(u8),
     Finalize(BlockName),
 }
 
-impl Word {
+impl CompactStatement {
     pub(crate) const fn view(&self) -> u8 {
         match self {
             Self::Notarize(block) | Self::Finalize(block) => block.view,
@@ -34,7 +34,7 @@ impl Word {
         }
     }
 
-    /// Whether no honest authority says both.
+    /// Whether signing both statements is a contradiction.
     pub(crate) fn contradicts(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::Notarize(one), Self::Notarize(two)) | (Self::Finalize(one), Self::Finalize(two)) => {
@@ -49,7 +49,7 @@ impl Word {
 /// One thing that may happen to an honest authority.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub(crate) enum Step {
-    /// It has waited long enough for its view to end.
+    /// The view timer expires.
     Timeout,
     /// Its host has made the block asked for.
     Build,
@@ -58,11 +58,11 @@ pub(crate) enum Step {
     /// A proposal arrives, by its number.
     Proposal(u16),
     /// Votes for one statement arrive, by the authorities in the mask, in ascending order with the liar's last.
-    Votes { word: Word, by: u8 },
+    Votes { word: CompactStatement, by: u8 },
     /// Two votes of the liar arrive that contradict each other.
     Exposure(u8),
     /// A certificate arrives.
-    Certificate(Word),
+    Certificate(CompactStatement),
     /// A single block arrives that it has asked for.
     Block(BlockName),
     /// Final blocks up to this one arrive, with the certificate of the last.

@@ -1,68 +1,61 @@
-//! The clock of one node: asks, hears, answers, and shows corrected time.
+//! The clock of one node: polls its peers, responds to them, and provides corrected time.
+
+mod selection;
 
 use std::time::Duration;
 
 use thiserror::Error;
 
-use super::judge::Verdict;
+use self::selection::Selection;
 use super::source::Source;
 use super::{
-    ClockAlarm, ClockConfig, ClockReport, ClockState, Discipline, Exchange, Filter, Interval, Sample, SourceReport, Standing,
-    micros, parts,
+    ClockAlarm, ClockConfig, ClockReport, ClockState, Correction, Discipline, Exchange, Filter, Interval, Sample, SourceReport,
+    SourceStatus, micros, ppm_of,
 };
 
 /// The machine's clock is read in whole milliseconds: a reading is off by half of one at most.
 const READING_US: i64 = 1_000;
-/// When the machine's clock has moved by so much against monotonic time, in microseconds, it was set, or the machine slept.
+/// If wall time moves this far against monotonic time, the machine's clock was set or the machine slept.
 const JUMP_US: i64 = 1_000_000;
 
-/// Whose clocks are compared, and how many of them decide.
+/// The authorities whose clocks are compared.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Seats {
+pub struct ClockMembers {
     /// Names of the authorities, in the order of the epoch.
     pub names: Vec<String>,
-    /// Which of them this node is; `None` for one that only follows: its own machine's clock has no say.
+    /// This node's index. `None` for a follower, whose own machine clock is ignored.
     pub me: Option<usize>,
-    /// How many must agree; more than half.
+    /// The number of clocks that must agree: more than half.
     pub quorum: usize,
 }
 
-/// A corrected time against the time of its machine.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Corrected {
-    /// By how much it is ahead, in microseconds.
-    pub ahead_us: i64,
-    /// The true time is within this of it, in microseconds.
-    pub bound_us: i64,
-}
-
-/// What a node says when it is asked for the time.
+/// A node's response to a time request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Answer {
-    /// T2: its machine's time when the question arrived, in microseconds since 1970.
+    /// T2: the machine's time when the request arrived, in microseconds since 1970.
     pub received_us: i64,
-    /// T3: the same when the answer left.
+    /// T3: the machine's time when the response left.
     pub answered_us: i64,
-    /// Its corrected time, once it has one.
-    pub corrected: Option<Corrected>,
+    /// The node's correction, once its clock is set.
+    pub corrected: Option<Correction>,
 }
 
-/// Why an answer was not taken.
+/// The reason why an [`Answer`] was rejected.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Error)]
 #[non_exhaustive]
-pub enum Unasked {
-    /// From a node that is none of the authorities, or from this one itself.
+pub enum AnswerError {
+    /// The sender is not an authority, or is this node.
     #[error("it is from nobody who is asked")]
     Stranger,
-    /// To a question that was not asked, was answered already, or is too old.
+    /// The request is unknown, already answered or too old.
     #[error("no question with this number waits for an answer")]
     Number,
-    /// Its times cannot be.
+    /// The timestamps are impossible.
     #[error("its times cannot be")]
     Impossible,
 }
 
-/// Nothing is agreed on that a clock could be set to.
+/// The clock cannot be stepped, because no quorum agrees on a time.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Error)]
 #[error("no quorum agrees on a time to be set to")]
 pub struct NothingAgreed;
@@ -72,42 +65,44 @@ pub struct NothingAgreed;
 pub struct Reading {
     /// Microseconds since 1970.
     pub now_us: i64,
-    /// The true time is within this of it, in microseconds.
+    /// The error bound, in microseconds.
     pub bound_us: i64,
-    /// How far it can be relied on.
+    /// The synchronisation state.
     pub state: ClockState,
 }
 
-/// The clock of one node. Local monotonic times that are passed in do not go back; one that does is taken for the last.
+/// The synchronised clock of one node.
+///
+/// Every `now` is local monotonic time. A value below the previous one counts as the previous one.
 #[derive(Debug, Clone)]
 pub struct ClockSync {
-    pub(super) config: ClockConfig,
-    pub(super) me: Option<usize>,
-    pub(super) quorum: usize,
-    pub(super) sources: Vec<Source>,
+    config: ClockConfig,
+    me: Option<usize>,
+    quorum: usize,
+    sources: Vec<Source>,
     /// The machine's own clock.
-    pub(super) local: Filter,
-    pub(super) master: Option<usize>,
-    pub(super) discipline: Discipline,
-    pub(super) state: ClockState,
-    /// The corrected time has been set once, and is gone by from then on.
-    pub(super) is_set: bool,
-    /// The machine's clock has moved against monotonic time, and the others have not been asked since.
-    pub(super) jumped: bool,
-    /// Since when a quorum is heard that does not agree.
-    pub(super) disagreeing_since: Option<Duration>,
-    /// By how much true time runs faster than local monotonic time, in parts per million, as far as is known.
-    pub(super) rate_ppm: Option<f64>,
-    /// When the fields above were judged.
-    pub(super) judged: Duration,
-    pub(super) bound_us: i64,
-    pub(super) verdict: Verdict,
+    local: Filter,
+    master: Option<usize>,
+    discipline: Discipline,
+    state: ClockState,
+    /// Whether the corrected time has been set. From then on, it must not go backwards.
+    is_set: bool,
+    /// Whether the machine's clock has jumped since a quorum last agreed.
+    jumped: bool,
+    /// Since when enough clocks have been reachable without a quorum agreeing.
+    disagreeing_since: Option<Duration>,
+    /// The estimated rate of true time against local monotonic time.
+    rate_ppm: Option<f64>,
+    /// The time of the latest selection.
+    updated_at: Duration,
+    bound_us: i64,
+    selection: Selection,
 }
 
 impl ClockSync {
-    /// A clock that shows the machine's time until something is agreed on. A quorum of one agrees at once.
+    /// Creates a clock that shows the machine's time until a quorum agrees. A quorum of one agrees immediately.
     #[must_use]
-    pub fn new(config: ClockConfig, seats: &Seats, now: Duration, wall_us: i64) -> Self {
+    pub fn new(config: ClockConfig, seats: &ClockMembers, now: Duration, wall_us: i64) -> Self {
         let base_us = wall_us.saturating_sub(micros(now));
         let mut clock = Self {
             me: None,
@@ -121,9 +116,9 @@ impl ClockSync {
             jumped: false,
             disagreeing_since: None,
             rate_ppm: None,
-            judged: now,
+            updated_at: now,
             bound_us: config.machine_error_us(),
-            verdict: Verdict::default(),
+            selection: Selection::default(),
             config,
         };
         clock.observe(now, wall_us);
@@ -131,100 +126,101 @@ impl ClockSync {
         clock
     }
 
-    /// Others are the authorities now. What is known of those who stay is kept, and so is the time shown.
-    pub fn reseat(&mut self, seats: &Seats, now: Duration) {
+    /// Changes the set of authorities, and clears the master. The corrected time and the remaining authorities' samples are
+    /// preserved.
+    pub fn reseat(&mut self, seats: &ClockMembers, now: Duration) {
         let mut before = std::mem::take(&mut self.sources);
         for name in &seats.names {
             let known = before.iter().position(|source| source.name == *name).map(|index| before.swap_remove(index));
             self.sources.push(known.unwrap_or_else(|| Source::new(name, now, &self.config)));
         }
         if self.me.is_some() != seats.me.is_some() {
-            self.sources.iter_mut().for_each(|source| source.urge(now, &self.config));
+            self.sources.iter_mut().for_each(|source| source.poll_now(now, &self.config));
         }
         (self.me, self.quorum, self.master) = (seats.me, seats.quorum, None);
         self.disagreeing_since = None;
-        self.judge(now);
+        self.update(now);
     }
 
-    /// Whose clock is followed, as long as the others agree with it; `None` follows the middle of what they agree on.
+    /// Sets the master. With `None`, the clock follows the midpoint of the agreed interval.
     pub fn follow(&mut self, master: Option<usize>, now: Duration) {
         if std::mem::replace(&mut self.master, master) != master {
-            self.judge(now);
+            self.update(now);
         }
     }
 
-    /// Time has passed; to be called some times a second. Returns who is to be asked now, in the order of the epoch.
+    /// Advances the clock, and returns the indices of the sources to poll now. Call this several times a second.
     pub fn tick(&mut self, now: Duration, wall_us: i64) -> Vec<usize> {
         self.observe(now, wall_us);
-        self.judge(now);
+        self.update(now);
         let (hurry, me, config) = (!self.is_set, self.me, self.config);
         let sources = self.sources.iter_mut().enumerate().filter(|(index, _)| Some(*index) != me);
         sources.filter_map(|(index, source)| source.is_due(now, hurry, &config).then_some(index)).collect()
     }
 
-    /// A question with this number leaves for a source now. Only the latest few may still be answered.
+    /// Registers a request that is being sent to `source`. Only the latest few requests can be answered.
     pub fn asked(&mut self, source: usize, number: u64, now: Duration) {
         if let Some(source) = self.sources.get_mut(source) {
             source.asked(number, now);
         }
     }
 
-    /// An answer of a source arrived.
+    /// Handles the response to request `number`, which arrived at `heard`.
     ///
     /// # Errors
-    /// [`Unasked`]: it is as if it had not arrived.
-    pub fn hear(&mut self, source: usize, number: u64, answer: &Answer, heard: Duration) -> Result<(), Unasked> {
+    /// [`AnswerError`] if the response is rejected.
+    pub fn hear(&mut self, source: usize, number: u64, answer: &Answer, heard: Duration) -> Result<(), AnswerError> {
         let config = self.config;
         let is_me = self.me == Some(source);
-        let source = self.sources.get_mut(source).filter(|_| !is_me).ok_or(Unasked::Stranger)?;
-        let asked = source.take_outstanding(number).ok_or(Unasked::Number)?;
+        let source = self.sources.get_mut(source).filter(|_| !is_me).ok_or(AnswerError::Stranger)?;
+        let asked = source.take_outstanding(number).ok_or(AnswerError::Number)?;
         let exchange = Exchange { asked, received_us: answer.received_us, answered_us: answer.answered_us, heard };
         if !source.note(&exchange, answer.corrected, &config) {
-            return Err(Unasked::Impossible);
+            return Err(AnswerError::Impossible);
         }
-        self.judge(heard);
+        self.update(heard);
         Ok(())
     }
 
-    /// What to say to a node that asks for the time: which authority it is, if it is one, and when its question arrived.
+    /// Returns the response to a request that came in at `arrived`. `from` is the sender's index, if it is an authority.
     pub fn answer(&mut self, from: Option<usize>, arrived: Duration, now: Duration, wall_us: i64) -> Answer {
         self.observe(now, wall_us);
         if let Some(source) = from.and_then(|index| self.sources.get_mut(index)) {
-            source.comes(now, &self.config);
+            source.on_request(now, &self.config);
         }
         let machine_us = self.machine_us(now);
         let at = |time: Duration| micros(time).saturating_add(machine_us).max(0);
-        let corrected = self.is_set.then(|| Corrected {
+        let corrected = self.is_set.then(|| Correction {
             ahead_us: self.discipline.base_us(now).saturating_sub(machine_us),
             bound_us: self.read(now).bound_us,
         });
         Answer { received_us: at(arrived.min(now)), answered_us: at(now), corrected }
     }
 
-    /// Corrected time.
+    /// Returns the corrected time.
     #[must_use]
     pub fn read(&self, now: Duration) -> Reading {
-        let since = micros(now.saturating_sub(self.judged));
-        let bound_us = self.bound_us.saturating_add(parts(since, self.config.drift_ppm + self.config.slew_ppm)).saturating_add(1);
+        let since = micros(now.saturating_sub(self.updated_at));
+        let bound_us = self.bound_us.saturating_add(ppm_of(since, self.config.drift_ppm + self.config.slew_ppm)).saturating_add(1);
         Reading { now_us: self.discipline.show_us(now), bound_us, state: self.state }
     }
 
-    /// The operator sets the clock to what a quorum agrees on; returns by how much it was moved, in microseconds. Where that
-    /// is back, the time shown stands still until it is caught up with.
+    /// Steps the clock to the agreed time, at an operator's request, and returns the step in microseconds. After a backward step,
+    /// the clock pauses until the new time catches up.
     ///
     /// # Errors
     /// [`NothingAgreed`].
     pub fn step(&mut self, now: Duration) -> Result<i64, NothingAgreed> {
-        self.judge(now);
-        let (goal, before) = (self.verdict.goal(), self.discipline.base_us(now));
-        let goal = goal.filter(|_| self.verdict.agreed.is_some()).ok_or(NothingAgreed)?;
+        self.update(now);
+        let (goal, before) = (self.selection.goal(), self.discipline.base_us(now));
+        let goal = goal.filter(|_| self.selection.agreed.is_some()).ok_or(NothingAgreed)?;
         self.discipline.step(now, goal);
         self.is_set = true;
-        self.judge(now);
+        self.update(now);
         Ok(goal.saturating_sub(before))
     }
 
-    /// How the clock is.
+    /// Returns the status of the clock and its sources.
     #[must_use]
     pub fn report(&self, now: Duration) -> ClockReport {
         let base = self.discipline.base_us(now);
@@ -236,12 +232,12 @@ impl ClockSync {
         ClockReport {
             state: self.state,
             master: self.master.and_then(|index| self.sources.get(index)).map(|source| source.name.clone()),
-            offset_us: self.verdict.followed.map(|goal| goal.saturating_sub(base)),
+            offset_us: self.selection.followed.map(|goal| goal.saturating_sub(base)),
             bound_us: self.read(now).bound_us,
             delay_us: self.master.and_then(delay_of),
             ppm: self.discipline.rate_ppm(),
             machine_us: self.machine_us(now).saturating_sub(base),
-            alarms: self.verdict.alarms.clone(),
+            alarms: self.selection.alarms.clone(),
             sources: (0..self.sources.len()).map(|index| self.report_on(index, now, base)).collect(),
         }
     }
@@ -250,12 +246,12 @@ impl ClockSync {
         let (is_me, source) = (self.me == Some(index), &self.sources[index]);
         let filter = if is_me { &self.local } else { &source.filter };
         let line = filter.regression(now);
-        let standing = match (self.interval_of(index, now), self.verdict.agreed) {
-            (None, _) if source.is_silent() && !is_me => Standing::Silent,
-            (Some(place), Some(agreed)) if !place.meets(&agreed) => Standing::Outlier,
-            _ if is_me => Standing::Own,
-            (Some(_), Some(_)) => Standing::Agrees,
-            _ => Standing::Unknown,
+        let standing = match (self.interval_of(index, now), self.selection.agreed) {
+            (None, _) if source.is_silent() && !is_me => SourceStatus::Silent,
+            (Some(place), Some(agreed)) if !place.meets(&agreed) => SourceStatus::Outlier,
+            _ if is_me => SourceStatus::Own,
+            (Some(_), Some(_)) => SourceStatus::Agrees,
+            _ => SourceStatus::Unknown,
         };
         SourceReport {
             name: source.name.clone(),
@@ -267,10 +263,10 @@ impl ClockSync {
         }
     }
 
-    /// What people should look after.
+    /// Returns the active alarms.
     #[must_use]
     pub fn alarms(&self) -> &[ClockAlarm] {
-        &self.verdict.alarms
+        &self.selection.alarms
     }
 
     /// The machine's time minus monotonic time.
@@ -278,8 +274,8 @@ impl ClockSync {
         self.local.estimate_us(now, &self.config).unwrap_or_else(|| self.discipline.base_us(now))
     }
 
-    /// Reads the machine's clock. If it was set, or monotonic time stood still while the machine slept, nothing that was
-    /// known of the others against monotonic time is sure any more.
+    /// Samples the machine's clock. A jump may mean that monotonic time paused while the machine slept, so it invalidates all
+    /// samples of the peers.
     fn observe(&mut self, now: Duration, wall_us: i64) {
         let sample = Sample { delay_us: READING_US, ..Sample::of_local(now, wall_us) };
         let stepped = self.local.note(sample, &self.config);
@@ -288,25 +284,25 @@ impl ClockSync {
             self.bound_us = self.bound_us.saturating_add(by_us);
             for source in &mut self.sources {
                 source.filter.clear();
-                source.urge(now, &self.config);
+                source.poll_now(now, &self.config);
             }
         }
     }
 
-    /// Where a source says that true time is, as an offset; `None` if it is not heard.
-    pub(super) fn interval_of(&self, index: usize, now: Duration) -> Option<Interval> {
+    /// Returns a source's interval for true time, as offsets. `None` if the source is unreachable.
+    fn interval_of(&self, index: usize, now: Duration) -> Option<Interval> {
         if self.me == Some(index) {
             return Some(self.local.interval(now, &self.config)?.widened(self.config.machine_error_us()));
         }
-        let source = self.sources.get(index).filter(|source| source.is_heard(now, &self.config))?;
+        let source = self.sources.get(index).filter(|source| source.is_reachable(now, &self.config))?;
         match self.me {
             Some(_) => source.machine(now, &self.config),
             None => source.corrected(now, &self.config),
         }
     }
 
-    /// What a source shows, as an offset.
-    pub(super) fn point_of(&self, index: usize, now: Duration) -> Option<i64> {
+    /// Returns a source's estimated offset.
+    fn offset_of(&self, index: usize, now: Duration) -> Option<i64> {
         if self.me == Some(index) {
             return self.local.estimate_us(now, &self.config);
         }
