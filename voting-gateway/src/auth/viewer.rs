@@ -8,7 +8,6 @@ use voting_core::state::ElectionState;
 
 use super::teams::Teams;
 use crate::accounts::{Account, Role};
-use crate::api::is_counted;
 use crate::elections::disclosure::Disclosure;
 use crate::elections::visibility::is_visible;
 
@@ -68,7 +67,8 @@ impl Viewer {
     /// * Until then, only those who run the election see a result that would reveal individual votes.
     /// * Otherwise the election's [`ResultVisibility`] decides.
     pub(crate) fn sees_results(&self, secret: &[u8; 32], election: &ElectionState) -> bool {
-        let is_sealed = election.definition().secrecy.trustees().is_some() && !is_counted(election.phase());
+        let is_counted = matches!(election.phase(), Phase::Tallied | Phase::Published);
+        let is_sealed = election.definition().secrecy.trustees().is_some() && !is_counted;
         if is_sealed || election.phase() == Phase::Cancelled {
             return false;
         }
@@ -79,7 +79,7 @@ impl Viewer {
             return !matches!(election.phase(), Phase::Draft | Phase::Ready);
         }
         if election.definition().results == ResultVisibility::AfterClose {
-            return is_counted(election.phase()) && self.runs(election.id());
+            return is_counted && self.runs(election.id());
         }
         self.account.as_ref().is_some_and(|account| {
             let pseudonym = account.pseudonym_in(secret, election.id());
