@@ -511,7 +511,7 @@ fn no_refusal_is_forgotten() {
     let name = |debug: &str| debug.split(' ').next().map(str::to_owned);
     let names: BTreeSet<_> = rules.iter().filter_map(|(debug, _)| name(debug)).collect();
     let names: BTreeSet<_> = names.iter().map(String::as_str).collect();
-    assert_eq!(names, variants(include_str!("../src/ballot.rs"), "SelectionError"));
+    assert_eq!(names, variants(include_str!("../src/ballot/selection.rs"), "SelectionError"));
     assert_eq!(rules.iter().map(|(_, code)| code).collect::<BTreeSet<_>>().len(), names.len(), "a code for each rule");
 }
 
