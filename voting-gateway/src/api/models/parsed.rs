@@ -129,3 +129,46 @@ impl From<ParsedListItem> for ElectionListItem {
         parsed.model
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use serde_json::{Value, json};
+    use voting_core::testing::{TestChain, definition};
+
+    use super::*;
+
+    /// A response with little more than the definition.
+    fn minimal_response(definition: &ElectionDefinition) -> Value {
+        let chain = TestChain::new(4).chain();
+        json!({
+            "id": definition.id, "title": definition.title, "contests": definition.contests, "phase": "open",
+            "start_date": definition.opens_at, "end_date": definition.closes_at, "timing": definition.timing,
+            "revote": definition.revote, "secrecy": "open", "results": definition.results,
+            "created_by": definition.created_by, "registrar": definition.registrar,
+            "chain": chain, "context": definition.context(chain),
+        })
+    }
+
+    #[test]
+    fn responses_of_older_and_newer_gateways_are_read() {
+        let definition = definition(1, &["Ada", "Bob"]);
+        let mut response = minimal_response(&definition);
+        for object in ["", "/contests/0", "/contests/0/thresholds", "/contests/0/options/0"] {
+            response.pointer_mut(object).unwrap()["added_later"] = json!(1);
+        }
+        let parsed: ParsedElection = serde_json::from_value(response).unwrap();
+        assert_eq!(parsed.closes_at, definition.closes_at);
+        assert_eq!(json!(parsed)["contests"], json!(definition.contests));
+        assert_eq!(parsed.definition, Some(definition));
+    }
+
+    #[test]
+    fn malformed_fields_are_errors() {
+        let valid = minimal_response(&definition(1, &["Ada", "Bob"]));
+        for field in "id phase start_date end_date closes_at timing secrecy context chain registrar my_key frozen_roll".split(' ') {
+            let mut response = valid.clone();
+            response[field] = json!("é?");
+            assert!(serde_json::from_value::<ParsedElection>(response).is_err(), "{field}");
+        }
+    }
+}
