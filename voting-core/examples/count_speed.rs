@@ -38,7 +38,7 @@ fn main() {
     by_stv_rs(&rankings, candidates, seats);
 }
 
-/// The same ballots counted by another program.
+/// Counts the same ballots with stv-rs, for comparison.
 fn by_stv_rs(rankings: &[Ranking], candidates: u16, seats: u16) {
     use stv_rs::types::{Ballot, Candidate, Election};
     let ballot = |ranking: &Ranking| Ballot::new(1, ranking.options().map(|option| [usize::from(option)]));

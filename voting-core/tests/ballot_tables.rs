@@ -58,7 +58,7 @@ fn a_column_that_is_no_candidate_is_never_elected() {
     let scores = "ballot_id,precinct,Ada,Bob,Cyd\nP-001,12,1,5,0\nP-002,12,2,5,0\nP-003,14,5,4,1\n";
     assert_eq!(elected(scores, Score), ["Bob"]);
     assert!(notes(&read(scores, &by(Score)).unwrap()).contains("not read: ballot_id, precinct"));
-    // A surname, as the ranks show.
+    // The ranks show that "Ward" is a candidate's surname here.
     assert_eq!(elected("Ward,Lark,Moor\n1,2,3\n1,3,2\n2,1,3\n", InstantRunoff), ["Ward"]);
 }
 
@@ -272,7 +272,7 @@ fn workbooks_are_tables_too() {
 
 const NAMES: [&str; 5] = ["Ada Lark", "Moor, Bob", "Zoë", "Dan \"Dee\"", "Eve & Co"];
 
-/// Rankings of some of five people, without equals or gaps.
+/// Partial rankings of five candidates, without equal or skipped ranks.
 fn rankings() -> impl Strategy<Value = Vec<Vec<usize>>> {
     vec((Just((0..NAMES.len()).collect::<Vec<_>>()).prop_shuffle(), 1..=NAMES.len()), 2..12)
         .prop_map(|ballots| ballots.into_iter().map(|(order, length)| order.into_iter().take(length).collect()).collect())

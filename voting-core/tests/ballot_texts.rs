@@ -60,7 +60,7 @@ fn blt_of_councils_and_of_other_programs() {
         (formatted(&free), free.title.as_str()),
         (vec!["2: Cyd > Bob".into(), "3: Bob".into(), "4: Ada > Bob".into()], "Invented poll")
     );
-    // A spreadsheet takes both quotes for one text.
+    // A spreadsheet saves the quoted name and party as one cell.
     let saved = read("2 1,\n5 1 2 0,\n0,\n\"Ada Lark \"\"Green List\"\"\",\n\"Bob Moor \"\"Blue, and more\"\"\",\nWard 1,\n");
     assert_eq!((formatted(&saved), saved.title.as_str()), (vec!["5: Ada Lark > Bob Moor".into()], "Ward 1"));
 }
@@ -109,7 +109,7 @@ fn preflib_of_today_and_of_old() {
         (approved.format, formatted(&approved)),
         (Format::PreflibCat, vec!["2: ".into(), "3: Bob".into(), "4: Ada = Bob".into()])
     );
-    // Approval takes the first category alone, however many there are.
+    // Only the first category is approved, however many categories there are.
     let approval = ReadOptions { method: Some(CountMethodId::Approval), ..ReadOptions::default() };
     let three = format!("{}{names}4: 1, 2, 3\n", categories.replace("CATEGORIES: 2", "CATEGORIES: 3"));
     assert_eq!(formatted(&read_as(&three, &approval).unwrap()), ["4: Ada"]);
@@ -242,7 +242,7 @@ fn hostile_texts_are_refused() {
     }
 }
 
-/// Ballots of the four candidates: with equals, every one at most once.
+/// Ballots for four candidates, with equal ranks but no repeated candidate.
 fn ballots() -> impl Strategy<Value = Vec<BltBallot>> {
     let ranking = (vec(1..3_usize, 1..4), Just([0_u16, 1, 2, 3].to_vec()).prop_shuffle()).prop_map(|(sizes, order)| {
         let mut order = order.into_iter();
@@ -251,7 +251,7 @@ fn ballots() -> impl Strategy<Value = Vec<BltBallot>> {
     vec((1..50_u64, ranking).prop_map(|(count, ranking)| BltBallot { count, ranking }), 1..12)
 }
 
-/// The ranking by numbers, with these signs around equals and between ranks.
+/// Formats a ranking as candidate numbers, with the given delimiters for equal ranks and between ranks.
 fn numbers(ranking: &Ranking, (open, equal, close): (&str, &str, &str), more: &str) -> String {
     let tier = |tier: Tier<'_>| {
         let numbers: Vec<String> = tier.options().map(|option| (option + 1).to_string()).collect();

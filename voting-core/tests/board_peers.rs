@@ -26,7 +26,7 @@ impl TileReader for Files {
 
     fn read_tiles(&self, tiles: &[Tile]) -> Result<Vec<Vec<u8>>, tlog_tiles::Error> {
         let find = |tile: &Tile| {
-            // Its paths begin with the height, as those of the Go checksum database do.
+            // The library's paths start with the tile height, like those of the Go checksum database.
             let path = tile.path().replacen("tile/8/", "tile/", 1);
             self.read.borrow_mut().push(path.clone());
             self.files.get(&path).cloned().unwrap_or_else(|| panic!("{path} is asked for"))
@@ -37,7 +37,7 @@ impl TileReader for Files {
     fn save_tiles(&self, _: &[Tile], _: &[Vec<u8>]) {}
 }
 
-/// Two elections in one ledger; the log is that of the first.
+/// Builds a ledger with two elections, and the log of the first.
 fn network() -> (TestChain, ElectionLog, Vec<Vec<u8>>) {
     let mut chain = TestChain::new(4);
     let (ours, other) = (definition(1, &["Ada", "Bob"]), definition(2, &["Yes", "No"]));
@@ -113,7 +113,7 @@ fn others_find_every_ballot_in_the_tiles() {
     let reader = TileHashReader::new(BALLOTS, root, &files);
     assert_eq!(tlog::tree_hash(BALLOTS, &reader).unwrap(), root);
     for index in [0, 1, 255, 256, 700, 1_279, 1_280, BALLOTS - 1] {
-        // From the bundle of entries, as a monitor reads them.
+        // Read the entry from its entry bundle, as a monitor does.
         let width = (BALLOTS - index / 256 * 256).min(256) as usize;
         let bundle = TileId::new(TileLevel::Entries, index / 256, width).unwrap();
         let bundle = EntryBundle::parse(&files.files[&bundle.to_string()], width).unwrap();

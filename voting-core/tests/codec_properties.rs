@@ -250,7 +250,7 @@ fn header() -> impl Strategy<Value = BlockHeader> {
     )
 }
 
-/// Bytes that need not be an entry: a block does not look into them.
+/// Arbitrary bytes: a block does not decode its entries.
 fn entry_bytes() -> impl Strategy<Value = EntryBytes> {
     vec(any::<u8>(), 0..40).prop_map(EntryBytes::new)
 }
@@ -298,7 +298,7 @@ fn accusation() -> impl Strategy<Value = Accusation> {
             signature,
         })
     };
-    // Evidence is checked where it is used: its bytes can be any two votes.
+    // Decoding does not verify evidence, so any two votes will do.
     let evidence = (vote(), vote()).prop_map(|votes| borsh::from_slice(&borsh::to_vec(&votes).unwrap()).unwrap());
     (bytes32(), any::<u32>(), key(), evidence).prop_map(|(chain, epoch, key, evidence): (_, _, _, Evidence)| Accusation {
         chain: ChainId(chain),
@@ -464,7 +464,7 @@ fn returns<T: Canonical + PartialEq + Debug>(value: &T) -> Result<(), TestCaseEr
     Ok(())
 }
 
-/// One value of a type, for tests that need bytes to start from.
+/// Generates one value from a strategy.
 fn sample<T: Debug>(strategy: impl Strategy<Value = T>) -> T {
     strategy.new_tree(&mut TestRunner::deterministic()).unwrap().current()
 }
@@ -549,7 +549,7 @@ macro_rules! codec {
     };
 }
 
-/// Far below what one claim of u32::MAX bytes would take, far above what the allocator sets aside for the test's threads.
+/// Far below an allocation of `u32::MAX` bytes, and far above the allocator's reservations for the test's threads.
 #[cfg(target_os = "linux")]
 const CLAIM_GROWTH_KIB_MAX: u64 = 1024 * 1024;
 

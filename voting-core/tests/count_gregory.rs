@@ -50,7 +50,7 @@ fn by_hand(options: u16, seats: u16, ballots: &[(Vec<u16>, u64)], one: u128, who
         let votes: Vec<u128> = (0..options).map(|c| fixed[usize::from(c)].unwrap_or_else(|| held(c))).collect();
         let exhausted = papers.iter().filter(|paper| paper.holder.is_none()).map(|paper| paper.value).sum();
         stages.push((votes.clone(), exhausted));
-        // Ties: by the latest earlier stage in which they differ.
+        // Break ties by the most recent stage in which the candidates' votes differed.
         let compare = |a: u16, b: u16| {
             stages.iter().rev().map(|(votes, _)| votes[usize::from(a)].cmp(&votes[usize::from(b)])).find(|order| order.is_ne())
         };
@@ -66,7 +66,7 @@ fn by_hand(options: u16, seats: u16, ballots: &[(Vec<u16>, u64)], one: u128, who
         let reached: Vec<u16> = hopeful.iter().copied().filter(|c| votes[usize::from(*c)] >= quota).collect();
         elected.extend(sorted(reached).into_iter().take(seats - elected.len()));
         let hopeful: Vec<u16> = hopeful.into_iter().filter(|c| !elected.contains(c)).collect();
-        // Where as many are left as there are seats, they are elected in this stage.
+        // If the remaining candidates just fill the remaining seats, they are elected in this stage.
         let is_last = elected.len() + hopeful.len() <= seats;
         if is_last {
             elected.extend(sorted(hopeful.clone()));
@@ -146,8 +146,8 @@ fn ten_thousand_elections_agree_stage_by_stage_with_a_count_paper_by_paper() {
 
 /// A worked example: two seats, quota 34.
 ///
-/// A has 50 first preferences, 16 above the quota: each of A's papers goes on at 16/50 = 0.32000. Thirty of them to B (9.60000),
-/// ten to C (3.20000), ten name nobody else (3.20000).
+/// A has 50 first preferences, 16 above the quota, so each of A's papers transfers at 16/50 = 0.32000. Thirty go to B (9.60000),
+/// ten to C (3.20000), and ten are exhausted (3.20000).
 #[test]
 fn a_surplus_goes_on_at_its_share_of_all_papers() {
     let ballots = [(vec![0, 1], 30), (vec![0, 2], 10), (vec![0], 10), (vec![1], 20), (vec![2, 1], 30)];
@@ -162,8 +162,8 @@ fn a_surplus_goes_on_at_its_share_of_all_papers() {
     assert_eq!(outcome.elected().collect::<Vec<_>>(), [0, 2]);
 }
 
-/// 100 papers for two seats, quota 34. Nobody else has reached it when two have been excluded: the one left is elected in that stage, not in one of
-/// its own (Scottish Local Government Elections Order 2011, rule 53).
+/// 100 papers for two seats, quota 34. After two exclusions, the last candidate is still below the quota. That candidate is
+/// elected in the same stage, without an extra one (Scottish Local Government Elections Order 2011, rule 53).
 #[test]
 fn the_last_seat_is_filled_in_the_stage_that_leaves_only_one() {
     let ballots = [(vec![0], 40), (vec![1], 30), (vec![2], 20), (vec![3], 10)];
@@ -173,7 +173,7 @@ fn the_last_seat_is_filled_in_the_stage_that_leaves_only_one() {
         assert_eq!(elected, [vec![0], vec![], vec![], vec![1]]);
         assert_eq!(outcome.rounds[3].step, Step::Exclude { options: vec![2] });
     }
-    // By Meek's rule the quota falls with the votes that count, so that somebody misses it in the end only in a tie.
+    // Meek's quota falls as votes are exhausted, so a winner can finish below it only in a tie.
     let outcome = count(&MeekStv, 2, 1, &[(vec![0], 5), (vec![1], 5)]);
     let [elected, out] = [&outcome.order[..1], &outcome.order[1..]];
     let last = outcome.rounds.last().unwrap();
@@ -185,7 +185,7 @@ fn the_last_seat_is_filled_in_the_stage_that_leaves_only_one() {
 /// 3 papers at 1/3 each: 0.33333, and 0.00001 is lost.
 #[test]
 fn what_is_cut_off_is_lost_and_said_so() {
-    // Quota 5 / 3 + 1 = 2, so A with 3 has 1 too many.
+    // The quota is 5 / 3 + 1 = 2, so A's 3 votes give a surplus of 1.
     let ballots = [(vec![0, 1], 3), (vec![1], 1), (vec![2], 1)];
     let outcome = count(&ScottishStv, 3, 2, &ballots);
     let round = &outcome.rounds[1];
@@ -195,12 +195,12 @@ fn what_is_cut_off_is_lost_and_said_so() {
 
 #[test]
 fn a_tie_is_broken_by_the_latest_stage_that_differs_and_then_by_lot() {
-    // B and C are level after D's papers have gone to C; before, B was ahead: so C is excluded.
+    // B and C are tied after D's papers transfer to C. B was ahead before, so C is excluded.
     let ballots = [(vec![0], 10), (vec![1], 6), (vec![2], 5), (vec![3, 2], 1)];
     let outcome = count(&ScottishStv, 4, 1, &ballots);
     let tie = outcome.ties.iter().find(|tie| tie.options == [1, 2]).unwrap();
     assert_eq!((tie.purpose, &tie.picked, tie.by), (TiePurpose::Exclusion, &vec![2], TieBreak::EarlierRound(0)));
-    // And level from the beginning: the lot.
+    // If they are tied at every stage, a lot decides.
     let outcome = count(&ScottishStv, 3, 1, &[(vec![0], 10), (vec![1], 5), (vec![2], 5), (vec![1, 2], 1), (vec![2, 1], 1)]);
     let tie = &outcome.ties[0];
     assert_eq!((tie.purpose, tie.by, tie.picked[0]), (TiePurpose::Exclusion, TieBreak::Lot, *LOT.order([1, 2]).last().unwrap()));

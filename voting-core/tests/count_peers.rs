@@ -56,7 +56,7 @@ fn stv_rs_elects_the_same_by_meek() {
         let election = Election::new(number, false);
         let ours = election.count(&MeekStv);
         if ours.ties.iter().any(|tie| tie.purpose != TiePurpose::Order) {
-            tied += 1; // theirs is broken by the order of candidates, ours by lot
+            tied += 1; // stv-rs breaks ties by candidate order, we by lot
             continue;
         }
         let ballot = |(options, weight): &(Vec<u16>, u64)| Ballot::new(*weight as usize, options.iter().map(|o| [usize::from(*o)]));
@@ -90,14 +90,14 @@ fn rcir_elects_the_same_by_instant_runoff() {
     let (mut compared, mut tied) = (0, 0);
     for number in 0..ELECTIONS * 3 {
         let mut election = Election::new(number, true);
-        // Theirs never excludes a candidate without first preferences; ours does so first.
+        // rcir never excludes a candidate without first preferences; we exclude those first.
         let mut numbers = Numbers::new(!number);
         for option in 0..election.options {
             election.ballots.push((vec![option, (option + 1) % election.options], 1 + numbers.below(40)));
         }
         let ours = election.count(&InstantRunoff);
         if !ours.ties.is_empty() {
-            tied += 1; // theirs excludes all the last at once
+            tied += 1; // rcir excludes all candidates tied for last place at once
             continue;
         }
         let papers = election.ballots.iter().flat_map(|(options, weight)| (0..*weight).map(move |_| options.clone()));
@@ -114,7 +114,7 @@ fn rcir_elects_the_same_by_instant_runoff() {
     assert_eq!(compared, ELECTIONS, "{tied} tied");
 }
 
-/// The definition itself: the strongest of all paths from one option to another, tried one by one.
+/// Finds the strength of the strongest path between two options by trying every path.
 fn strongest(victories: &[Vec<u64>], from: usize, to: usize, visited: &mut Vec<usize>) -> u64 {
     let direct = victories[from][to];
     visited.push(from);
@@ -125,8 +125,7 @@ fn strongest(victories: &[Vec<u64>], from: usize, to: usize, visited: &mut Vec<u
     direct.max(best.unwrap_or(0))
 }
 
-/// No published crate that builds with stable Rust counts by Schulze: these are the definitions of his paper, in the
-/// obvious way.
+/// Compares with a naive implementation of Schulze's paper, because no published crate for it builds with stable Rust.
 #[test]
 fn trying_every_path_elects_the_same_by_schulze() {
     let mut lots = 0;
@@ -167,7 +166,7 @@ fn trying_every_path_elects_the_same_by_schulze() {
     assert!(lots > 100);
 }
 
-/// An option is elected if fewer than the seats have more votes than it, and a vote at all; a lot decides where that is too many.
+/// An option wins if it has a vote and fewer than `seats` options have more votes. If too many qualify, a lot decides.
 #[test]
 fn plurality_elects_by_its_definition() {
     let mut tied = 0;

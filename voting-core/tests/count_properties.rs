@@ -12,7 +12,7 @@ use voting_core::ranking::Ranking;
 use voting_core::testing::Numbers;
 
 const LOT: Lot = Lot { seed: Digest::ZERO, contest: 0 };
-/// Random elections per law and method.
+/// Random elections per criterion and method.
 const ELECTIONS: u64 = 1_500;
 
 /// A ballot as ranks, and its weight.
@@ -76,7 +76,7 @@ impl Method {
         let outcome = self.count(options, 1, ballots);
         let lower = outcome.ties.iter().all(|tie| !tie.options.contains(&outcome.order[0]));
         let decided = match self {
-            // Where the order itself is the result, a tie further down decides nothing.
+            // These methods rank all options directly, so a tie below first place does not affect the winner.
             Self::Schulze | Self::Borda | Self::Plurality => lower,
             _ => outcome.ties.is_empty(),
         };
@@ -84,7 +84,7 @@ impl Method {
     }
 }
 
-/// Three to five options; ballots that rank all of them, or some.
+/// Generates three to five options, with complete or partial rankings.
 fn election(numbers: &mut Numbers, complete: bool) -> (u16, Vec<Ballot>) {
     let options = 3 + numbers.below(3) as u16;
     let ballots = (0..3 + numbers.below(6))
@@ -106,7 +106,7 @@ fn elections(complete: bool) -> impl Iterator<Item = (u64, Numbers, u16, Vec<Bal
     })
 }
 
-/// Weight of the ballots that prefer one to another.
+/// Returns the weight of the ballots that prefer `a` to `b`.
 fn prefer(ballots: &[Ballot], a: u16, b: u16) -> u64 {
     let place = |ranking: &[u16], option: u16| ranking.iter().position(|o| *o == option).unwrap_or(usize::MAX);
     ballots.iter().filter(|(ranking, _)| place(ranking, a) < place(ranking, b)).map(|(_, weight)| weight).sum()
@@ -130,7 +130,7 @@ fn all_ballots_are_equal_whoever_casts_them_and_in_whatever_order() {
     for method in ALL {
         for (number, mut numbers, options, ballots) in elections(false) {
             let seats = 1 + numbers.below(u64::from(options) - 1) as u16;
-            // In another order, and one heavy ballot as two lighter ones.
+            // Reverse the ballots, and split a weighted ballot into two.
             let mut others: Vec<Ballot> = ballots.iter().rev().cloned().collect();
             let split = others[0].1 / 2;
             others[0].1 -= split;
@@ -233,7 +233,7 @@ fn later_preferences_do_not_harm_earlier_ones() {
     }
 }
 
-/// Everyone who ranks an option ranks its clone right behind it.
+/// Inserts `clone` directly before or after `original` on every ballot that ranks it.
 fn cloned(ballots: &[Ballot], original: u16, clone: u16, numbers: &mut Numbers) -> Vec<Ballot> {
     let with_clone = |(ranking, weight): &Ballot| {
         let first = if numbers.below(2) == 0 { [original, clone] } else { [clone, original] };
@@ -302,7 +302,7 @@ fn a_solid_coalition_gets_its_share_of_the_seats() {
             let size = 1 + numbers.below(u64::from(options) - 1) as u16;
             let mut ballots: Vec<Ballot> = Vec::new();
             for _ in 0..4 {
-                // Its members in any order, and then the others.
+                // Rank the coalition's candidates in any order, then the others.
                 let mut ranking = numbers.order((0..size).collect());
                 ranking.extend(numbers.order((size..options).collect()));
                 ballots.push((ranking, 5 + numbers.below(30)));
@@ -335,7 +335,7 @@ fn one_electorate_four_winners() {
     assert!(loses_to_all(&ballots, 4, m), "and plurality elects whom they prefer to nobody");
 }
 
-/// Being raised from the third to the first place by ten of a hundred costs A the election.
+/// A loses because ten of a hundred voters raise A from third to first place.
 #[test]
 fn instant_runoff_and_single_transferable_vote_can_punish_the_winner_for_being_raised() {
     let before = [(vec![0, 1, 2], 39), (vec![1, 2, 0], 35), (vec![2, 0, 1], 26)];

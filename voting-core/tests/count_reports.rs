@@ -13,7 +13,7 @@ use voting_core::report::{CountError, FileCount, Rules, Source};
 const NO_OPINION: &str = "Ada,Bob,Cyd\n1,2,3\n1,3,2\n-,1,2\n-,1,2\n-,2,1\n";
 const OVERVOTE: &str = "rank1,rank2,count\nAda,,4\nBob,,3\novervote,Bob,2\n";
 const TWO_SKIPPED: &str = "rank1,rank2,rank3,count\nAda,,,4\nBob,,,3\n,,Bob,2\n";
-/// Bob and Cyd are tied when Dan is out.
+/// Bob and Cyd are tied after Dan's exclusion.
 const TIED: &str = "4 1\n5 1 0\n4 2 3 0\n3 3 2 0\n1 4 3 0\n0\n\"Ada\"\n\"Bob\"\n\"Cyd\"\n\"Dan\"\n\"Tied in stage 2\"\n";
 
 fn source(text: &str) -> Source {
@@ -111,7 +111,7 @@ fn an_order_for_ties_names_everybody_once() {
     assert_eq!(wrong(&["Bob,Cyd,Ada,Eve", "Fay"]), "ballots has no candidate called `Eve`, `Fay`");
     assert_eq!(wrong(&["Bob,Cyd"]), "the order for ties leaves out `Ada`, `Dan`");
     assert_eq!(wrong(&["Bob,Cyd,Ada,Dan", "Bob"]), "the order for ties has `Bob` twice");
-    // Names with commas, each in a text of its own; who has withdrawn may be left out.
+    // Names that contain commas are passed as separate strings. Withdrawn candidates may be omitted.
     let commas = TIED.replace("Bob", "Moor, Bob").replace("Cyd", "Lark, Cyd");
     let order = ordered(CountMethodId::WigmStv, &["Moor, Bob", "Lark, Cyd", "Ada"]);
     let counted = FileCount::of(source(&commas), Rules { withdrawn: vec!["Dan".to_owned()], ..order }).unwrap();

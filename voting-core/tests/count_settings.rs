@@ -62,8 +62,8 @@ fn written(paper: &[Rank]) -> Ranking {
     written.ranking()
 }
 
-/// Whom a ballot counts for in a round: the highest ranking for a continuing candidate, unless too many blank ranks in a row or an overvote
-/// that ends it come before (21-A M.R.S. §723-A, 1.D; Minneapolis §167.70(c)(2)).
+/// Returns the ballot's highest-ranked continuing candidate, unless too many consecutive skipped ranks or an overvote exhaust the
+/// ballot first (21-A M.R.S. §723-A, 1.D; Minneapolis §167.70(c)(2)).
 fn counts_for(paper: &[Rank], continuing: &[u16], settings: &Settings) -> Option<u16> {
     let mut blanks = 0;
     for rank in paper {
@@ -148,7 +148,7 @@ fn a_ballot_without_opinion_of_somebody_compares_them_with_nobody() {
     assert!(differ > 300, "it matters in {differ} counts");
 }
 
-/// Two ballots say nothing of the first option, and rank the second above the third.
+/// Two ballots leave the first option unranked, and rank the second above the third.
 #[test]
 fn no_opinion_is_not_the_last_place() {
     let ballots = strict([(&[0, 1, 2], 1), (&[0, 2, 1], 1), (&[1, 2], 2), (&[2, 1], 1)]);
@@ -182,7 +182,7 @@ fn the_first_in_an_order_is_taken_for_whatever_there_is() {
         assert_eq!(by(method, &ignored).1, TieBreak::Lot);
     }
     assert_eq!(by(&MeekStv, &ordered(&[1, 2, 0, 3])), (1, TieBreak::Order, 2));
-    // Scottish law puts the stages before anything drawn.
+    // Under Scottish law, earlier stages take precedence over a lot or a tie order.
     assert_eq!(by(&ScottishStv, &ordered(&[1, 2, 0, 3])), (2, TieBreak::EarlierRound(0), 1));
 }
 
@@ -201,7 +201,7 @@ fn an_order_decides_wherever_a_lot_would() {
             let outcome = method.count_with(&order, &sums, 1, LOT);
             assert_eq!((outcome.order[0], outcome.ties[0].by), (first, TieBreak::Order));
         }
-        // Surpluses of equal size, and who is shown as elected first.
+        // The order also decides between equal surpluses, and which winner is listed first.
         let equal = strict([(&[0, 3], 9), (&[1, 3], 9), (&[2, 3], 9), (&[3], 1), (&[4], 1)]);
         for method in [&ScottishStv as &dyn RankedMethod, &WigmStv] {
             let outcome = count(method, &order, (5, 4), &equal);

@@ -1,4 +1,4 @@
-//! Proportional lists and motions by the examples of their sources, and the running tally of every form of ballot.
+//! Published examples for party lists and motions, and the running tally of every ballot form.
 
 use voting_core::ballot::Selection;
 use voting_core::count::{DHondt, Lot, Majority, Outcome, SainteLague, Step, SumMethod, Sums, Thresholds, TieBreak};
@@ -32,7 +32,7 @@ fn the_example_of_the_spanish_electoral_law() {
     assert_eq!(quotients, [168_000, 104_000, 84_000, 72_000, 64_000, 56_000, 52_000, 42_000], "the table's own figures");
 }
 
-/// The example that textbooks compare the two rules by: 230,000 votes, eight seats.
+/// The textbook comparison of D'Hondt and Sainte-Laguë: 230,000 votes, eight seats.
 #[test]
 fn the_divisors_decide_who_gets_the_last_seats() {
     let votes = [100_000, 80_000, 30_000, 20_000];
@@ -52,7 +52,7 @@ fn equal_averages_go_to_the_larger_list_and_equal_lists_to_the_lot() {
     assert_eq!(allocate(&SainteLague, &[5, 0], 1_000).seats, [1_000, 0], "nor for a list without any");
 }
 
-/// Laws of divisor methods (M. Balinski, H. P. Young, Fair Representation, 1982).
+/// Properties of divisor methods (M. Balinski, H. P. Young, Fair Representation, 1982).
 #[test]
 fn lists_keep_the_laws_of_divisor_methods() {
     for number in 0..2_000 {
@@ -144,7 +144,7 @@ fn a_selection_of_another_form_is_not_counted() {
     assert_eq!(tally, ContestTally::new(&contest));
 }
 
-/// Approving of the winner, or scoring them higher, never costs them the seat; and a ballot that gives the winner most never helps another.
+/// Approving a winner or raising their score never costs them the seat. Nor does a ballot that rates them highest.
 #[test]
 fn approvals_and_scores_help_whom_they_are_given_to() {
     for method in [CountMethodId::Approval, CountMethodId::Score] {

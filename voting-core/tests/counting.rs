@@ -15,7 +15,7 @@ use voting_core::testing::{Numbers, definition};
 use crate::common::marks;
 use crate::common::recount::{Counted, judge, recount, recount_contest};
 
-/// Seats, fewest and most marks, options.
+/// Builds a contest that allows `min` to `max` marks.
 fn contest(method: CountMethodId, seats: u16, min: u16, max: u16, options: u16) -> Contest {
     let options = (0..options).map(|option| format!("option {option}"));
     Contest { seats, min, max, ..Contest::new("Which?", method, options) }
@@ -49,7 +49,7 @@ fn random_contest(numbers: &mut Numbers) -> Contest {
     Contest { allow_blank: numbers.below(2) == 0, ..contest(method, seats, min, max, options) }
 }
 
-/// Any selection of existing options, by the contest's rules or not.
+/// Returns a random selection of existing options, which may break the contest's rules.
 fn random_selection(numbers: &mut Numbers, contest: &Contest) -> Selection {
     match numbers.below(8) {
         0 => Selection::Blank,
@@ -146,7 +146,7 @@ proptest! {
         prop_assert_eq!(ElectionReport::from_canonical(&report.to_canonical()), Ok(report));
     }
 
-    /// Options renamed and moved on the ballot get the same votes, and where no lot is drawn the same seats.
+    /// Renaming and reordering options does not change their votes, nor their seats unless a lot is drawn.
     #[test]
     fn no_option_is_favoured_for_its_place((definition, ballots) in elections(), turn in 1u16..5) {
         let moved_to = |contest: usize, option: u16| {
@@ -296,7 +296,7 @@ fn lots_are_fair_over_many_seeds() {
         won[usize::from(first)] += 1;
         contests_agree += u64::from(first == second);
     }
-    // 2,000 expected each, with a standard deviation of 37: five of them either way.
+    // Expect 2,000 each, within five standard deviations of 37.
     assert!(won.iter().chain([&contests_agree]).all(|times| times.abs_diff(DRAWS / 3) < 185), "{won:?} {contests_agree}");
 }
 
@@ -354,7 +354,7 @@ fn the_weights_of_a_hundred_million_voters_fit() {
     let mut tally = ElectionTally::new(&definition);
     tally.add(&definition, &[marks(&[0])], MAX_WEIGHT).expect("one voter");
     for _ in 0..8 {
-        // ten times as many
+        // Multiply the tally by ten.
         let part = tally.clone();
         (0..9).for_each(|_| tally.merge(&part).expect("far from 2^64"));
     }
@@ -423,8 +423,8 @@ fn what_belongs_to_another_election_is_not_counted() {
         &[marks(&[3]), marks(&[0])],
         &[marks(&[2]), marks(&[0, 3])],
         &[marks(&[2]), marks(&[u16::MAX])],
-        &[marks(&[2]), marks(&[2, 0])], // the ballots that count have their marks in order
-        &[marks(&[2]), marks(&[0, 0])], // and once each
+        &[marks(&[2]), marks(&[2, 0])], // marks must be sorted
+        &[marks(&[2]), marks(&[0, 0])], // marks must be distinct
     ];
     for selections in foreign {
         assert_eq!(tally.add(&definition, selections, 1), Err(TallyError::Mismatch), "{selections:?}");

@@ -114,7 +114,7 @@ fn a_bundle_with_other_changes_does_not_hold() {
     forged[2].epoch.quorum = 4;
     assert_eq!(failed(&forged), Some(Check::Genesis));
 
-    // The tail belongs to the proof: without it the certificate is of an unknown block.
+    // The proof needs the tail: without it, the certificate refers to an unknown block.
     let mut cut = world.chain.clone();
     let ended: Vec<_> = (0..cut.blocks.len()).filter(|at| cut.blocks[*at].block.header.successor.is_some()).collect();
     cut.blocks[ended[1]].tail.pop();
@@ -168,7 +168,7 @@ fn handovers_prove_what_they_should_and_nothing_else() {
     notarized.certificate.statement = Statement::Notarize { view: last.view, block: last.hash() };
     assert_eq!(refused(&notarized), Some(HandoverError::Statement));
 
-    // A block that ends no epoch hands over nothing.
+    // Only the last block of an epoch can be a handover.
     let ordinary = &world.chain.blocks[0];
     assert_eq!(Handover::of(ordinary, &handovers[0].epoch), None);
     let without = FinalizedBlock { certificate: None, ..world.chain.blocks[6].clone() };
@@ -222,7 +222,7 @@ fn only_a_quorum_in_force_changes_the_authorities() {
     assert_eq!(chain.state.position_of(&entry).map(|position| (position.height.0, position.index)), Some((1, 1)));
 }
 
-/// A header above another, in the same epoch and without entries.
+/// Returns the header of an empty child block in the same epoch.
 fn above(parent: &BlockHeader) -> BlockHeader {
     BlockHeader {
         parent: Parent { view: parent.view, hash: parent.hash() },
@@ -263,7 +263,7 @@ fn above_the_last_block_of_an_epoch_nothing_happens_but_the_next() {
         assert_eq!(apply(&state, header).err(), Some(ApplyError::Ended));
     }
 
-    // The next epoch begins above the last block, not above its tail.
+    // The next epoch builds on the last block, not on its tail.
     let begin = BlockHeader { epoch: 1, successor: None, ..tail.clone() };
     assert!(begin.follows(&last));
     assert!(apply(&state, &begin).is_ok());

@@ -7,7 +7,7 @@ use voting_core::ranking::Ranking;
 
 const CANDIDATES: u16 = 5;
 
-/// Any preferences: with equals and gaps, every candidate at most once.
+/// Arbitrary rankings with equal and skipped ranks, but no repeated candidate.
 fn ranking() -> impl Strategy<Value = Ranking> {
     vec(vec(0..CANDIDATES, 0..3), 0..6).prop_map(|tiers| {
         let mut left = [true; CANDIDATES as usize];

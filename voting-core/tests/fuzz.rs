@@ -200,7 +200,7 @@ fn files() -> Vec<Seed> {
     blt.chain(csv).chain(texts).chain(tables).chain(ballots).collect()
 }
 
-/// Ballots in every format that is text.
+/// Sample ballots in every text format.
 const BALLOTS: [(&str, &str); 13] = [
     ("ranks", "ballot id,Precinct,1st choice,2nd choice,count\n1,P-1,Ada,Bob|Cyd,2\n2,P-1,overvote,N/A,1\nTotal,,,,3\n"),
     ("candidates", "ward,Ada,Bob\n1,1,2\n1,2,1\n2,,1.0\n"),

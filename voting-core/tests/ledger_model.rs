@@ -39,20 +39,20 @@ const STRANGER: u64 = 500;
 enum Step {
     /// Ends the block and starts the next one this many milliseconds later.
     Block(u64),
-    /// Someone acts under the next sequence number, or one off.
+    /// An act with the next sequence number, or one that is off by one.
     Act {
         election: u8,
         signer: Signer,
         off: i64,
         deed: ActKind,
     },
-    /// Someone certifies voters, each with the key of a voter and a weight; places in [`VOTERS`].
+    /// Certifies (voter, key, weight) triples. Voters and keys are indices into [`VOTERS`].
     Certify {
         election: u8,
         signer: Signer,
         voters: Vec<(usize, usize, u64)>,
     },
-    /// Someone gives a voter another key; places in [`VOTERS`].
+    /// Replaces a voter's key. Keys are indices into [`VOTERS`].
     Replace {
         election: u8,
         signer: Signer,
@@ -90,17 +90,17 @@ enum Signer {
 
 #[derive(Debug, Clone)]
 enum ActKind {
-    /// Writes a version, for this election or with the id of another.
+    /// Defines a version of the election, possibly with another election's id.
     Define {
         version: u8,
         misplaced: bool,
     },
     SetRoll(u64),
-    /// A number of voters, and what they weigh beyond one each.
+    /// The roll's size, and its total weight in excess of that size.
     WeighRoll(u64, u64),
     /// Postpones the close to this many milliseconds after the genesis.
     Prolong(u64),
-    /// A number of forgotten voters, and what they weigh beyond one each.
+    /// The number of added voters, and their total weight in excess of that number.
     ExtendRoll {
         voters: u64,
         more: i64,
@@ -168,7 +168,7 @@ fn steps() -> impl Strategy<Value = Vec<Step>> {
         1 => (election(), 0usize..9).prop_map(|(election, voter)| Step::Challenge { election, voter }),
         4 => any::<Index>().prop_map(Step::Again),
     ];
-    // Most histories begin with an election that is open, or they would seldom get that far.
+    // Most histories start by opening an election, which random steps would seldom achieve.
     let length = prop_oneof![1 => 0usize..7, 3 => Just(7)];
     (0..VERSIONS - 1, length, vec(step, 10..100))
         .prop_map(|(version, length, steps)| prelude(version).into_iter().take(length).chain(steps).collect())
@@ -184,7 +184,7 @@ fn prelude(version: u8) -> Vec<Step> {
     steps
 }
 
-/// Numbers of voters by place: eight who vote in this partition, then one who does not.
+/// Voter numbers: eight in this partition, then one in the other.
 static VOTERS: LazyLock<Vec<u64>> = LazyLock::new(|| {
     let of = |partition| move |voter: &u64| PartitionId::of_voter(&pseudonym(*voter), PARTITIONS) == PartitionId(partition);
     (0..).filter(of(0)).take(8).chain((0..).filter(of(1)).take(1)).collect()
@@ -213,7 +213,7 @@ fn at(millis: u64) -> Timestamp {
 
 /// A ledger, its model, and statistics about the entries.
 struct History {
-    /// Writes and signs entries, and keeps the finished blocks.
+    /// Builds and signs entries, and stores the finished blocks.
     ledger: Ledger,
     model: Model,
     draft: BlockDraft,
@@ -248,7 +248,7 @@ impl History {
             match (step, history.entry(step)) {
                 (Step::Block(millis), _) => history.next_block(*millis),
                 (_, Some(entry)) => history.offer(entry),
-                (_, None) => {} // nothing was sent before that could be sent again
+                (_, None) => {} // there is no earlier entry to resend
             }
         }
         history.next_block(1);
@@ -282,7 +282,7 @@ impl History {
                 let voters = voters.iter().map(certified).collect();
                 self.ledger.certify_by(&self.key_of(*signer), ElectionId([*election; 16]), voters)
             }
-            // A key that is certified and one that nobody has, or any two.
+            // Either a certified key and an unused one, or two arbitrary keys.
             Step::Replace { election, signer, from, to } => {
                 let election = ElectionId([*election; 16]);
                 let voters = self.model.sheet(election).map_or([].as_slice(), |sheet| &sheet.voters);
@@ -497,7 +497,7 @@ fn histories_meet_every_refusal_within_reach() {
 /// One ballot: the voter, its sequence number and the choice.
 type Arrival = (usize, u32, usize);
 
-/// All ballots of a few voters in two orders, both of which keep each voter's own.
+/// Two interleavings of the same ballots. Both preserve the order of each voter's ballots.
 fn arrivals() -> impl Strategy<Value = (Vec<Arrival>, Vec<Arrival>)> {
     vec(vec(0..4usize, 1..4), 1..8).prop_flat_map(|voters| {
         let turns: Vec<usize> = voters.iter().enumerate().flat_map(|(voter, choices)| vec![voter; choices.len()]).collect();
@@ -515,7 +515,7 @@ fn arrivals() -> impl Strategy<Value = (Vec<Arrival>, Vec<Arrival>)> {
     })
 }
 
-/// Blocks of the given size, until all ballots are in.
+/// Applies the ballots in blocks of the given size.
 fn in_blocks(ballots: &[Arrival], size: usize) -> Ledger {
     let election = version(1, 1);
     let mut ledger = Ledger::new();

@@ -19,8 +19,8 @@ use crate::common::{Ledger, certified, everything, marks};
 const PHASES: [Phase; 8] =
     [Phase::Draft, Phase::Ready, Phase::Scheduled, Phase::Open, Phase::Closed, Phase::Tallied, Phase::Published, Phase::Cancelled];
 
-/// Phase × act. `>phase` is entered, `=` is accepted and changes no phase, `-` is refused for the phase,
-/// and what is refused for another reason has its code. Two of four voters are certified.
+/// The outcome of each act in each phase. `>phase`: enters that phase. `=`: accepted without a phase change. `-`: refused because
+/// of the phase. Other refusals appear as their codes. Two of four voters are certified.
 const LIFE: &str = "
     act           | draft       ready       scheduled  open       closed       tallied    published  cancelled
     define        | >draft      >draft      -          -          -            -          -          -
@@ -225,7 +225,7 @@ fn the_report_is_kept_as_it_was_agreed() {
     assert_eq!((report.contests[0].options[0].name.as_str(), report.contests[0].options[0].votes), ("Bob", 2));
 }
 
-/// Opens at 60 s and closes at 120 s after the founding, scheduled at some 5 s.
+/// An election that is scheduled about 5 s after the genesis, opens at 60 s and closes at 120 s.
 fn fixed() -> (ElectionDefinition, Ledger) {
     let election = ElectionDefinition { timing: Timing::Fixed, opens_at: at(60_000), closes_at: at(120_000), ..election() };
     let mut ledger = Ledger::new();
@@ -553,7 +553,7 @@ fn elections_know_nothing_of_each_others_voters() {
     ledger.apply(ledger.cast(&election(), 0, 1, &[marks(&[0])])).expect("in the first");
     ledger.apply(ledger.cast(&other, 100, 1, &[marks(&[0])])).expect("in the second");
 
-    // Nothing that one election shows of the voter occurs in the other.
+    // The two elections share no data that links the voter.
     let seen = |id: ElectionId, voter: u64| {
         let (pseudonym, record) = ledger.election(id).voter_of_key(&key(voter).public()).expect("certified");
         let hash = record.counted.as_ref().expect("voted").hash;
@@ -565,7 +565,7 @@ fn elections_know_nothing_of_each_others_voters() {
         assert!(ledger.election(id).voter(&pseudonym(stranger)).is_none());
         assert!(ledger.election(id).voter_of_key(&key(stranger).public()).is_none());
     }
-    // Even a careless registrar's use of one pseudonym and key for both makes two voters, each with a ballot.
+    // Even if a registrar reuses a pseudonym and key, the voter has a separate ballot in each election.
     ledger.apply(ledger.certify(other.id, [(0, 1)])).expect("certified");
     ledger.apply(ledger.cast(&other, 0, 1, &[marks(&[2])])).expect("has not voted in this one");
 }
@@ -597,8 +597,8 @@ fn ten_thousand_voters_spread_evenly() {
     }
 }
 
-/// Where a voter votes never changes, or ballots could be cast twice: these values are from another implementation
-/// of `voting/partition/v1`.
+/// A voter's partition must never change, or they could vote twice. The values come from another implementation of
+/// `voting/partition/v1`.
 #[test]
 fn the_partition_of_a_voter_is_pinned() {
     let partitions: Vec<_> = (0..12).map(|voter| PartitionId::of_voter(&pseudonym(voter), 4).0).collect();
@@ -628,7 +628,7 @@ fn partitions_count_together_what_one_would_count() {
         [if first == 3 { Selection::Blank } else { marks(&[first as u16]) }, marks(&second)]
     };
     let home = |voter: u64, partitions| PartitionId::of_voter(&pseudonym(voter), partitions).0;
-    // Each chain takes the ballots of the voters it is home to; one in five votes again.
+    // Each partition records the ballots of its own voters. One voter in five votes again.
     let run = |partition: u16, partitions: u16| {
         let mut ledger = Ledger::of_partition(partition, partitions);
         ledger.bring(&election, Phase::Open, VOTERS, 0).expect("open");
@@ -661,7 +661,7 @@ fn partitions_count_together_what_one_would_count() {
     assert_eq!(chains.len(), usize::from(PARTITIONS) + 1, "each is a chain of its own");
 }
 
-/// Every step of three small elections, each in its own order, one list per election.
+/// Returns the entries of three small elections, as one ordered list per election.
 fn three_histories() -> (Ledger, Vec<Vec<Entry>>) {
     let ledger = Ledger::new();
     let history = |number: u8| {

@@ -25,7 +25,7 @@ fn demanding(majority: Majority, quorum_percent: u8) -> Thresholds {
     Thresholds { majority, quorum_percent }.with_ties(Ties::Fail)
 }
 
-/// An open election with a roll as stated, and voters of these weights.
+/// Opens an election with this roll and these voter weights.
 fn opened(definition: &ElectionDefinition, roll: Act, weights: &[u64]) -> Ledger {
     let (mut ledger, id) = (Ledger::new(), definition.id);
     for act in [Act::Define(definition.clone()), roll] {
@@ -135,7 +135,7 @@ fn a_ranked_question_fails_when_a_lot_would_have_to_decide() {
     }
 }
 
-/// Whatever the seed, because no lot is drawn.
+/// The result is the same for every seed, because no lot is drawn.
 #[test]
 fn where_ties_fail_no_seat_depends_on_a_lot() {
     let mut failed = 0;
@@ -199,7 +199,7 @@ fn the_weight_stated_holds_for_all_who_are_certified() {
     assert_eq!(ledger.election(id).roll(), Roll { voters: 2, weight: Some(7) }, "those certified are all there are");
 }
 
-/// A new definition is refused; a ledger that has such an election keeps it.
+/// New definitions are refused, but existing elections stay in the ledger.
 #[test]
 fn a_majority_that_ballots_cannot_reach_is_refused_before_anybody_votes() {
     let contest = |method, seats, max, majority| {

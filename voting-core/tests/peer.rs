@@ -78,7 +78,7 @@ struct Parts {
     closing: Closing,
 }
 
-/// The contents of the frames, and where the last frame begins.
+/// Returns the contents of the frames and the offset of the last frame.
 fn frames(bundle: &[u8]) -> (Vec<&[u8]>, usize) {
     let (mut at, mut last, mut contents) = (MAGIC, MAGIC, Vec::new());
     while at < bundle.len() {
@@ -216,7 +216,7 @@ fn forged_blocks_fail_alike() {
         let item = &mut parts.at(8).items[0];
         *item = BundleItem::Foreign(item.hash());
         parts.closing.manifest.ballots -= 1;
-        parts.blocks.truncate(parts.blocks.len() - 2); // the count would give it away
+        parts.blocks.truncate(parts.blocks.len() - 2); // the recount would expose the forgery
         parts.closing.report = None;
     });
     forge("hidden-before-the-count", "recount", &|parts| {
@@ -262,8 +262,8 @@ fn false_claims_fail_alike() {
     forge("no-path", "complete", &|closing| closing.path = serde_json::from_str("[]").unwrap());
 }
 
-/// Elections with a contest for every method, and motions, counted in Rust and from docs/counting.md in Python: to the last
-/// decimal, in the same order, with the same lots.
+/// Counts motions and a contest of every method in Rust, and in Python from docs/counting.md. Every decimal, the order and the
+/// lots must agree.
 #[test]
 fn every_method_is_counted_alike() {
     const VOTERS: u64 = 15;
@@ -323,7 +323,7 @@ fn weighed(number: u8, contests: Vec<Contest>, weights: &[u64]) -> (TestChain, E
     (chain, election)
 }
 
-/// By weight and by heads, and with ties that fail.
+/// Covers thresholds by weight and by number of voters, and the rule that ties fail.
 #[test]
 fn motions_are_decided_alike() {
     let mut decisions = BTreeMap::<String, u32>::new();
@@ -352,7 +352,7 @@ fn motions_are_decided_alike() {
     );
 }
 
-/// Few voters, so that most victories are equal: in which order they are locked, and when a lot decides.
+/// With few voters, most victories are equal. This tests the locking order and the use of lots.
 #[test]
 fn equal_victories_are_locked_alike() {
     let mut lots = 0;
@@ -368,7 +368,7 @@ fn equal_victories_are_locked_alike() {
     assert!((40..120).contains(&lots), "with and without lots: {lots}");
 }
 
-/// A block that a colluding quorum certifies without asking the rules, at the end of an election that is open or just closed.
+/// Appends a rule-breaking block, certified by a colluding quorum, to an open or just closed election. Checks both verifiers.
 #[track_caller]
 fn collude(name: &str, expected: &str, closed: bool, entries: impl FnOnce(&TestChain, &ElectionDefinition) -> Entry) {
     let mut chain = TestChain::new(4);
@@ -484,7 +484,7 @@ fn what_belongs_to_sealed_elections_fails_alike_in_open_ones() {
     collude("late-freeze", "life_cycle", false, |chain, election| chain.act(election.id, Act::FreezeRoll));
 }
 
-/// A roll that is frozen has as many voters as are certified, and takes no more; both verifiers know.
+/// Both verifiers enforce that a frozen roll contains exactly the voters certified so far.
 #[test]
 fn frozen_rolls_are_judged_alike() {
     let mut chain = TestChain::new(4);
@@ -506,7 +506,7 @@ fn frozen_rolls_are_judged_alike() {
     let vote = Entry::Cast(ballot(chain.chain(), &election, &key(1), &[1]));
     chain.append(&[vote]).unwrap();
     agree("frozen", &world::export(&chain, election.id), None);
-    // A quorum that lets another voter in.
+    // A colluding quorum adds another voter.
     let honest = world::export(&chain, election.id);
     let late = certify(&chain, 2..3);
     chain.append_unchecked(&[late]);
@@ -575,7 +575,7 @@ fn late_withdrawals_are_judged_alike() {
         let selections: Vec<Selection> = election.contests.iter().map(|contest| numbers.selection(contest)).collect();
         let vote = Entry::Cast(vote(&chain, &election, voter, 1, selections).sign(&key(voter)));
         if chain.append(&[vote]).is_err() {
-            continue; // it says too much, as on paper
+            continue; // the random selection was refused, for example as an overvote
         }
     }
     assert!(chain.state.election(election.id).unwrap().voted() > 3);

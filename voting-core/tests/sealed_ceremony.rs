@@ -32,7 +32,7 @@ fn at(phase: CeremonyPhase, threshold: u16, trustees: u16) -> (Ceremony, Vec<Dea
     (ceremony, dealers)
 }
 
-/// A step in a trustee's name, properly signed.
+/// Signs a step with a trustee's key.
 fn say(ceremony: &Ceremony, trustee: u16, step: Step) -> SignedMessage {
     CeremonyMessage { ceremony: *ceremony.hash(), trustee, step }.sign(&trustee_key(trustee))
 }
@@ -53,7 +53,7 @@ fn refused(ceremony: &mut Ceremony, message: &SignedMessage, code: &str, culprit
     assert_eq!(*ceremony, before, "a refused message changed something");
 }
 
-/// The commitment as `docs/SPEC.md` has it.
+/// Computes the commitment as `docs/SPEC.md` defines it.
 fn commitment(ceremony: &Ceremony, trustee: u16, coefficients: &[ProvenPoint], transport: &ProvenPoint) -> Step {
     let points: Vec<u8> = coefficients.iter().flat_map(|proven| proven.point.0).collect();
     let inputs: [&[u8]; 4] = [&ceremony.hash().0, &trustee.to_le_bytes(), &points, &transport.point.0];
@@ -67,7 +67,7 @@ fn revealed(message: &SignedMessage) -> (Vec<ProvenPoint>, ProvenPoint) {
     }
 }
 
-/// Whether t of these shares together hold the secret of a key.
+/// Whether t of these shares reconstruct the secret of `key`.
 fn hold(shares: &[&ShareOfKey], key: &Point) -> bool {
     let index = |share: &ShareOfKey| Exponent::from(share.index());
     let lagrange = |share: &&ShareOfKey| {
@@ -124,7 +124,7 @@ fn messages_are_signed_timely_and_of_this_ceremony() {
     refused(&mut ceremony, &early, "ceremony_phase", Some(1));
     ceremony.apply(&message).unwrap();
     refused(&mut ceremony, &message, "ceremony_twice", Some(1));
-    // The same trustees for another definition, or once more for the same one: nothing can be carried over.
+    // Messages cannot be replayed in another ceremony of the same trustees, even for the same definition.
     let (setup, _) = voting_core::testing::sealed::dealers(2, 3, 1);
     let (mut elsewhere, mut again, mut others) = (setup.clone(), setup.clone(), setup);
     elsewhere.context.0[0] ^= 1;
@@ -161,7 +161,7 @@ fn nobody_can_choose_points_after_seeing_the_others() {
     coefficients[0].point = encode(&(Exponent::from(42u8) * G - others));
     let rogue = say(&ceremony, 3, Step::Reveal { coefficients, transport });
     refused(&mut ceremony, &rogue, "ceremony_commitment", Some(3));
-    // Another transport key than committed to.
+    // The transport key differs from the committed one.
     let (coefficients, mut transport) = revealed(&honest[2]);
     transport.point = encode(&(decode(&transport.point) + G));
     let other = say(&ceremony, 3, Step::Reveal { coefficients, transport });
@@ -264,7 +264,7 @@ fn a_wrong_share_is_complained_about_and_opened() {
     refused(&mut ceremony, &open(&|shares| shares[0].recipient = 3), "ceremony_openings", Some(1));
     let add_one = |share: &mut voting_core::sealed::Scalar| *share = scalar(&(exponent(share) + Exponent::ONE));
     refused(&mut ceremony, &open(&|shares| add_one(&mut shares[0].share)), "ceremony_share", Some(1));
-    // The dealer opens the right one: it stays, and the complainer uses what was opened.
+    // The dealer reveals the correct share and stays qualified. The complainer uses the revealed share.
     ceremony.apply(&opening).unwrap();
     complete_ceremony(&mut ceremony, &dealers);
     let outcome = ceremony.outcome().unwrap();
@@ -316,7 +316,7 @@ fn who_withholds_is_left_out_and_too_few_are_too_few() {
         complete_ceremony(&mut ceremony, &dealers);
         let shares: Vec<_> = dealers.iter().map(|dealer| dealer.finish(&ceremony).unwrap()).collect();
         assert!(hold(&[&shares[0], &shares[1]], &ceremony.outcome().unwrap().key), "silent from {silent_from}");
-        // With another one silent there is no key.
+        // If a second trustee is silent, the ceremony produces no key.
         let (mut ceremony, _) = at(silent_from, 2, 3);
         ceremony.apply(&honest_message(&ceremony, &dealers[0]).unwrap()).unwrap();
         assert_eq!(ceremony.close(), Err(CeremonyRefusal::TooFew { left: 1, needed: 2 }));

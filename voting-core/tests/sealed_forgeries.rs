@@ -30,7 +30,7 @@ struct Scene {
     neighbours: [Ballot; 2],
 }
 
-/// Two contests of one form with a blank option, one of scores.
+/// Two contests of the same form with a blank option, and one score contest.
 fn scene() -> &'static Scene {
     static SCENE: OnceLock<Scene> = OnceLock::new();
     SCENE.get_or_init(|| {
@@ -62,7 +62,7 @@ fn refused(forged: &Ballot, code: &str) -> BallotRefusal {
     alone
 }
 
-/// The same ballot with a change.
+/// Returns a modified copy of the valid ballot.
 fn with(change: impl FnOnce(&mut Ballot)) -> Ballot {
     let mut forged = scene().ballot.clone();
     change(&mut forged);
@@ -74,7 +74,7 @@ fn next(point: &Point) -> Point {
     encode(&(decode(point) + G))
 }
 
-/// Every proof of the ballot with the part it is about.
+/// Lists the ballot's proofs by contest and part.
 fn proofs() -> Vec<(u16, Part)> {
     (0..scene().ballot.selections.len())
         .flat_map(|contest| {
@@ -159,7 +159,7 @@ fn every_ciphertext_counts() {
             let ciphertext = selection.options[option].ciphertext;
             let expected = BallotRefusal::Proof { contest: contest as u16, part: Part::Option(option as u16) };
             assert_eq!(refused(&forge(Some(next(&ciphertext.alpha)), None), "sealed_range"), expected);
-            // One vote more.
+            // Add one vote to the ciphertext.
             assert_eq!(refused(&forge(None, Some(next(&ciphertext.beta))), "sealed_range"), expected);
             for (bad, code) in [(IDENTITY, "sealed_identity"), (NOT_CANONICAL, "sealed_point")] {
                 for forged in [forge(Some(bad), None), forge(None, Some(bad))] {
@@ -192,7 +192,7 @@ fn no_ballot_serves_another_election() {
     assert_eq!((ballot.context, verifier.context()), (seal.hash().context(), seal.hash().context()));
     assert_eq!(refused(&with(|forged| forged.context.0[0] ^= 1), "sealed_election"), BallotRefusal::Election);
     assert_eq!(refused(&with(|forged| forged.context = seal.election.context), "sealed_election"), BallotRefusal::Election);
-    // Whatever is different about the other election, the proofs do not fit it.
+    // Any difference in the election invalidates the proofs.
     let other = |change: &dyn Fn(&mut SealedElection)| {
         let mut election = seal.election.clone();
         change(&mut election);
@@ -280,7 +280,7 @@ fn an_opening_opens_its_ballot_only() {
 
 #[test]
 fn an_opened_ballot_must_hold_a_choice() {
-    // A voter encrypts what the contest does not allow. It opens, and is still no choice.
+    // A voter encrypts a value that the contest forbids. The opening matches, but gives no valid selection.
     let Scene { seal, verifier, ballot, .. } = scene();
     let place = RangeStatement { key: &seal.election.key, ballot: SealedHash([0; 64]), contest: 0, option: 0, high: 1 };
     let opened = |values: [u16; 3]| {
@@ -348,7 +348,7 @@ fn what_is_out_of_range_cannot_be_proved() {
         refused(&with(|forged| forged.contest_mut(2).options[0] = place.simulate_all(m, &mut draws)), "sealed_range");
         refused(&with(|forged| forged.contest_mut(2).options[0] = place.simulate_all_but_one(m, &mut draws)), "sealed_range");
     }
-    // In range, but the marks are two where one is allowed.
+    // Each option is in range, but the ballot has two marks and only one is allowed.
     let place = RangeStatement { contest: 0, high: 1, ..place };
     let refusal = refused(&with(|forged| forged.contest_mut(0).options[0] = place.prove(1, &mut draws)), "sealed_limit");
     assert_eq!(refusal, BallotRefusal::Proof { contest: 0, part: Part::Limit });
@@ -397,7 +397,7 @@ fn a_copied_ballot_is_seen_before() {
     let first = ballot.contest(0).options[0].ciphertext.alpha;
     assert_eq!((seen.find(ballot), seen.find(&neighbours[0])), (Some(first), None));
     assert_eq!(seen.insert(ballot), Err(first));
-    // One ciphertext of it, masked by another value, in a ballot that is otherwise new.
+    // A new ballot reuses the `alpha` of one ciphertext with a different `beta`.
     let mut copy = neighbours[0].clone();
     copy.contest_mut(1).options[0].ciphertext = ballot.contest(0).options[0].ciphertext;
     copy.contest_mut(1).options[0].ciphertext.beta = next(&copy.contest(1).options[0].ciphertext.beta);
@@ -412,7 +412,7 @@ fn a_copied_ballot_is_seen_before() {
     twice.contest_mut(1).options[0].ciphertext = twice.contest(0).options[0].ciphertext;
     assert_eq!(seen.find(&twice), Some(twice.contest(0).options[0].ciphertext.alpha));
     assert!(seen.insert(&twice).is_err());
-    // Answers in clear have no ciphertexts.
+    // Unencrypted selections have no ciphertexts.
     twice.selections.fill(Selection::Blank);
     assert_eq!((seen.find(&twice), seen.insert(&twice)), (None, Ok(())));
 }

@@ -43,7 +43,7 @@ fn export(sealed: &SealedChain) -> Vec<u8> {
     writer.finish(&sealed.chain.state).unwrap()
 }
 
-/// Twelve voters, one of whom votes twice and one tests the seal; trustee 2 is absent and trustee 4 cheats.
+/// Twelve voters: one votes twice and one challenges a ballot. Trustee 2 is absent and trustee 4 cheats.
 fn counted() -> (SealedChain, BallotHash) {
     let mut sealed = SealedChain::open(&questions(), 3, 5, 12).unwrap();
     let ballots: Vec<_> = (0..12).map(|n| sealed.cast(n, 1, &says((n % 3) as u16, &[(n % 2) as u16], (n % 4) as u16))).collect();
@@ -154,7 +154,7 @@ fn forged_ballots_are_refused_by_every_authority() {
     ];
     for (entry, expected) in forgeries {
         assert_eq!(code(sealed.chain.append(std::slice::from_ref(&entry))), expected);
-        // The same when the proofs were looked at ahead of time, alone or among others.
+        // The result is the same if the proofs are verified in advance, singly or in a batch.
         let verified = |entry: &Entry| VerifiedEntry::verify(entry.to_bytes(), sealed.chain.chain()).unwrap();
         let seal = sealed.sealed().seal().unwrap();
         let honest = Entry::Cast(good(&sealed, 2));
@@ -163,7 +163,7 @@ fn forged_ballots_are_refused_by_every_authority() {
         assert!(sealed.election().check_entry(&batch[0]).is_ok() && sealed.election().check_entry(&batch[2]).is_ok());
         assert_eq!(code(sealed.election().check_entry(&batch[1])), expected);
     }
-    // Someone else's ciphertexts under one's own name.
+    // A voter signs another voter's ciphertexts.
     let copied = Ballot { voter: key(1).public(), ..signed.ballot.clone() }.sign(&key(1));
     assert_eq!(code(sealed.chain.append(&[Entry::Cast(copied.clone())])), "sealed_range");
     sealed.chain.append(&[Entry::Cast(signed.clone())]).unwrap();
@@ -193,16 +193,16 @@ fn a_ballot_that_was_opened_is_void() {
     assert_eq!(verifier.verifier().open(&ballot, &opening).unwrap(), chosen);
     let challenge =
         |ballot: &Ballot, by: u64| Entry::challenge(Challenge { ballot: ballot.clone(), opening: opening.clone() }, &key(by));
-    // Signed by another than the voter.
+    // The challenge is not signed by the voter.
     assert!(VerifiedEntry::verify(challenge(&ballot, 1).to_bytes(), sealed.chain.chain()).is_err());
-    // An opening that lies.
+    // A false opening.
     let mut lie = Challenge { ballot: ballot.clone(), opening: opening.clone() };
     lie.opening.contests[0].swap(0, 1);
     assert_eq!(code(sealed.chain.append(&[Entry::challenge(lie, &key(0))])), "sealed_opening");
     sealed.chain.append(&[challenge(&ballot, 0)]).unwrap();
     assert_eq!(code(sealed.chain.append(&[challenge(&ballot, 0)])), "duplicate_ballot");
     assert_eq!(code(sealed.chain.append(&[Entry::Cast(ballot.clone().sign(&key(0)))])), "ballot_voided");
-    // One of its ciphertexts in another ballot.
+    // Another ballot reuses a ciphertext of the challenged one.
     let mut mixed = sealed.prepare(0, 1, &says(0, &[], 0)).challenge().0;
     mixed.selections[0] = ballot.selections[0].clone();
     assert_eq!(code(sealed.chain.append(&[Entry::Cast(mixed.sign(&key(0)))])), "ciphertext_seen");
@@ -212,7 +212,7 @@ fn a_ballot_that_was_opened_is_void() {
     sealed.chain.append(&[Entry::Cast(cast.clone().sign(&key(1)))]).unwrap();
     let late = Entry::challenge(Challenge { ballot: cast, opening }, &key(1));
     assert_eq!(code(sealed.chain.append(&[late])), "ciphertext_seen");
-    // The voter still votes, and may test the seal only so often.
+    // The voter can still vote, but the number of challenges is limited.
     let vote = sealed.cast(0, 1, &chosen[..1].iter().cloned().chain(says(1, &[0], 0).into_iter().skip(1)).collect::<Vec<_>>());
     sealed.chain.append(&[vote]).unwrap();
     for number in 1..=u32::from(MAX_CHALLENGES) {
@@ -236,7 +236,7 @@ fn trustees_act_in_their_turn_and_for_themselves() {
     let commit = |sealed: &SealedChain, index: u16| {
         honest_message(sealed.sealed().ceremony(), &sealed.dealers[usize::from(index) - 1]).unwrap()
     };
-    // Under another trustee's name, or as nobody.
+    // A step sent as another trustee, or as an unknown one.
     let foreign = sealed.trustee(2, TrusteeStep::Ceremony(Box::new(commit(&sealed, 1))));
     assert_eq!(code(sealed.chain.append(&[foreign])), "not_a_trustee");
     let outsider = key(77);
@@ -260,7 +260,7 @@ fn trustees_act_in_their_turn_and_for_themselves() {
     assert_eq!(sealed.sealed().ceremony_phase(), CeremonyPhase::Reveal);
     let close = sealed.chain.act(sealed.id, Act::CloseCeremonyPhase);
     assert_eq!(code(sealed.chain.append(&[close])), "ceremony_too_few");
-    // A reveal that is not what was committed to.
+    // The reveal does not match the commitment.
     let mut lie = commit(&sealed, 1).message;
     if let Step::Reveal { coefficients, .. } = &mut lie.step {
         coefficients.swap(0, 1);
@@ -282,7 +282,7 @@ fn trustees_act_in_their_turn_and_for_themselves() {
     sealed.advance(Phase::Closed).unwrap();
     let tally = sealed.chain.act(sealed.id, Act::Tally { report: voting_core::Digest([1; 32]) });
     assert_eq!(code(sealed.chain.append(&[tally])), "not_decrypted");
-    // A part made for other sums, and one in another's name.
+    // A partial decryption of other sums, and one sent as another trustee.
     let mut part = sealed.part(1);
     part.aggregate.0[0] ^= 1;
     let entry = sealed.trustee(1, TrusteeStep::Decrypt(part));
@@ -310,7 +310,7 @@ fn a_changed_definition_needs_a_new_ceremony() {
         let entry = sealed.chain.act(sealed.id, act);
         sealed.chain.append(&[entry]).unwrap();
     }
-    // Even with the same definition nothing of the first attempt is of use.
+    // Messages of the first attempt are refused, even with the same definition.
     assert_eq!(code(sealed.chain.append(&[old])), "ceremony_other");
 }
 
@@ -447,7 +447,7 @@ fn open_elections_know_nothing_of_seals() {
 fn a_bundle_with_a_lie_about_sealed_ballots_names_the_check() {
     let (sealed, _) = counted();
     let failure = |lie: &dyn Fn(&mut Vec<Entry>)| {
-        // The whole chain once more, made by a quorum that lies.
+        // A dishonest quorum rebuilds the whole chain.
         let mut chain = TestChain::new(4);
         for finalized in &sealed.chain.blocks {
             let mut entries: Vec<_> =

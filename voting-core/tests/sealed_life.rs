@@ -91,11 +91,11 @@ fn three_of_five_trustees_open_what_five_hundred_voters_sealed() {
     assert_eq!(decryption.refused, [cheated]);
     assert_eq!(verify_partial(&aggregate, &parts[2], &seal.outcome.trustees[3]), Err(cheated));
 
-    // One too few.
+    // One partial decryption fewer than the threshold.
     let error = combine(&parts[..3]).unwrap_err();
     assert_eq!(error, DecryptionError::TooFew { valid: 2, needed: 3, refused: vec![cheated] });
 
-    // A sum of too few ballots stays closed.
+    // A sum of too few ballots is not decrypted.
     let too_few = DecryptionError::GroupSize { ballots: 500, min: 501 };
     assert_eq!(seal.shares[0].decrypt(&aggregate, 501, &mut rng), Err(too_few));
 }

@@ -308,7 +308,7 @@ fn the_largest_ballots_fit_an_entry_even_when_they_are_opened() {
     fits(&|n| one(SealedContest::marks(n, 1, 1, true)), Selection::Marks(vec![0]), 54_000);
     fits(&|n| one(SealedContest::scores(n, 100, false)), Selection::Scores(vec![(0, 100)]), 40_000);
     fits(&|n| Some(vec![SealedContest::marks(n, 0, n, true).ok()?; 50]), Selection::Blank, 40_000);
-    // Options that have withdrawn have the shortest proofs, and still an opening.
+    // Withdrawn options have the shortest proofs, but still need an opening.
     let most_opened = |n: u16| one(SealedContest::marks(n, 0, n, false).and_then(|contest| contest.without((1..n).collect())));
     fits(&most_opened, Selection::Marks(vec![0]), 54_000);
 }

@@ -154,7 +154,7 @@ fn cases() -> Vec<Case> {
             let said = says(&sealed, 1);
             let entry = sealed.trustee(1, said.clone());
             sealed.chain.append(&[entry]).unwrap();
-            // Another commitment of the same trustee, or the same entry would be on record.
+            // Use a different commitment: the identical entry is already recorded.
             let TrusteeStep::Ceremony(message) = said else { panic!("a step of the ceremony") };
             let mut other = message.message;
             other.step = Step::Commit(voting_core::sealed::SealedHash([7; 64]));
@@ -196,12 +196,12 @@ fn cases() -> Vec<Case> {
             let secrecy = Secrecy::Sealed(trustees(2, 3, 4));
             SealedChain::ready(TestChain::new(4), &ElectionDefinition { secrecy, ..question() }, 3).unwrap_err()
         }),
-        // Fewer points to give, or open ballots, would leave room for it.
+        // A lower maximum score or unencrypted ballots would allow this weight.
         case!(Refusal::SealedWeight { .. }, "sealed_weight", permanent: false, || {
             let sealed = ready();
             refused(&sealed, &sealed.chain.certification(sealed.id, std::iter::once((pseudonym(0), MAX_TOTAL + 1, 0))))
         }),
-        // Known before the first voter comes.
+        // The roll's declared weight is refused before any voter is certified.
         case!(Refusal::SealedWeight { .. }, "sealed_weight", permanent: false, || {
             let sealed = ready();
             refused(&sealed, &sealed.chain.act(sealed.id, Act::WeighRoll { size: 5, weight: MAX_TOTAL + 1 }))
@@ -258,7 +258,7 @@ fn cases() -> Vec<Case> {
         }),
         case!(Refusal::Part(PartialRefusal::UnknownTrustee { trustee: 3 }), "sealed_decryption_trustee", permanent: true, || {
             let mut sealed = ready();
-            // Trustee 3 does not come to the ceremony.
+            // Trustee 3 is absent from the ceremony.
             for index in [1, 2] {
                 let entry = sealed.trustee(index, says(&sealed, index));
                 sealed.chain.append(&[entry]).unwrap();
@@ -344,7 +344,7 @@ fn what_only_came_too_early_is_accepted_later() {
     accepted_after(&mut sealed, close, "ceremony_too_few", &commits);
     assert_eq!(sealed.sealed().ceremony_phase(), CeremonyPhase::Reveal);
 
-    // A trustee of the next definition commits before that one is there.
+    // A trustee commits before the definition that names it is recorded.
     let mut sealed = ready();
     let mut next = trustees(2, 3, 1);
     next.trustees.reverse();
@@ -367,7 +367,7 @@ fn what_only_came_too_early_is_accepted_later() {
     let early = sealed.trustee(3, TrusteeStep::Ceremony(Box::new(dealer.commit())));
     accepted_after(&mut sealed, early, "not_a_trustee", &redefined);
 
-    // More weight than scores up to 3 leave room for, and then there are no scores.
+    // The weight is too large for scores up to 3, until a new definition removes the scores.
     let scores = voting_core::election::Contest {
         max_score: 3,
         ..voting_core::election::Contest::new("How good?", voting_core::election::CountMethodId::Score, ["Tea"])

@@ -63,7 +63,7 @@ fn committed() -> Value {
     serde_json::from_slice(&std::fs::read(path()).unwrap()).unwrap()
 }
 
-/// The rules of a contest as they stand in the file.
+/// A contest's rules, as stored in the vector file.
 #[derive(Clone)]
 struct Shape {
     scores: bool,
@@ -172,8 +172,11 @@ fn hashes() -> Vec<Value> {
     ]
 }
 
-/// A ceremony without incident; one where trustee 1 deals badly to 2 and opens, trustee 3 commits and is silent, 4 is absent; one of
-/// dealers who draw everything from the key that they sign with.
+/// Three ceremonies:
+///
+/// * one without faults;
+/// * one where trustee 1 deals a bad share to 2 and then opens it, 3 stops after committing, and 4 is absent;
+/// * one whose dealers derive all randomness from their signing keys.
 fn ceremonies() -> Vec<Value> {
     let mut draws = Draws::new("dealers 1");
     let drawn: Vec<[u8; 32]> = (0..4).map(|_| draws.bytes::<32>()).collect();
@@ -387,7 +390,7 @@ fn decryption() -> Value {
 fn election_proof() -> Value {
     let election = definition(6, &["Ada", "Bob"]);
     let mut sealed = SealedChain::open(&election, 2, 3, 3).unwrap();
-    // Another election beside it, so that there is a path.
+    // Add a second election, so that the Merkle path is not empty.
     let other = definition(9, &["Cyd"]);
     let entry = sealed.chain.act(other.id, Act::Define(other.clone()));
     sealed.chain.append(&[entry]).unwrap();
@@ -461,7 +464,7 @@ fn every_byte_is_pinned() {
     assert_eq!(pinned.len(), made().len(), "vectors missing or too many");
 }
 
-/// The proof holds for the network that it is of, and the context is that of the election described.
+/// Checks that the proof is valid for its network, and that the context matches the described election.
 fn proved(vector: &Value) {
     let genesis = Genesis::from_canonical(&unhex(&vector["genesis"])).unwrap();
     let epochs = Epochs::founded(&genesis, PartitionId(0)).unwrap();

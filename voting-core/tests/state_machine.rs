@@ -36,7 +36,7 @@ struct Case {
     code: &'static str,
     permanent: bool,
     matches: fn(&Refusal) -> bool,
-    /// Prepares a ledger and gives the entry that it then refuses.
+    /// Prepares a ledger, and returns the entry that it must refuse.
     provoke: fn(&mut Ledger) -> Entry,
 }
 
@@ -63,7 +63,7 @@ fn id() -> ElectionId {
     election().id
 }
 
-/// The election, its contest counted by another method with the limits usual for it.
+/// Returns the test election with another count method and that method's default limits.
 fn counted_by(method: CountMethodId) -> ElectionDefinition {
     with_contest(|contest| *contest = Contest::new("Which?", method, ["Ada", "Bob", "Cyd"]))
 }
@@ -74,12 +74,12 @@ fn with_contest(change: impl FnOnce(&mut Contest)) -> ElectionDefinition {
     election
 }
 
-/// Two voters of four certified.
+/// Advances the election to `phase`, with two of four voters certified.
 fn bring(ledger: &mut Ledger, election: &ElectionDefinition, phase: Phase) {
     ledger.bring(election, phase, 4, 2).expect("an election by the rules");
 }
 
-/// An open election by the given rules, and voter 0's first ballot in it.
+/// Opens the election, and returns voter 0's first ballot.
 fn open_and_cast(ledger: &mut Ledger, election: &ElectionDefinition, selections: &[Selection]) -> Entry {
     bring(ledger, election, Phase::Open);
     ledger.cast(election, 0, 1, selections)
@@ -116,7 +116,7 @@ fn cases() -> Vec<Case> {
             bring(l, &election(), Phase::Open);
             l.act_by(&l.registrar, id(), 5, Act::Advance { to: Phase::Closed })
         }),
-        // Two officers acted at once: this one lost, and may look again and repeat it under the next number.
+        // Two officers acted concurrently. The loser may reread the state and retry with the next sequence number.
         case!(ActSequence {}, "act_sequence", permanent: true, |l| {
             bring(l, &election(), Phase::Draft);
             l.act_by(&l.officers[1], id(), 2, Act::SetRoll { size: 9 })
@@ -189,7 +189,7 @@ fn cases() -> Vec<Case> {
             bring(l, &with_contest(|contest| contest.withdrawn = vec![0, 2]), Phase::Closed);
             withdraw(l, 0, 1)
         }),
-        // Ballots have to name two, as long as any come.
+        // Ballots need two marks, so two options must remain while voting is open.
         case!(TooFewStand { standing: 1, needed: 2, .. }, "too_few_stand", permanent: true, |l| {
             bring(l, &with_contest(|contest| (contest.min, contest.max, contest.withdrawn) = (2, 2, vec![0])), Phase::Open);
             withdraw(l, 0, 1)
@@ -231,7 +231,7 @@ fn cases() -> Vec<Case> {
             bring(l, &election(), Phase::Open);
             l.replace_key(id(), 0, 70)
         }),
-        // More may be stated later.
+        // Not permanent: a later act may declare a larger weight.
         case!(RollOutweighed {}, "roll_outweighed", permanent: false, |l| {
             bring(l, &election(), Phase::Scheduled);
             l.apply(l.act(id(), Act::WeighRoll { size: 4, weight: 5 })).expect("one more than there are");
@@ -391,7 +391,7 @@ fn cases() -> Vec<Case> {
         case!(Ballot(BallotError::Selection { reason: SelectionError::Sealed, .. }), "sealed_ballot", permanent: false, |l| {
             open_and_cast(l, &election(), &[Selection::Sealed(SealedSelection { options: Vec::new(), limit: None })])
         }),
-        // No marks are not a blank: one meaning, one encoding.
+        // An empty list of marks is refused, so that a blank has only one encoding.
         case!(
             Ballot(BallotError::Selection { reason: SelectionError::Undervote { marks: 0, min: 1 }, .. }), "undervote", permanent: false,
             |l| open_and_cast(l, &election(), &[Selection::Marks(vec![])])
@@ -460,8 +460,7 @@ const APART: [&str; 10] = [
     "Tally",             // cannot be provoked at all
 ];
 
-/// The names of an enum's variants, read from its source: it is `non_exhaustive`, so no `match` out here
-/// would complain of a missing one.
+/// Reads an enum's variant names from its source. The enum is `non_exhaustive`, so a `match` cannot detect a missing one.
 fn variants<'a>(source: &'a str, name: &str) -> BTreeSet<&'a str> {
     let (_, body) = source.split_once(&format!("pub enum {name} {{\n")).expect("the enum is in this file");
     let (body, _) = body.split_once("\n}").expect("it ends");
@@ -537,7 +536,7 @@ fn a_count_is_stated_in_a_later_block_than_the_close() {
     let mut ledger = Ledger::new();
     bring(&mut ledger, &election(), Phase::Open);
     let close = ledger.act(id(), Act::Advance { to: Phase::Closed });
-    // The digest is right already: only the lot's seed, the hash of this very block, cannot be known.
+    // The digest is correct, but the seed of the lot is this block's own hash, which is not known yet.
     let mut after = ledger.clone();
     after.apply(close.clone()).expect("closed");
     let report = after.report(id()).digest();
@@ -556,7 +555,7 @@ fn a_chain_holds_so_many_elections_and_no_more() {
     let ledger = Ledger::new();
     let officer = ledger.officers[0].public();
     let template = definition(1, &["Yes"]);
-    // Signatures are not what this is about: 100,000 of them would take a while.
+    // Skip the signatures: they are irrelevant here, and 100,000 would be slow.
     let define = |number: usize| {
         let mut id = [0; 16];
         id[..8].copy_from_slice(&(number as u64).to_be_bytes());
@@ -584,8 +583,8 @@ fn a_chain_holds_so_many_elections_and_no_more() {
     assert_ne!(draft.finish().root(), root);
 }
 
-/// Every voter that a roll can name would have to be certified in some 22 million entries, all of the
-/// largest weight, before a sum overflows; the arm exists because the state machine panics nowhere.
+/// An overflow would need the largest possible roll, certified in about 22 million entries at the maximum weight. The refusal
+/// exists because the state machine must never panic.
 #[test]
 fn an_overflow_is_out_of_reach_and_still_has_its_code() {
     const VOTERS_TO_OVERFLOW: u64 = u64::MAX / MAX_WEIGHT;
@@ -703,7 +702,7 @@ fn every_rule_of_a_definition_is_named_when_broken() {
             option.description = "x".repeat(4_000);
         }
     });
-    // Ranges and limits are proved option by option, which takes room.
+    // Every option needs a range proof, so many options make a sealed ballot too large.
     let many = with_contest(|contest| *contest = Contest::new("Who?", CountMethodId::Approval, (0..150).map(|n| n.to_string())));
     let secrecy = Secrecy::Sealed(trustees(2, 3, 1));
     assert_eq!(ElectionDefinition { secrecy: secrecy.clone(), ..election() }.check(), Ok(()));
@@ -711,9 +710,9 @@ fn every_rule_of_a_definition_is_named_when_broken() {
     let description = "x".repeat(2_000);
     check("TooLong", ElectionDefinition { contests: vec![wordy.contests[0].clone(); 5], description, ..wordy });
     let mut seen: BTreeSet<&str> = seen.iter().map(String::as_str).collect();
-    seen.insert("Unreachable"); // refused before it comes to a ledger: see motions.rs
+    seen.insert("Unreachable"); // refused before it reaches a ledger: see motions.rs
     assert_eq!(seen, variants(include_str!("../src/election.rs"), "DefinitionError"));
-    // And the times that RFC 3339 cannot write.
+    // Times that RFC 3339 cannot represent.
     let late = Timestamp::MAX.saturating_add(Duration::from_secs(1));
     assert_eq!(late, Timestamp::MAX, "no later time can be made");
     assert!(matches!(
@@ -755,7 +754,7 @@ fn entries_are_refused_without_a_look_at_the_state() {
     for entry in [&act, &certify] {
         assert_eq!(verify(entry.to_canonical(), elsewhere).expect_err("elsewhere").code(), "wrong_chain");
     }
-    // Signed by someone else than the officer, registrar or voter named in it.
+    // The signer is not the officer, registrar or voter that the entry names.
     let Entry::Cast(signed) = &cast else { unreachable!("cast above") };
     let named = signed.ballot.clone();
     let stolen = Entry::Cast(Ballot { sequence: 2, ..named }.sign(&key(1)));
@@ -768,7 +767,7 @@ fn a_second_signature_makes_no_second_ballot() {
     let entry = open_and_cast(&mut ledger, &election(), &[marks(&[0])]);
     ledger.apply(entry.clone()).expect("the first ballot");
     let Entry::Cast(mut signed) = entry.clone() else { unreachable!("cast above") };
-    // A voter can make any number of signatures; how is of no importance here.
+    // A voter can produce many valid signatures for one ballot. A fake one simulates that.
     signed.signature = Signature([1; 64]);
     let again = Entry::Cast(signed);
     assert_ne!(again.to_bytes().hash(), entry.to_bytes().hash(), "another entry");

@@ -86,7 +86,7 @@ fn array<const N: usize>(value: &Value) -> [u8; N] {
     unhex(value).try_into().unwrap()
 }
 
-/// A value of a canonical type: its bytes, its digest, and itself as JSON.
+/// Builds a value's vector: its canonical bytes, digest and JSON form.
 fn vector<T: Canonical + Serialize>(name: &str, value: &T) -> Value {
     vector_of(name, value, serde_json::to_value(value).unwrap())
 }
@@ -396,7 +396,7 @@ fn merkle_trees() {
     pinned("merkle.json", &Value::Array(all));
 }
 
-/// The summary of an election in bytes, put together by hand from the specification and the entries.
+/// Encodes an election's summary from its entries, following the specification instead of using the library.
 fn summary_by_hand(id: ElectionId) -> Vec<u8> {
     let state = world().chain.state.election(id).unwrap();
     let log = entries()

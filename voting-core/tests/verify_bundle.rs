@@ -293,7 +293,7 @@ fn the_file_is_whole_and_nothing_else() {
     assert_eq!(failed_check(&longer, &Options::default()), Some("format"));
 }
 
-/// A block that a colluding quorum certifies without asking the rules, put at the end of an open election.
+/// Appends a rule-breaking block, certified by a colluding quorum, and asserts which check fails.
 #[track_caller]
 fn collusion(expected: &str, entries: impl FnOnce(&TestChain, &ElectionDefinition) -> Vec<EntryBytes>, closed: bool) {
     let mut chain = TestChain::new(4);

@@ -73,7 +73,7 @@ fn every_method_counts_as_if_the_name_had_been_struck_out_of_the_ballots() {
         let said = if method.form() == BallotForm::Scores { 10 } else { 5 };
         assert_eq!(open.options[2].votes, said, "{method}: what ballots say is told all the same");
 
-        // A voter whose ballot has one mark or score, for her, would have left it blank.
+        // A ballot whose only mark or score is for Ada is equivalent to a blank.
         let ranked = method.form() == BallotForm::Ranking;
         let voters: Vec<&[u16]> =
             voters.iter().zip(&struck).map(|(all, left)| if ranked || all[0] != ADA { left.as_slice() } else { &[] }).collect();
@@ -104,7 +104,7 @@ fn a_majority_is_of_the_ballots_that_name_somebody_who_stands() {
     let nobody = counted(&asked(Contest { thresholds: Thresholds::default(), ..rules.clone() }), &[&[]], None);
     assert_eq!(nobody.decision(), Decision::NoVotes);
 
-    // Only sums are known of several marks: nobody can tell who named nobody else.
+    // With several marks per ballot, the sums do not show which ballots marked only Ada.
     let several = asked(Contest { thresholds, ..Contest::new("Who?", CountMethodId::Approval, ["Ada", "Bob", "Cyd"]) });
     let without = counted(&several, &voters, Some((ADA, Phase::Open)));
     assert_eq!((without.decision(), without.verdict.and_then(|verdict| verdict.needed)), (Decision::NoMajority, Some(5)));

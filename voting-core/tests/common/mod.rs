@@ -42,7 +42,7 @@ pub(crate) const REFUSED_IN_SEALED_ELECTIONS: [&str; 17] = [
     "NotDecrypted",
 ];
 
-/// Number of the key of a second officer.
+/// The key number of a second officer.
 const SECOND_OFFICER: u64 = 3_000_000;
 
 /// Key of an authority of [`Ledger::elected`].
@@ -146,12 +146,12 @@ impl Ledger {
         }
     }
 
-    /// One block, a second after the last.
+    /// Applies a block one second after the previous one.
     pub(crate) fn block(&mut self, entries: &[Entry]) -> Result<Vec<EntryEffect>, Refusal> {
         self.block_at(self.state.timestamp().saturating_add(Duration::from_secs(1)), entries)
     }
 
-    /// One block with one entry.
+    /// Applies a block with one entry.
     pub(crate) fn apply(&mut self, entry: Entry) -> Result<EntryEffect, Refusal> {
         self.block(&[entry]).map(|mut applied| applied.remove(0))
     }
@@ -163,7 +163,7 @@ impl Ledger {
         })
     }
 
-    /// The next act on an election.
+    /// Signs the next act on an election.
     pub(crate) fn act(&self, election: ElectionId, act: Act) -> Entry {
         let sequence = self.state.election(election).map_or(0, |election| election.acts().len()) as u32 + 1;
         self.act_by(&self.officers[0], election, sequence, act)
@@ -178,7 +178,7 @@ impl Ledger {
         phases.iter().try_for_each(|to| self.apply(self.act(election, Act::Advance { to: *to })).map(|_| ()))
     }
 
-    /// The registrar certifies voters given by number and weight.
+    /// Signs a certification of voters, each given as (number, weight).
     pub(crate) fn certify(&self, election: ElectionId, voters: impl IntoIterator<Item = (u64, u64)>) -> Entry {
         self.certify_by(
             &self.registrar,
@@ -248,7 +248,7 @@ pub(crate) fn certified(voter: u64, key_number: u64, weight: u64) -> CertifiedVo
     CertifiedVoter { pseudonym: pseudonym(voter), key: key(key_number).public(), weight }
 }
 
-/// Marks in one contest; none for a blank.
+/// Returns a selection with these marks, or a blank if there are none.
 pub(crate) fn marks(options: &[u16]) -> Selection {
     if options.is_empty() { Selection::Blank } else { Selection::Marks(options.to_vec()) }
 }

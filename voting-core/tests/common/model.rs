@@ -23,7 +23,7 @@ pub(crate) struct Model {
     pub(crate) officers: Vec<PublicKey>,
     pub(crate) partition: u16,
     pub(crate) partitions: u16,
-    /// Number of the block being written, its parent's hash and its time.
+    /// The height of the current block. The next fields are its parent's hash and its time.
     pub(crate) height: u64,
     pub(crate) parent: BlockHash,
     pub(crate) now: Timestamp,
@@ -49,7 +49,7 @@ pub(crate) struct ElectionModel {
     pub(crate) keys: Vec<(PublicKey, Pseudonym, u8)>,
     /// Every ballot recorded, in order.
     pub(crate) ballots: Vec<(BallotHash, Ballot)>,
-    /// The block of the close, and once it is known its hash.
+    /// The height of the closing block, and its hash once known.
     pub(crate) closed: Option<(u64, Option<BlockHash>)>,
     pub(crate) reason: Option<String>,
     pub(crate) report: Option<ElectionReport>,
@@ -323,7 +323,7 @@ impl ElectionModel {
         now.ok_or(if self.key(key).is_some() { "key_replaced" } else { "key_not_certified" })
     }
 
-    /// Whether a ballot is by this voter, with whatever key.
+    /// Whether this voter cast the ballot, with a current or former key.
     fn is_of(&self, ballot: &Ballot, voter: &CertifiedVoter) -> bool {
         self.key(&ballot.voter).is_some_and(|(_, pseudonym, _)| *pseudonym == voter.pseudonym)
     }
@@ -419,7 +419,7 @@ impl ElectionModel {
         if asked.options.len() - gone < needed { Err("too_few_stand") } else { Ok(()) }
     }
 
-    /// The report, once the hash that draws the lots is known.
+    /// Returns the report, once the block hash that seeds the lots is known.
     pub(crate) fn count(&self) -> Option<ElectionReport> {
         let (_, hash) = self.closed?;
         Some(recount(&self.rules(), &self.counted_ballots(), Digest(hash?.0)))
@@ -430,12 +430,12 @@ fn weights(voters: &[CertifiedVoter]) -> u64 {
     voters.iter().map(|voter| voter.weight).sum()
 }
 
-/// SHA-256 over a tag with its length, and parts.
+/// SHA-256 over a length-prefixed tag and the parts.
 fn sha256(tag: &str, parts: &[&[u8]]) -> [u8; 32] {
     Sha256::digest([&[tag.len() as u8], tag.as_bytes(), &parts.concat()].concat()).into()
 }
 
-/// RFC 6962, section 2.1, of leaves that are hashed already.
+/// Computes the Merkle root of leaf hashes (RFC 6962, section 2.1).
 fn merkle_root(leaves: &[[u8; 32]]) -> [u8; 32] {
     match leaves {
         [] => Sha256::digest([]).into(),

@@ -21,7 +21,7 @@ pub(crate) fn recount(definition: &ElectionDefinition, ballots: &[Counted], seed
     ElectionReport { election: definition.id, seed, contests: definition.contests.iter().enumerate().map(contest).collect() }
 }
 
-/// Counts one contest, the `at`th of its election.
+/// Counts the contest at index `at` of its election.
 pub(crate) fn recount_contest(contest: &Contest, ballots: &[(&Selection, u64)], seed: Digest, at: u16) -> ContestReport {
     let marks_of = |selection: &Selection| match selection {
         Selection::Marks(marks) => marks.clone(),
@@ -73,7 +73,7 @@ pub(crate) fn recount_contest(contest: &Contest, ballots: &[(&Selection, u64)], 
     }
 }
 
-/// Rank in the lot: SHA-256 over the tag with its length, the seed, the contest and the option.
+/// An option's sort key in the lot: SHA-256 over the length-prefixed tag, the seed, the contest and the option.
 fn lot(seed: Digest, contest: u16, option: u16) -> [u8; 32] {
     const TAG: &str = "voting/lot/v1";
     let parts = [&[TAG.len() as u8], TAG.as_bytes(), &seed.0, &contest.to_le_bytes(), &option.to_le_bytes()];

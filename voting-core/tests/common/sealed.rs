@@ -88,7 +88,7 @@ impl RangeStatement<'_> {
         Ciphertext { alpha: encode(&(r * G)), beta: encode(&beta) }
     }
 
-    /// An honest proof that m is in {0..high}, as the textbook makes it.
+    /// Returns an honest textbook proof that m is in {0..high}.
     pub(crate) fn prove(&self, m: u16, draws: &mut Draws) -> SealedOption {
         let (r, k) = (draw(draws), decode(self.key));
         let ciphertext = self.encrypt(m, &r);

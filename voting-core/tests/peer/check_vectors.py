@@ -3,7 +3,7 @@
 
     check_vectors.py DIRECTORY
 
-Exits with 1 and a trace at the first vector that is not what the specification says.
+Exits with 1 and a trace at the first vector that violates the specification.
 """
 
 import json
@@ -34,7 +34,7 @@ unhex = bytes.fromhex
 
 
 def proof_root(proof, leaf_hash):
-    """Section 6, or None."""
+    """Returns the root of a Merkle proof (section 6), or None if the proof is malformed."""
     if proof["index"] >= proof["size"] or len(proof["hashes"]) > 64:
         return None
     at, last, root = proof["index"], proof["size"] - 1, leaf_hash
@@ -116,7 +116,7 @@ def check_state(vector, root):
 
 
 def check_typed(vector):
-    """The bytes decode, and hash to the digest beside them."""
+    """Checks that a vector's bytes decode and match its digest."""
     kind = TYPES[vector["type"]]
     value = e.decode(kind, unhex(vector["hex"]))
     assert e.digest(kind, value).hex() == vector["digest"]
@@ -124,7 +124,7 @@ def check_typed(vector):
 
 
 def contradict(first, second):
-    """Section 12: two votes that no honest authority makes both."""
+    """Whether two votes contradict each other (section 12)."""
     (kind, said), (other_kind, other) = first["statement"], second["statement"]
     view_of = lambda kind, said: said if kind == "skip" else said["view"]
     if first["authority"] != second["authority"] or view_of(kind, said) != view_of(other_kind, other):
@@ -135,7 +135,7 @@ def contradict(first, second):
 
 
 def check_sealed(vector):
-    """Section 20 as far as hashes and bytes go; nothing is computed on the curve."""
+    """Checks the hashes and encodings of section 20, without curve arithmetic."""
     kind = vector["kind"]
     if kind == "hash":
         made = e.sealed_hash(vector["tag"], *map(unhex, vector["inputs"]))
@@ -188,7 +188,7 @@ def check_sealed(vector):
 
 
 def sealed_context(election):
-    """From what H_E is made of to what ballots name."""
+    """Derives the ballot context from the inputs of H_E."""
     parameters = [e.U16.write(election["parameters"][name]) for name in ("trustees", "threshold")]
     made = e.sealed_hash("voting/sealed-base/v1", e.sealed_hash("voting/sealed-parameters/v1", SUITE, *parameters), unhex(election["context"]))
     bound = [unhex(election[name]) for name in ("key", "ceremony", "roll_root", "authorities")]
@@ -196,7 +196,7 @@ def sealed_context(election):
 
 
 def check_election_proof(vector):
-    """Section 16."""
+    """Checks an election proof (section 16)."""
     epochs = Epochs(e.decode(e.GENESIS, unhex(vector["genesis"])), 0)
     proof = e.decode(e.ELECTION_PROOF, unhex(vector["hex"]))
     summary, headers = proof["summary"], proof["headers"]
@@ -271,7 +271,7 @@ def check_vote(vector):
 
 
 def check_receipt(receipt, epochs):
-    """Section 16 without the ballot."""
+    """Checks a receipt without its ballot (section 16)."""
     headers = receipt["headers"]
     assert 1 <= len(headers) <= 256
     first, last = headers[0], headers[-1]
@@ -289,7 +289,7 @@ def check_receipt(receipt, epochs):
 
 
 def check_motions(definition, act, report):
-    """The report counts these contests for the roll that the act states."""
+    """Checks the report against these contests and the roll that the act declares."""
     kind, roll = check_typed(act)["act"]
     assert (kind, roll["size"], roll["weight"]) == ("weigh roll", report["roll"]["voters"], report["roll"]["weight"])
     said = check_typed(report)

@@ -1,4 +1,4 @@
-"""Every count method a second time: docs/counting.md, and nothing else. Slow and obvious."""
+"""A slow, simple implementation of every count method, written only from docs/counting.md."""
 
 from fractions import Fraction
 
@@ -12,7 +12,7 @@ class Lot:
         self.seed, self.contest, self.decided, self.first = seed, contest, set(), None
 
     def decides(self, tied, elected, totals=None):
-        """Notes that seats depend on the lot from here on, and how things stood: who was elected, and with which totals."""
+        """Records that further seats depend on the lot, with the winners and totals so far."""
         self.decided.update(tied)
         self.first = self.first or (list(elected), totals and list(totals))
 
@@ -118,7 +118,7 @@ def preferences(contest, sums):
 
 
 def undisputed(contest, table):
-    """Whoever beats all others, then whoever beats all others but these, and so on."""
+    """Returns the Condorcet winner, then that of the remaining options, and so on."""
     left, first = standing_of(contest), []
     while len(left) > 0:
         best = [a for a in left if all(table[a, b] > table[b, a] for b in left if b != a)]
@@ -180,7 +180,7 @@ def ranked_pairs(contest, sums, lot):
 
 
 def tie_break(tied, stages, lowest, lot):
-    """By the latest earlier stage in which they differ, then by lot."""
+    """Breaks a tie by the most recent stage in which the options differed, then by lot."""
     left = list(tied)
     for votes in reversed(stages[:-1]):
         best = (min if lowest else max)(votes[option] for option in left)
@@ -340,7 +340,7 @@ METHODS = {
 
 
 def verdict(contest, sums, won, roll):
-    """Takes the seats of those who fall short of what the contest demands."""
+    """Removes the winners that miss the contest's thresholds."""
     voters, roll_weight = roll
     demanded = contest["thresholds"]
     majority, percent = demanded["majority"], demanded["quorum_percent"]
@@ -361,7 +361,7 @@ def verdict(contest, sums, won, roll):
 
 
 def without_lot(contest, order, totals, lot):
-    """How a count ends where ties fail: with those elected before a lot would have decided."""
+    """Returns the outcome if ties fail: only options elected before the first deciding lot win."""
     elected, then = lot.first
     if then is not None:
         totals = [(units, totals[0][1]) for units in then]
@@ -371,7 +371,7 @@ def without_lot(contest, order, totals, lot):
 
 
 def without_withdrawn(contest, sums):
-    """The sums without the votes for who has withdrawn. A ballot that had one vote, for them, is a blank one then."""
+    """Returns the sums without withdrawn options. A single-vote ballot for one of them becomes blank."""
     votes, gone = sums["options"], contest["withdrawn"]
     has_one_mark = contest["method"][0] in ("plurality", "approval", "dhondt", "sainte-lague") and contest["max"] == 1
     emptied = sum(votes[option] for option in gone) if has_one_mark else 0

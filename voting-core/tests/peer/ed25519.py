@@ -39,7 +39,7 @@ def negate(a):
 
 
 def multiply(scalar, point):
-    """Scalars are taken as they are, not mod L: that matters for points of mixed order."""
+    """Multiplies without reducing the scalar mod L, which matters for points of mixed order."""
     result = NEUTRAL
     for bit in bin(scalar)[2:]:
         result = double(result)

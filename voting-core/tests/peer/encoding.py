@@ -210,7 +210,7 @@ def merkle_root(leaves):
 
 
 class Thresholds:
-    """What a contest demands (section 8): four rules in one byte, then the quorum in percent."""
+    """A contest's thresholds (section 8): four rules in one byte, then the quorum in percent."""
 
     def read(self, reader):
         rules, percent = reader.take(2)
@@ -239,7 +239,7 @@ GENESIS = Struct(
     [("network", TEXT), ("founded_at", TIME), ("epoch", EPOCH), ("officers", Vec(NAMED_KEY)), ("partitions", U16)],
     "voting/genesis/v1", 65_536)
 
-# Section 20, as far as bytes go. Before the tables that it is part of.
+# The encodings of section 20. They come first because later tables use them.
 POINT, SCALAR, SEALED_HASH = Fixed(32), Scalar(32), Fixed(64)
 BRANCH = Struct([("a", POINT), ("b", POINT), ("challenge", SCALAR), ("response", SCALAR)])
 SEALED_OPTION = Struct([("alpha", POINT), ("beta", POINT), ("range", Vec(BRANCH))])

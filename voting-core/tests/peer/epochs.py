@@ -1,4 +1,4 @@
-"""Sections 11 and 12 of docs/SPEC.md: which header follows which, certificates, and authorities that hand over to others."""
+"""Sections 11 and 12 of docs/SPEC.md: header chaining, certificates and handovers."""
 
 import ed25519
 from encoding import EPOCH, GENESIS, HEADER, SIGNED_STATEMENT, TAIL_MAX, U16, digest, parts, tagged
@@ -8,7 +8,7 @@ CHANGES_MAX = 1_024
 
 
 class NoHandover(Exception):
-    """A handover that proves nothing."""
+    """An invalid handover."""
 
 
 def preference_follows(child, parent):
@@ -47,7 +47,7 @@ def follows(child, parent):
 
 
 def finalizes(certificate, header, tail):
-    """Whether a certificate speaks of this block, or of the end of its tail."""
+    """Whether a certificate finalizes this block, or the last block of its tail."""
     if tail and header["successor"] is None or len(tail) > TAIL_MAX:
         return False
     for parent, child in zip([header, *tail], tail):
@@ -58,7 +58,7 @@ def finalizes(certificate, header, tail):
 
 
 def certificate_fault(certificate, chain, epoch):
-    """What is wrong with the signatures, or None."""
+    """Returns the reason why the signatures are invalid, or None."""
     signatures = certificate["signatures"]
     authorities = [one["authority"] for one in signatures]
     if not all(a < b for a, b in zip(authorities, authorities[1:])):
@@ -76,7 +76,7 @@ def certificate_fault(certificate, chain, epoch):
 
 
 class Epochs:
-    """The epochs of a chain by their first heights."""
+    """A chain's epochs, each with its first height."""
 
     def __init__(self, genesis, partition):
         if not genesis_is_usable(genesis):

@@ -20,7 +20,7 @@ SKIPPED = 0x7FFF
 
 
 class NotJudged(Exception):
-    """Something that this verifier does not verify, whether or not it holds."""
+    """Input that this verifier does not support. It may or may not be valid."""
 
 
 class Refused(Exception):
@@ -126,7 +126,7 @@ def contest_is_acceptable(contest):
 
 
 def contest_is_winnable(contest):
-    """Each winner takes more than half a vote of every ballot, or two thirds of one."""
+    """Whether ballots have enough votes for every winner to reach the majority: over half, or two thirds."""
     majority, seats, votes = contest["thresholds"]["majority"], contest["seats"], contest["max"]
     if majority == "absolute" and form_of(contest) == "scores":
         return False
@@ -147,7 +147,7 @@ def definition_is_acceptable(definition):
 
 
 def tiers_of(ranking):
-    """The ranks of a ranking, each a list of options; None if it is not the one form of its preferences."""
+    """The ranks of a ranking, each a list of options; None if the ranking is not canonical."""
     tiers = []
     for entry in ranking:
         option, equal = entry & 0x7FFF, entry >= 0x8000
@@ -217,7 +217,7 @@ def empty_tally(definition):
 
 
 def points(kind, said):
-    """What a ballot of weight 1 adds to options, and how many options it names."""
+    """Returns the points per option of a ballot of weight 1, and the number of options that it names."""
     if kind == "marks":
         return [(option, 1) for option in said], len(said)
     if kind == "scores":
@@ -338,7 +338,7 @@ class Election:
         return sum(voter["weight"] for voter in self.voters.values())
 
     def check_roll(self, weight):
-        """Whether the contests can go by a roll."""
+        """Checks that the contests' rules can be applied to this roll."""
         contests = self.definition["contests"]
         if weight is not None:
             if not all(map(contest_is_winnable, contests)):

@@ -45,7 +45,7 @@ def require(condition, check, reason):
 
 
 class Frames:
-    """The frames of a bundle, one after the other."""
+    """Reads the frames of a bundle sequentially."""
 
     def __init__(self, file):
         self.file = file
@@ -71,7 +71,7 @@ class Frames:
         return self.content(OPENING)
 
     def next(self):
-        """A block and False, or the closing and True."""
+        """Returns (block, False), or (closing, True) for the last frame."""
         kind = self.take(1)[0]
         require(kind in (1, 2), "format", f"a frame of kind {kind} cannot stand here")
         content = self.content(BUNDLE_BLOCK if kind == 1 else CLOSING)

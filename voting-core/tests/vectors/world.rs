@@ -33,7 +33,7 @@ pub(crate) struct World {
     pub(crate) chain: TestChain,
     pub(crate) election: ElectionDefinition,
     pub(crate) others: [ElectionDefinition; 2],
-    /// In the order in which they were cast.
+    /// The ballots, in casting order.
     pub(crate) ballots: Vec<SignedBallot>,
     pub(crate) bundle: Vec<u8>,
 }
