@@ -52,7 +52,7 @@ fn main() {
     deaths(seeds);
 }
 
-/// From a leader's death to the next final block.
+/// Measures the time from a leader's crash to the next final block.
 fn deaths(seeds: u64) {
     let Timers { leader_timeout_ms, view_timeout_ms, .. } = Timers::default();
     println!(
@@ -152,7 +152,7 @@ impl Cluster {
         self.queue.extend(to.iter().map(|to| (*to, me, Arc::clone(&message))));
     }
 
-    /// An empty block. Every view yields one here, so that heights are views.
+    /// Builds an empty block. Every view yields one here, so its height equals its view.
     fn block(view: View, parent: Parent) -> Block {
         let header = BlockHeader {
             chain: CHAIN,

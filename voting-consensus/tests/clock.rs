@@ -100,7 +100,7 @@ fn ways_of_different_lengths_cost_half_of_the_difference_and_the_bound_knows() {
 #[test]
 fn half_of_the_messages_may_be_lost() {
     let mut world = world(5, healthy(), 3);
-    world.links.lost_per_mille = 300; // of questions and of answers
+    world.links.lost_per_mille = 300; // applies to both requests and responses
     world.run(5 * MINUTE);
     world.measure();
     world.run(2 * HOUR);
@@ -147,7 +147,7 @@ fn a_master_whose_clock_is_wrong_is_named_and_not_followed() {
             assert!(node.worst_us < 600 * MS, "a{index} was off by {} µs", node.worst_us);
         }
         assert!(world.apart_us <= 20 * MS, "they stay together: {} µs", world.apart_us);
-        // Another takes over.
+        // Another authority becomes the master.
         world.follow(Some(1));
         world.run(HOUR);
         assert!((0..4).all(|index| world.state(index) == ClockState::Synced));
@@ -247,7 +247,7 @@ fn a_new_master_is_moved_to_slowly() {
 fn machines_that_disagree_from_the_start_go_by_the_middle_together() {
     let offsets = [0, 60 * SECOND, -60 * SECOND, 20 * MS];
     let machines = || offsets.map(|offset| Machine { offset, ..Machine::default() }).to_vec();
-    // Nobody knows the true time here, so a bound of a minute is the right one.
+    // No node knows the true time here, so an error bound of a minute is correct.
     let mut world = world(11, machines(), 3);
     world.run(2 * SECOND);
     assert!((0..4).all(|index| world.state(index) == ClockState::Unsynced), "they are given time to agree");
@@ -268,7 +268,7 @@ fn machines_that_disagree_from_the_start_go_by_the_middle_together() {
     world.run(MINUTE);
     assert_eq!(world.state(1), ClockState::Holdover);
     assert!(world.apart_us <= 5 * MS, "{} µs", world.apart_us);
-    // The operator has the machines set right: a quorum agrees, and all are within it.
+    // The operator corrects the machines' clocks. A quorum then agrees, and all nodes converge.
     for index in [1, 2] {
         world.restart(index, Machine::default(), 3);
     }
@@ -328,7 +328,7 @@ fn authorities_that_change_are_compared_anew_and_time_goes_on() {
     let leaves = ClockMembers { me: None, ..stays(0) };
     world.nodes[3].sync.reseat(&leaves, Duration::from_mins(11) + Duration::from_secs(3));
     world.cut.clear();
-    world.run(10 * MINUTE); // all are on their way to the new master meanwhile
+    world.run(10 * MINUTE); // all clocks slew towards the new master meanwhile
     let report = world.report(3);
     assert_eq!(report.state, ClockState::Synced, "{report:#?}");
     assert!(report.sources.iter().all(|source| source.standing != SourceStatus::Own));

@@ -12,14 +12,14 @@ use voting_core::ids::{AuthorityIndex, Height, View};
 
 use crate::peer::{CHAIN, Peer, QUORUM, child, committed, config, finalize, first, notarize, own_statements, skip};
 
-/// The epoch after the peer's: without authority 3.
+/// Returns the next epoch, which omits authority 3.
 fn next_epoch(peer: &Peer) -> Arc<Epoch> {
     let mut epoch = Epoch { number: 1, quorum: 2, ..peer.epoch.as_ref().clone() };
     epoch.authorities.truncate(3);
     Arc::new(epoch)
 }
 
-/// Makes a block the last of its epoch: it has an entry, and names the next.
+/// Makes a block the last of its epoch, by adding an entry and naming the next epoch.
 fn last(mut block: Block, next: &Epoch) -> Block {
     let entry = voting_core::block::EntryBytes::new(vec![1]);
     block.header.payload_root = payload_root(&[entry.hash()]);
@@ -29,7 +29,7 @@ fn last(mut block: Block, next: &Epoch) -> Block {
     block
 }
 
-/// A block above the last one, which changes nothing.
+/// Builds an empty tail block on the epoch's last block.
 fn tail(parent: &Block, view: u64) -> Block {
     let BlockHeader { state_root, successor, .. } = parent.header;
     let mut block = child(parent, view);
@@ -113,7 +113,7 @@ fn votes_of_an_earlier_epoch_bind_nobody_in_the_next() {
     let block = last(first(1), &next);
     peer.hear(0, peer.proposal(0, block.clone(), &[]));
     peer.validated(&block);
-    // View 2 is skipped in the old epoch, which only then comes to its end.
+    // The engine votes to skip view 2 before the old epoch ends.
     peer.hear(2, Message::Certificate(peer.certificate(notarize(&block), &QUORUM)));
     peer.give(Input::BuildFailed { view: View(2) });
     let written: Vec<_> = peer.journal.iter().filter(|record| record.view == View(2)).cloned().collect();
@@ -163,7 +163,7 @@ fn a_tail_is_caught_up_with_like_any_proof() {
     let of_next = certificate_of(&peer, &next, finalize(&after));
     let later = FinalizedBlock::new(after, Some(of_next)).unwrap();
 
-    // A tail that does not lead to the certificate, or from another block.
+    // Invalid tails: one does not reach the certified block, and one starts at another block.
     let cut = FinalizedBlock { tail: Vec::new(), ..ended.clone() };
     let elsewhere = FinalizedBlock { block: before.clone(), ..ended.clone() };
     for wrong in [vec![plain(&before), cut], vec![elsewhere]] {
@@ -193,7 +193,7 @@ fn authorities_of_different_epochs_give_each_other_blocks_and_nothing_else() {
     let known = FinalizedBlock::new(block.clone(), Some(proof)).unwrap();
     assert_eq!(committed(&peer.hear(9, Message::Blocks(vec![known]))), [block.hash()]);
 
-    // And somebody who is behind.
+    // A node outside the epoch is behind.
     let outputs = peer.hear(9, Message::Hello { height: Height(0) });
     let told = |o: &Output| matches!(o, Output::Send { to: AuthorityIndex(9), message: Message::Hello { height: Height(1) } });
     assert!(outputs.iter().any(told), "{outputs:?}");
@@ -259,7 +259,7 @@ fn whoever_states_to_be_further_is_asked_in_turn_also_while_a_block_is_missing()
             _ => None,
         })
     };
-    // A notarized block that everybody else has long forgotten, because they are in the next epoch.
+    // The peers are in the next epoch, and have long discarded this notarized block.
     let outputs = peer.hear(2, Message::Certificate(peer.certificate(notarize(&first(1)), &QUORUM)));
     assert!(outputs.iter().any(|output| matches!(output, Output::Send { message: Message::RequestBlock { .. }, .. })));
     assert_eq!(asked_for_blocks(&outputs), None);

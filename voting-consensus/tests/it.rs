@@ -1,4 +1,4 @@
-//! Every integration test of this crate, as one program: as programs of their own they would take longer to link than to run.
+//! All integration tests in one binary: separate binaries would take longer to link than to run.
 #![allow(clippy::unwrap_used, clippy::print_stdout, reason = "a test may panic, and tells what it saw")]
 
 mod clock;

@@ -26,7 +26,7 @@ fn replaced() -> Peer {
     peer
 }
 
-/// An answer with the certificate that enters the view.
+/// Builds a peer's report of its view, with the certificate that justifies the view.
 fn states(peer: &Peer, who: u16, view: u64, nonce: [u8; 32]) -> Message {
     let entered = (view > 1).then(|| peer.certificate(skip(view - 1), &QUORUM));
     Message::InView { stated: stated(peer, who, view, nonce), entered }
@@ -60,7 +60,7 @@ fn who_has_lost_its_journal_votes_only_beyond_what_it_may_have_voted() {
     let mut peer = replaced();
     assert!(peer.engine.is_learning());
     assert!(asks(&peer.give(Input::Start)));
-    // It follows, and says nothing: no Notarize, no Finalize, no Skip, no proposal.
+    // The engine follows the chain, but sends no vote and no proposal.
     let block = first(1);
     peer.hear(0, peer.proposal(0, block.clone(), &[]));
     assert_eq!(own_statements(&peer.validated(&block), 1), []);
@@ -72,14 +72,14 @@ fn who_has_lost_its_journal_votes_only_beyond_what_it_may_have_voted() {
     let outputs = peer.hear(2, Message::Certificate(peer.certificate(finalize(&block), &QUORUM)));
     assert_eq!(committed(&outputs), [block.hash()]);
 
-    // As long as the answers are too few it asks again.
+    // It repeats the inquiry until it has enough responses.
     assert!(asks(&peer.give(Input::Timer(TimerId::Standstill))));
     peer.hear(0, states(&peer, 0, 2, NONCE));
     peer.hear(2, states(&peer, 2, 3, NONCE));
     assert!(peer.engine.is_learning(), "two others are no quorum");
     peer.hear(3, states(&peer, 3, 2, NONCE));
     assert!(!peer.engine.is_learning());
-    // The highest stated is 3, so it may have voted in view 4.
+    // The highest reported view is 3, so the engine may have voted in view 4.
     for view in [2, 3] {
         let outputs = peer.hear(2, Message::Certificate(peer.certificate(skip(view), &QUORUM)));
         assert_eq!(own_statements(&outputs, 1), []);
@@ -113,7 +113,7 @@ fn a_liar_can_name_no_view_that_the_network_has_not_come_to() {
         peer.hear(who, states(&peer, who, 2, NONCE));
     }
     assert!(peer.engine.is_learning(), "the liar has not answered");
-    // It may still tell the truth.
+    // A later, truthful report from the liar is accepted.
     peer.hear(2, states(&peer, 2, 3, NONCE));
     assert!(!peer.engine.is_learning());
     for view in 1..=4 {

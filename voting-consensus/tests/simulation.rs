@@ -105,7 +105,7 @@ fn hundreds_of_seeds_break_no_rule() {
 #[test]
 fn a_leader_that_dies_is_replaced_within_its_timeouts() {
     let waits: Vec<Duration> = (0..40).map(|seed| failover(seed, 4).expect("a quorum goes on")).collect();
-    // On simulated time: the slowest timer for a view, and the messages of a skip and of a block.
+    // The limit in simulated time: the slowest view timeout, plus the message delays for one skip and one block.
     let limit = Duration::from_millis(u64::from(Timers::default().view_timeout_ms) * 1_060 / 1_000 + 12 * FAILOVER_DELAY_MS);
     assert!(waits.iter().all(|wait| *wait <= limit), "{waits:?}");
     assert!(waits.iter().any(|wait| *wait > limit / 4), "leaders die: {waits:?}");

@@ -26,13 +26,13 @@ impl Rng {
         z ^ (z >> 31)
     }
 
-    /// Both ends included.
+    /// Returns a random number in `low..=high`.
     pub(crate) fn within(&mut self, low: i64, high: i64) -> i64 {
         low + (self.next() % (high - low + 1) as u64) as i64
     }
 }
 
-/// A machine: how its monotonic time runs, and how its clock is wrong. All times are microseconds since the run began.
+/// The faults of a machine's monotonic and wall clocks. All times are microseconds since the start of the run.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Machine {
     /// The constant drift of its monotonic time.
@@ -92,9 +92,9 @@ pub(crate) enum Lie {
 /// How long messages take, and how many are lost.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Links {
-    /// To an authority of a higher number.
+    /// The range of delays to an authority with a higher index.
     pub(crate) up: (i64, i64),
-    /// To one of a lower number.
+    /// The range of delays to an authority with a lower index.
     pub(crate) down: (i64, i64),
     pub(crate) lost_per_mille: i64,
 }
@@ -112,7 +112,7 @@ pub(crate) struct Node {
     pub(crate) alarms: Vec<ClockAlarm>,
     /// The largest error while the clock was usable.
     pub(crate) worst_us: i64,
-    /// Forward steps while it was relied on.
+    /// The number of forward steps while the clock was usable.
     pub(crate) stepped: u32,
 }
 
@@ -198,7 +198,7 @@ impl World {
         node.sync.report(node.machine.monotonic(self.now))
     }
 
-    /// The corrected time of a node against true time.
+    /// Returns a node's corrected time minus the true time.
     pub(crate) fn error_us(&self, index: usize) -> i64 {
         let node = &self.nodes[index];
         node.sync.read(node.machine.monotonic(self.now)).now_us - BEGIN_US - self.now
@@ -261,7 +261,7 @@ impl World {
         }
     }
 
-    /// When a message arrives, if it does.
+    /// Returns a message's arrival time, or `None` if it is lost.
     fn arrival(&mut self, from: usize, to: usize) -> Option<i64> {
         let (low, high) = if from < to { self.links.up } else { self.links.down };
         let takes = self.rng.within(low, high);

@@ -12,7 +12,7 @@ pub(crate) struct BlockName {
 impl BlockName {
     pub(crate) const GENESIS: Self = Self { number: 0, view: 0, parent: 0, parent_view: 0 };
 
-    /// Whether views between its parent's and its own were passed over.
+    /// Whether any view lies between this block and its parent.
     pub(crate) const fn skips(&self) -> bool {
         self.parent_view + 1 < self.view
     }
@@ -46,24 +46,24 @@ impl CompactStatement {
     }
 }
 
-/// One thing that may happen to an honest authority.
+/// An event at an honest authority.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub(crate) enum Step {
     /// The view timer expires.
     Timeout,
-    /// Its host has made the block asked for.
+    /// The host finishes building the requested block.
     Build,
-    /// It is killed, and starts from what is on its disk.
+    /// The authority crashes and recovers from its disk.
     Restart,
-    /// A proposal arrives, by its number.
+    /// The proposal with this number arrives.
     Proposal(u16),
     /// Votes for one statement arrive, by the authorities in the mask, in ascending order with the liar's last.
     Votes { word: CompactStatement, by: u8 },
-    /// Two votes of the liar arrive that contradict each other.
+    /// Two contradictory votes of the liar arrive.
     Exposure(u8),
     /// A certificate arrives.
     Certificate(CompactStatement),
-    /// A single block arrives that it has asked for.
+    /// A requested block arrives.
     Block(BlockName),
     /// Final blocks up to this one arrive, with the certificate of the last.
     Chain(u16),

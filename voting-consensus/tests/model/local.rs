@@ -27,7 +27,7 @@ use super::compact::Step;
 use super::node::{Faults, Local, Machine};
 use super::setup::{QUORUM, Setup};
 
-/// Drops what the future does not depend on.
+/// Removes the parts of a snapshot that cannot affect future behaviour.
 pub(crate) fn canonical(mut snapshot: EngineSnapshot, setup: &Setup, epoch: &Epoch) -> EngineSnapshot {
     let (current, liar) = (snapshot.view, AuthorityIndex(setup.liar));
     snapshot.views.retain(|state| state.view.0 <= setup.views);

@@ -81,7 +81,7 @@ fn the_beginning_of_one_view_vote_by_vote() {
 
 #[test]
 fn a_view_that_is_skipped_and_a_block_above_it() {
-    // A walk at random, of which only the end is of interest.
+    // Walk randomly until the wanted state is found.
     let system = System::new(Setup { liar: 3, ..Setup::SMALL });
     let wanted = HasDiscoveries::AllOf([rules::FINAL_AFTER_SKIP].into());
     let checker = system.checker().finish_when(wanted).spawn_simulation(1, UniformChooser).join();
@@ -91,7 +91,7 @@ fn a_view_that_is_skipped_and_a_block_above_it() {
 
 #[test]
 fn walks_through_four_views() {
-    // Far more states than can be visited: walks at random, each as long as it can be.
+    // There are too many states to visit, so sample them with random walks of maximal length.
     for (liar, policy) in [(0, LeaderPolicy::RoundRobin { term: 1 }), (1, LeaderPolicy::Fixed)] {
         let system = System::new(Setup { liar, policy, views: 4, crashes: 2, ..Setup::SMALL });
         let checker = system.checker().target_state_count(RANDOM_WALK_STATES).spawn_simulation(1, UniformChooser).join();

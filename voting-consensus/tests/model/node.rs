@@ -17,11 +17,11 @@ use super::compact::{BlockName, CompactStatement};
 pub(crate) struct Faults {
     /// It accused an authority with votes that do not contradict each other.
     pub(crate) accuses: bool,
-    /// It saw a certified block beside the final chain.
+    /// It saw a certified block that conflicts with the final chain.
     pub(crate) conflict: bool,
     /// It sent a vote that a restart would forget.
     pub(crate) forgets: bool,
-    /// It keeps a quorum of votes for one statement, and no certificate.
+    /// It stores a quorum of votes for one statement, but formed no certificate.
     pub(crate) overlooks: bool,
 }
 
@@ -66,16 +66,16 @@ pub(crate) struct Node {
     pub(crate) fingerprints: (u64, u64),
     /// The fingerprint of its votes and commits.
     pub(crate) outcome: u64,
-    /// Statements made, ascending.
+    /// The statements that it signed, in ascending order.
     pub(crate) said: Vec<CompactStatement>,
     /// Numbers of the proposals sent, with their blocks.
     pub(crate) proposals: Vec<(u16, BlockName)>,
     /// Numbers of the final blocks, in order.
     pub(crate) commits: Vec<BlockName>,
-    /// Blocks that a quorum is known to have certified, but that are not there.
+    /// Blocks that it knows to be certified, but has not received.
     pub(crate) missing: Vec<BlockName>,
     pub(crate) view: u64,
-    /// It may still skip the current view, as far as its votes tell.
+    /// Whether its earlier votes allow it to skip the current view.
     pub(crate) may_skip: bool,
 }
 
@@ -83,7 +83,7 @@ impl Machine {
     /// Passes one input to the engine and acts as its host. Returns whether anything was sent or written.
     pub(crate) fn give(&mut self, input: Input) -> bool {
         let mut visible = false;
-        // The host judges a block at once, and finds every block valid.
+        // The host immediately accepts every block as valid.
         let mut inputs = vec![input];
         while let Some(input) = inputs.pop() {
             for output in self.engine.handle(Duration::ZERO, input) {

@@ -7,26 +7,26 @@ use voting_consensus::sim::Mutation;
 use voting_core::epoch::{Epoch, LeaderPolicy};
 use voting_core::ids::{AuthorityIndex, Height, View};
 
-/// Authorities.
+/// The number of authorities.
 pub(crate) const AUTHORITIES: u16 = 4;
-/// Votes of a certificate.
+/// The number of votes in a certificate.
 pub(crate) const QUORUM: u32 = 3;
 
-/// One model.
+/// The parameters of one model.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Setup {
     pub(crate) policy: LeaderPolicy,
-    /// The authority that may say anything, to anyone, at any time.
+    /// The Byzantine authority, which may send any message to anyone at any time.
     pub(crate) liar: u16,
     /// Nothing is proposed or skipped in views above this one.
     pub(crate) views: u64,
-    /// Crashes of honest authorities, all together.
+    /// The maximum total number of crashes of honest authorities.
     pub(crate) crashes: u8,
-    /// Blocks that the liar makes for one parent.
+    /// The number of different blocks that the liar builds on one parent.
     pub(crate) payloads: u8,
     /// Votes come one at a time, instead of all those for a statement at once.
     pub(crate) one_by_one: bool,
-    /// Honest authorities that lead nothing are exchangeable.
+    /// Whether to treat honest authorities that lead no view as interchangeable.
     pub(crate) symmetric: bool,
     /// Whether to collect every reachable combination of votes and commits.
     pub(crate) noted: bool,

@@ -104,7 +104,7 @@ impl System {
         proposals
     }
 
-    /// All statements that somebody may have made by now, with the authorities that did.
+    /// Returns all statements that can exist in this state, each with a mask of its signers.
     fn statements(&self, state: &State, proposals: &[(u16, BlockName)]) -> Vec<(CompactStatement, u8)> {
         let mut made: Vec<(CompactStatement, u8)> = rules::tally(state);
         let liar = 1 << self.setup().liar;

@@ -20,10 +20,10 @@ use super::node::{Local, Machine, Node};
 use super::setup::{AUTHORITIES, QUORUM, Setup};
 use crate::peer;
 
-/// Salt of honest blocks, apart from the liar's.
+/// The salt that distinguishes honest blocks from the liar's.
 const HONEST: u8 = 100;
 
-/// Names, local states, and the steps between them.
+/// The cache of block names, local states and transitions.
 #[derive(Debug)]
 pub(crate) struct Table {
     pub(crate) setup: Setup,
@@ -101,12 +101,12 @@ impl Table {
         }
     }
 
-    /// Two authorities that may be exchanged.
+    /// Returns two symmetric authorities, if there are any.
     pub(crate) const fn alike(&self) -> Option<(AuthorityIndex, AuthorityIndex)> {
         self.alike
     }
 
-    /// Local states, and steps taken by the engine.
+    /// Returns the numbers of local states and of engine steps.
     pub(crate) fn size(&self) -> (usize, usize) {
         (read(&self.nodes).count as usize, read(&self.steps).len())
     }
@@ -151,7 +151,7 @@ impl Table {
         next
     }
 
-    /// The liar's proposal of a view on a parent; `salt` makes it another one.
+    /// Builds the liar's proposal for a view and parent. Different salts give different proposals.
     pub(crate) fn lie(&self, view: u8, parent: &BlockName, salt: u8) -> (u16, BlockName) {
         if let Some(known) = read(&self.names).lies.get(&(view, parent.number, salt)) {
             return *known;
@@ -205,7 +205,7 @@ impl Table {
                 for author in honest.chain([liar.0]).filter(|author| by & (1 << author) != 0) {
                     visible |= machine.hear(AuthorityIndex(author), Message::Vote(self.vote(statement, author)));
                 }
-                // Votes that only wait for others may as well come with them: see `system`.
+                // Votes without a visible effect can arrive later, with the rest of their quorum: see `system`.
                 if !visible && !self.setup.one_by_one {
                     return None;
                 }

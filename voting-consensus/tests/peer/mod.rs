@@ -15,7 +15,7 @@ use voting_core::time::Timestamp;
 pub(crate) const CHAIN: ChainId = ChainId([5; 32]);
 pub(crate) const QUORUM: [u16; 3] = [0, 2, 3];
 
-/// One engine with its disk; everyone else is the test.
+/// One engine with its disk. The test acts as all other authorities.
 pub(crate) struct Peer {
     pub(crate) keys: Vec<SigningKey>,
     pub(crate) epoch: Arc<Epoch>,
@@ -27,7 +27,7 @@ pub(crate) struct Peer {
 }
 
 impl Peer {
-    /// Authority 1 of 4, with leaders in turn: authority 0 leads view 1, this one view 2.
+    /// Creates authority 1 of 4, with round-robin leaders: authority 0 leads view 1, and this one view 2.
     pub(crate) fn new() -> Self {
         Self::with(LeaderPolicy::RoundRobin { term: 1 })
     }
