@@ -42,7 +42,7 @@ async fn main() {
 }
 
 async fn run(ballots: u64) {
-    // `/tmp` is often kept in memory.
+    // Avoid `/tmp`, which is often a RAM disk.
     let folder = tempfile::tempdir_in(std::env::current_exe().unwrap().parent().unwrap()).unwrap();
     let (path, each) = (folder.path().join("ledger.redb"), ballots / u64::from(ELECTIONS));
     let voters: Vec<_> = (0..each).map(|n| CertifiedVoter { pseudonym: pseudonym(n), key: key(n).public(), weight: 1 }).collect();
@@ -62,7 +62,7 @@ fn open(path: &Path) -> RedbLedger {
     RedbLedger::open(path, TestChain::new(4).chain(), "a0").unwrap()
 }
 
-/// Holds an election, writes its blocks and archives it.
+/// Runs an election, writes its blocks and archives it.
 async fn hold(chain: &mut TestChain, number: u8, voters: &[CertifiedVoter], ledger: &RedbLedger) {
     let election = definition(number, &["Ada", "Bob", "Cy"]);
     let (id, of) = (election.id, chain.chain());

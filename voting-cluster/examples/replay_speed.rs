@@ -6,7 +6,7 @@
 //!
 //! * *open*: the ledger is opened and checked;
 //! * *start*: its blocks are read, decoded and applied, as at every start;
-//! * *catch-up*: the same blocks are checked as a new authority checks them that gets them from others: every certificate,
+//! * *catch-up*: the same blocks are verified as if a new authority had received them from peers: every certificate,
 //!   payload and state root.
 
 #![allow(clippy::print_stdout, reason = "it prints figures")]

@@ -18,9 +18,9 @@ use voting_core::seams::{BallotQueue, Clock, Ledger, NodeName};
 use voting_core::testing::{ballot, chain::pseudonym, definition, key};
 use voting_core::time::Timestamp;
 
-/// Far above the time to finality, so that a test that waits this long has found a standstill.
+/// Far above the time to finality: reaching this timeout indicates a stall.
 const PATIENCE: Duration = Duration::from_secs(60);
-/// Blocks are accepted if their times are within this of an authority's clock.
+/// The largest accepted difference between a block's timestamp and an authority's clock.
 const PRECISION_MS: i64 = 500;
 const MINUTE_MS: i64 = 60_000;
 /// Settings that poll fast enough for a test.
@@ -34,7 +34,7 @@ const FAST_POLLING: ClockConfig = ClockConfig {
     founding_ms: 1_000,
 };
 
-/// Authorities, each on a machine of its own.
+/// Authorities with separate simulated clocks.
 struct Network {
     genesis: Arc<Genesis>,
     identity: Identity,
@@ -48,7 +48,7 @@ struct Network {
 }
 
 impl Network {
-    /// One authority for each offset, with that offset.
+    /// Starts one authority for each clock offset.
     async fn start(leader: LeaderPolicy, offsets_ms: &[i64]) -> Self {
         let truth: Arc<dyn Clock> = Arc::new(SystemClock::new());
         let config = EmbeddedConfig { leader, authorities: Some(offsets_ms.len()), ..EmbeddedConfig::default() };
@@ -126,7 +126,7 @@ impl Network {
         Entry::act(act, officer)
     }
 
-    /// An election that opens and closes at stated times, with so many certified voters.
+    /// Schedules an election with fixed times and `voters` certified voters.
     async fn schedule(&mut self, opens_at: Timestamp, closes_at: Timestamp, voters: u64) -> ElectionDefinition {
         let registrar = self.identity.registrar.clone();
         let election = definition(1, &["Ada", "Bob"]);

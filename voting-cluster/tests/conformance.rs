@@ -30,7 +30,7 @@ use voting_core::testing::conformance::transport::TransportBuilder;
 use voting_core::testing::conformance::{Runtime, Task, clock, ledger, lock, queue, scratch, store, transport};
 use voting_core::testing::{MemoryScratch, TestChain};
 
-/// Messages that an inbox of the tests holds.
+/// The capacity of a test inbox, in messages.
 const INBOX: usize = 16;
 
 /// A clock that shows tokio's time, paused or not.

@@ -49,7 +49,7 @@ impl Fixture {
         RedbLedger::open(self.database(), CHAIN, AUTHORITY)
     }
 
-    /// Writes all blocks, a batch each, and a journal some of which is pruned again.
+    /// Writes each block in its own batch, and a journal that is then partly pruned.
     async fn fill(&mut self, ledger: &RedbLedger) {
         for (n, block) in (0u64..).zip(&self.blocks) {
             let record = JournalRecord { view: View(n), bytes: vec![n as u8; 40 * n as usize] };
@@ -219,7 +219,7 @@ async fn an_older_copy_of_the_database_is_refused() {
     let newer = fixture.image();
     fixture.put(&Image { database: older.database.clone(), identity: newer.identity.clone() });
     assert!(matches!(fixture.open().err(), Some(LedgerError::Damaged(_))));
-    // A loss of power may leave the identity file behind the database, never the other way round.
+    // After a power loss, the identity file may be older than the database, but never newer.
     fixture.put(&Image { database: newer.database, identity: older.identity });
     assert!(fixture.is_intact("the identity file is one commit behind").await);
 }
@@ -250,11 +250,11 @@ async fn a_damaged_identity_file_is_noticed_or_harmless() {
 #[tokio::test]
 async fn an_interrupted_creation_is_finished() {
     let fixture = Fixture::new();
-    // Before the database had its name.
+    // A crash before the database was renamed into place.
     fs::write(fixture.identity(), []).unwrap();
     fs::write(fixture.folder.path().join("ledger.redb.new"), "half a database").unwrap();
     drop(fixture.open().unwrap());
-    // Before the identity was written, and halfway through.
+    // A crash before or while the identity file was written.
     let image = fixture.image();
     for length in [0, 1, 20] {
         let mut half = image.clone();

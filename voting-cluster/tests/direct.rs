@@ -17,7 +17,7 @@ use voting_core::testing::conformance::transport::TransportBuilder;
 use voting_core::testing::conformance::{Runtime, Task, transport};
 use voting_core::testing::key;
 
-/// Far above what anything here takes: a test that waits this long has found a standstill.
+/// A wait that reaches this timeout indicates a stall.
 const PATIENCE: Duration = Duration::from_secs(60);
 
 fn name(n: u64) -> NodeName {
@@ -36,7 +36,7 @@ fn peer(n: u64, address: Option<SocketAddr>) -> DirectPeer {
     DirectPeer { name: name(n), key: key(n).public(), address: address.map(|address| address.to_string()) }
 }
 
-/// Addresses that are free a moment before they are used.
+/// Returns `n` addresses that are currently free.
 async fn addresses(n: usize) -> Vec<SocketAddr> {
     let mut listeners = Vec::new();
     for _ in 0..n {
@@ -56,7 +56,7 @@ async fn network(nodes: u64) -> Vec<Arc<DirectTransport>> {
     ends
 }
 
-/// Waits for a condition that a status shows.
+/// Polls until the condition is true.
 async fn until(what: &str, condition: impl Fn() -> bool) {
     let waiting = async {
         while !condition() {
@@ -163,7 +163,7 @@ async fn a_node_that_restarts_is_reached_again_whoever_dials() {
     }
 }
 
-/// Sends and receives side by side: an acknowledgement comes when the message is taken.
+/// Sends and receives concurrently, because a message is acknowledged only once it is received.
 trait AndReceive: Future<Output = ()> + Sized {
     async fn await_and_receive(self, at: &DirectTransport) {
         let (_, received) = tokio::join!(self, at.receive());
@@ -208,7 +208,7 @@ async fn strangers_get_no_connection_on_either_side() {
     tell(&friend, 0, "again").await_and_receive(&server).await;
 }
 
-/// Noise instead of a handshake, a handshake that never comes, and noise on an established connection.
+/// Covers garbage instead of a handshake, a missing handshake, and garbage on an established connection.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn noise_ends_its_connection_and_no_other() {
     let ends = network(2).await;

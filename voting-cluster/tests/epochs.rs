@@ -52,7 +52,7 @@ impl Network {
         network
     }
 
-    /// Starts a node with keys and an empty ledger; its number is its name.
+    /// Starts a node with these keys and an empty ledger. It is named after its number.
     async fn join(&mut self, keys: Vec<SigningKey>) {
         self.ledgers.push(Arc::new(MemoryLedger::new()));
         self.nodes.push(None);
@@ -97,7 +97,7 @@ impl Network {
         self.nodes[number].as_ref().unwrap()
     }
 
-    /// The node of lowest number that runs.
+    /// Returns the running node with the lowest number.
     fn first(&self) -> &Node {
         self.nodes.iter().flatten().next().unwrap()
     }
@@ -167,7 +167,7 @@ impl Network {
         Epochs::proved(&self.founding.genesis, PartitionId(0), &handovers).unwrap()
     }
 
-    /// Every node has the same state, and counts every vote.
+    /// Asserts that all nodes reach the same state, which includes every vote.
     async fn agree(&mut self) {
         let height = self.vote().await;
         self.reach(height).await;
@@ -194,7 +194,7 @@ fn keys(numbers: &[u64]) -> Vec<SigningKey> {
     numbers.iter().map(|number| authority_key(*number)).collect()
 }
 
-/// Waits until a node's status is as wanted.
+/// Waits until a node's status satisfies `wanted`.
 async fn until(node: &Node, wanted: impl Fn(&voting_cluster::NodeStatus) -> bool) {
     let mut status = node.status();
     let reached = status.wait_for(|status| wanted(status));
@@ -247,13 +247,13 @@ async fn an_authority_joins_and_another_leaves() {
     let signers: Vec<_> = block.certificate.unwrap().signatures.iter().map(|(index, _)| index.0).collect();
     assert_eq!(signers, [0, 2, 3, 4]);
 
-    // a0 leaves; a1, which was down meanwhile, finds its way through two epochs when it comes back.
+    // a0 leaves. a1 was down meanwhile, and catches up across two epochs after its restart.
     network.submit(&network.change(named(&[1, 2, 3, 4]), &keys(&[0, 2, 3, 4]))).await;
     network.restart(1, keys(&[1])).await;
     network.agree().await;
     until(network.node(0), |status| status.epoch == 2 && status.authority.is_none()).await;
     until(network.node(1), |status| status.epoch == 2 && status.authority == Some(AuthorityIndex(0))).await;
-    // The one that left takes its time from those that stayed.
+    // The removed authority synchronises its clock with the remaining ones.
     for number in 0..5 {
         until_timed_by(network.node(number), &[1, 2, 3, 4]).await;
     }
@@ -269,14 +269,14 @@ async fn an_authority_joins_and_another_leaves() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_authority_gets_another_key() {
     let mut network = Network::start().await;
-    // It has both keys when the change comes.
+    // a2 holds both its old and its new key during the change.
     network.restart(2, vec![authority_key(2), authority_key(22)]).await;
     let mut next = named(&[0, 1, 2, 3]);
     next[2].key = authority_key(22).public();
     network.submit(&network.change(next, &keys(&[0, 2, 3]))).await;
     network.agree().await;
     until(network.node(2), |status| status.epoch == 1 && status.authority == Some(AuthorityIndex(2))).await;
-    // With one of the others down, its votes are needed: under the new key alone, also after a restart.
+    // With another authority down, a2's votes are needed. It restarts with only the new key.
     network.restart(2, vec![authority_key(22)]).await;
     network.stop(0).await;
     network.agree().await;
@@ -292,7 +292,7 @@ async fn an_authority_gets_another_key() {
 async fn one_that_starts_with_nothing_finds_the_epoch_in_force() {
     let mut network = Network::start().await;
     network.submit(&network.change(named(&[0, 1, 2, 3, 4]), &keys(&[0, 1, 3]))).await;
-    // It was an authority before it ran: until it has caught up, the four do without it.
+    // a4 becomes an authority before it starts. The other four continue until it catches up.
     network.agree().await;
     network.join(keys(&[4])).await;
     network.agree().await;
@@ -339,7 +339,7 @@ async fn who_has_lost_its_disk_votes_again_when_a_quorum_of_the_others_has_said_
     let mut network = Network::start().await;
     network.stop(3).await;
     network.lose(1).await;
-    // Two of the others are no quorum: it follows, and does not vote. So nothing becomes final.
+    // Two peers are not a quorum, so a1 follows without voting, and nothing becomes final.
     let mut status = network.node(1).status();
     assert!(status.borrow().learning);
     let before = network.node(0).replica().state().height();
@@ -351,13 +351,13 @@ async fn who_has_lost_its_disk_votes_again_when_a_quorum_of_the_others_has_said_
     assert_eq!(waiter.wait(Duration::from_millis(1_500)).await, EntryStatus::Pending, "two of four votes");
     assert!(status.borrow().learning);
     assert_eq!(network.node(0).replica().state().height(), before);
-    // With the third it learns a safe view, and votes from there.
+    // Once a third peer responds, a1 learns a safe view and votes from there.
     network.restart(3, keys(&[3])).await;
     tokio::time::timeout(PATIENCE, status.wait_for(|status| !status.learning)).await.expect("it learns").unwrap();
     assert!(matches!(in_the_end.wait(PATIENCE).await, EntryStatus::Final(_)), "the ballot was not lost");
     network.voted += 1;
     network.agree().await;
-    // Its votes count again: they are needed.
+    // Stop another authority, so that progress needs a1's votes.
     network.stop(0).await;
     network.agree().await;
     network.shutdown().await;

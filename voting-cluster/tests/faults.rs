@@ -27,7 +27,7 @@ use voting_core::seams::{
 use voting_core::testing::{ballot, chain::pseudonym, definition, key};
 use voting_core::time::Timestamp;
 
-/// Far above the time to finality, so that a test that waits this long has found a standstill.
+/// Far above the time to finality: reaching this timeout indicates a stall.
 const PATIENCE: Duration = Duration::from_secs(60);
 
 /// How a disk handles the next write.
@@ -138,7 +138,7 @@ struct Cluster {
 }
 
 impl Cluster {
-    /// Four authorities, and an open election with so many certified voters.
+    /// Starts four authorities, and opens an election with `voters` certified voters.
     async fn start(leader: LeaderPolicy, quorum: QuorumRule, voters: u64) -> Self {
         Self::start_at(Arc::new(SystemClock::new()), leader, quorum, voters).await
     }
@@ -246,7 +246,7 @@ impl Cluster {
         self.node(at).replica().state().election(self.election.id).unwrap().voted()
     }
 
-    /// An authority catches up with another, and both have the same chain.
+    /// Asserts that one authority catches up with another, and that their chains are equal.
     async fn assert_agreement(&self, one: usize, other: usize) {
         let height = self.node(one).replica().state().height();
         tokio::time::timeout(PATIENCE, self.node(other).replica().reached(height)).await.expect("it catches up");
@@ -268,13 +268,13 @@ async fn an_authority_whose_disk_fails_falls_silent_and_the_others_go_on() {
     for policy in POLICIES {
         let mut cluster = Cluster::start(policy, QuorumRule::Byzantine, 60).await;
         cluster.must(1, &cluster.votes(0..20)).await;
-        cluster.ledgers[0].disk.send_replace(Disk::Fails); // under the fixed policy, the leader's
+        cluster.ledgers[0].disk.send_replace(Disk::Fails); // the leader's disk, under the fixed policy
         cluster.must(1, &cluster.votes(20..40)).await;
         let stopped = tokio::time::timeout(PATIENCE, cluster.nodes[0].take().unwrap().stopped()).await.expect("it stops");
         assert_eq!(stopped, Err(NodeError::Ledger(LedgerError::Io("no space left on device".to_owned()))));
         assert_eq!(cluster.ledgers[0].faults(), 1, "after one failed write there is no other");
 
-        // Somebody makes room and starts it again.
+        // An operator frees disk space and restarts the node.
         cluster.ledgers[0].disk.send_replace(Disk::Works);
         cluster.start_node(0).await;
         cluster.must(1, &cluster.votes(40..60)).await;
@@ -391,7 +391,7 @@ async fn one_wrong_clock_does_not_set_the_time_of_any_block() {
             // A block proposed before the clocks changed may become final afterwards.
             blocks.retain(|finalized| finalized.block.entries.iter().any(is_cast));
             assert!(blocks.len() >= 6);
-            let slack = Duration::from_secs(1); // the precision that an honest clock grants, and milliseconds to keep order
+            let slack = Duration::from_secs(1); // the accepted clock error, plus the milliseconds that keep timestamps increasing
             for finalized in &blocks {
                 let at = finalized.block.header.timestamp;
                 assert!(
@@ -464,7 +464,7 @@ async fn whoever_coordinates_leads_until_it_fails_and_so_does_its_successor() {
         cluster.until_led_by(2).await;
     }
 
-    // It dies in the lead: the next in order takes over, until another coordinates and is preferred in its place.
+    // The leader crashes. The next authority in order leads until a new coordinator becomes the preferred leader.
     campaign.abort();
     cluster.stop(2).await;
     cluster.must(0, &cluster.votes(40..50)).await;

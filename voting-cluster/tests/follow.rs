@@ -87,7 +87,7 @@ async fn a_follower_turns_to_another_authority_when_its_own_is_cut_off() {
 
     network.network().isolate(&first);
     for n in 0..5 {
-        // Through an authority that is not cut off: the first one's own replica may be.
+        // Submit through a connected authority: the first one's replica may be cut off.
         network.submit(&vote(&network, &election, &key(n), 0), Duration::ZERO).await.unwrap();
     }
     let votes = |count: u64| {
@@ -142,7 +142,7 @@ async fn a_follower_believes_certificates_only() {
     )
     .await;
 
-    // The liar's answers reach the honest network's follower: a real answer of the other network, and noise.
+    // The liar sends the follower a genuine response from the other network, and garbage.
     let stolen = liar_network.network().join(NodeName::from("thief"));
     let asking = liar_network.network().join(NodeName::from("asker"));
     drop(stolen);

@@ -16,9 +16,9 @@ use voting_core::seams::{FencingToken, Lease, LockError, LockManager};
 
 use crate::support::wire::{ARRIVAL_DELAY, BUSY_SECONDS, TRIES, Wire, lose_the_reply, scripts_run};
 
-/// Far above what anything here takes.
+/// A wait that reaches this timeout indicates a stall.
 const PATIENCE: Duration = Duration::from_secs(60);
-/// A lease that outlasts what it guards.
+/// A lease that outlasts the guarded work.
 const LONG: Duration = Duration::from_secs(30);
 /// A lease that expires during a test.
 const SHORT: Duration = Duration::from_millis(800);
@@ -69,7 +69,7 @@ async fn many_clients_take_many_locks_in_any_order() {
         clients.spawn(async move {
             let mut longest = Duration::ZERO;
             for round in 0..ROUNDS {
-                // Two or three of them, beginning anywhere.
+                // Take two or three locks, starting at varying positions.
                 let many = 2 + (client_number + round) % 2;
                 let names: Vec<_> = (0..many).map(|n| NAMES[(3 * client_number + 5 * round + 3 * n) % NAMES.len()]).collect();
                 let began = Instant::now();
@@ -77,7 +77,7 @@ async fn many_clients_take_many_locks_in_any_order() {
                 longest = longest.max(began.elapsed());
                 let read: Vec<_> =
                     names.iter().map(|name| (*name, counters.lock().unwrap().get(name).copied().unwrap_or(0))).collect();
-                tokio::task::yield_now().await; // others run here, and would read the same
+                tokio::task::yield_now().await; // without the lock, other tasks would now read the same value
                 for (name, value) in read {
                     counters.lock().unwrap().insert(name, value + 1);
                 }
@@ -122,7 +122,7 @@ async fn an_update_is_lost_without_fencing_and_none_with_it() {
             others.release(&lease).await.unwrap();
         }
         assert_eq!(counter.value, 3);
-        // It wakes and writes what it would have written.
+        // The sleeper resumes and writes its stale value.
         if fenced {
             assert!(!counter.write(read + 1, overslept.token));
             assert_eq!(counter.value, 3, "no update is lost");
@@ -145,7 +145,7 @@ async fn a_guard_keeps_its_lease_and_its_work_ends_with_it() {
     assert!(guard.is_held());
     assert_eq!(guard.run(async { 7 }).await, Ok(7));
 
-    // Somebody takes the lock away behind its back, as a failover may.
+    // Remove the lock without notifying the guard, as a failover may.
     let holder = "locks:{lock:work}:ephemeral:holder";
     assert_eq!(servers.ask::<u64>(servers.master_of(holder), cmd("DEL").arg(holder)), 1);
     let started = Arc::new(AtomicU64::new(0));
@@ -185,7 +185,7 @@ async fn tokens_grow_across_a_failover() {
     assert!(after.token > before.token, "{} follows {}", after.token, before.token);
     locks.release(&after).await.unwrap();
 
-    // Even if the counter is forgotten altogether.
+    // Tokens increase even if the counter is lost.
     servers.flush();
     let anew = locks.acquire("failover", LONG, PATIENCE).await.unwrap();
     assert!(anew.token > after.token);
@@ -200,7 +200,7 @@ async fn a_lost_reply_is_asked_for_again_by_the_same_owner() {
     let master = servers.master_of(holder);
     let mut last = FencingToken(0);
     for attempt in 1.. {
-        let warm = locks.acquire("reply", LONG, PATIENCE).await.unwrap(); // the connection is there, the script is known
+        let warm = locks.acquire("reply", LONG, PATIENCE).await.unwrap(); // opens the connection and loads the script
         locks.release(&warm).await.unwrap();
         servers.ask::<()>(master, cmd("CONFIG").arg("RESETSTAT"));
         let (mut sleeper, mut cutter) = (Wire::to(&servers, master), Wire::to(&servers, master));
@@ -228,8 +228,8 @@ async fn a_lost_reply_is_asked_for_again_by_the_same_owner() {
     assert!(next.token > last);
 }
 
-/// The master dies after it ran the script and before it answered; its replica has what the script wrote. The call made
-/// again at the new master gets the same lock under the same token, and nobody else does.
+/// The master crashes after the script's write is replicated, but before it replies. The retry at the new master gets the same
+/// lock and token, and no other client gets the lock.
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn a_failover_between_taking_and_answering_gives_one_lock() {
     let servers = cluster().await;
@@ -252,7 +252,7 @@ async fn a_failover_between_taking_and_answering_gives_one_lock() {
             *acquiring = Some(tokio::spawn(async move { locks_too.acquire("between", LONG, PATIENCE).await }));
         })
         .await;
-        cutter.say("DEBUG SLEEP 1.5"); // so that it does not answer the call that is made again, before it dies
+        cutter.say("DEBUG SLEEP 1.5"); // keeps the master from answering the retry before it is killed
         let acquiring = acquiring.take().unwrap();
         if let Some(written) = appears(&mut reader, holder).await
             && !acquiring.is_finished()
@@ -261,7 +261,7 @@ async fn a_failover_between_taking_and_answering_gives_one_lock() {
         }
         assert!(attempt < TRIES, "no call came in while the server was busy");
         locks.release(&acquiring.await.unwrap().unwrap()).await.unwrap();
-        sleeper = Wire::to(&servers, master); // the other was cut
+        sleeper = Wire::to(&servers, master); // the previous connection was closed
     };
     let began = Instant::now();
     let servers = tokio::task::spawn_blocking(move || {
@@ -316,13 +316,13 @@ async fn a_call_given_up_under_way_frees_what_it_took() {
         locks.release(&warm).await.unwrap();
         let mut sleeper = Wire::to(&servers, master);
         sleeper.say(&format!("DEBUG SLEEP {BUSY_SECONDS}"));
-        tokio::time::sleep(Duration::from_millis(50)).await; // it sleeps by then
+        tokio::time::sleep(Duration::from_millis(50)).await; // let the server start sleeping
         let locks_too = Arc::clone(&locks);
         let acquiring = tokio::spawn(async move { locks_too.acquire("given-up", LONG, PATIENCE).await });
         tokio::time::sleep(ARRIVAL_DELAY).await;
         acquiring.abort();
         assert!(acquiring.await.unwrap_err().is_cancelled(), "the server was busy");
-        // The server answers when it has run what came in before.
+        // The server replies only after running all earlier commands.
         let taken = servers.ask::<u64>(master, cmd("HGET").arg(fence).arg("token"));
         let began = Instant::now();
         let after = other.acquire("given-up", LONG, PATIENCE).await.unwrap();
@@ -362,7 +362,7 @@ async fn clocks_that_jump_do_no_harm() {
     let (low, high) = (one.min(two), one.max(two));
     assert_eq!((low.0, high.0), (ahead + 1, ahead + 2), "tokens grow although the clock went back an hour");
 
-    // The server's clock goes ahead, beyond the end of a lease.
+    // The server's clock jumps past the end of a lease.
     let guard = LockGuard::acquire(Arc::clone(&locks), "clock", SHORT, PATIENCE).await.unwrap();
     assert_eq!(servers.ask::<u64>(master, cmd("PEXPIREAT").arg(key("holder")).arg(1)), 1);
     let next = other.acquire("clock", LONG, PATIENCE).await.unwrap();
@@ -376,7 +376,7 @@ async fn take_and_free(locks: &Arc<dyn LockManager>) -> FencingToken {
     lease.token
 }
 
-/// One of three leads; when it steps down, dies or is unfit, another does, with a higher token.
+/// When the leader resigns, crashes or becomes ineligible, another of the three takes over with a higher token.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn leadership_passes_on() {
     let servers = cluster().await;
@@ -393,14 +393,14 @@ async fn leadership_passes_on() {
         assert!(token > last, "round {round}: {token} follows {last}");
         last = token;
         match round {
-            0 => drop(candidates[leader].0.send(false)), // no longer fit
+            0 => drop(candidates[leader].0.send(false)), // no longer eligible
             1 => drop(candidates.remove(leader)),        // gone
             _ => {}
         }
     }
 }
 
-/// The one candidate that leads under a later token.
+/// Returns the only candidate that leads with a token above `after`.
 async fn leader_of(candidates: &[(watch::Sender<bool>, Leadership)], after: FencingToken) -> usize {
     let waiting = async {
         loop {

@@ -40,7 +40,7 @@ async fn an_election_runs_from_definition_to_certified_result() {
         cast.await.unwrap();
     }
 
-    // The same bytes again: the same place. Another ballot of the same voter: refused for good.
+    // Resending the ballot returns the same position. A different ballot of that voter is refused permanently.
     let again = vote(&network, &election, &key(0), 1);
     assert!(matches!(submit(&network, &again).await, EntryStatus::Final(_)));
     let other = vote(&network, &election, &key(0), 0);

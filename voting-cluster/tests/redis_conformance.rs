@@ -102,7 +102,7 @@ impl TransportBuilder for Redis {
         let backends = self.backends().await;
         let mut ends = Vec::new();
         for n in 0..nodes {
-            // A process each, as in a real network: with a connection of its own.
+            // Give each node its own connection, as separate processes would have.
             let own = RedisBackends::connect(backends.redis().config().clone()).await.expect("the servers answer");
             ends.push(Arc::new(own.transport(NodeName(format!("a{n}"))).await.expect("messages are heard")));
         }
@@ -155,7 +155,7 @@ async fn entries_whose_delivery_is_lost_on_the_way_are_delivered_by_the_same_cal
     let redis = Redis::on(RedisServers::single());
     let (_guard, queue) = QueueBuilder::build(&redis, 100).await;
     for attempt in 1.. {
-        // The group is there, and the script is known.
+        // Create the consumer group and load the script.
         assert_eq!(queue.take("a consumer", 10, Duration::ZERO).await, Ok(Vec::new()));
         let entries: Vec<_> = (0..3).map(|n| EntryBytes::new(vec![attempt, n])).collect();
         for entry in &entries {

@@ -30,22 +30,22 @@ use voting_core::seams::{BallotQueue, Clock, Ledger, NodeName, QueueError, Store
 use voting_core::state::Position;
 use voting_core::testing::{ballot, chain::pseudonym, definition, key};
 
-/// Far above every recovery: a test that waits this long has found a standstill.
+/// Far above every recovery time: reaching this timeout indicates a stall.
 const PATIENCE: Duration = Duration::from_secs(120);
-/// A recovery may take a failover, the client's discovery of it, and a resubmission; and this machine may be busy.
+/// The time allowed for a failover, its discovery by the client and a resubmission, on a busy machine.
 const RECOVERY: Duration = Duration::from_secs(30);
-/// Ballots of one round of load, at most: more than a failover takes.
+/// The maximum number of ballots in one round: enough to outlast a failover.
 const BALLOTS: usize = 6_000;
 /// Time between two ballots: 500 per second.
 const PACE: Duration = Duration::from_millis(2);
 /// Ballots before the fault, and after it is complete.
 const BALLOTS_AROUND_FAULT: usize = 300;
-/// A client asks again after this long without an outcome.
+/// A client resends a ballot that has no outcome after this time.
 const RESEND_TIMEOUT: Duration = Duration::from_millis(1_500);
 const PARTITION: PartitionId = PartitionId(0);
 const QUEUE: QueueLayout = QueueLayout { partition: PARTITION, buckets: DEFAULT_BUCKETS, capacity: 20_000 };
 
-/// One authority with everything around it.
+/// One authority with its supporting services.
 struct Authority {
     node: Node,
     ledger: Arc<MemoryLedger>,
@@ -153,8 +153,8 @@ impl Scene {
         }
     }
 
-    /// Casts one round of ballots while a fault happens in the middle, and waits until every one is acknowledged.
-    /// The fault returns what it asserts at the end.
+    /// Injects a fault during one round of ballots, and waits until all are acknowledged. `fault` returns a closure that runs
+    /// afterwards.
     async fn under_load<F, G>(&mut self, what: &str, fault: F)
     where
         F: FnOnce(&mut RedisServers) -> G + Send + 'static,
@@ -235,7 +235,7 @@ impl Scene {
         }
         let mut records = Vec::new();
         for (index, authority) in self.authorities.iter().enumerate() {
-            // The state first: the ledger has its block by then.
+            // Read the state first, so that the ledger already contains its block.
             let state = authority.node.replica().state();
             let blocks = authority.ledger.blocks(Height(1), usize::MAX).await.unwrap();
             records.push(Record::new(&self.identity.genesis.epoch.authorities[index].name, blocks, &state));

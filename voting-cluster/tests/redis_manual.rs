@@ -89,7 +89,7 @@ async fn a_server_without_memory_takes_nothing_and_can_be_emptied() {
 fn redis_reads_the_settings_that_we_recommend() {
     let page = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/redis.md")).unwrap();
     let settings = page.split("## Settings of the servers").nth(1).unwrap().split("```").nth(1).unwrap();
-    // It stops at the first line that it cannot read, and names it.
+    // Redis stops at the first invalid configuration line, and reports it.
     let file = tempfile::NamedTempFile::new().unwrap();
     std::fs::write(&file, format!("{settings}\nthe-end\n")).unwrap();
     let said = Command::new("redis-server").arg(file.path()).output().unwrap().stderr;

@@ -10,7 +10,7 @@ use voting_core::entry::{Act, Certification, CertifiedVoter, Entry, MAX_CERTIFIE
 use voting_core::ids::ElectionId;
 use voting_core::testing::{chain::pseudonym, definition, key};
 
-/// Far above the time to finality, so that a test that waits this long has found a standstill.
+/// Far above the time to finality: reaching this timeout indicates a stall.
 pub(crate) const PATIENCE: Duration = Duration::from_secs(60);
 
 pub(crate) async fn submit(network: &Embedded, entry: &Entry) -> EntryStatus {

@@ -26,7 +26,7 @@ impl Wire {
     }
 }
 
-/// Scripts that a server has run since its counters were set to 0.
+/// Returns the number of scripts that a server has run since its statistics were reset.
 pub(crate) fn scripts_run(servers: &RedisServers, id: usize) -> u64 {
     let stats: String = servers.ask(id, cmd("INFO").arg("commandstats"));
     let calls = |line: &str| line.split("calls=").nth(1)?.split(',').next()?.parse::<u64>().ok();
@@ -43,7 +43,7 @@ pub(crate) const TRIES: usize = 5;
 /// Makes the server sleep while `call` arrives, then run it and close the connection before replying.
 pub(crate) async fn lose_the_reply(sleeper: &mut Wire, cutter: &mut Wire, call: impl FnOnce()) {
     sleeper.say(&format!("DEBUG SLEEP {BUSY_SECONDS}"));
-    tokio::time::sleep(Duration::from_millis(50)).await; // it sleeps by then
+    tokio::time::sleep(Duration::from_millis(50)).await; // let the server start sleeping
     call();
     tokio::time::sleep(ARRIVAL_DELAY).await;
     cutter.say("CLIENT KILL TYPE normal SKIPME yes");
