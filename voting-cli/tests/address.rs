@@ -18,7 +18,7 @@ fn the_server_of_the_last_login_is_used_until_another_is_named() {
     run(&person, &[&login[..], &["--url", &first.url]].concat()).exits(0);
     assert!(server(&[]).contains(&first.url));
 
-    // An address that is named wins, for that command alone.
+    // An explicit address takes precedence, for that command only.
     let stranger = run(&person, &["whoami", "--url", &second.url]).exits(3).stderr;
     assert!(stranger.contains(&format!("voting login --email EMAIL --url {}", second.url)), "{stranger}");
     let named = person.command().env("VOTING_URL", &second.url).arg("whoami").output().unwrap();
@@ -29,7 +29,7 @@ fn the_server_of_the_last_login_is_used_until_another_is_named() {
     assert!(server(&[]).contains(&second.url));
     assert!(server(&["--url", &first.url]).contains(&first.url), "the other session stays");
 
-    // Receipts, and the next login, belong to the server that one has signed out of.
+    // After a logout, receipts and the next login still use the same server.
     assert!(run(&person, &["logout"]).exits(0).stdout.contains(&second.url));
     let signed_out = run(&person, &["whoami"]).exits(3).stderr;
     assert!(signed_out.contains(&second.url) && signed_out.ends_with("voting login --email EMAIL\n"), "{signed_out}");

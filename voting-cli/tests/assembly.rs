@@ -6,11 +6,11 @@ use crate::support::network::Network;
 struct Case {
     title: &'static str,
     rules: &'static [&'static str],
-    /// What the votes of Alice, Bob and Carol weigh.
+    /// The weights of Alice, Bob and Carol.
     weights: [u64; 3],
-    /// What they vote; nothing for who stays away.
+    /// Their choices; `None` for an absent voter.
     votes: [Option<&'static str>; 3],
-    /// What stands below the votes of the options.
+    /// The text expected below the options' totals.
     said: &'static str,
 }
 

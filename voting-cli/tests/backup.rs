@@ -12,7 +12,7 @@ use crate::support::deployment::{person, voting};
 use crate::support::network::Network;
 use crate::support::{Ended, Person};
 
-/// Keys of the class that only the store owns, in every namespace.
+/// Matches the Redis keys, in every namespace, of data that exists only in the store.
 const ACCOUNT_KEYS: &str = "*:account:*";
 
 fn login(url: &str, name: &str) -> u16 {
@@ -24,7 +24,7 @@ fn text(path: &Path) -> &str {
     path.to_str().unwrap()
 }
 
-/// The numbers of a restore: restored, there the same, there and kept, overwritten.
+/// Returns how many values were restored, already identical, different but left unchanged, and overwritten.
 fn numbers(ended: &Ended) -> [u64; 4] {
     let json = ended.json();
     ["restored", "present_same", "present_other", "overwritten"].map(|name| json[name].as_u64().unwrap())
@@ -40,7 +40,7 @@ fn draft(admin: &Person, voters: usize) -> String {
     id
 }
 
-/// Everybody on a roll, as an administrator sees it.
+/// Fetches a roll's voters as an administrator.
 fn roll(url: &str, election: &str) -> Value {
     let body = r#"{"email":"admin@example.com","password":"adminpass"}"#;
     let session = request(url, "POST /auth/login", &[], body).unwrap().json();
@@ -75,7 +75,7 @@ fn a_store_that_lost_all_accounts_is_restored_while_the_network_runs() {
     let file = admin.path("accounts.backup");
     let create = ["backup", "create", "--config", config, "-o", text(&file), "--output", "json"];
     let made = admin.run(&create).exits(0).json();
-    // Four accounts; three demo voters on each of three rolls, and the draft's. Besides, it has who runs the draft.
+    // Four accounts, three demo rolls of three voters, and the draft's roll. The backup also lists the draft's organisers.
     assert_eq!((&made["accounts"], &made["rolls"], &made["voters"]), (&4.into(), &4.into(), &129.into()), "{made}");
     assert_eq!(made["genesis"], network.genesis().digest().to_string());
     assert!(made["height"].as_u64().unwrap() > 0, "{made}");
@@ -96,7 +96,7 @@ fn a_store_that_lost_all_accounts_is_restored_while_the_network_runs() {
     assert_eq!(login(&url, "alice"), 401, "the fault took place");
     assert_eq!(admin.run(&["whoami"]).code, 3, "sessions are gone too");
 
-    // A damaged file is refused, by its line, before anything is written.
+    // A damaged file is refused with a line number, before anything is written.
     let damaged = admin.path("damaged.backup");
     let mut bytes = std::fs::read(&file).unwrap();
     let middle = bytes.len() / 2;
@@ -122,7 +122,7 @@ fn a_store_that_lost_all_accounts_is_restored_while_the_network_runs() {
     admin.run(&["elections", "publish", &draft]).exits(0);
     let shown = admin.run(&["elections", "show", &draft, "--output", "json"]).exits(0).json();
     assert_eq!(shown["roll_size"], 120, "the count of the roll is that of its voters: {shown}");
-    // What is backed up now is what was backed up then.
+    // A new backup has the same content as the original.
     let again = admin.path("again.backup");
     let again = admin.run(&["backup", "create", "--config", config, "-o", text(&again), "--output", "json"]).exits(0).json();
     assert_eq!((&again["accounts"], &again["voters"]), (&made["accounts"], &made["voters"]));
@@ -173,7 +173,7 @@ fn the_store_of_a_network_in_one_process_is_restored_when_it_does_not_run() {
     assert_eq!(numbers(&alice.run(&restore).exits(0)), [13, 0, 0, 0]);
     assert_eq!(numbers(&alice.run(&restore).exits(0)), [0, 13, 0, 0]);
 
-    // Another network's backup is not for this one.
+    // A backup of another network is refused.
     let other = Network::durable();
     let other_data = other.data();
     let _other = other.stopped();

@@ -17,7 +17,7 @@ use crate::support::{Ended, Person, nobody};
 struct Board {
     network: Network,
     id: String,
-    /// Somebody without an account.
+    /// A user without an account.
     observer: Person,
 }
 
@@ -60,7 +60,7 @@ impl Board {
     }
 }
 
-/// The code of an error, as programs read it.
+/// Returns the error code from the JSON output.
 fn code_of(ended: &Ended) -> String {
     let error: Value = serde_json::from_str(ended.stderr.lines().last().unwrap()).unwrap();
     error["error"]["code"].as_str().unwrap().to_owned()
@@ -105,12 +105,12 @@ fn a_copy_grows_with_the_board_and_holds_without_a_server() {
     let verify = ["board", "verify", text(&dir), "--output", "json"];
     let held = board.observer.run(&verify).exits(0).json();
     assert_eq!((&held["size"], &held["root"], &held["ballots"]), (&3.into(), &grown["root"], &true.into()));
-    // Somebody else, who has the folder and the published genesis alone.
+    // Another user verifies with only the folder and the published genesis.
     let other = Person::at(&nobody());
     other.run(&["board", "verify", text(&dir)]).exits(2);
     other.run(&["board", "verify", text(&dir), "--genesis", text(&genesis)]).exits(0);
 
-    // Whatever is changed or missing in it is named.
+    // Every changed or missing file is reported.
     let mut tampered = 0;
     for path in files(&dir) {
         let before = fs::read(&path).unwrap();
@@ -144,7 +144,7 @@ fn authorities_that_sign_two_histories_are_found_out() {
     let dir = board.observer.path("board");
     board.copy(&board.observer, &dir);
 
-    // A history in which the first ballot was another: as if a quorum had taken it back since.
+    // Forge a history with a different first ballot, as if a quorum had replaced it since.
     let mut other = BoardTree::new();
     other.push(b"another ballot");
     let tile: TileId = "tile/0/000.p/1".parse().unwrap();
@@ -154,13 +154,13 @@ fn authorities_that_sign_two_histories_are_found_out() {
     let found = board.observer.run(&["board", "copy", &board.id, text(&dir), "--output", "json"]).exits(5);
     assert_eq!(code_of(&found), "history_changed", "{found:?}");
     assert!(found.stderr.contains("the first 1 ballots") && dir.join("conflict/checkpoint").exists(), "{found:?}");
-    // Both hold by themselves, and so nobody can deny having signed them.
+    // Both checkpoints verify on their own, so the signers cannot deny the conflict.
     let conflict = dir.join("conflict");
     for proof in [&dir, &conflict] {
         board.observer.run(&["board", "verify", text(proof)]).exits(0);
     }
 
-    // The same where the copy is longer than what the board shows now.
+    // A copy that is longer than the current board is also a conflict.
     let longer = board.observer.path("longer");
     let mut tree = BoardTree::new();
     (0..5).for_each(|n| _ = tree.push(format!("ballot {n}").as_bytes()));
@@ -193,7 +193,7 @@ fn what_is_no_copy_of_this_board_is_refused_by_name() {
         fs::write(dir.join("checkpoint"), text).unwrap();
         assert_eq!(code(&copy), expected);
     }
-    // A file that was damaged: the board is not accused of it.
+    // A damaged local file is not blamed on the board.
     fs::write(dir.join("checkpoint"), &good).unwrap();
     fs::write(dir.join("tile/0/000.p/1"), [7; 32]).unwrap();
     assert_eq!(code(&copy), "wrong_root");
@@ -203,11 +203,11 @@ fn what_is_no_copy_of_this_board_is_refused_by_name() {
     board.observer.run(&["board", "copy", "Nothing like it", text(&dir)]).exits(2);
 }
 
-/// A witness: somebody with a key of its own.
+/// A witness with its own key.
 struct Witness {
     person: Person,
     key_file: String,
-    /// What others verify its cosignatures with.
+    /// The public key that verifies its cosignatures.
     key: String,
 }
 
@@ -227,7 +227,7 @@ impl Witness {
         self.person.path("witness")
     }
 
-    /// Looks once at the boards of a gateway.
+    /// Runs the witness once against a gateway's boards.
     fn looks(&self, board: &Board, id: &str) -> Ended {
         let dir = self.dir();
         let args = ["witness", "run", "--key", &self.key_file, "--name", Self::NAME, "--dir", text(&dir), "--once", id];
@@ -254,7 +254,7 @@ fn a_witness_cosigns_what_only_grew_and_readers_ask_for_it() {
     let held = board.observer.run(&[&verify[..], &[&witness.key]].concat()).exits(0);
     assert!(held.stdout.contains("2 ballots, by witness.example.org/board at 20"), "{held:?}");
 
-    // Who has seen more than the copy has is no liar.
+    // A witness that is ahead of the copy is not in conflict with it.
     board.vote("carol");
     witness.looks(&board, &board.id).exits(0);
     board.copy(&board.observer, &board.observer.path("longer"));
@@ -264,7 +264,7 @@ fn a_witness_cosigns_what_only_grew_and_readers_ask_for_it() {
     assert!(behind.stderr.contains("the witnesses have seen 3 ballots, the copy has 2"), "{behind:?}");
     board.observer.run(&copy).exits(0);
 
-    // Nobody else's word will do, neither for the reader nor for the gateway.
+    // Neither the reader nor the gateway accepts one witness in place of another.
     let stranger = Witness::new();
     assert_eq!(
         code_of(&board.observer.run(&[&verify[..], &[&stranger.key, "--output", "json"]].concat()).exits(5)),

@@ -14,7 +14,7 @@ fn key_file(network: &Deployment, name: &str) -> String {
     network.folder().join(format!("keys/{name}.key")).display().to_string()
 }
 
-/// A change with these words, approved by the authorities with these numbers.
+/// Proposes a change with the arguments `words`, and has the authorities in `by` approve it.
 fn approved(admin: &Person, network: &Deployment, file: &str, words: &[&str], by: &[usize]) -> Value {
     let shown = admin.run(&[&["cluster", "change", "new", file, "--output", "json"], words].concat()).exits(0).json();
     assert_eq!(shown["approved"], Value::Array(Vec::new()));
@@ -50,7 +50,7 @@ fn operators_add_an_authority_and_remove_another_while_people_vote() {
     let like = network.config(Part::Authority(0)).display().to_string();
     let join = ["cluster", "join", "authority-4", "--like", &like, "--output", "json"];
     let key = admin.run(&join).exits(0).json();
-    admin.run(&join).exits(1); // what is there is not overwritten
+    admin.run(&join).exits(1); // existing files are not overwritten
     let added = format!("authority-4={}", key["public_key"].as_str().unwrap());
     network.join();
 
@@ -83,7 +83,7 @@ fn operators_add_an_authority_and_remove_another_while_people_vote() {
     let now = admin.run(&["cluster", "change", "submit", &file, "--output", "json"]).exits(0).json();
     assert!(now["first_height"].as_u64().unwrap() > 1, "{now}");
 
-    // Alice's receipt is of the authorities before, bob's of those after; each holds.
+    // Alice's receipt is from the old epoch and Bob's from the new one. Both verify.
     vote(&bob, &election, "Thursday");
     for voter in [&alice, &bob] {
         voter.run(&["receipt", "verify"]).exits(0);
@@ -93,7 +93,7 @@ fn operators_add_an_authority_and_remove_another_while_people_vote() {
     let again = admin.run(&["cluster", "change", "submit", &file]).exits(2);
     assert!(again.stderr.contains("leads to epoch 1, the next one is 2"), "{}", again.stderr);
 
-    // One of the old ones leaves, and may go; the newcomer's vote is needed with another one down.
+    // A founding authority leaves and can be stopped. With another one down, the newcomer's vote is needed.
     let leave = admin.path("leave.json").display().to_string();
     approved(&admin, &network, &leave, &["--remove", "authority-0"], &[0, 1, 3, 4]);
     admin.run(&["cluster", "change", "submit", &leave]).exits(0);
@@ -125,8 +125,7 @@ fn operators_add_an_authority_and_remove_another_while_people_vote() {
     assert_eq!(verified["summary"]["authorities"].as_array().unwrap().len(), 5);
 }
 
-/// The disk of an authority is lost: it starts with an empty folder, and does not vote before it knows that it contradicts
-/// nothing that it may have said.
+/// An authority restarts with an empty folder, and abstains until it cannot contradict any vote that it sent before.
 #[test]
 fn an_authority_whose_disk_is_lost_comes_back() {
     let mut network = Deployment::start(voting(), 4, 1);
@@ -142,7 +141,7 @@ fn an_authority_whose_disk_is_lost_comes_back() {
     network.until("the authority to say what it has lost", |network| {
         network.log(Part::Authority(2)).contains("what this authority has voted is lost")
     });
-    // It keeps silent in the view that the others are in, and in the next: these are left by the blocks of somebody's drafts.
+    // It abstains in the peers' current view and the next. Create drafts to advance past these views.
     let admin = person(&network, 0, "admin@example.com", "adminpass");
     network.until("it to vote again", |network| {
         admin.run(&["elections", "create", "--title", "Draft", "--candidate", "Ada", "--open"]).exits(0);
@@ -154,21 +153,21 @@ fn an_authority_whose_disk_is_lost_comes_back() {
     vote(&bob, &election, "Thursday");
 }
 
-/// Changes the settings of a part, and starts it again.
+/// Changes a process's configuration and restarts it.
 fn reconfigure(network: &mut Deployment, part: Part, change: impl Fn(String) -> String) {
     let path = network.config(part);
     std::fs::write(&path, change(std::fs::read_to_string(&path).unwrap())).unwrap();
     network.replace(part, voting());
 }
 
-/// As docs/authorities.md says it, with direct links: one key is gone, another one is known to others.
+/// Follows docs/authorities.md, with direct links: one key is lost and another is compromised.
 #[test]
 fn authorities_whose_keys_are_lost_or_known_get_others() {
     let mut network = Deployment::start(voting(), 4, 1);
     let admin = person(&network, 0, "admin@example.com", "adminpass");
     let [for_known, for_lost] = ["next", "authority-3"].map(|name| {
         let file = key_file(&network, name);
-        let _ = std::fs::remove_file(&file); // the loss
+        let _ = std::fs::remove_file(&file); // lose the key
         admin.json(&["keys", "generate", &file])["public_key"].as_str().unwrap().to_owned()
     });
     reconfigure(&mut network, Part::Authority(3), |settings| format!("name = \"authority-3\"\n{settings}"));

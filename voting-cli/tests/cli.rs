@@ -316,7 +316,7 @@ fn bundles_are_verified_offline_and_damage_is_named() {
     std::fs::write(&path, "something else").unwrap();
     offline.run(&["verify", &path]).exits(5);
     assert!(offline.run(&["verify", "/nowhere"]).exits(1).stderr.contains("cannot read /nowhere"));
-    // What this machine does not give says nothing of the bundle.
+    // A local read error is not reported as an invalid bundle.
     let unread = offline.run(&["verify", "/"]).exits(1);
     assert!(unread.stderr.contains("could not be carried out") && unread.stderr.contains("can be read"), "{unread:?}");
     assert!(!unread.stdout.contains("FAILS"), "{unread:?}");

@@ -9,11 +9,11 @@ use voting_core::{Canonical as _, PartitionId};
 use crate::support::deployment::{person, voting};
 use crate::support::history::{acknowledged, holds};
 
-/// By how much the machines of the authorities are wrong, in milliseconds.
+/// The clock error of each authority's machine, in milliseconds.
 const OFFSETS_MS: [i64; 4] = [0, 60_000, -60_000, 20];
 const BALLOTS: usize = 200;
 
-/// Of each authority, by how much its machine is ahead of what they agree on, in milliseconds.
+/// Returns how far each authority's machine is ahead of the agreed time, in milliseconds.
 fn machines(clocks: &Value) -> Vec<i64> {
     let rows = clocks["authorities"].as_array().cloned().unwrap_or_default();
     rows.iter().filter_map(|row| Some(row["clock"]["machine_us"].as_i64()? / 1_000)).collect()
@@ -29,7 +29,7 @@ fn an_election_runs_on_machines_whose_clocks_are_minutes_apart() {
         assert!((told - offset).abs() < 1_000, "each knows how wrong its machine is: {told} ms of {offset} ms");
     }
 
-    // What people see.
+    // Check the clock status that users see.
     let url = network.urls()[0].clone();
     let body = |path: &str| get(&url, path).expect("the gateway answers").body;
     let ready: Value = serde_json::from_str(&body("/readyz")).unwrap();
@@ -50,14 +50,14 @@ fn an_election_runs_on_machines_whose_clocks_are_minutes_apart() {
     let shown = network.status();
     assert_eq!((&shown["alive"], &shown["authorities"][2]["clock"]), (&4.into(), &"holdover".into()), "nobody looks absent for it");
 
-    // The operator's way to step a clock says why it does nothing.
+    // The authority logs why it refuses the operator's request to step its clock.
     network.step_clock(1);
     network.until("the authority to answer the operator", |network| {
         network.log(Part::Authority(1)).contains("the clock was not stepped: no quorum agrees on a time to be set to")
     });
 
     let admin = person(&network, 0, "admin@example.com", "adminpass");
-    // The doctor names them: through a gateway, and on the machine of an authority.
+    // The doctor reports the wrong clocks, both through a gateway and on an authority's machine.
     for args in [&[][..], &["--config", network.config(Part::Authority(0)).to_str().unwrap()]] {
         network.until("the doctor to name the wrong clocks", |_| {
             let found = admin.finding("clocks", args);
@@ -71,7 +71,7 @@ fn an_election_runs_on_machines_whose_clocks_are_minutes_apart() {
     noted.note_all(acknowledged(&admin)).unwrap_or_else(|violation| panic!("{violation}"));
     let genesis = network.genesis().digest().to_string();
     holds((&url, &genesis), &admin, &file, &imported, BALLOTS, &noted);
-    // The rules of the ledger were kept, no receipt is without its ballot, and all have the same on disk.
+    // The ledgers are valid and identical, and contain the ballot of every receipt.
     let records = network.records().unwrap_or_else(|violation| panic!("{violation}\n{}", network.logs()));
     let summary = check(network.genesis(), PartitionId(0), &records, &noted);
     let summary = summary.unwrap_or_else(|violation| panic!("{violation}\n{}", network.logs()));

@@ -18,18 +18,18 @@ use crate::support::deployment::{person, voting};
 use crate::support::history::{Arriving, acknowledged, held_back, holds, proved, wait_until};
 use crate::support::running::Running;
 
-/// Ballots of each of the two imports; more where everything is compiled for speed.
+/// The number of ballots in each of the two imports.
 const BALLOTS: usize = if cfg!(debug_assertions) { 900 } else { 6_000 };
-/// Longest that anything here takes.
+/// The timeout for every wait.
 const PATIENCE: Duration = Duration::from_secs(60);
 /// Faults of a round.
 const FAULTS: [Kind; 6] =
     [Kind::KillAuthority, Kind::KillGateway, Kind::KillMaster, Kind::KillAuthority, Kind::KillGateway, Kind::PauseMaster];
-/// All faults of a round begin before this share of the first import is done, and none sees more than a little of the rest.
+/// All faults of a round start before this fraction of the first import is done. Each spans only a small part of the import.
 const SHARE: f64 = 0.7;
 
-/// Authorities, gateways and masters of Redis are killed one at a time while two imports go through both gateways at
-/// once: both end with the right result, every receipt holds, and the authorities have the same on disk.
+/// Kills authorities, gateways and Redis masters one at a time during two concurrent imports, one per gateway. Both results are
+/// correct, every receipt verifies, and the authorities' ledgers are identical.
 #[test]
 fn an_election_survives_the_death_of_any_process() {
     let seed = seed_of_run("VOTING_KILL_SEED");
@@ -51,7 +51,7 @@ fn an_election_survives_the_death_of_any_process() {
     assert_eq!(summary.acknowledged, 2 * BALLOTS * rounds as usize);
 }
 
-/// Somebody coordinates, and is whom all authorities take for the leader.
+/// Whether there is a coordinator that all authorities report as the leader.
 fn coordinator_leads(network: &Deployment) -> bool {
     let status = network.status();
     let rows = status["authorities"].as_array().cloned().unwrap_or_default();
@@ -76,7 +76,7 @@ fn one_round(network: &mut Deployment, schedule: &Schedule, all: &mut Notes) {
     let moments: Vec<_> = schedule.faults().iter().map(|planned| planned.moment(BALLOTS)).collect();
     for (n, planned) in schedule.faults().iter().enumerate() {
         wait_until(&mut imports[0], || arriving[0].count() > planned.moment(BALLOTS));
-        std::thread::sleep(planned.later); // this is the fault's moment
+        std::thread::sleep(planned.later); // delay the fault as scheduled
         let before: usize = arriving.iter_mut().map(Arriving::count).sum();
         let began = Instant::now();
         let next = moments.get(n + 1).copied().unwrap_or(BALLOTS * 3 / 4);
@@ -98,7 +98,7 @@ fn one_round(network: &mut Deployment, schedule: &Schedule, all: &mut Notes) {
         elections.push(result["election"].as_str().unwrap().to_owned());
         all.note_all(acknowledged(&admins[n])).unwrap_or_else(|violation| panic!("{violation}\n{schedule}"));
     }
-    // What one gateway knows, the other knows, and a reader of events may go on at another one.
+    // Both gateways serve the same data, and an event cursor works at either.
     for election in &elections {
         let read = [0, 1].map(|n| events(&network.urls()[n..=n], election));
         assert_eq!(read[0], read[1]);
@@ -109,7 +109,7 @@ fn one_round(network: &mut Deployment, schedule: &Schedule, all: &mut Notes) {
     assert_eq!(both[0], both[1]);
 }
 
-/// All events of an election, a page after the other, asked of gateways in turn.
+/// Fetches all events of an election, switching gateways after each page.
 fn events(urls: &[String], election: &str) -> Vec<Value> {
     let (mut all, mut after) = (Vec::new(), None::<String>);
     for url in urls.iter().cycle() {
@@ -127,7 +127,7 @@ fn events(urls: &[String], election: &str) -> Vec<Value> {
     all
 }
 
-/// A ballot that somebody signed: the request that casts it, and itself.
+/// A signed ballot and the request that casts it.
 struct Signed {
     line: String,
     body: String,
@@ -173,15 +173,14 @@ impl Signed {
     }
 }
 
-/// 503 with the time to come back and a code for programs.
+/// Whether the response is a 503 with `Retry-After` and an error code.
 fn is_a_refusal_for_now(answer: &Answer) -> bool {
     let waits = answer.header("retry-after").is_some_and(|seconds| seconds.parse::<u64>().is_ok_and(|seconds| seconds > 0));
     answer.status == 503 && waits && answer.json()["code"].is_string()
 }
 
-/// All of Redis is killed while ballots are in flight. Those that an authority has taken become final without Redis, and
-/// their receipts prove it; new ones are refused with the time to come back, and go through unchanged when Redis is
-/// there again.
+/// Kills all Redis servers while ballots are in flight. Ballots that an authority has received still become final, with valid
+/// receipts. New ones are refused with `Retry-After`, and succeed unchanged once Redis is back.
 #[test]
 fn without_redis_votes_in_flight_finish_and_new_ones_are_refused_until_it_is_back() {
     let mut network = Deployment::start(voting(), 4, 1);
@@ -192,7 +191,7 @@ fn without_redis_votes_in_flight_finish_and_new_ones_are_refused_until_it_is_bac
     let (late, early) = (signed.pop().unwrap(), signed.remove(0));
     assert_eq!(early.cast(&url).status, 201);
 
-    // Two of four: no quorum. The other two take what comes in, and cannot finish it.
+    // Pause two of four authorities. The others receive ballots, but lack the quorum to finalize them.
     let paused = [2, 3].map(Part::Authority);
     paused.iter().for_each(|part| network.pause(*part));
     let (all, answers) = std::thread::scope(|scope| {
@@ -218,7 +217,7 @@ fn without_redis_votes_in_flight_finish_and_new_ones_are_refused_until_it_is_bac
     assert!(told.iter().all(|status| matches!(status, 201 | 202)), "{told:?}");
     println!("{} ballots in flight were answered {told:?} and final {:.1?} later, without Redis", signed.len(), began.elapsed());
 
-    // The gateway serves what is final, also to one who sends the same again, and refuses what needs Redis.
+    // The gateway still serves final data, including for resent ballots, and refuses requests that need Redis.
     assert_eq!(get(&url, "/network").unwrap().status, 200, "what is final is known without Redis");
     assert_eq!(signed[0].cast(&url).status, 200, "the same bytes, the same receipt");
     let began = Instant::now();
@@ -251,12 +250,12 @@ fn without_redis_votes_in_flight_finish_and_new_ones_are_refused_until_it_is_bac
     assert_eq!((summary.acknowledged, summary.counts.values().map(|counted| counted.ballots).sum::<u64>()), (6, 6));
 }
 
-/// Faults of which a round has none.
+/// The kinds of fault that [`FAULTS`] omits.
 const OTHER_FAULTS: [Kind; 6] =
     [Kind::PauseAuthority, Kind::CutOffMaster, Kind::KillReplica, Kind::Flush, Kind::MoveSlot, Kind::KillEverything];
 
-/// After whatever happens, in whichever order, the network records the next vote by itself, and no vote before is lost;
-/// also where messages between the nodes go through the very Redis that it happens to.
+/// After any sequence of faults, the network records the next vote without intervention and loses no earlier vote. This also
+/// applies when the nodes exchange their messages through the failing Redis.
 #[test]
 fn after_every_fault_the_next_vote_is_recorded() {
     let mut network = Deployment::start_with(voting(), 4, 1, &["--messages", "redis"]);
@@ -282,16 +281,16 @@ fn after_every_fault_the_next_vote_is_recorded() {
     assert_eq!(summary.acknowledged, OTHER_FAULTS.len());
 }
 
-/// Jiffies of all processors since the machine started: busy, and all.
+/// Returns the busy and the total jiffies of all processors since boot.
 fn processor_time() -> (u64, u64) {
     let stat = std::fs::read_to_string("/proc/stat").unwrap();
     let line = stat.lines().next().unwrap();
     let times: Vec<u64> = line.split_whitespace().skip(1).map(|time| time.parse().unwrap()).collect();
-    let all: u64 = times.iter().take(8).sum(); // what guests take is in what users take
+    let all: u64 = times.iter().take(8).sum(); // guest time is already included in user time
     (all - times[3] - times[4], all)
 }
 
-/// Suspicions in the logs of all parts: who, of whom.
+/// Collects from the logs which process suspected which peer.
 fn suspicions(network: &Deployment) -> Vec<String> {
     let parts = (0..4).map(Part::Authority).chain([Part::Gateway(0)]);
     let suspects = |line: &&str| line.contains("membership") && (line.contains("now=suspect") || line.contains("now=down"));
@@ -299,7 +298,7 @@ fn suspicions(network: &Deployment) -> Vec<String> {
     parts.flat_map(of).collect()
 }
 
-/// With every processor busy with something else nobody is suspected: late is not dead. And who hangs is suspected.
+/// Full CPU load causes no false suspicion, but a hung process is still suspected.
 #[test]
 fn a_machine_at_full_load_raises_no_alarm() {
     let seconds = std::env::var("VOTING_CALM_SECONDS").ok().map_or(8, |seconds| seconds.parse().unwrap());
@@ -339,7 +338,7 @@ fn a_machine_at_full_load_raises_no_alarm() {
     assert!(busiest > 0, "heartbeats tell of the load");
     assert_eq!(suspicions(&network), at_start, "a suspicion");
 
-    // The same look finds one who does hang.
+    // The same check detects an authority that really hangs.
     network.pause(Part::Authority(3));
     network.until("the others to suspect who hangs", |network| {
         let found = suspicions(network);
@@ -347,7 +346,7 @@ fn a_machine_at_full_load_raises_no_alarm() {
     });
 }
 
-/// A session begun at one gateway is good at all others, and ended at one it is ended at all.
+/// Signing in or out at one gateway takes effect at all gateways.
 #[test]
 fn sessions_are_those_of_all_gateways() {
     let network = Deployment::start(voting(), 4, 2);

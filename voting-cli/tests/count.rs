@@ -1,4 +1,4 @@
-//! Files of ballots, counted on the command line: figures, reports, and what users get wrong.
+//! Counting ballot files on the command line: figures, reports and common user errors.
 
 use std::collections::BTreeSet;
 use std::fs::File;
@@ -16,9 +16,9 @@ use crate::support::{Person, nobody};
 
 const DATA: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../examples/data");
 const SEED: &str = "1111111111111111111111111111111111111111111111111111111111111111";
-/// A quota of 36; Ada has 28 above it, which go on at 28/64 each, and elect Bob.
+/// The quota is 36. Ada's surplus of 28 transfers at 28/64 per paper, and elects Bob.
 const BOARD: &str = "3 2\n60 1 2 0\n22 2 0\n20 3 0\n4 1 0\n2 0\n0\n\"Ada\"\n\"Bob\"\n\"Cyd\"\n\"Board\"\n";
-/// Three who have the same.
+/// A three-way tie.
 const TIED: &str = "3 1\n1 1 0\n1 2 0\n1 3 0\n0\nAda\nBob\nCyd\nTied\n";
 
 fn person() -> Person {
@@ -118,7 +118,7 @@ fn a_folder_of_cast_vote_records_is_one_file() {
     );
 }
 
-/// A file with a column per candidate that says the same.
+/// Converts the ballots to a table with a column per candidate.
 fn as_candidates(blt: &Blt) -> String {
     let mut text = format!("{},count\n", blt.candidates.join(","));
     for ballot in &blt.ballots {
@@ -131,7 +131,7 @@ fn as_candidates(blt: &Blt) -> String {
     text
 }
 
-/// A file with a column per rank that says the same, if no rank is shared.
+/// Converts the ballots to a table with a column per rank. They must have no equal ranks.
 fn as_ranks(blt: &Blt) -> String {
     let ranks = blt.candidates.len();
     let mut text =
@@ -288,7 +288,8 @@ fn a_statute_and_single_settings_can_be_given() {
     let person = person();
     let file =
         write(&person, "paper.csv", "rank1,rank2,rank3,rank4,count\nAda,,,,6\nBob,,,,3\novervote,Bob,,,2\n,,Bob,,2\nCyd,,,Bob,1\n");
-    // Bob's 3 are joined by 2 behind an overvote, 2 behind two skipped ranks, and 1 behind two others.
+    // Bob has 3 votes. He may gain 2 after an overvote, 2 after two leading skipped ranks, and 1 after Cyd and two skipped
+    // ranks.
     for (args, winner) in [
         (&["--rules", "maine"][..], "Ada"),
         (&["--rules", "minneapolis"], "Bob"),
@@ -364,7 +365,7 @@ fn motions_and_lists_and_scores() {
     assert_eq!((&limited["max_score"], &limited["file"]["format"]), (&10.into(), &"csv-scores".into()));
 }
 
-/// A company's shareholders: heads and weights are told apart, and shares are parts of what the rule goes by.
+/// A shareholders' vote: the report distinguishes voters from weights, and percentages use the same base as the majority rule.
 #[test]
 fn weighted_ballots_are_judged_by_their_weight() {
     let person = person();
@@ -409,7 +410,7 @@ fn a_tied_motion_fails_and_people_draw_lots() {
     assert!(text.contains("50.0 %"), "{text}");
 }
 
-/// Elements opened and closed in order, with nothing that the page could load or run.
+/// Checks that the HTML is properly nested, and loads and runs nothing.
 fn check_page(page: &str) {
     assert!(page.starts_with("<!doctype html>") && page.contains("default-src 'none'") && page.contains("@media print"));
     for wrong in ["<script", "http://", "https://", " src=", "url(", "@import", " on", "NaN", "inf\""] {

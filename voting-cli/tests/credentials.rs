@@ -12,7 +12,7 @@ use crate::support::network::Network;
 use crate::support::running::Running;
 use crate::support::{Ended, Person, nobody};
 
-/// Who makes the keys: somebody on a machine without a gateway.
+/// The user who generates the keys, on a machine without a gateway.
 struct Authority {
     person: Person,
     keys: String,
@@ -42,7 +42,7 @@ impl Authority {
         Self { person, keys, config }
     }
 
-    /// Has the keys registered, and the election opened; returns its id.
+    /// Registers the keys, opens the election and returns its id.
     fn open(&self, admin: &Person) -> String {
         let create =
             ["elections", "create", "--title", "Board", "--open", "--candidate", "Ada", "--candidate", "Bob", "--output", "json"];
@@ -120,7 +120,7 @@ fn everybody_gets_the_link_with_their_key_once_and_votes_with_it() {
     let taken = server.taken();
     assert_eq!(taken.last().unwrap().to, "cem@example.org");
 
-    // Whoever has no address gets a letter.
+    // Voters without an email address get a letter.
     let letters = authority.person.path("letters.csv");
     authority.send(&id, &["--letters", letters.to_str().unwrap()]).exits(0);
     let letters = fs::read_to_string(&letters).unwrap();
@@ -128,7 +128,7 @@ fn everybody_gets_the_link_with_their_key_once_and_votes_with_it() {
     assert!(letters.lines().nth(1).unwrap().starts_with("20,Dora,"), "{letters}");
     Person::at(&nobody()).run(&["vote", link, "--choice", "Bob", "--output", "json"]).exits(0);
 
-    // The link is all that it takes, wherever it is opened, and the first ballot counts.
+    // The link alone is enough to vote from any machine, and the first ballot counts.
     let (link, voter) = (link_in(&taken[0]), Person::at(&nobody()));
     let voted = voter.run(&["vote", &link, "--choice", "Ada", "--output", "json"]).exits(0).json();
     assert_eq!((&voted["election"], &voted["new"]), (&json!(id), &json!(true)));
@@ -138,7 +138,7 @@ fn everybody_gets_the_link_with_their_key_once_and_votes_with_it() {
     assert!(mistyped.stderr.contains("a part of it is missing"), "{mistyped:?}");
     assert!(voter.run(&["login", "--link", &link]).exits(2).stderr.contains("voting vote"));
 
-    // Reminders go to those who have not voted, once each time.
+    // Each reminder reaches every voter who has not voted exactly once.
     for reminder in 1..=2 {
         let reminded = authority.send(&id, &["--reminder"]).exits(0).json();
         assert_eq!((&reminded["sent"], &reminded["voted"]), (&json!(2), &json!(1)), "{reminder}: {reminded}");
@@ -148,7 +148,7 @@ fn everybody_gets_the_link_with_their_key_once_and_votes_with_it() {
         BTreeMap::from([("ann@example.org", 1), ("busy@example.org", 3), ("cem@example.org", 3)])
     );
 
-    // Another election does not know these keys, and nobody gets a link that opens nothing.
+    // No links are sent for an election in which the keys are not registered.
     let other = Authority::new(&network, &server, "17;Eve;eve@example.org\n");
     let stranger = other.open(&admin);
     let refused = authority.send(&stranger, &[]).exits(3);

@@ -7,7 +7,7 @@ use std::process::{Command, Stdio};
 
 use crate::support::network::Network;
 
-/// Set to write down what comes back, instead of comparing.
+/// Set this variable to update the documents instead of checking them.
 const REGENERATE: &str = "REGENERATE_DOCS";
 /// The address that documents use.
 const DOCUMENTED: &str = "localhost:8000";
@@ -24,7 +24,7 @@ fn the_lines_of_the_readme_work() {
     check_document("voting-cli/README.md");
 }
 
-/// One command, and the lines of the document that it and its output take.
+/// One command, with the document lines that contain it and its output.
 #[derive(Debug, PartialEq)]
 struct Example {
     line: usize,
@@ -50,7 +50,7 @@ fn check_document(document: &str) {
     }
 }
 
-/// The commands of a document, with what it says that they print.
+/// Parses a document's commands and their expected output.
 fn parse(text: &str) -> Vec<Example> {
     let (mut typed, mut inside) = (Vec::<Example>::new(), false);
     for (at, line) in text.lines().enumerate() {
@@ -65,7 +65,7 @@ fn parse(text: &str) -> Vec<Example> {
     typed
 }
 
-/// Types every command into one shell. Blank lines at the end of an output are not part of it.
+/// Runs all commands in one shell, and returns their outputs without trailing blank lines.
 fn run(typed: &[Example], network: &Network) -> Vec<Vec<String>> {
     let home = tempfile::tempdir().unwrap();
     let address = network.url.strip_prefix("http://").unwrap();
@@ -99,7 +99,7 @@ fn run(typed: &[Example], network: &Network) -> Vec<Vec<String>> {
     outputs
 }
 
-/// The document with the outputs that came.
+/// Returns the document with the actual outputs.
 fn rewrite(text: &str, typed: &[Example], actual: &[Vec<String>]) -> String {
     let mut lines: Vec<String> = text.lines().map(str::to_owned).collect();
     for (typed, actual) in typed.iter().zip(actual).rev() {
@@ -109,7 +109,7 @@ fn rewrite(text: &str, typed: &[Example], actual: &[Vec<String>]) -> String {
     lines.join("\n") + "\n"
 }
 
-/// A line with what differs from run to run replaced by its kind.
+/// Replaces the values that vary between runs with placeholders.
 fn shape(line: &str) -> String {
     let is_word = |c: char| c.is_ascii_alphanumeric() || "+/=-.:_".contains(c);
     let (mut shape, mut rest, mut before) = (String::new(), line, "");

@@ -127,7 +127,7 @@ fn a_network_that_was_killed_goes_on_with_every_vote_and_session() {
     assert_eq!(report["summary"]["ballots"][0]["ballot"], vote["ballot_hash"]);
 }
 
-/// A file of 2,000 ballots: 1,000 for Ada, 700 for Bob, 250 for Cyd, 50 blank, and two that nobody could cast.
+/// A file of 2,000 valid ballots (1,000 for Ada, 700 for Bob, 250 for Cyd, 50 blank) and two invalid ones.
 const BALLOTS: &str =
     "3 2\n400 1 2 0\n700 2 0\n600 1 0\n250 - 3 1 0\n50 0\n2 1=2 0\n0\n\"Ada\"\n\"Bob\"\n\"Cyd\"\n\"Imported board\"\n";
 

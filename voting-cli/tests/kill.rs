@@ -19,9 +19,9 @@ const KILLS_BEFORE: usize = 2;
 const KILLS_DURING: usize = 17;
 /// Kills after the last ballot: while the election is closed and counted.
 const KILLS_AFTER: usize = 1;
-/// Kills of which it is insisted that ballots were in flight: some, and not all, were acknowledged.
+/// The minimum number of kills that must occur while some, but not all, ballots are acknowledged.
 const IN_FLIGHT_MIN: usize = 15;
-/// Kills while ballots are cast come before this share of them is acknowledged.
+/// All kills during casting occur before this fraction of the ballots is acknowledged.
 const SHARE: f64 = 0.9;
 
 #[test]
@@ -48,7 +48,7 @@ fn no_kill_at_any_moment_loses_or_doubles_an_acknowledged_ballot() {
     let mut in_flight = 0;
     for (moment, later) in before.chain(during).chain(after) {
         wait_until(&mut import, || arriving.count() >= moment);
-        std::thread::sleep(later); // this is the fault's moment
+        std::thread::sleep(later); // delay the fault as scheduled
         network = network.kill_and_restart();
         let now = acknowledged(&admin);
         println!("killed after {moment} ballots or a little later; {} are acknowledged", now.len());

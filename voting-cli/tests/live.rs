@@ -15,9 +15,9 @@ use crate::support::deployment::{person, voting};
 use crate::support::running::Running;
 use crate::support::ws::{Client, Seen, ballots_of, take_ballots};
 
-/// Ballots of the import that goes on while a gateway is killed.
+/// The number of ballots in the import that runs while a gateway is killed.
 const BALLOTS: usize = 900;
-/// Ballots seen before it is killed.
+/// The number of ballots that the client receives before the kill.
 const BEFORE: usize = 150;
 
 fn address(network: &Deployment, gateway: usize) -> SocketAddr {
@@ -44,7 +44,7 @@ fn clients_of_a_killed_gateway_go_on_at_the_other_and_votes_show_everywhere() {
     votes_show_at_the_other_gateway(&runtime, &network);
     progress_shows_who_has_a_ballot(&runtime, &mut network);
 
-    // Goes through the gateway that stays, while a client follows it at the one that will not.
+    // The import uses the surviving gateway. The client subscribes at the one that will be killed.
     let admin = person(&network, 1, "admin@example.com", "adminpass");
     let file = admin.path("ward.blt").display().to_string();
     admin.run(&["generate", "blt", "--seed", "5", "--ballots", &BALLOTS.to_string(), "--candidates", "4", "-o", &file]).exits(0);
@@ -83,7 +83,7 @@ fn clients_of_a_killed_gateway_go_on_at_the_other_and_votes_show_everywhere() {
     let (height, index) = last.remove(&board).unwrap();
     runtime.block_on(async {
         let mut again = Client::hello(address(&network, 1), None, json!({&board: format!("{height}.{index}")})).await;
-        again.positions.insert(board.clone(), (height, index)); // so that a gap between the two is found
+        again.positions.insert(board.clone(), (height, index)); // detects a gap between the two connections
         while seen.len() < BALLOTS {
             let frame = again.next_of(&board).await;
             assert_eq!(frame["t"], "event", "{frame}");
@@ -96,7 +96,7 @@ fn clients_of_a_killed_gateway_go_on_at_the_other_and_votes_show_everywhere() {
     assert_eq!(seen, ledger(&network.urls()[1], &election), "every ballot once, in the order of the ledger");
 }
 
-/// A vote cast at one gateway moves the open result that somebody sees at the other.
+/// A vote cast at one gateway updates the live result at the other.
 fn votes_show_at_the_other_gateway(runtime: &tokio::runtime::Runtime, network: &Deployment) {
     let bob = person(network, 0, "bob@example.com", "bobpass");
     let elections = bob.run(&["elections", "list", "--output", "json"]).exits(0).json();
@@ -123,7 +123,7 @@ fn progress_shows_who_has_a_ballot(runtime: &tokio::runtime::Runtime, network: &
     let elections = alice.run(&["elections", "list", "--output", "json"]).exits(0).json();
     let named = |item: &&Value| item["title"].as_str().is_some_and(|title| title.starts_with("Evening"));
     let election = elections.as_array().unwrap().iter().find(named).unwrap()["id"].as_str().unwrap().to_owned();
-    // The key is certified while there is a quorum; what is signed is sent by hand, so that its hash is known before.
+    // Certify the key while there is a quorum. Sign without sending, to know the ballot's hash in advance.
     let signed = alice.run(&["vote", &election, "--choice", "Tuesday", "--sign-only", "--output", "json"]).exits(0).json();
     let ballot = SignedBallot::from_canonical(&STANDARD.decode(signed["ballot"].as_str().unwrap()).unwrap()).unwrap();
     let (channel, body) = (format!("ballot:{}", ballot.hash()), signed.to_string());

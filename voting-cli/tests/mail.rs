@@ -13,10 +13,10 @@ use crate::support::server::{PASSWORD, Server};
 const ADMINISTRATOR: &str = "secretary@example.org";
 const VOTERS: usize = 5_000;
 const KILLS: usize = 8;
-/// Far above what anything here takes.
+/// A wait that reaches this timeout indicates a stall.
 const PATIENCE: Duration = Duration::from_secs(240);
 
-/// The administrator, as a program.
+/// An API client that is signed in as the administrator.
 struct Office {
     http: Client,
     url: String,
@@ -27,7 +27,7 @@ struct Office {
 impl Office {
     fn enter(url: &str) -> Self {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
-        let _ = rustls::crypto::ring::default_provider().install_default(); // an error means that it is there already
+        let _ = rustls::crypto::ring::default_provider().install_default(); // fails only if already installed
         let mut office = Self { http: Client::new(), url: url.to_owned(), token: String::new(), runtime };
         let login = json!({"email": ADMINISTRATOR, "password": PASSWORD});
         office.token = office.ask(Method::POST, "/auth/login", Some(login))["access_token"].as_str().unwrap().to_owned();

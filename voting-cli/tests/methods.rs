@@ -27,7 +27,7 @@ fn voters(network: &Network) -> [Person; 3] {
     ["alice", "bob", "carol"].map(|name| network.person(&format!("{name}@example.com"), &format!("{name}pass")))
 }
 
-/// What the three vote, by form: Ada before Bob, Bob before Ada, and (weighing three) Cyd before Bob.
+/// Casts three ballots in the given form: Ada over Bob, Bob over Ada, and Cyd over Bob with weight three.
 fn cast(voters: &[Person; 3], id: &str, form: BallotForm) {
     let said: [&[&str]; 3] = match form {
         BallotForm::Marks => [&["--choice", "Ada"], &["--choice", "Bob"], &["--choice", "Cyd"]],
@@ -71,11 +71,12 @@ fn every_method_counts_from_the_ballot_to_a_verified_bundle() {
             _ => &[("Cyd", 1)],                    // three of five
         };
         if method == CountMethodId::Dhondt {
-            // 3, 3/2, and 1 three times: Cyd's by the larger total, the last seat by lot between Ada and Bob.
+            // The quotients are 3, 3/2 and three times 1. Cyd wins that tie by the larger total; Ada and Bob draw lots for the
+            // last seat.
             assert_eq!((elected(&result)[0], elected(&result)[1].1), (("Cyd", 3), 1));
             assert_eq!(result["contests"][0]["ties"][0]["options"], serde_json::json!([0, 1]));
         } else {
-            // Lists with as many seats stand in the order of the lot.
+            // Lists with equal numbers of seats are ordered by lot.
             let elected = elected(&result);
             assert!(elected.len() == expected.len() && expected.iter().all(|line| elected.contains(line)), "{method}: {elected:?}");
         }
@@ -87,7 +88,7 @@ fn every_method_counts_from_the_ballot_to_a_verified_bundle() {
         let report = json(&offline, &["verify", &bundle, "--genesis", &network.genesis]);
         assert_eq!(report["summary"]["report"]["contests"][0]["method"], method.as_str());
 
-        // The ballots alone go on to other programs, and are counted to the same end. The last seat of D'Hondt is drawn by another lot.
+        // Exported ballots give the same result, except that a different lot draws D'Hondt's last seat.
         for format in ["blt", "csv"].into_iter().skip(usize::from(method == CountMethodId::Score)) {
             let ballots = admin.path(&format!("{method}.{format}")).display().to_string();
             assert_eq!(json(&admin, &["export", &id, "--format", format, "-o", &ballots])["ballots"], 3);
@@ -99,7 +100,7 @@ fn every_method_counts_from_the_ballot_to_a_verified_bundle() {
         }
     }
 
-    // They can also be held here once more, through a pipe.
+    // Ballots can also be imported from a pipe.
     let chair = admin.with_stdin("2:Ada>Bob\n1:Bob\n", &["import", "-", "--title", "Chair", "--output", "json"]).exits(0).json();
     assert_eq!((&chair["ballots"], &chair["title"]), (&3.into(), &"Chair".into()), "{chair:#}");
 }
@@ -139,13 +140,13 @@ fn an_election_goes_by_its_settings_and_its_ballots_are_counted_by_them_elsewher
         let (winner, ties, rules, _) = held(order, method, said);
         assert!(rules.contains("whoever stands first in the list goes first"), "{rules}");
         let by: Vec<&str> = ties.as_array().unwrap().iter().map(|tie| tie["by"].as_str().unwrap()).collect();
-        // Of those tied for exclusion, too, the first in the order is taken.
+        // In a tie for exclusion, the first candidate in the order is excluded.
         let excluded = [CountMethodId::InstantRunoff, CountMethodId::ScottishStv, CountMethodId::WigmStv, CountMethodId::MeekStv];
         assert_eq!(winner, if excluded.contains(&method) { "Ada" } else { "Bob" }, "{method}: {ties}");
         assert!(!by.is_empty() && by.iter().all(|by| *by == "order"), "{method}: {ties}");
     }
 
-    // Ada is ranked by one and above nobody; Cyd is last for who does not rank them, unless that means no opinion.
+    // One ballot ranks only Ada. It puts Cyd last, unless unranked means "no opinion".
     let said: [&[&str]; 2] = [&["--rank", "Bob", "--rank", "Cyd"], &["--rank", "Ada"]];
     let order = ["--tie-order", "Cyd,Dot,Ada,Bob", "--unranked", "no-opinion"];
     let (_, _, rules, again) = held(&order, CountMethodId::Schulze, said);
@@ -181,7 +182,7 @@ fn an_election_goes_by_its_settings_and_its_ballots_are_counted_by_them_elsewher
     refused(&["--tie-order", "Ada,Bob,Eve"], "no candidate called `Eve`");
     refused(&["--method", "borda", "--unranked", "no-opinion"], "--unranked last");
 
-    // A file of paper ballots is held by the same settings as it is counted.
+    // Importing paper ballots applies the same settings as counting them.
     let paper = "2:Ada>Bob\n2:Bob\n";
     let import = ["import", "-", "--title", "Mayor", "--rules", "maine", "--tie-order", "Bob,Ada", "--output", "json"];
     let imported = admin.with_stdin(paper, &import).exits(0).json();
@@ -245,7 +246,7 @@ fn a_file_of_rankings_is_counted_alike_here_and_by_the_authorities() {
         json(&admin, &["export", result["election"].as_str().unwrap(), "-o", &bundle]);
         json(&admin, &["verify", &bundle]);
     }
-    // A tied motion fails there, and so it does here.
+    // A tied motion fails both on the server and in the local count.
     let motion = admin.path("motion.blt").display().to_string();
     std::fs::write(&motion, "2 1\n1 1 0\n1 2 0\n0\n\"Yes\"\n\"No\"\n\"Shall we?\"\n").unwrap();
     let tied = json(&admin, &["import", &motion, "--method", "plurality"]);

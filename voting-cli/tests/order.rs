@@ -24,7 +24,7 @@ fn each_voter_is_told_the_names_in_an_order_drawn_for_them() {
         let order = told().unwrap();
         assert!(NAMES.iter().all(|name| order.contains(name)), "{order}");
         assert_eq!(told().as_ref(), Some(&order), "asked again, in the same order");
-        // The number is that of the list, and few keyboards have joiners.
+        // A number refers to the listed order. A name matches without its joiners, which few keyboards have.
         let choice = if email.starts_with("alice") { "1" } else { "علیرضا" };
         voter.run(&["vote", TITLE, "--choice", choice]).exits(0);
         order

@@ -29,7 +29,7 @@ fn whoever_has_the_configuration_lets_the_first_administrator_in() {
     assert_eq!((status, &session["user"]["roles"]), (200, &json!(["admin"])));
     assert_eq!(set_password(&url, second).1["code"], "invalid_setup_link", "it is good once");
 
-    // From now on the administrator does it from anywhere.
+    // From now on, the administrator can manage accounts remotely.
     let secretary = Person::at(&url);
     secretary.with_stdin(&format!("{PASSWORD}\n"), &["login", "--email", "secretary@example.org"]).exits(0);
     secretary.run(&["people", "add", "olga@example.org", "--name", "Olga Ott", "--role", "organiser"]).exits(0);

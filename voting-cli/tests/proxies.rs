@@ -13,7 +13,7 @@ use voting_cluster::local::free_ports;
 use crate::support::running::Running;
 use crate::support::{PATIENCE, Person, Stub, nobody};
 
-/// A proxy; ended when dropped.
+/// A proxy process, killed on drop.
 struct Proxy {
     child: Child,
     port: u16,
@@ -26,7 +26,7 @@ impl Drop for Proxy {
     }
 }
 
-/// An answer to a caller whose own address is this one.
+/// Sends a request from the source address `from`, and returns the response.
 fn ask(port: u16, from: &str, path: &str, more: &[&str]) -> String {
     let url = format!("https://localhost:{port}/voting{path}");
     let fixed = ["-q", "-sS", "-i", "-k", "--http1.1", "--noproxy", "*", "--ipv4", "--interface", from, "--max-time", "30", &url];
@@ -34,7 +34,7 @@ fn ask(port: u16, from: &str, path: &str, more: &[&str]) -> String {
     String::from_utf8_lossy(&output.stdout).into_owned()
 }
 
-/// Opens a live connection as a page of the server does, says hello, and gives the answer.
+/// Opens a WebSocket as the web application does, sends a hello, and returns the response.
 fn greet(port: u16) -> String {
     let mut tls = Command::new("openssl");
     tls.args(["s_client", "-quiet", "-servername", "localhost", "-connect", &format!("127.0.0.1:{port}")]);
@@ -122,7 +122,7 @@ fn behind_nginx_caddy_and_haproxy_people_are_told_apart_and_live_connections_ope
     let init = ["serve", "--init", dir.to_str().unwrap(), "--listen", &listen, "--public-url", "https://localhost/voting"];
     person.run(&init).exits(0);
     let config = dir.join("voting.toml");
-    // Callers have addresses of this machine here, too, so that not all of them can be proxies.
+    // The test's clients also use loopback addresses, so trust only one of these as a proxy.
     let serve = ["serve", "--config", config.to_str().unwrap(), "--set", "trusted_proxies=127.0.0.1", "--output", "json"];
     let mut server = Running::start(&person, &serve);
     server.started();
@@ -168,11 +168,11 @@ fn behind_nginx_caddy_and_haproxy_people_are_told_apart_and_live_connections_ope
 
         let fail = |from: &str, number: u32| {
             let body = format!(r#"{{"email":"{number}@example.org","password":"wrong"}}"#);
-            // Whoever names somebody else is told apart all the same.
+            // A forged `X-Forwarded-For` header does not hide the client's address.
             let answer = ask(proxy.port, from, "/auth/login", &["-H", "X-Forwarded-For: 203.0.113.9", "--json", &body]);
             status(&answer).to_owned()
         };
-        // Twenty, and on a busy machine a few more: one is forgiven every three seconds.
+        // The limit is twenty attempts. One is refilled every three seconds, so a busy machine gets a few more.
         let attempts = (0..200).take_while(|number| fail(somebody, *number) == "401").count();
         assert!((20..200).contains(&attempts), "{name}: {attempts} attempts");
         assert_eq!(fail(another, 200), "401", "{name}: each has their own attempts");
@@ -181,7 +181,8 @@ fn behind_nginx_caddy_and_haproxy_people_are_told_apart_and_live_connections_ope
     server.end().exits(0);
 }
 
-/// The address of a proxy that answers new elections and ballots with what it is given, each answer once, and passes the rest on.
+/// Starts a proxy and returns its address. It answers requests for new elections and ballots from `answers`, using each once, and
+/// forwards all other requests.
 fn interfering(stub: &Stub, answers: mpsc::Receiver<String>) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let (url, behind) = (format!("http://{}", listener.local_addr().unwrap()), stub.url.replace("http://", ""));

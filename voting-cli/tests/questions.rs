@@ -21,7 +21,7 @@ fn steps_that_nobody_takes_back_say_what_is_at_stake_and_ask() {
     admin.run(&create).exits(0);
     admin.with_stdin("email\nalice@example.com\nbob@example.com\n", &["voters", "import", "-", "--election", TITLE]).exits(0);
 
-    // Each step as it is taken, the phase before, and the one after.
+    // Each step's arguments, with the phases before and after it.
     let steps: [(&[&str], &str, &str); 3] = [
         (&["elections", "publish", TITLE], "draft", "scheduled"),
         (&["elections", "open", TITLE], "scheduled", "open"),
@@ -75,7 +75,7 @@ fn a_ballot_is_cast_after_a_yes() {
     typed(&person, &vote, &[(QUESTION, "Y\n")]).exits(0);
     assert_eq!(stub.ballots_received().len(), 1);
 
-    // When it was, a person reads by the clock on the wall, and a script as a program writes it.
+    // A terminal shows local time; a script gets a machine-readable timestamp.
     let again = ["vote", "Test", "--choice", "Bob"];
     assert!(person.run(&again).exits(3).stderr.contains("Z, and in this election"));
     let refused = typed(&person, &again, &[]).exits(3).stdout;
@@ -89,7 +89,7 @@ fn a_terminal_that_tells_no_size_gets_whole_lines() {
     let seen = typed(&person, &["elections", "list"], &[]).exits(0).stdout;
     assert!(seen.lines().any(|line| line.contains("Test") && line.contains("open")), "{seen}");
 
-    // As much of the id as names it, and all of it for programs.
+    // A terminal shows a short prefix of the id; a script gets the full id.
     let id = stub.definition.id.to_string();
     assert!(seen.contains(&id[..8]) && !seen.contains(&id), "{seen}");
     assert!(person.run(&["elections", "list"]).exits(0).stdout.contains(&id));

@@ -5,7 +5,7 @@ use std::thread;
 
 use crate::support::{Person, nobody};
 
-/// A command on each line, or one with an option.
+/// Each line is a command, optionally with one option.
 const RELEASED: [(&str, &str); 1] = [("1", include_str!("../../tests/released/1/commands.txt"))];
 const AT_ONCE: usize = 8;
 
@@ -21,7 +21,7 @@ fn commands_and_options_of_released_versions_are_still_taken() {
                     while let Some(line) = next() {
                         let words: Vec<&str> = line.split(' ').chain(["--help"]).collect();
                         let ended = person.run(&words);
-                        // An option that wants a value says so, or takes what comes next.
+                        // Only unknown names are failures. An option may report a missing value, or consume the next argument.
                         if ["unexpected argument", "unrecognized subcommand"].iter().any(|refusal| ended.stderr.contains(refusal)) {
                             gone.lock().unwrap().push(line);
                         }

@@ -11,7 +11,7 @@ use voting_cluster::testing::{Deployment, Part};
 use crate::support::deployment::{person, voting};
 use crate::support::{Person, nobody};
 
-/// The report, which has none of these secrets.
+/// Generates the report, and asserts that it contains none of these secrets.
 fn report(person: &Person, args: &[&str], secrets: &[&str]) -> Value {
     let file = person.path("report.json");
     let mut doctor = person.command();
@@ -25,7 +25,7 @@ fn report(person: &Person, args: &[&str], secrets: &[&str]) -> Value {
     serde_json::from_str(&text).unwrap()
 }
 
-/// Keys, tokens and an access code that really open something in this network.
+/// Returns keys, tokens and an access code that are valid in this network.
 fn real_secrets(network: &Deployment, admin: &Person) -> Vec<String> {
     let (url, text) = (&network.urls()[0], |value: &Value| value.as_str().unwrap().to_owned());
     let login = r#"{"email":"admin@example.com","password":"adminpass","client":"cli"}"#;
@@ -52,7 +52,7 @@ fn a_report_of_a_network_has_what_helps_and_no_secret() {
     let log = admin.path("gateway.log");
     fs::write(&log, network.log(Part::Gateway(0)) + &planted).unwrap();
 
-    // These servers let their default user in with any password.
+    // These Redis servers accept any password for the default user.
     let settings =
         fs::read_to_string(network.config(Part::Gateway(0))).unwrap().replace("redis://", "redis://default:green%23heron@");
     let mail = "server = \"127.0.0.1\"\nuser = \"mail-login\"\npassword_file = \"mail\"\nsender = \"votes@example.org\"";
@@ -91,7 +91,7 @@ fn a_server_that_does_not_start_is_reported_with_its_journal() {
     let args = ["--config", &config];
     assert_eq!(report(&operator, &args, &["walrus"])["logs"], Value::Array(Vec::new()), "a machine without systemd");
 
-    // This one prints what it is asked for.
+    // This fake `journalctl` prints its arguments.
     std::os::unix::fs::symlink("/bin/echo", journalctl).unwrap();
     let report = report(&operator, &args, &["walrus"]);
     assert!(report["logs"][0]["lines"][0].as_str().unwrap().contains("--unit=voting.service"), "{report:#}");

@@ -25,7 +25,7 @@ use crate::support::{Ended, PATIENCE, Person};
 
 const ROLL: &str = "email,name\nalice@example.com,Alice\nbob@example.com,Bob\ncarol@example.com,Carol\n";
 
-/// The code of an error, as programs read it.
+/// Returns the error code from the JSON output.
 fn code_of(ended: &Ended) -> String {
     let error: Value = serde_json::from_str(ended.stderr.lines().last().unwrap()).unwrap();
     error["error"]["code"].as_str().unwrap().to_owned()
@@ -76,7 +76,7 @@ impl Shed {
                     made["public_key"]
                 );
                 let key = made["public_key"].as_str().unwrap();
-                // The last one is asked by a link.
+                // The last trustee is invited by a link.
                 if number == 5 { format!("Trustee {number}") } else { format!("Trustee {number}={key}") }
             })
             .collect();
@@ -110,7 +110,7 @@ impl Shed {
         self.admin.run(&["elections", "show", &self.id, "--output", "json"]).exits(0).json()["sealing"].clone()
     }
 
-    /// Carries the ceremony out, each trustee in a process of its own.
+    /// Runs the ceremony with one process per trustee.
     fn hold_ceremony(&self, numbers: &[usize]) {
         let running: Vec<_> = numbers
             .iter()
@@ -141,7 +141,7 @@ fn three_of_five_trustees_open_what_the_voters_have_sealed() {
     let early = shed.admin.run(&["elections", "publish", &shed.id, "--output", "json"]).exits(3);
     assert_eq!(code_of(&early), "ceremony_unfinished");
     assert!(early.stderr.contains("[1, 2, 3, 4, 5]"), "{early:?}");
-    // Somebody with another key is no trustee; one step alone can be taken.
+    // An unknown key is refused. A real trustee can run a single step.
     let stranger = Person::at(&shed.network.url);
     let other = stranger.path("other.key").to_str().unwrap().to_owned();
     stranger.run(&["trustee", "keygen", &other]).exits(0);
@@ -163,7 +163,7 @@ fn three_of_five_trustees_open_what_the_voters_have_sealed() {
     assert_eq!(voted.stderr.matches("  Shed: Yes").count(), 2, "{voted:?}");
     let code = voted.json()["code"].as_str().unwrap().to_owned();
     assert!(voted.stderr.contains(&code), "the code is shown before the ballot is cast");
-    // Once more: the first ballot counts, and nobody can tell what it says.
+    // Voting again returns the first ballot's code. That ballot counts, and its choice stays secret.
     assert_eq!(alice.run(&["vote", &shed.id, "--choice", "No", "--output", "json"]).exits(0).json()["code"], code.as_str());
     shed.voter("bob").run(&["vote", &shed.id, "--choice", "No"]).exits(0);
     shed.voter("carol").run(&["vote", &shed.id, "--choice", "Yes"]).exits(0);
@@ -179,7 +179,7 @@ fn three_of_five_trustees_open_what_the_voters_have_sealed() {
         assert_eq!(shed.sealing()["decrypted"], false);
     }
     assert_eq!(code_of(&shed.run(3, "decrypt", &["--yes", "--output", "json"]).exits(3)), "sealed_decryption_twice");
-    // A bundle that was changed on its way is decrypted by nobody.
+    // Trustees refuse to decrypt a tampered bundle.
     let bundle = shed.admin.path("shed.bundle");
     shed.admin.run(&["export", &shed.id, "-o", bundle.to_str().unwrap()]).exits(0);
     let mut bytes = fs::read(&bundle).unwrap();
@@ -191,7 +191,7 @@ fn three_of_five_trustees_open_what_the_voters_have_sealed() {
     let late = shed.run(4, "decrypt", &["--yes", "--output", "json"]).exits(0).json();
     assert_eq!(late["needed"], false);
 
-    // Three voters learn much about each other: whoever publishes that is told first.
+    // A result with three voters reveals much about each, so the organiser is warned before publishing it.
     let seen = typed(&shed.admin, &["elections", "close", &shed.id], &[("[y/N] ", "y\n")]).exits(0).stdout;
     assert!(seen.contains("Only 3 ballots count"), "{seen}");
     let result = alice.run(&["elections", "results", &shed.id, "--output", "json"]).exits(0).json();
@@ -250,7 +250,7 @@ fn an_imported_file_is_sealed_counted_and_agrees() {
 fn credentials_made_elsewhere_vote_without_accounts_and_nobody_votes_for_the_others() {
     let network = Network::start();
     let admin = network.person("admin@example.com", "adminpass");
-    // Made where no server is.
+    // Generate the keys offline.
     let authority = Person::at(&support::nobody());
     let dir = authority.path("credentials");
     let dir = dir.to_str().unwrap();
@@ -302,7 +302,7 @@ fn credentials_made_elsewhere_vote_without_accounts_and_nobody_votes_for_the_oth
     vote(1, "Ada").exits(0);
     vote(2, "Ada").exits(0);
     vote(4, "Bob").exits(0);
-    // A key that nobody registered does not vote, and the registrar can certify no other for the third.
+    // An unregistered key cannot vote, and the registrar cannot certify another key for the third voter.
     let stray = voter.path("stray.key").to_str().unwrap().to_owned();
     voter.run(&["keys", "generate", &stray]).exits(0);
     let refused = voter.run(&["vote", &id, "--choice", "Bob", "--credential", &stray, "--output", "json"]).exits(3);
@@ -318,7 +318,7 @@ fn credentials_made_elsewhere_vote_without_accounts_and_nobody_votes_for_the_oth
     assert_eq!((&shown["roll_size"], &shown["certified"], &shown["voted"]), (&4.into(), &4.into(), &3.into()));
 }
 
-/// Passes everything on, and puts another text of the same length in the place of one that the server says.
+/// Starts a proxy that replaces `truth` in responses with `lie`, which has the same length.
 fn lying_proxy(url: &str, truth: String, lie: String) -> String {
     assert_eq!(truth.len(), lie.len());
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
@@ -337,7 +337,7 @@ fn lying_proxy(url: &str, truth: String, lie: String) -> String {
                     while let Some(at) = held.windows(truth.len()).position(|window| window == truth) {
                         held[at..at + lie.len()].copy_from_slice(&lie);
                     }
-                    // What may be the beginning of it waits for the rest.
+                    // Hold back a suffix that could be the start of a match.
                     let keep = (0..truth.len().min(held.len() + 1)).rev().find(|keep| held.ends_with(&truth[..*keep])).unwrap();
                     let rest = held.split_off(held.len() - keep);
                     if client.write_all(&held).is_err() {
@@ -357,7 +357,7 @@ fn a_server_that_shows_another_key_gets_no_ballot() {
     let id = demo(&network.url);
     let sealing = get(&network.url, &format!("/elections/{id}"))["sealing"].clone();
     let alice = network.person("alice@example.com", "alicepass");
-    // The generator of the group: everyone knows the key to it.
+    // The group's generator is a public key whose secret everyone knows.
     let known = "e2f2ae0a6abc4e71a884a961c500515f58e30b6aa582dd8db6a65945e08d2d76".to_owned();
     let trustee = |at: usize| sealing["trustees"][at]["key"].as_str().unwrap().to_owned();
     let lies = [
@@ -375,11 +375,11 @@ fn a_server_that_shows_another_key_gets_no_ballot() {
     alice.run(&["vote", &id, "--choice", "Yes"]).exits(0);
 }
 
-/// Looks for texts in bytes, all at once.
+/// Searches bytes for several patterns at once.
 struct Search {
     needles: Vec<Vec<u8>>,
     found: Vec<bool>,
-    /// How many were looked at that are not all zero.
+    /// The number of bytes searched, excluding all-zero regions.
     bytes: usize,
 }
 
@@ -403,7 +403,7 @@ impl Search {
         }
     }
 
-    /// Looks at what a process can write to: heap, stacks, data.
+    /// Searches a process's writable memory: heap, stacks and data.
     fn memory(&mut self, process: u32) {
         const PIECE: u64 = 1 << 20;
         let maps = fs::read_to_string(format!("/proc/{process}/maps")).unwrap();
@@ -421,7 +421,7 @@ impl Search {
     }
 }
 
-/// A ballot made here, whose randomness this test knows, is cast: the server knows its ciphertexts, and nothing of what opens them.
+/// Casts a ballot whose randomness the test knows. The server must hold its ciphertexts, but none of that randomness.
 #[test]
 fn nothing_that_opens_a_ballot_is_in_the_servers_memory_or_on_its_disks() {
     let network = Network::durable();
@@ -462,7 +462,7 @@ fn nothing_that_opens_a_ballot_is_in_the_servers_memory_or_on_its_disks() {
     let files = fs::read_dir(network.data()).unwrap().map(|entry| entry.unwrap().path()).filter(|path| path.is_file());
     files.for_each(|file| found.look(&fs::read(file).unwrap()));
     assert_eq!(found.found[alphas.len()..], [false; 8], "the randomness of a ballot, as bytes or as text");
-    // Nobody is told how it stands, in any role, whatever is asked.
+    // No request reveals the running tally, for any role.
     let admin = bearer(&token(&network.url, "admin@example.com", "adminpass"));
     for caller in [&alice, &admin] {
         let asked = http::request(&network.url, &format!("GET /elections/{id}/results?votes=10"), &[("authorization", caller)], "");

@@ -76,5 +76,5 @@ fn what_one_process_has_kept_goes_on_in_processes_of_their_own() {
 
     let again = admin.run(&["dev", "--port", "0", "--data", text(&data)]).exits(1);
     assert!(again.stderr.contains("was moved to"), "{again:?}");
-    drop(stopped); // its folder goes with it
+    drop(stopped); // also deletes its folder
 }

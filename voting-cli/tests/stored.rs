@@ -16,9 +16,9 @@ use crate::support::history::{acknowledged, finished, holds};
 use crate::support::network::Network;
 use crate::support::{Person, nobody};
 
-/// Where Alice voted; her receipts are kept under this address.
+/// The server address under which Alice's receipts are stored.
 const AT: &str = "http://localhost:8123";
-/// Ballots of the import that was under way.
+/// The number of ballots in the interrupted import.
 const BALLOTS: usize = 80;
 
 fn released(name: &str) -> String {
@@ -37,7 +37,7 @@ fn unpack(archive: &str, to: &Path) {
     assert!(Command::new("python3").args(["-m", "tarfile", "-e", &released(archive)]).arg(to).status().unwrap().success());
 }
 
-/// Everything that was said then is said now; more may be.
+/// Asserts that `now` contains everything in `then`. Additional fields are allowed.
 fn still_says(now: &Value, then: &Value, path: &str) {
     match then {
         Value::Object(fields) => fields.iter().for_each(|(name, then)| still_says(&now[name], then, &format!("{path}.{name}"))),
@@ -78,7 +78,7 @@ fn a_server_and_its_voters_go_on_from_the_first_version() {
     assert_eq!((&old["results"], &old["roll_size"]), (&json!("voters"), &json!(2)), "existing elections keep their rules");
     assert_eq!(bob.json(&["elections", "results", "Old one"])["contests"][0]["options"][0]["votes"], 2, "and Alice her weight");
 
-    // Open, sealed and drafted elections go on to their results, and everything can be verified.
+    // Open, sealed and draft elections all continue to verifiable results.
     bob.json(&["vote", "Board election", "--choice", "1"]);
     bob.json(&["vote", "Bicycle shed", "--choice", "Yes"]);
     carol.json(&["vote", "Bicycle shed", "--choice", "No", "--yes"]); // she began in a browser
@@ -113,19 +113,19 @@ fn journal_of(network: &Path, name: &str) -> usize {
     tokio::runtime::Builder::new_current_thread().build().unwrap().block_on(ledger.unwrap().journal()).unwrap().len()
 }
 
-/// Configurations, keys, ledgers, journals, a gateway's cache and audit log, a backup, and what an import remembers.
+/// Covers configurations, keys, ledgers, journals, a gateway's cache and audit log, a backup, and an import's saved progress.
 #[test]
 fn a_network_of_the_first_version_that_was_killed_in_an_election_finishes_it() {
     let operator = Person::at(&nobody());
     let kept = operator.path("kept");
-    unpack("network.tar.xz", &kept); // a copy to look into: opening a ledger repairs it
+    unpack("network.tar.xz", &kept); // inspect a copy, because opening a ledger repairs it
     assert!(journal_of(&kept.join("network"), "authority-0") > 0, "it has votes to remember");
 
     let restore = |network: &Deployment| {
         let (backup, config) = (released("accounts.backup"), network.config(Part::Gateway(0)));
         assert_eq!(operator.json(&["backup", "verify", &backup])["accounts"], 4);
         let restored = operator.json(&["backup", "restore", &backup, "--config", config.to_str().unwrap()]);
-        let values = std::fs::read_to_string(&backup).unwrap().lines().count() - 2; // between its first line and its last
+        let values = std::fs::read_to_string(&backup).unwrap().lines().count() - 2; // without the header and the trailer
         assert_eq!(restored["restored"], values);
     };
     let mut network = Deployment::start_kept(voting(), |folder| unpack("network.tar.xz", folder), restore);
@@ -141,7 +141,7 @@ fn a_network_of_the_first_version_that_was_killed_in_an_election_finishes_it() {
     assert_eq!(imported["cast"], BALLOTS - before, "it goes on where it was");
     holds((&network.urls()[0], &genesis().digest().to_string()), &admin, &file, &imported, BALLOTS, &noted);
 
-    // This roll was nowhere but in the backup.
+    // This roll existed only in the backup.
     for step in ["publish", "open"] {
         admin.json(&["elections", step, "Old draft"]);
     }

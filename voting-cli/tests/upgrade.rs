@@ -12,12 +12,12 @@ use crate::support::deployment::{judged, person, voting};
 use crate::support::history::{acknowledged, finished, held_back, holds};
 use crate::support::running::Running;
 
-/// Ballots through each gateway for each process that is replaced: half of them meanwhile, half afterwards.
+/// Ballots per gateway for each replaced process: half during the replacement, and half after it.
 const STEP: usize = 60;
 const PARTS: [Part; 6] =
     [Part::Authority(0), Part::Authority(1), Part::Authority(2), Part::Authority(3), Part::Gateway(0), Part::Gateway(1)];
 const BALLOTS: usize = STEP * (PARTS.len() + 2);
-/// Elections that are held from beginning to end while every block needs the votes of both versions.
+/// The methods of the elections that run entirely while every block needs votes from both versions.
 const METHODS: [&str; 5] = ["instant-runoff", "scottish-stv", "meek-stv", "schulze", "dhondt"];
 const SEALED: &str = "Bicycle shed (sealed)";
 
@@ -37,7 +37,7 @@ fn older() -> PathBuf {
     std::env::var_os("VOTING_OLDER").expect("VOTING_OLDER names the older program").into()
 }
 
-/// Somebody who has signed in with the older program, and keeps it.
+/// Returns a signed-in user who keeps using the older binary.
 fn behind(network: &Deployment, gateway: usize, name: &str) -> Person {
     let mut person = Person::at(&network.urls()[gateway]);
     person.program = older();
@@ -53,7 +53,7 @@ fn ballots(admin: &Person, seed: usize, count: usize) -> String {
     file
 }
 
-/// Replaces a process, and waits as an operator is told to.
+/// Replaces a process, and waits as the manual prescribes.
 fn replace(network: &mut Deployment, part: Part) {
     network.replace(part, voting());
     let Part::Authority(n) = part else { return };
@@ -66,7 +66,7 @@ fn replace(network: &mut Deployment, part: Part) {
     });
 }
 
-/// The doctor names those that are left, unless the older program has the number of this one and says so.
+/// Waits until the doctor lists the processes still to upgrade, unless both binaries report the same version.
 fn doctor_names(network: &Deployment, left: &str) {
     let (operator, config) = (Person::at(&network.urls()[1]), network.config(Part::Gateway(1)));
     network.until(&format!("the doctor to name `{left}`"), |_| {
@@ -123,7 +123,7 @@ fn upgrades(founding: &[&str]) {
         holds((&network.urls()[n], &genesis), &admins[n], &files[n], &imported, BALLOTS, &noted[n]);
         all.note_all(acknowledged(&admins[n])).unwrap();
     }
-    // A session of before holds, and ballots that either version has sealed are decrypted together.
+    // An old session stays valid, and ballots sealed by either version are decrypted together.
     carol.program = voting().to_owned();
     carol.json(&["vote", SEALED, "--choice", "Yes"]);
     assert_eq!(finished(&person(&network, 0, "admin@example.com", "adminpass"), SEALED), 3);

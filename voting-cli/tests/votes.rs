@@ -12,7 +12,7 @@ use crate::support::{Fault, Person, Stub};
 const ADA: [&str; 6] = ["vote", "Test election 1", "--choice", "Ada", "--output", "json"];
 const BOB: [&str; 6] = ["vote", "Test election 1", "--choice", "Bob", "--output", "json"];
 
-/// All the same bytes, and how often they came.
+/// Asserts that all received ballots are identical, and returns their number.
 #[track_caller]
 fn same_bytes(stub: &Stub) -> usize {
     let received = stub.ballots_received();
@@ -106,7 +106,7 @@ fn lost_answers_and_busy_servers_get_the_same_bytes_again() {
         let sent = same_bytes(&stub);
         let expected = match faults {
             [Fault::Accepted] => 1,
-            [.., Fault::Refuse(_)] => 3, // the refusal made it look, and there it was
+            [.., Fault::Refuse(_)] => 3, // after the refusal, the client looks the ballot up and finds it recorded
             _ => faults.len() + 1,
         };
         assert_eq!(sent, expected, "{faults:?}");

@@ -1,7 +1,5 @@
 //! A stub gateway that serves a real in-memory chain and injects faults into single requests, and a user who runs the program.
 
-// Each test binary uses its own part of it.
-// A server made for tests has nobody to report to.
 pub(crate) mod deployment;
 pub(crate) mod history;
 pub(crate) mod network;
@@ -70,7 +68,7 @@ pub(crate) struct State {
     definition: ElectionDefinition,
     /// The faults for the next ballots. Later ballots are served normally.
     pub(crate) faults: VecDeque<Fault>,
-    /// Bodies of every `PUT /votes/…`, as they came.
+    /// The raw body of every `PUT /votes/…`.
     pub(crate) puts: Vec<Vec<u8>>,
     /// Refresh tokens spent, in order.
     pub(crate) refreshed: Vec<String>,
@@ -383,7 +381,7 @@ fn problem(status: u16, code: &str) -> Reply {
     Reply::Json(status, body)
 }
 
-/// An election of a chain as a bundle.
+/// Exports an election as a bundle.
 pub(crate) fn bundle(chain: &TestChain, election: ElectionId) -> Vec<u8> {
     let mut writer = BundleWriter::begin(Vec::new(), &chain.genesis, PartitionId(0), &[], election).unwrap();
     chain.blocks.iter().for_each(|block| writer.block(block).unwrap());
@@ -478,7 +476,7 @@ impl Person {
         }
     }
 
-    /// Files of the state directory whose name ends like this.
+    /// Returns the files in the state directory whose names end with `ending`.
     pub(crate) fn files(&self, ending: &str) -> Vec<PathBuf> {
         fn walk(dir: &Path, ending: &str, found: &mut Vec<PathBuf>) {
             for entry in std::fs::read_dir(dir).into_iter().flatten().flatten() {

@@ -10,7 +10,7 @@ use serde_json::Value;
 use super::history::Arriving;
 use super::{Ended, PATIENCE, Person};
 
-/// Killed when dropped, as if by a power cut.
+/// A child process. Dropping it kills it, like a power cut.
 pub(crate) struct Running {
     child: Child,
     stdout: PathBuf,
@@ -46,7 +46,7 @@ impl Running {
         self.child.try_wait().unwrap().is_some()
     }
 
-    /// Sends it a signal by name; it may have ended.
+    /// Sends the named signal. The process may already have exited.
     pub(crate) fn signal(&self, name: &str) {
         let sent = std::process::Command::new("kill").args([&format!("-{name}"), &self.child.id().to_string()]).output();
         sent.expect("kill can be run");

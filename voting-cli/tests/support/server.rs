@@ -19,7 +19,7 @@ pub(crate) fn set_password(url: &str, link: &str) -> (u16, Value) {
     (answer.status, answer.json())
 }
 
-/// A server that was set up as its owner would; killed when dropped.
+/// A server that is set up as in production, and killed on drop.
 pub(crate) struct Server {
     pub(crate) url: String,
     pub(crate) config: PathBuf,
@@ -29,7 +29,7 @@ pub(crate) struct Server {
 }
 
 impl Server {
-    /// A new server with these settings besides the usual ones.
+    /// Starts a server with additional settings.
     pub(crate) fn start(more: &str) -> Self {
         let home = Person::at(&nobody());
         let dir = home.path("server");

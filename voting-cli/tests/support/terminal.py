@@ -1,4 +1,4 @@
-"""Runs a command at a terminal of its own, answers its questions, and prints all that is to be seen there.
+"""Runs a command in a pseudo-terminal, answers its prompts, and prints all terminal output.
 
 terminal.py STATE_DIR URL ANSWERS COMMAND…    ANSWERS: JSON, a list of [what to wait for, what to type]
 """
@@ -17,7 +17,7 @@ seen, looked = b"", 0
 while True:
     try:
         piece = os.read(terminal, 4096)
-    except OSError:  # how Linux says that nobody has the other end any more
+    except OSError:  # Linux raises this when the other end is closed
         break
     if not piece:
         break
