@@ -40,7 +40,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(50);
 async fn main() {
     let mut numbers = std::env::args().skip(1).map(|number| number.parse::<usize>().expect("VOTERS and MAILS are numbers"));
     let (voters, mails) = (numbers.next().unwrap_or(50_000), numbers.next().unwrap_or(10_000));
-    let _ = rustls::crypto::ring::default_provider().install_default(); // an error means that it is there already
+    let _ = rustls::crypto::ring::default_provider().install_default(); // fails only if already installed
 
     let list = membership_list(voters);
     println!("{voters} voters in a CSV file of {:.1} MB\n", list.len() as f64 / 1e6);
@@ -107,7 +107,7 @@ fn read_by_library(list: &str, voters: usize) -> f64 {
     started.elapsed().as_secs_f64()
 }
 
-/// Writes as many records of the same size, in batches as large as they can be.
+/// Baseline: writes the same number and size of records directly to the store, in maximal batches.
 async fn write_directly(voters: usize) -> f64 {
     let folder = tempfile::tempdir().unwrap();
     let store = RedbStore::open(folder.path().join("store"), Arc::new(SystemClock::new())).unwrap();
@@ -124,7 +124,7 @@ async fn write_directly(voters: usize) -> f64 {
     started.elapsed().as_secs_f64()
 }
 
-/// Sends as many mails of about the same size on one connection; returns how many a second.
+/// Baseline: sends similar mails over one connection. Returns mails per second.
 async fn send_by_library(post: &MailServer, mails: usize) -> f64 {
     let settings = post.settings();
     let (server, port) = (settings.server.clone(), settings.port.unwrap());
@@ -133,7 +133,7 @@ async fn send_by_library(post: &MailServer, mails: usize) -> f64 {
         TlsParameters::builder(server.clone()).add_root_certificate(certificate).build().unwrap()
     });
     let hello = ClientId::Domain("example.org".to_owned());
-    // Without it every mail would wait for an acknowledgement, which comes 40 ms late.
+    // Disable Nagle's algorithm, or every mail would wait 40 ms for a delayed ACK.
     let stream = tokio::net::TcpStream::connect((server.as_str(), port)).await.unwrap();
     stream.set_nodelay(true).unwrap();
     let mut connection = AsyncSmtpConnection::connect_with_transport(Box::new(stream), &hello).await.unwrap();
@@ -155,7 +155,7 @@ async fn send_by_library(post: &MailServer, mails: usize) -> f64 {
     mails as f64 / started.elapsed().as_secs_f64()
 }
 
-/// How many records a second are written if each waits for the one before.
+/// Baseline: writes records sequentially. Returns records per second.
 async fn write_one_by_one() -> f64 {
     const WRITES: usize = 500;
     let folder = tempfile::tempdir().unwrap();

@@ -30,7 +30,7 @@ async fn an_election_from_draft_to_verified_bundle() {
 
     let id = gateway.draft(&admin, |_| {}).await;
     let path = format!("/elections/{id}");
-    // Only those who run a draft see it.
+    // Voters and anonymous callers cannot see a draft.
     for caller in [None, Some(alice.as_str())] {
         assert_eq!(gateway.get(&path, caller).await.1["code"], "unknown_election");
         assert_eq!(gateway.get("/elections", caller).await.1, json!([]));
@@ -43,7 +43,7 @@ async fn an_election_from_draft_to_verified_bundle() {
     let (status, election) = gateway.ask(Method::PUT, &path, Some(&admin), Some(replaced)).await;
     assert_eq!((status, &election["title"]), (200, &json!("Board, second try")));
 
-    // Two administrators who looked at the same draft: the second learns of the first.
+    // Two administrators edit the same version of a draft. The second gets a conflict.
     let seen = format!("\"{}\"", election["context"].as_str().unwrap());
     let replace = |title: &str, seen: &str| {
         let mut body = support::new_election();
@@ -68,7 +68,7 @@ async fn an_election_from_draft_to_verified_bundle() {
         );
     }
 
-    // The roll, as CSV and as JSON; the same voters again are no harm.
+    // Import the roll as CSV and as JSON. Importing the same voters again is harmless.
     let csv = "email,name,weight\nalice@example.com,Alice,1\nbob@example.com,Bob,2\n";
     for (added, already) in [(2, 0), (0, 2)] {
         let request = gateway.http.post(gateway.url(&format!("{path}/voters"))).bearer_auth(&admin);
@@ -110,7 +110,7 @@ async fn an_election_from_draft_to_verified_bundle() {
     let (_, candidates) = gateway.get(&format!("{path}/candidates"), None).await;
     assert_eq!(candidates[2], json!({"id": "0-2", "contest": 0, "option": 2, "name": "Alan", "description": ""}));
 
-    // Alice's key, on the phone and then on the laptop, and her vote.
+    // Alice certifies a key on her phone, then on her laptop, and votes.
     gateway.certify(&id, &alice, &key_of(9)).await;
     let key = key_of(1);
     gateway.certify(&id, &alice, &key).await;
@@ -187,7 +187,7 @@ async fn an_election_from_draft_to_verified_bundle() {
     assert_eq!(result["report"], summary.report_digest.unwrap().to_string());
     assert!(summary.ballots[0].counts);
 
-    // Single votes, on request.
+    // Individual votes are listed only on request.
     assert_eq!((&result["votes"], &result["votes_next"]), (&json!([]), &Value::Null));
     let (_, first) = gateway.get(&format!("{path}/results?votes=1"), None).await;
     let after = first["votes_next"].as_str().unwrap();
@@ -197,7 +197,7 @@ async fn an_election_from_draft_to_verified_bundle() {
     assert_eq!(first["votes"][0]["timestamp"], recorded["recorded_at"]);
     assert_eq!(gateway.get(&format!("{path}/results?votes=5&votes_after=x"), None).await.1["code"], "invalid_cursor");
 
-    // Events: pages give what one answer gives.
+    // Paging returns the same events as a single response.
     let (_, all) = gateway.get(&format!("{path}/events"), None).await;
     let all = all["events"].as_array().unwrap().clone();
     let kinds: Vec<_> = all.iter().map(|event| event["type"].as_str().unwrap()).collect();
@@ -337,7 +337,7 @@ async fn approvals_blanks_and_several_contests_are_counted() {
     assert_eq!(days, [json!(["Wed", 3]), json!(["Mon", 1]), json!(["Tue", 0])]);
     assert_eq!(json!([result["contests"][1]["blank"], result["contests"][1]["ballots"]]), json!([1, 2]));
 
-    // Closing without publishing; then publishing; then nothing more.
+    // Close without publishing, then publish. No further step is possible.
     let close = format!("/elections/{id}/close");
     assert_eq!(gateway.post(&close, Some(&admin), json!({"publish": false})).await.1["phase"], "tallied");
     let publish = format!("/elections/{id}/publish-result");
@@ -360,7 +360,7 @@ async fn fixed_times_are_kept_without_anyone() {
     let path = format!("/elections/{id}");
     assert_eq!(gateway.post(&format!("{path}/close"), Some(&admin), json!({})).await.1["code"], "wrong_phase");
 
-    // Waits for each phase by the events, as a client does.
+    // Wait for each phase by polling the events, as a client does.
     let (mut cursor, mut phases) = ("0.0".to_owned(), Vec::new());
     let watching = async {
         while phases.last().map(String::as_str) != Some("published") {
@@ -468,7 +468,7 @@ async fn pages_health_and_metrics() {
     assert_eq!((failing.len(), &failing[0]["name"], &failing[0]["detail"]), (1, &json!("test"), &json!("out of order")));
     assert_eq!(gateway.http.get(gateway.url("/healthz")).send().await.unwrap().status(), 200);
 
-    // Only the listed origin gets permission; others, and the gateway's own, are answered without one.
+    // Only the listed origin gets CORS headers. Other origins, including the gateway's own, get a response without them.
     for (origin, allowed) in [("https://vote.example", true), ("https://evil.example", false), ("null", false)] {
         let preflight = gateway
             .http
@@ -487,14 +487,14 @@ async fn pages_health_and_metrics() {
     gateway.stop().await;
 }
 
-/// Another gateway may have certified the key a moment ago, so that this one is about to learn of it.
+/// Another gateway may have just certified the key, before this gateway has the block.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_ballot_that_overtakes_its_key_is_waited_for() {
     let gateway = Gateway::start().await;
     let (admin, alice) = (gateway.login("admin").await, gateway.login("alice").await);
     let id = gateway.open(&admin, |_| {}).await;
     let ballot = gateway.ballot(&id, &key_of(1), 1, marks(&[0])).await;
-    // A certification takes two rounds of votes and as many flushes; the ballot is here long before it is final.
+    // A certification needs two rounds of votes and two flushes, so the ballot arrives long before it is final.
     let key = key_of(1);
     let (cast, ()) = tokio::join!(gateway.cast(&id, &ballot), gateway.certify(&id, &alice, &key));
     assert_eq!(cast.0, 201, "{}", cast.1);

@@ -29,7 +29,7 @@ fn files_below(folder: &Path, found: &mut Vec<PathBuf>) {
     }
 }
 
-/// The rule of web/scripts/source-hash.mjs.
+/// Hashes the sources in the same way as web/scripts/source-hash.mjs.
 #[test]
 fn what_is_built_is_built_from_these_sources() {
     let mut found = Vec::new();
@@ -122,7 +122,7 @@ async fn a_first_load_is_small_and_kept() {
         for (accepted, coding) in [("gzip, br;q=0", "gzip"), ("gzip, deflate, br", "br")] {
             let answer = get(accepted).await.unwrap();
             assert_eq!(answer.headers()["vary"], "accept-encoding");
-            let Some(named) = answer.headers().get("content-encoding").cloned() else { continue }; // it would be no smaller
+            let Some(named) = answer.headers().get("content-encoding").cloned() else { continue }; // compression would not shrink it
             assert_eq!(named, coding, "{path}");
             let packed = answer.bytes().await.unwrap();
             assert!(packed.len() < bytes.len(), "{path} in {coding}");

@@ -11,7 +11,7 @@ use voting_gateway::audit::{Chain, Record, Trail};
 
 use crate::support::{Gateway, key_of, marks, roomy};
 
-/// A gateway that keeps its log in this file.
+/// Starts a gateway that writes its audit log to `path`.
 async fn audited(path: &Path) -> Gateway {
     Gateway::with(roomy(), |backend| {
         backend.audit = Trail::open(path, backend.genesis.digest(), "gateway-0", backend.officer.clone()).unwrap();
@@ -85,7 +85,7 @@ async fn officers_acts_and_refusals_are_recorded_and_voters_acts_are_not() {
     }
 }
 
-/// An administrator's vote is logged no more than any other.
+/// Votes are never logged, not even an administrator's.
 #[tokio::test(flavor = "multi_thread")]
 async fn an_officer_who_votes_is_a_voter() {
     let folder = tempfile::tempdir().unwrap();

@@ -33,7 +33,7 @@ async fn a_wrong_password_and_an_unknown_account_look_the_same() {
         answers.push(problem);
     }
     assert!(answers.windows(2).all(|pair| pair[0] == pair[1]), "{answers:?}");
-    // The address is the same however it is written.
+    // The email address is normalised.
     let (status, session) =
         gateway.post("/auth/login", None, json!({"email": " ALICE@Example.com", "password": "alicepass"})).await;
     assert_eq!((status, &session["user"]["email"]), (200, &json!("alice@example.com")));

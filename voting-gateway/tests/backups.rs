@@ -16,7 +16,7 @@ use crate::support::{Gateway, roomy};
 static IN_TURN: tokio::sync::Mutex<()> = tokio::sync::Mutex::const_new(());
 const HOUR: Duration = Duration::from_secs(3_600);
 
-/// A gateway whose clock is moved by hand. The network below has its own.
+/// Starts a gateway with a manual clock. The authorities use a separate clock.
 async fn gateway() -> (Gateway, Arc<ManualClock>) {
     let clock = Arc::new(ManualClock::new("2026-05-01T08:00:00Z".parse::<Timestamp>().unwrap()));
     let shared = Arc::clone(&clock);
@@ -66,7 +66,7 @@ async fn backups_are_made_on_time_and_the_oldest_of_ours_make_room() {
 
     // Files that are not this network's backups are never deleted.
     let strangers = [
-        format!("voting-{}-20200101T000000Z.backup", &genesis[..8]), // our name, not a backup
+        format!("voting-{}-20200101T000000Z.backup", &genesis[..8]), // named like a backup, but is not one
         format!("voting-{}-20200101T000000Z.backup.old", &genesis[..8]),
         "voting-00000000-20200101T000000Z.backup".to_owned(),
         "notes.txt".to_owned(),
@@ -112,7 +112,7 @@ async fn a_failure_is_told_and_tried_again_and_the_gateway_serves_on() {
     gateway.stop().await;
 }
 
-/// A file dated into the future by a clock that was wrong neither holds backups up nor makes them without end.
+/// A backup with a future date, from a wrong clock, neither blocks new backups nor triggers them endlessly.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn dates_to_come_do_no_harm() {
     let _turn = IN_TURN.lock().await;

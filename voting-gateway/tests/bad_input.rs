@@ -70,7 +70,7 @@ async fn json_that_can_be_read_in_two_ways_is_refused() {
     let gzip = gateway.http.post(gateway.url("/auth/login")).header("content-encoding", "gzip").json(&json!({}));
     assert_eq!(gzip.send().await.unwrap().status(), 415);
 
-    // Numbers out of range, in a field that is a number.
+    // Out-of-range values in a numeric field.
     let id = gateway.draft(&admin, |_| {}).await;
     let path = format!("/elections/{id}/voters");
     for (weight, status) in [
@@ -241,7 +241,7 @@ async fn every_ballot_that_is_not_right_is_refused_by_name() {
     }
     assert_eq!(gateway.counts(&id), before);
 
-    // After all that, the right one is taken; and the same bytes a thousand times are one ballot.
+    // The valid ballot is still accepted, and counts once even if sent a thousand times.
     assert_eq!(gateway.cast(&id, &good).await.0, 201);
     for _ in 0..1_000 {
         assert_eq!(gateway.cast(&id, &good).await.0, 200);
@@ -401,7 +401,7 @@ async fn requests_that_are_too_large_too_slow_or_not_http_are_ended() {
     let slow = gateway.raw(format!("{head}Content-Length: 10\r\n{end}{{").as_bytes()).await;
     assert!(slow.starts_with("HTTP/1.1 408 ") && slow.contains("slow_body"), "{slow}");
 
-    // A byte now and then does not keep a connection.
+    // Sending an occasional byte does not keep a connection open.
     let mut dripping = TcpStream::connect(gateway.address).await.unwrap();
     let drip = async {
         for byte in head.bytes().cycle() {
@@ -432,7 +432,7 @@ async fn requests_that_are_too_large_too_slow_or_not_http_are_ended() {
     let answer = gateway.raw(smuggled.as_bytes()).await;
     assert!(answer.matches("HTTP/1.1 ").count() <= 1 && !answer.contains("\"version\""), "{answer}");
 
-    // Connections beyond the bound are closed; the others go on, and places are given back.
+    // Connections over the limit are closed. The others keep working, and closing one frees its slot.
     let mut open = Vec::new();
     for _ in 0..5 {
         open.push(TcpStream::connect(gateway.address).await.unwrap());

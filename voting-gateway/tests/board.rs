@@ -17,13 +17,13 @@ use voting_gateway::Config;
 
 use crate::support::{Gateway, key_of, marks, roomy};
 
-/// More than one full tile of them.
+/// Enough ballots to fill more than one tile.
 const BALLOTS: u32 = 260;
 
-/// SHA-256 of nothing.
+/// SHA-256 of the empty string.
 const EMPTY: &str = "47DEQpj8HBSa+/TImW+5JCeuQeRkm5NMpJWZG3hSuFU=";
 
-/// Tiles of hashes, as the gateway handed them out.
+/// The hash tiles that the gateway served.
 struct Tiles(BTreeMap<String, Vec<u8>>);
 
 impl TileReader for Tiles {
@@ -32,7 +32,7 @@ impl TileReader for Tiles {
     }
 
     fn read_tiles(&self, tiles: &[Tile]) -> Result<Vec<Vec<u8>>, tlog_tiles::Error> {
-        // Its paths begin with the height, as those of the Go checksum database do.
+        // The library's paths start with the tile height, like those of the Go checksum database.
         let path = |tile: &Tile| tile.path().replacen("tile/8/", "tile/", 1);
         Ok(tiles.iter().map(|tile| self.0.get(&path(tile)).cloned().unwrap_or_else(|| panic!("{tile:?} is asked for"))).collect())
     }
@@ -78,7 +78,7 @@ async fn tiles(gateway: &Gateway, id: &str, size: u64) -> Tiles {
     Tiles(tiles)
 }
 
-/// A voter who may change her mind, and does.
+/// Casts one ballot per sequence number, all by the same voter.
 async fn vote(gateway: &Gateway, id: &str, sequences: std::ops::Range<u32>) -> Vec<Vec<u8>> {
     let mut entries = Vec::new();
     for sequence in sequences {

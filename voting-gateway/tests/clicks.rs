@@ -12,20 +12,20 @@ use voting_core::testing::Numbers;
 
 use crate::support::{Gateway, key_of, marks};
 
-/// For how many seconds they click; `make soak` sets it.
+/// The test's duration in seconds; `make soak` sets it.
 const SECONDS: &str = "VOTING_CLICK_SECONDS";
 /// The seed of the random requests.
 const SEED: &str = "VOTING_CLICK_SEED";
-/// A voter votes this often.
+/// The interval between votes.
 const EVERY: Duration = Duration::from_millis(200);
-/// Within this a vote is recorded on a machine that does nothing else.
+/// The time allowed for recording a vote on an idle machine.
 const AT_ONCE: Duration = Duration::from_secs(1);
-/// And within this on one that runs a whole suite meanwhile: what the simulator allows.
+/// The time allowed on a machine that is running the whole suite. The simulator uses the same limit.
 const IN_TIME: Duration = Duration::from_secs(10);
-/// First they set up an election, bring it to its opening, and close it at once, as the page offers.
+/// The number of initial, scripted requests. They create an election, open it and close it immediately.
 const BEGINNING: u64 = 6;
 const WEEK: Duration = Duration::from_secs(7 * 86_400);
-/// The first of the voters' keys.
+/// The key number of the first voter.
 const KEYS: u64 = 1_000;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -103,7 +103,7 @@ async fn control(gateway: &Gateway, admin: &str, voters: u64) -> String {
     id
 }
 
-/// Everybody votes, one after the other. Returns how long the slowest vote took until it was recorded.
+/// Casts all votes sequentially. Returns the longest time until one was recorded.
 async fn votes(gateway: &Gateway, election: &str, voters: u64) -> Duration {
     let (mut slowest, mut pace) = (Duration::ZERO, interval(EVERY));
     pace.set_missed_tick_behavior(MissedTickBehavior::Delay);
@@ -118,7 +118,7 @@ async fn votes(gateway: &Gateway, election: &str, voters: u64) -> Duration {
     slowest
 }
 
-/// Somebody who clicks.
+/// An administrator who sends random requests.
 struct Clicker<'a> {
     gateway: &'a Gateway,
     admin: &'a str,
@@ -159,7 +159,7 @@ impl<'a> Clicker<'a> {
     }
 
     fn choose(&mut self) -> (Method, String, Value) {
-        // Mostly the newest, so that some get far.
+        // Prefer the newest elections, so that some reach late phases.
         let newest = self.elections.len().saturating_sub(3);
         let Some(id) = self.elections.get(newest..).filter(|some| !some.is_empty()).map(<[String]>::to_vec) else {
             return (Method::POST, "/elections".to_owned(), self.definition());
@@ -168,7 +168,7 @@ impl<'a> Clicker<'a> {
         let post = |what: &str, body| (Method::POST, format!("/elections/{id}/{what}"), body);
         let state = self.gateway.network.replica().state();
         let election = state.election(id.parse().unwrap());
-        // What the page of the election offers; or else anything.
+        // Choose an action that the election's page offers, or else an arbitrary one.
         match election
             .filter(|_| self.clicks < BEGINNING || self.numbers.below(2) == 0)
             .map(|election| (election.phase(), election.roll_size()))

@@ -1,5 +1,5 @@
 //! Runs the fuzz targets of this crate on their corpus, and on damaged variants of each file in it.
-//! `VOTING_BLESS=1 cargo test -p voting-gateway --all-features --test it fuzz::` writes the seeds anew.
+//! `VOTING_BLESS=1 cargo test -p voting-gateway --all-features --test it fuzz::` regenerates the seeds.
 
 use voting_gateway::testing::fuzz::{TARGETS, seeds};
 

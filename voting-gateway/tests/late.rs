@@ -95,7 +95,7 @@ async fn a_yes_that_was_interrupted_is_finished_by_the_next() {
     // The client disconnects at once, so the request is cancelled at an arbitrary point.
     for _ in 0..5 {
         let request = gateway.http.post(gateway.url(&agree)).bearer_auth(&admin).json(&json!({}));
-        let _ = tokio::time::timeout(Duration::from_millis(3), request.send()).await; // its answer is not wanted
+        let _ = tokio::time::timeout(Duration::from_millis(3), request.send()).await; // the response is irrelevant
     }
     let (status, added) = gateway.ask_at(another.address, Method::POST, &agree, Some(&admin), Some(json!({}))).await;
     assert_eq!((status, &added["state"]), (200, &json!("added")), "{added}");

@@ -28,7 +28,7 @@ async fn a_link_leads_to_its_ballot_and_to_nothing_else() {
     let (label, code) = &codes[1];
     assert_eq!(label, "bob@example.com");
 
-    // From a letter: nobody types the election, nor the hyphens.
+    // A code typed from a letter works without the election's id or hyphens.
     let typed = code.to_lowercase().replace('-', " ");
     let (status, session) = gateway.post("/auth/link", None, json!({"code": typed})).await;
     assert_eq!((status, &session["user"]["election_id"]), (200, &json!(id)), "{session}");
@@ -44,7 +44,7 @@ async fn a_link_leads_to_its_ballot_and_to_nothing_else() {
     let (_, election) = gateway.get(&format!("/elections/{id}"), voter).await;
     assert_eq!(election["hasVoted"], true);
 
-    // Bob stands on the other roll as well, but this link is not for it.
+    // Bob is also on the other election's roll, but this link gives no access to it.
     let key = json!({"key": key_of(2).public().to_string()});
     assert_eq!(gateway.post(&format!("/elections/{other}/key"), voter, key).await.1["code"], "not_on_roll");
     assert_eq!(gateway.get(&format!("/elections/{other}"), voter).await.1["eligible"], false);

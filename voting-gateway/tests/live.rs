@@ -29,7 +29,7 @@ async fn another(gateway: &Gateway) -> (std::net::SocketAddr, watch::Sender<bool
     (address, stop, tokio::spawn(voting_gateway::serve(listener, state, stopping)))
 }
 
-/// Alice's and bob's keys are certified; returns the election.
+/// Creates an election, certifies Alice's and Bob's keys, and returns its id.
 async fn election(gateway: &Gateway, admin: &str, change: impl FnOnce(&mut Value)) -> String {
     let id = gateway.open(admin, change).await;
     for (number, name) in [(1, "alice"), (2, "bob")] {
@@ -137,7 +137,7 @@ async fn figures_are_not_sent_to_those_who_may_not_see_them() {
             }
         }
     }
-    // Drafts are for administrators, and so is what becomes of them.
+    // Drafts and their updates are visible only to administrators.
     let draft = gateway.draft(&admin, |_| {}).await;
     assert_eq!(clients[2].next_event("elections", "phase").await["data"]["election_id"], draft.as_str());
     assert_eq!(clients[0].follow(&format!("election:{draft}:status")).await["code"], "unknown_election");
@@ -149,7 +149,7 @@ async fn figures_are_not_sent_to_those_who_may_not_see_them() {
     gateway.stop().await;
 }
 
-/// Puts many voters on the roll by credentials, and opens.
+/// Registers `count` voters by credentials, and opens the election.
 async fn with_credentials(gateway: &Gateway, admin: &str, count: u64) -> String {
     let id = gateway.draft(admin, |_| {}).await;
     for from in (0..count).step_by(800) {
@@ -167,7 +167,7 @@ async fn with_credentials(gateway: &Gateway, admin: &str, count: u64) -> String 
     id
 }
 
-/// Fewer than the connections that one address may have.
+/// Below the connection limit per address.
 const CASTS_AT_ONCE: usize = 50;
 
 async fn votes(gateway: &Gateway, id: &str, numbers: std::ops::Range<u64>) {
@@ -208,7 +208,7 @@ async fn a_client_goes_on_at_another_gateway_without_gap_or_repetition() {
         let (height, index) = client.positions[&board];
         let resume = json!({&board: format!("{height}.{index}")});
         let mut again = Client::hello(gateway.address, None, resume).await;
-        again.positions = client.positions.clone(); // so that a gap between the two is found
+        again.positions = client.positions.clone(); // detects a gap between the two connections
         while seen.len() < 300 {
             let frame = again.next_of(&board).await;
             assert_eq!(frame["t"], "event", "{frame}");
@@ -306,7 +306,7 @@ async fn who_does_not_renew_a_token_is_told_and_let_go() {
     assert_eq!((&told["t"], &told["expires_in"]), (&json!("token_expiring"), &json!(50)));
     let fresh = gateway.login("alice").await;
     client.say(json!({"t": "auth", "token": fresh})).await;
-    clock.advance(Duration::from_secs(60)); // the first token ends, which matters no more
+    clock.advance(Duration::from_secs(60)); // the first token expires, but has been replaced
     client.say(json!({"t": "ping"})).await;
     assert_eq!(client.next().await["t"], "pong");
     clock.advance(Duration::from_secs(8 * 60 + 10));
@@ -316,7 +316,7 @@ async fn who_does_not_renew_a_token_is_told_and_let_go() {
     gateway.stop().await;
 }
 
-/// The code with which a connection ends, whatever comes before.
+/// Skips all remaining frames, and returns the close code.
 async fn end_of(client: &mut Client) -> u16 {
     loop {
         if let Err((code, _)) = client.next_or_close().await {
@@ -379,7 +379,7 @@ async fn the_door_is_narrow() {
     assert_eq!(second.next_or_close().await.unwrap_err().0, 4408, "no hello");
     assert!(silent.elapsed() >= Duration::from_secs(4));
     drop(first);
-    // A place that was left can be taken again, as soon as the gateway has noticed.
+    // A slot is free again once the gateway notices the disconnect.
     let again = async {
         loop {
             if let Ok(client) = Client::open(gateway.address, None).await {
@@ -413,7 +413,7 @@ async fn who_does_not_read_is_let_go_and_costs_the_others_nothing() {
     let mut reading = Client::hello(gateway.address, None, json!({})).await;
     reading.follow("network").await;
     let snapshot = reading.follow(&results).await.to_string();
-    // Takes a few kilobytes, and then nothing: all its snapshots together are more than buffers hold.
+    // This client stops reading after a few kilobytes. Its snapshots overflow the buffers.
     let mut idle = Client::with_small_window(gateway.address).await;
     idle.say(json!({"t": "hello"})).await;
     let wishes = 18;
@@ -499,7 +499,7 @@ async fn a_ballot_on_its_way_is_told_of_before_it_is_final() {
     let unknown = json!({"ballot_hash": hash, "stage": "unknown", "agreed": [], "authorities": named, "quorum": 3});
     assert_eq!((&before["t"], &before["data"]), (&json!("snapshot"), &unknown));
 
-    // Two and two, where three are a quorum: whoever takes the ballot shares it with one other, and there it stays.
+    // Split the authorities into pairs. The quorum is three, so the ballot reaches one pair and never becomes final.
     let nodes: Vec<_> = named.iter().map(|name| name.as_str().into()).collect();
     for one in &nodes[..2] {
         for other in &nodes[2..] {

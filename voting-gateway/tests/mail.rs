@@ -107,14 +107,14 @@ async fn nothing_is_sent_where_it_is_not_secret_or_not_welcome() {
     let turned_away = closed(SmtpSettings { password_file: Some(wrong), ..server.settings() }).await;
     assert!(turned_away.contains("does not let us sign in: 535"), "{turned_away}");
 
-    // This server has no STARTTLS, and what was to be encrypted is not sent in clear.
+    // This server lacks STARTTLS. The sender must not fall back to plaintext.
     let clear = MailServer::with(Security::None, |_, _| Treatment::Take);
     let settings = SmtpSettings { security: Security::Starttls, ..clear.settings() };
     assert!(closed(settings).await.contains("no secure connection"));
     assert!(server.taken().is_empty() && clear.taken().is_empty());
 }
 
-/// Sends through a server, and does not wait long before it tries again.
+/// Returns a mail configuration for this server, with short retry delays.
 fn post(server: &MailServer) -> Post {
     let mut post = Post::new(
         Some("https://vote.example.org".to_owned()),
@@ -189,7 +189,7 @@ async fn everybody_gets_their_link_once_and_the_page_says_who_did_not() {
     let (status, session) = gateway.post("/auth/link", None, json!({"code": &link[..23]})).await;
     assert_eq!((status, &session["user"]["email"]), (200, &json!("alice@example.com")), "{session}");
 
-    // Sent again, it reaches those whom it did not reach, and nobody twice.
+    // Repeating the mailing reaches only the voters whom it missed.
     let again = async |body: Value| {
         assert_eq!(gateway.post(&format!("{mailings}/1/again"), Some(&admin), body).await.0, 200);
         done(&gateway, &admin, &format!("{mailings}/1")).await["mailing"]["counts"].clone()
@@ -341,7 +341,7 @@ async fn after_a_restore_it_is_known_who_had_which_mail() {
     let (_, shown) = gateway.get(&mailings, Some(&admin)).await;
     let [reminder, invitation] = [&shown["mailings"][0], &shown["mailings"][1]];
     assert_eq!((&invitation["state"], &invitation["counts"]["sent"]), (&json!("done"), &json!(2)), "{shown}");
-    // It may have gone out since the backup was made.
+    // The reminder may have been sent after the backup was made.
     assert_eq!(reminder["state"], "stopped", "{shown}");
     assert!(reminder["trouble"].as_str().unwrap().contains("made at 2026-05-01T08:00:00Z"), "{shown}");
     gateway.post(&format!("{mailings}/1/again"), Some(&admin), json!({})).await;
@@ -391,7 +391,7 @@ async fn whose_mail_comes_back_is_out_of_reach() {
     assert_eq!(unreached["reason"], "550 moved away");
     assert_eq!(mails["mailings"][0]["counts"]["refused"], 1);
 
-    // The other one comes back into the folder.
+    // The other mail bounces into the bounce folder.
     std::fs::write(folder.join("new/1.mail"), bounce(&taken[1])).unwrap();
     let both = async {
         while gateway.get(&mailings, Some(&admin)).await.1["unreached"] != 2 {

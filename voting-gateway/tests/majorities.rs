@@ -7,10 +7,10 @@ use crate::support::{Gateway, key_of, marks};
 const YES: &[u16] = &[0];
 const NO: &[u16] = &[1];
 
-/// Weights of the three who can vote.
+/// The weights of the three voters.
 const WEIGHTS: [u64; 3] = [70, 20, 10];
 
-/// Sets a question up, has some of the three vote, and closes it.
+/// Creates an election with these rules, casts the votes and closes it.
 async fn decided(gateway: &Gateway, admin: &str, rules: Value, votes: &[(usize, &[u16])]) -> (String, Value) {
     let mut contest = json!({"title": "Shall we move?", "method": "plurality", "options": [{"name": "Yes"}, {"name": "No"}]});
     contest.as_object_mut().unwrap().extend(rules.as_object().unwrap().clone());
@@ -53,10 +53,10 @@ async fn majorities_and_quorums_go_by_weight_and_a_tied_motion_fails() {
     let thresholds = json!({"majority": "absolute", "quorum_percent": 0, "quorum_of": "voters", "ties": "fail"});
     assert_eq!(election["contests"][0]["thresholds"], thresholds, "a question's ties fail unless it says otherwise");
 
-    // The share is the one that the rule goes by: of all votes that there are.
+    // The share uses the majority rule's base: here, the weight of the whole roll.
     let (_, result) = decided(&gateway, &admin, absolute, &[(1, YES), (2, NO)]).await;
     assert_eq!((&result["decision"], &result["options"][0]["share"]), (&json!("no_majority"), &json!("20.0")), "{result}");
-    // And here of those that say something.
+    // For a simple majority, the base is the weight of the non-blank ballots.
     let (_, result) = decided(&gateway, &admin, json!({"majority": "simple"}), &[(0, &[]), (1, YES), (2, NO)]).await;
     assert_eq!((&result["decision"], &result["share_of"]), (&json!("elected"), &json!(30)), "{result}");
     assert_eq!(result["options"][0]["share"], "66.7", "half up, as everywhere");

@@ -8,7 +8,7 @@ use voting_gateway::{PasswordRule, Role};
 use crate::support::live::Client;
 use crate::support::{Gateway, new_election, problem_of};
 
-/// Signs in as somebody with a role, who has an account from now on.
+/// Creates an account with this role, and returns its access token.
 pub(crate) async fn someone(gateway: &Gateway, name: &str, role: Role) -> String {
     let email = format!("{name}@example.com");
     gateway.state.create_account(&email, name, "a password", &[role], PasswordRule::Demo).await.unwrap();
@@ -66,7 +66,7 @@ async fn a_draft_is_seen_by_those_who_run_it() {
         assert_eq!((status, &problem["code"]), (404, &json!("unknown_election")), "{path}");
     }
 
-    // From the next look on Oskar is in, on every gateway.
+    // Oskar has access from his next request, at every gateway.
     let another = gateway.another(|_| {}).await;
     let mut live = Client::hello(another.address, Some(&oskar), json!({})).await;
     assert_eq!(live.follow("elections").await["data"], json!({"elections": []}));

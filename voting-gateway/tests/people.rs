@@ -61,7 +61,7 @@ async fn who_is_invited_sets_a_password_and_is_in() {
     assert_eq!(gateway.get("/auth/me", Some(ada)).await.0, 200);
     assert_eq!(set_password(&gateway, &token).await.1["code"], "invalid_setup_link");
 
-    // A new link changes nothing until it is used; then every other session is over.
+    // A new link has no effect until it is used. Using it ends all other sessions.
     let id = person["id"].as_str().unwrap();
     let (status, anew) = gateway.post(&format!("/people/{id}/link"), Some(&admin), json!({})).await;
     assert_eq!((status, &anew["person"]["invited"]), (200, &json!(false)));
@@ -89,7 +89,7 @@ async fn names_stand_and_are_found_as_people_read_them() {
     gateway.stop().await;
 }
 
-/// A gateway may die, or somebody may sign in with the old password, between the new password and the end of the sessions.
+/// Between the password change and the revocation of sessions, a gateway may crash or someone may sign in with the old password.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn no_session_outlives_the_password_that_it_was_begun_with() {
     let gateway = Gateway::start().await;
@@ -198,7 +198,7 @@ async fn a_forgotten_password_is_mailed_about_and_nobody_learns_who_has_an_accou
         assert_eq!(forgotten(email).await.1["code"], "too_many_requests", "whether there is an account or not");
     }
 
-    // Administrators do not see the link of somebody who gets mail; the office itself does.
+    // A mailed link is hidden from administrators, but not from a caller with an office token.
     let admin = gateway.login("admin").await;
     let invited = invite(&gateway, &admin, "ada@example.org", "organiser").await;
     assert_eq!((&invited["mailed"], invited.get("link")), (&json!(true), None));

@@ -30,14 +30,14 @@ async fn limits_are_for_each_caller_and_not_for_the_proxy() {
     };
     assert_eq!((fail(HALL, "a@example.com").await, fail(HALL, "b@example.com").await), (401, 401));
     assert_eq!(fail(HALL, "c@example.com").await, 429);
-    // Writing somebody else's address before one's own changes nothing.
+    // Prepending a forged address does not avoid the limit.
     assert_eq!(fail(&format!("203.0.113.9, {HALL}"), "d@example.com").await, 429);
     assert_eq!(fail("203.0.113.9", "e@example.com").await, 401);
-    // A home can take any of 2^64 addresses.
+    // One IPv6 subscriber can use any address in a /64.
     assert_eq!((fail("2001:db8::1", "f@example.com").await, fail("2001:db8::2", "g@example.com").await), (401, 401));
     assert_eq!((fail("2001:db8::3", "h@example.com").await, fail("2001:db8:0:1::3", "i@example.com").await), (429, 401));
 
-    // The proxy has as many connections as it likes, and a live one for each caller.
+    // The proxy's connections are unlimited, and each client behind it gets one WebSocket.
     let _first = Client::for_caller(gateway.address, HALL).await.unwrap();
     assert!(Client::for_caller(gateway.address, HALL).await.is_err());
     let _second = Client::for_caller(gateway.address, "203.0.113.9").await.unwrap();
@@ -47,7 +47,7 @@ async fn limits_are_for_each_caller_and_not_for_the_proxy() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_hall_of_500_voters_behind_one_address_can_vote() {
     hall_votes(behind_a_proxy(Limits::default()).await).await;
-    // Each connection counts as the hall's, as it does behind a proxy that speaks the PROXY protocol.
+    // All connections come from the hall's address, as they do with the PROXY protocol.
     hall_votes(Gateway::with(Config { limits: Limits::default(), ..roomy() }, |_| {}).await).await;
 }
 
@@ -114,7 +114,7 @@ async fn a_proxy_can_begin_connections_with_the_address_of_the_caller() {
     assert_eq!((fail(HALL).await.as_str(), fail(HALL).await.as_str(), fail("203.0.113.9").await.as_str()), ("401", "429", "401"));
     assert_eq!(gateway.raw(login.as_bytes()).await, "", "who does not say whose connection it is gets no answer");
     assert_eq!(gateway.raw(b"PROXY TCP4 198.").await, "");
-    // Here a connection is a caller's, so that each has few. These stay, as their bodies never come.
+    // With the PROXY protocol, the connection limit applies per client. These connections stay open, waiting for a body.
     let open = async |caller: &str| {
         let mut stream = TcpStream::connect(gateway.address).await.unwrap();
         let request = "POST /auth/login HTTP/1.1\r\nHost: x\r\nContent-Length: 2\r\nExpect: 100-continue\r\n\r\n";

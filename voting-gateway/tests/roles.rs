@@ -54,7 +54,7 @@ const TABLE: [Row; 80] = [
     ("listEvents", DRAFT_OF_ONES_OWN, EVERYONE, nothing),
     ("getResults", NOBODY, NOT_BEFORE_THE_RESULT, nothing),
     ("getBundle", NOBODY, NOT_BEFORE_THE_RESULT, nothing),
-    // What voters and trustees send is signed, or comes with the code of a link.
+    // Requests of voters and trustees are authorised by a signature or a link's code.
     ("castBallot", EVERYONE, EVERYONE, || json!({"ballot": ""})),
     ("getTrusteeInvitation", EVERYONE, EVERYONE, || json!({"code": "wrong"})),
     ("putTrusteeKey", EVERYONE, EVERYONE, || json!({"code": "wrong", "key": "00"})),
@@ -112,7 +112,7 @@ const TABLE: [Row; 80] = [
     ("changePerson", ADMINISTRATORS, ADMINISTRATORS, || json!({})),
     ("sendSetupLink", ADMINISTRATORS, ADMINISTRATORS, || json!({})),
     ("removePerson", ADMINISTRATORS, ADMINISTRATORS, || json!({})),
-    // Its organiser comes first; for everybody after that there is no such draft.
+    // The organiser deletes the draft, so later callers do not find it.
     ("deleteDraft", "133+4434", WHO_RUNS_IT, nothing),
     ("logout", SIGNED_IN, SIGNED_IN, || json!({})),
     ("logoutEverywhere", SIGNED_IN, SIGNED_IN, || json!({})),
@@ -185,7 +185,7 @@ async fn everybody_gets_what_the_table_says_and_nothing_else() {
             let path = path.replace("{election_id}", id).replace("{hash}", &hash).replace("{number}", "1");
             let path = path.replace("{id}", if path.starts_with("/people") { "0000000000000000" } else { id });
             if name.starts_with("logout") && expected == of_draft && id == &elections[0] {
-                continue; // one is enough: the sessions are over then
+                continue; // test logout only once, because it ends the sessions
             }
             let mut got = String::new();
             for token in &tokens {

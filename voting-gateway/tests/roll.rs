@@ -6,7 +6,7 @@ use voting_core::testing::workbooks::{Value as Cell, xlsx};
 
 use crate::support::{Gateway, key_of};
 
-/// An election with its roll, in the office.
+/// An administrator's client for one election and its roll.
 struct Office {
     gateway: Gateway,
     admin: String,
@@ -41,7 +41,7 @@ impl Office {
         self.ask(Method::GET, &format!("/voters{query}"), None).await.1
     }
 
-    /// Voters and weight as the ledger has them.
+    /// Returns the roll's size and weight from the ledger.
     async fn ledger(&self) -> (Value, Value) {
         let election = self.ask(Method::GET, "", None).await.1;
         (election["roll_size"].clone(), election["roll_weight"].clone())
@@ -105,7 +105,7 @@ async fn a_roll_counts_in_tenths_from_the_first_half_vote_on() {
     assert_eq!(office.ledger().await, (json!(3), json!(45)));
     let weights: Vec<_> = office.roll("").await["voters"].as_array().unwrap().iter().map(|voter| voter["weight"].clone()).collect();
     assert_eq!(weights, [10, 30, 5]);
-    // With a certified key a weight can change no more, not even into as many tenths.
+    // Once a key is certified, its weight is fixed and cannot be rescaled to tenths.
     let other = Office { id: office.gateway.draft(&office.admin, |_| {}).await, ..office };
     let credential = json!({"credentials": [{"label": "seat", "key": key_of(9).public().to_string()}]});
     assert_eq!(other.ask(Method::POST, "/credentials", Some(credential)).await.0, 200);

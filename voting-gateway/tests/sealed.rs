@@ -48,7 +48,7 @@ pub(crate) async fn draft(gateway: &Gateway, admin: &str, sealing: Value) -> Str
     id
 }
 
-/// An election on its way.
+/// A sealed election in progress.
 struct Sealed<'g> {
     gateway: &'g Gateway,
     id: String,
@@ -99,7 +99,7 @@ async fn a_sealed_election_runs_over_http() {
     assert_eq!((&ready["phase"], &ready["sealing"]["ceremony"]), (&json!("ready"), &json!("commit")));
     assert_eq!(gateway.post(&publish, Some(&admin), json!({})).await.1["code"], "ceremony_unfinished");
 
-    // The third trustee does not come.
+    // The third trustee is absent.
     for number in [1, 2] {
         let step = sealed.step(number).await.unwrap();
         assert_eq!(sealed.post(&step).await.0, 201);
@@ -148,7 +148,7 @@ async fn a_sealed_election_runs_over_http() {
     }
     let (status, refused) = gateway.cast(&id, &Ballot::sign(forged, &voter)).await;
     assert_eq!((status, &refused["code"]), (422, &json!("sealed_range")));
-    // A test of the seal; the ballot is void.
+    // Challenge a ballot, which voids it.
     let (ballot, opening) = seal(b"tested").challenge();
     let challenge = Entry::challenge(Challenge { ballot: ballot.clone(), opening }, &voter);
     let challenges = format!("/elections/{id}/challenges");
@@ -357,7 +357,7 @@ async fn bad_input_about_seals_is_named() {
         assert_eq!((actual, &problem["code"]), (status, &json!(code)), "{problem}");
         assert!(problem["detail"].as_str().unwrap().contains(text), "{problem}");
     }
-    // A trustee's step is no test of a seal, and belongs to its own election.
+    // A trustee's step is refused as a challenge, and for another election.
     let (status, problem) = gateway.post(&format!("/elections/{id}/challenges"), None, body(&step)).await;
     assert_eq!((status, &problem["code"]), (400, &json!("malformed_entry")), "{problem}");
     let open = gateway.open(&admin, |_| {}).await;

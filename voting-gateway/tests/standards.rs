@@ -23,7 +23,7 @@ async fn a_close_is_answered_and_its_reason_fits_its_frame() {
     let mut client = Client::hello(gateway.address, None, json!({})).await;
     client.close(1000).await;
     assert_eq!(client.next_or_close().await, Err((1000, String::new())));
-    // The reason quotes what was not understood; one of the two is cut within a letter.
+    // The close reason quotes the invalid input. In one of these cases, the length limit falls inside a character.
     for first in ["", "x"] {
         let mut client = Client::open(gateway.address, None).await.unwrap();
         client.say(json!({"t": format!("{first}{}", "ä".repeat(200))})).await;
@@ -86,7 +86,7 @@ async fn methods_codings_and_tags_are_as_http_has_them() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn who_sends_too_much_before_reading_still_learns_why() {
     let gateway = Gateway::start().await;
-    let body = vec![b' '; 16 << 20]; // more than the system's buffers take
+    let body = vec![b' '; 16 << 20]; // larger than the socket buffers
     let head = format!("POST /elections HTTP/1.1\r\nHost: x\r\nContent-Length: {}\r\n\r\n", body.len());
     let mut stream = TcpStream::connect(gateway.address).await.unwrap();
     stream.write_all(&[head.as_bytes(), &body].concat()).await.expect("the connection is not reset");

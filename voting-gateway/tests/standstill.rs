@@ -15,7 +15,7 @@ async fn entries_that_nobody_decides_on_are_told_of_and_logged() {
     let clock = Arc::new(ManualClock::new(now));
     let (time, config) = (Arc::clone(&clock), Config { act_wait: Duration::from_millis(50), ..roomy() });
     let gateway = Gateway::with(config, |backend| {
-        backend.queue = Arc::new(MemoryQueue::new(9, Arc::clone(&backend.clock))); // from which no authority takes
+        backend.queue = Arc::new(MemoryQueue::new(9, Arc::clone(&backend.clock))); // no authority reads this queue
         backend.clock = time;
     })
     .await;

@@ -95,7 +95,7 @@ type Answers = [(u16, Value); 2];
 struct Office {
     here: Gateway,
     there: Another,
-    /// Holds up the gateway `there`.
+    /// Delays the gateway `there`.
     held: Arc<Held>,
     admin: String,
 }
@@ -130,8 +130,8 @@ impl Office {
         self.here.ask_at(self.there.address, method, path, Some(&self.admin), Some(body)).await
     }
 
-    /// Has two people click at the same moment. Each is overtaken by the other: after they have looked at the election, and before each
-    /// act that they ask for. At last each comes after the other. `prepare` gives an election and the clicks, `check` judges.
+    /// Races two requests in both orders. One reads the election and is paused before each of its acts in turn, while the other
+    /// overtakes it. Finally they run sequentially. `prepare` returns the election and the requests; `check` asserts the outcome.
     async fn both_ways(&self, prepare: impl AsyncFn() -> (String, [Click; 2]), check: impl AsyncFn(&str, Answers, String)) {
         for is_turned in [false, true] {
             for acts in 0.. {
@@ -168,7 +168,7 @@ impl Office {
         }
     }
 
-    /// Voters that the ledger counts, and those that the list shows.
+    /// Returns the roll's size according to the ledger and to the voter list.
     async fn roll(&self, id: &str) -> [u64; 2] {
         let (_, election) = self.here.get(&format!("/elections/{id}"), Some(&self.admin)).await;
         let (_, page) = self.here.get(&format!("/elections/{id}/voters?limit=1000"), Some(&self.admin)).await;
@@ -213,7 +213,7 @@ async fn an_import_counts_or_is_refused_while_a_colleague_publishes() {
     office.close().await;
 }
 
-/// The same at every point where a gateway can be held up, or end.
+/// Pauses or crashes a gateway at every possible point of an import.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_gateway_may_stop_anywhere_in_an_import() {
     let office = Office::open().await;
@@ -249,7 +249,7 @@ async fn a_gateway_may_stop_anywhere_in_an_import() {
             }
             fragile.stop().await;
             if !store.is_reached() {
-                break; // it got through
+                break; // the import finished before the fault
             }
             writes += 1;
         }
@@ -267,7 +267,7 @@ async fn lists_that_come_at_once_are_all_taken() {
         let seat = |number| json!({"label": format!("seat-{number}"), "key": key_of(number).public()});
         json!({"credentials": numbers.map(seat).collect::<Vec<_>>()})
     };
-    // Each has voters that another has too.
+    // The lists overlap.
     let answers = tokio::join!(
         office.first(Method::POST, &voters, members(0..20)),
         office.second(Method::POST, &voters, members(10..30)),
@@ -317,7 +317,7 @@ async fn what_is_published_is_what_the_publisher_has_seen() {
     office.close().await;
 }
 
-/// Nobody's work is lost: lists are added up, and a corrected title stays.
+/// No update is lost: voter lists are merged, and a corrected title is preserved.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_draft_that_two_work_on_has_what_both_did() {
     let office = Office::open().await;
@@ -358,7 +358,7 @@ async fn the_same_click_at_two_gateways_is_one() {
     for (at, (step, body, phase)) in steps.iter().enumerate() {
         let prepare = async || {
             let id = office.here.draft(&office.admin, |_| {}).await;
-            // A draft is cancelled; everything else comes after what is before it.
+            // Cancelling applies to the draft. Every other step needs the preceding steps first.
             for (before, body, _) in steps[..at].iter().filter(|_| *step != "cancel") {
                 if *before == "roll/freeze" {
                     office.here.certify(&id, &alice, &key_of(1)).await;
@@ -390,7 +390,7 @@ async fn the_same_click_at_two_gateways_is_one() {
     office.close().await;
 }
 
-/// One wants to go on, the other to end it.
+/// One administrator advances the election while the other cancels it.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_cancelled_election_goes_nowhere() {
     let office = Office::open().await;

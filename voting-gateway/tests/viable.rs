@@ -48,7 +48,7 @@ async fn a_sealed_election_has_no_more_weight_than_can_be_decrypted() {
     sealed(1)(&mut changed);
     assert_eq!(gateway.ask(Method::PUT, &path, Some(&admin), Some(changed)).await.0, 200);
     too_heavy(gateway.post(&format!("{path}/publish"), Some(&admin), json!({})).await);
-    // Corrected weights are weighed anew.
+    // Correcting the weights updates the roll's total weight.
     let corrected = gateway.post(&format!("{path}/voters"), Some(&admin), voters(&[60, 60])).await;
     assert_eq!((corrected.0, &corrected.1["corrected"]), (200, &json!(2)), "{}", corrected.1);
     let (status, published) = gateway.post(&format!("{path}/publish"), Some(&admin), json!({})).await;
@@ -67,7 +67,7 @@ async fn what_nobody_could_reach_is_not_published() {
     let (status, problem) = publish(&id).await;
     assert_eq!((status, &problem["code"]), (422, &json!("roll_below_min_ballots")), "{problem}");
     assert!(problem["detail"].as_str().unwrap().contains("fewer than 4 ballots"), "{problem}");
-    // Scores do not say who agrees, so that they give no majority of the roll.
+    // Scores do not express approval, so they cannot give a majority of the roll.
     let options = json!([{"name": "A"}, {"name": "B"}]);
     let mut scores = crate::support::new_election();
     scores.as_object_mut().unwrap().remove("candidates");
@@ -104,7 +104,7 @@ async fn an_election_whose_end_has_passed_is_neither_published_nor_opened() {
     gateway.stop().await;
 }
 
-/// Older gateways state only how many voters there are.
+/// Older gateways declare only the roll's size, not its weight.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_roll_from_before_an_upgrade_is_weighed() {
     let gateway = Gateway::start().await;

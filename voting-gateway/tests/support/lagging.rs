@@ -15,7 +15,7 @@ use voting_gateway::Backend;
 use super::PATIENCE;
 use super::intercepted::{Intercepted, OnSubmit};
 
-/// Holds blocks back until the authorities have refused something of this gateway.
+/// Holds blocks back until the authorities refuse an entry from this gateway.
 pub(crate) struct Lag {
     ahead: Arc<Replica>,
     behind: Arc<Replica>,
@@ -24,7 +24,7 @@ pub(crate) struct Lag {
 }
 
 impl Lag {
-    /// Gives a gateway a replica of its own, which follows the one that it had.
+    /// Gives the backend a separate replica that follows its original one.
     pub(crate) fn of(backend: &mut Backend) -> Arc<Self> {
         let ahead = Arc::clone(&backend.replica);
         let mut blocks = ahead.subscribe();
@@ -68,7 +68,7 @@ impl OnSubmit for RefusalForwarder {
     async fn submit(&self, queue: &dyn BallotQueue, entry: EntryBytes) -> Result<Submitted, QueueError> {
         let (hash, lag) = (entry.hash(), Arc::clone(&self.0));
         let waiter = lag.ahead.watch(hash);
-        // Two gateways may ask for the very same act.
+        // Two gateways may submit an identical act.
         let is_known = matches!(lag.ahead.status(&hash), EntryStatus::Final(_));
         tokio::spawn(async move {
             if !is_known && let EntryStatus::Refused { code, reason } = waiter.wait(PATIENCE).await {

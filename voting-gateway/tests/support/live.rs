@@ -57,7 +57,7 @@ fn check_fields(what: &str, object: &Value, table: &[(&str, &[&str], &[&str])], 
     }
 }
 
-/// A position as two numbers.
+/// Parses a position into height and index.
 pub(crate) fn position(text: &Value) -> (u64, u64) {
     let (height, index) = text.as_str().unwrap().split_once('.').unwrap();
     (height.parse().unwrap(), index.parse().unwrap())
@@ -66,7 +66,7 @@ pub(crate) fn position(text: &Value) -> (u64, u64) {
 /// A ballot's position and hash.
 pub(crate) type Seen = ((u64, u64), String);
 
-/// Takes the ballots of a board's frame that are new: frames may overlap.
+/// Appends a board frame's new ballots to `seen`. Frames may overlap.
 pub(crate) fn take_ballots(frame: &Value, seen: &mut Vec<Seen>) {
     for ballot in frame["data"]["ballots"].as_array().into_iter().flatten() {
         let at = position(&ballot["position"]);
@@ -89,7 +89,7 @@ pub(crate) struct Client {
 }
 
 impl Client {
-    /// Opens a socket, from a page of some origin if one is given.
+    /// Opens a socket, with an optional `Origin` header.
     pub(crate) async fn open(address: SocketAddr, origin: Option<&str>) -> Result<Self, Error> {
         Self::with_header(address, origin.map(|origin| ("origin", origin))).await
     }
@@ -151,7 +151,7 @@ impl Client {
         self.next_of(channel).await
     }
 
-    /// The next frame of a channel, or an error about it; others are checked and passed over.
+    /// Returns a channel's next frame or error. Other frames are validated and skipped.
     pub(crate) async fn next_of(&mut self, channel: &str) -> Value {
         loop {
             let frame = self.next().await;

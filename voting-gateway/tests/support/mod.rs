@@ -35,7 +35,7 @@ pub(crate) const PEOPLE: [(&str, &str, Role); 4] = [
     ("carol@example.com", "carolpass", Role::Voter),
 ];
 
-/// A timeout that only a standstill reaches.
+/// A wait that reaches this timeout indicates a stall.
 pub(crate) const PATIENCE: Duration = Duration::from_secs(60);
 
 pub(crate) struct Gateway {
@@ -82,7 +82,7 @@ impl Another {
     }
 }
 
-/// Limits that do not get in the way of a suite.
+/// Returns a configuration with limits that tests do not reach.
 pub(crate) fn roomy() -> Config {
     let limits = Limits { logins_per_account: 1_000, logins_per_address: 10_000, ballots_per_voter: 10_000, ..Limits::default() };
     Config { limits, secure_cookies: false, ..Config::default() }
@@ -132,8 +132,8 @@ impl Gateway {
             assert!(state.create_account(email, "Someone", password, &[role], PasswordRule::Demo).await.unwrap());
         }
         let (address, running) = Running::start(&state).await;
-        // Where the whole workspace is built at once, the client is built with TLS and asks for its cryptography.
-        let _ = rustls::crypto::ring::default_provider().install_default(); // an error means that it is there already
+        // A workspace build enables TLS in the client, which then needs a crypto provider.
+        let _ = rustls::crypto::ring::default_provider().install_default(); // fails only if already installed
         let http = reqwest::Client::builder().timeout(PATIENCE).build().unwrap();
         Self { address, network, state, http, running }
     }
@@ -266,14 +266,14 @@ impl Gateway {
         self.ask(Method::PUT, &format!("/votes/{id}"), None, Some(json!({"ballot": STANDARD.encode(bytes)}))).await
     }
 
-    /// Voters and ballots counted, and voters certified: what a refused request must not change.
+    /// Returns the numbers of voters who voted, of ballots and of certified voters. A refused request must not change them.
     pub(crate) fn counts(&self, id: &str) -> (u64, u64, u64) {
         let state = self.network.replica().state();
         let election = state.election(id.parse().unwrap()).unwrap();
         (election.voted(), election.ballots(), election.certified())
     }
 
-    /// Sends bytes as they are and reads until the server closes the connection.
+    /// Sends raw bytes, and reads until the server closes the connection.
     pub(crate) async fn raw(&self, bytes: &[u8]) -> String {
         let mut stream = TcpStream::connect(self.address).await.unwrap();
         let _ = stream.write_all(bytes).await; // the server may refuse before it has read everything
@@ -292,7 +292,7 @@ pub(crate) async fn read_all(stream: &mut TcpStream) -> String {
     String::from_utf8_lossy(&answer).into_owned()
 }
 
-/// Reads a problem and checks everything that all problems have in common.
+/// Parses a problem response, and checks the parts common to all problems.
 pub(crate) async fn problem_of(response: Response) -> Value {
     let (status, headers) = (response.status(), response.headers().clone());
     let header = |name: &str| headers.get(name).map(|value| value.to_str().unwrap().to_owned()).unwrap_or_default();

@@ -12,7 +12,7 @@ before(async () => {
   app = await startApp();
   browser = await startBrowser();
   token = await tokenOf(app.url, PEOPLE.admin);
-  // One window for all: sign-ins are limited.
+  // All tests share one window, because sign-ins are rate-limited.
   office = await openWindow(browser, app.url);
   office.page.setDefaultTimeout(15_000);
   await signIn(office.page, PEOPLE.admin, '/app/admin');

@@ -11,7 +11,7 @@ const OF_A_THEME = ['color-contrast', 'link-in-text-block', 'target-size'];
 
 /** Audits a page by the rules of WCAG 2.2 AA, and by others on request. */
 export async function audit(page, what, ...others) {
-  // The debugger is not bound by the page's policy, so that the policy stays in force.
+  // Injecting through the debugger lets the page's content security policy stay enabled.
   await page.evaluate(AXE);
   const shown = await page.evaluate(() => document.documentElement.dataset.theme);
   for (const [at, theme] of (shown ? THEMES : [undefined]).entries()) {

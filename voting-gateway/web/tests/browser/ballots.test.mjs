@@ -23,7 +23,7 @@ after(async () => {
   app?.stop();
 });
 
-/** Votes by the pages themselves; `mark` fills the ballot in. Returns the words of the review. */
+/** Votes through the UI; `mark` fills in the ballot. Returns the text of the review page. */
 async function vote(name, id, mark) {
   const { page } = windows[name];
   await page.goto(`/app/elections/${id}/vote`);
@@ -122,7 +122,7 @@ describe('ballots', () => {
     const file = await download.path();
     assert.ok((await readFile(file)).length > 500);
     await runVoting(app.url, ['verify', file]);
-    // What goes wrong is said.
+    // A failed download shows an error.
     await page.route('**/bundle*', (route) => route.fulfill({ status: 403, contentType: 'application/problem+json', body: JSON.stringify({ code: 'results_hidden', title: 'Forbidden', detail: 'x' }) }));
     await button.click();
     await page.getByRole('alert').getByText('You see the result once you have voted.').waitFor();
@@ -131,7 +131,7 @@ describe('ballots', () => {
     await button.click();
     await page.getByRole('alert').getByText('The voting service cannot be reached.').waitFor();
     await page.unroute('**/bundle*');
-    // Once it is published, it is a link for everyone.
+    // After publication, the bundle is a public link.
     await closed(id);
     await page.goto(`/app/elections/${id}/board`);
     await openDetails(page);

@@ -62,7 +62,7 @@ it('a ballot is recorded, or not, or its receipt proves nothing', async () => {
   await heading(page, 'This receipt proves nothing');
   await audit(page, 'a receipt that proves nothing');
 
-  // The first service that a browser meets is the one that it knows.
+  // A browser pins the first genesis that it sees, and warns about any other.
   await page.evaluate(() => localStorage.setItem('voting.genesis', '00'.repeat(32)));
   await page.goto(`/app/check?ballot=${code}`);
   await page.getByText('Ask the election office before you rely on this').waitFor();

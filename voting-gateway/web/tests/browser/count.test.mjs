@@ -42,7 +42,7 @@ const put = (name, content) => {
 const choose = (page, path) => page.getByLabel(/^Choose (a|another) file/).setInputFiles(path);
 const pressCount = (page) => page.getByRole('button', { name: 'Count', exact: true }).click();
 
-/** Counts what is shown, and waits for the result. */
+/** Counts the loaded file, and waits for the result. */
 async function count(page) {
   await pressCount(page);
   await page.locator('#outcome').waitFor();
@@ -53,10 +53,10 @@ async function saved(page, button) {
   return { name: download.suggestedFilename(), text: readFileSync(await download.path(), 'utf8') };
 }
 
-/** The words of a command as a shell takes them apart. */
+/** Splits a command into arguments, as a shell does. */
 const wordsOf = (command) => [...command.matchAll(/(?:'[^']*'|\\.|[^\s'\\])+/g)].map(([word]) => word.replace(/'([^']*)'|\\(.)/g, '$1$2'));
 
-/** What the printed command says, where the file is. */
+/** Runs the displayed command in the file's folder, and returns its output. */
 async function again(command) {
   const [program, task, file, ...options] = wordsOf(command);
   assert.deepEqual([program, task], ['voting', 'count']);
@@ -140,7 +140,7 @@ describe('counting a file', () => {
     await count(page);
     await agree(['Fay']);
 
-    // Whether the ward stands is asked when it matters: once it is counted.
+    // The page asks whether "ward" is a candidate only when the count starts.
     await choose(page, put('wards.csv', 'ward,Ada,Bob\n9,5,3\n9,2,4\n8,5,4\n'));
     await page.getByLabel('Method', { exact: true }).selectOption('score');
     await pressCount(page);
@@ -196,7 +196,7 @@ describe('counting a file', () => {
     await page.getByRole('heading', { name: 'Elected: Ada and Bob' }).waitFor();
     const report = page.frameLocator('iframe.report');
     await report.getByRole('heading', { name: 'Ward' }).waitFor();
-    // Its styles are there, and the pictures have their colours.
+    // The report includes its styles and chart colours.
     assert.equal(await report.locator('.figures').evaluate((one) => getComputedStyle(one).display), 'flex');
     assert.ok((await report.locator('.winners li').first().evaluate((one) => one.style.getPropertyValue('--c'))).startsWith('#'));
     await audit(page, 'counted');

@@ -35,7 +35,7 @@ const post = async (path, body = {}) => {
   return value;
 };
 
-/** An election whose voters have their keys from elsewhere, by mail; returns its id, and the link of each by address. */
+/** Creates an election whose keys are generated offline and mailed. Returns its id and the links by address. */
 async function invited(title, more) {
   const list = join(folder, `${title}.csv`);
   writeFileSync(list, 'Mitgliedsnummer;Name;E-Mail\n17;Ann Lee;ann@example.org\n18;Ben;ben@example.org\n19;Cem;cem@example.org\n');
@@ -85,7 +85,7 @@ describe('keys by mail', () => {
     assert.deepEqual(faults, []);
     await context.close();
 
-    // Nothing is used up: on another device the same link shows that the vote is there.
+    // The link is reusable: on another device, it shows that the vote is recorded.
     const other = await openWindow(browser, app.url);
     await other.page.goto(link);
     await other.page.getByText('You have voted').first().waitFor();

@@ -105,7 +105,7 @@ export async function startDeployment() {
   return {
     urls,
     balanced: balancer.url,
-    /** Kills a gateway; the balancer leads to the other one. */
+    /** Kills a gateway, and points the balancer at the other one. */
     killGateway: (index) => {
       balancer.turnTo(1 - index);
       return kill(gateways[index]);

@@ -35,7 +35,7 @@ const definition = (title) => ({ title, secrecy: 'open', candidates: ['Ada', 'Bo
 const draft = async (title) => (await api('POST', '/elections', definition(title))).id;
 
 describe('leaving the wizard', () => {
-  /** From the list of elections by that of the administration into the wizard, with something typed. */
+  /** Navigates from the election list through the administration to the wizard, and enters some text. */
   async function typed(page) {
     await page.goto('/app/elections');
     await heading(page, 'Elections');
@@ -131,7 +131,7 @@ describe('a draft that another program has written', () => {
       ...{ min: 2, max: 3, allow_blank: false, majority: 'two-thirds', quorum_percent: 33, withdrawn: [0] },
     };
     const rules = { secrecy: 'open', timing: 'officer', results: 'public', revote: 'last-counts' };
-    // In Berlin the clocks show half past two twice that night; voting closes the second time.
+    // In Berlin, 02:30 occurs twice that night. Voting closes at the second one.
     const times = { start_date: '2030-10-01T06:00:59Z', end_date: '2030-10-27T01:30:00Z' };
     const { id } = await api('POST', '/elections', { title: 'Bord', description: 'One\n\ntwo', contests: [contest], ...rules, ...times });
     const stored = async () => {
@@ -163,7 +163,7 @@ describe('two administrators on one draft', () => {
   const conflict = (page) => page.getByRole('dialog', { name: 'Somebody else has changed this draft' });
   const titleOf = async (id) => (await api('GET', `/elections/${id}`)).title;
 
-  /** A draft open here, which somebody else then saves; what is typed here is not saved. */
+  /** Opens a draft that someone else then changes, so that the local edit is not saved. */
   async function overtaken(title) {
     const { page } = office;
     const id = await draft(title);

@@ -5,16 +5,16 @@ import { audit } from './audit.mjs';
 import { bltOf, call, importElection, openWindow, startApp, startBrowser, sticksOut } from './harness.mjs';
 
 const NAMES = ['Ada', 'Ben', 'Cleo', 'Dan'];
-/** Ada beats Ben, Ben beats Cleo, Cleo beats Ada, equally clearly; everybody beats Dan. */
+/** Ada beats Ben, Ben beats Cleo and Cleo beats Ada, by equal margins. All beat Dan. */
 const CIRCLE = bltOf(NAMES, 1, [[3, 1, 2, 3, 4], [3, 2, 3, 1, 4], [3, 3, 1, 2, 4]]);
-/** Dan goes out first; then Ben and Cleo are level, and Cleo had fewer first preferences. */
+/** Dan is excluded first. Ben and Cleo then tie, but Cleo had fewer first preferences. */
 const EARLIER = bltOf(NAMES, 1, [[6, 1], [3, 2, 1], [2, 3, 1], [1, 4, 3]]);
-/** Ada and Ben reach the quota with the same surplus; then Cleo and Dan are level in last place. */
+/** Ada and Ben reach the quota with equal surpluses. Cleo and Dan then tie for last place. */
 const SURPLUS = bltOf([...NAMES, 'Eva'], 3, [[6, 1, 5], [6, 2, 5], [2, 3], [2, 4], [3, 5]]);
 /** Ada and Ben have the same votes for one seat. */
 const LEVEL = bltOf(NAMES, 1, [[3, 1], [3, 2], [1, 3]]);
 const MANY = Array.from({ length: 10 }, (_, n) => `Option ${n + 1}`);
-/** More options than are shown unfolded. */
+/** More options than the page shows without expanding. */
 const WIDE = bltOf(MANY, 1, [[2, ...MANY.map((_, n) => n + 1)], [1, ...MANY.map((_, n) => 10 - n)]]);
 
 const KINDS = { circle: ['ranked-pairs', CIRCLE], schulze: ['schulze', CIRCLE], earlier: ['scottish-stv', EARLIER], surplus: ['scottish-stv', SURPLUS], level: ['plurality', LEVEL], wide: ['schulze', WIDE] };

@@ -31,7 +31,7 @@ async function signOutElsewhere(person) {
   assert.equal(answer.status, 204);
 }
 
-/** In the dialog that the page shows once it knows. */
+/** Signs in through the dialog that appears when the session has ended. */
 async function signInAgain(page, person) {
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('Password').fill(person.password);
@@ -62,7 +62,7 @@ describe('faults while voting', () => {
     await signOutElsewhere(PEOPLE.bob);
     await page.getByRole('button', { name: 'Continue' }).click();
     await signInAgain(page, PEOPLE.bob);
-    // The ballot is made without another press, of the choice that was kept.
+    // The page builds the ballot from the preserved choice, without another click.
     await toLastPage(page);
     await page.locator('.review-line', { hasText: 'Bob' }).waitFor();
     await castVote(page);

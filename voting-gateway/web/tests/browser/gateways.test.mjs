@@ -15,7 +15,7 @@ after(async () => {
   await network?.stop();
 });
 
-/** Positions of the frames of a channel, and of the ballots in them, as the page gets them. */
+/** Records the positions of the frames and ballots that the page receives on a channel. */
 function listen(page, aspect) {
   const heard = { frames: [], sockets: 0, ballots: [] };
   page.on('websocket', (socket) => {
@@ -89,7 +89,7 @@ describe('two gateways', () => {
     const ballots = ledger.events.filter((event) => event.type === 'ballot').map((event) => event.position);
     assert.deepEqual(heard.ballots, ballots);
 
-    // She can vote on: her session is good at the other gateway.
+    // Her session is valid at the other gateway, so she can still vote.
     await castIn(page, title, 'Ada');
     assert.deepEqual(faults, []);
     for (const window of [other, third]) await window.context.close();
@@ -101,6 +101,6 @@ async function until(condition) {
   const end = Date.now() + 30_000;
   while (!condition()) {
     if (Date.now() > end) throw new Error(`not in time: ${condition}`);
-    await new Promise((resolve) => setTimeout(resolve, 20)); // between two looks
+    await new Promise((resolve) => setTimeout(resolve, 20)); // poll interval
   }
 }

@@ -1,7 +1,7 @@
 // A real gateway and a real browser for tests.
 //
 //   VOTING_BIN  the `voting` program (default: ../../target/debug/voting)
-//   CHROMIUM    the browser (default: /usr/bin/chromium-headless-shell, which takes less of a machine than /usr/bin/chromium)
+//   CHROMIUM    the browser (default: /usr/bin/chromium-headless-shell, which is lighter than /usr/bin/chromium)
 //   WEB_DIST    a built application to serve instead of the one in the program
 import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -47,7 +47,7 @@ async function start(args) {
         const { url: address, address: other } = JSON.parse(text);
         resolve(address ?? other);
       } catch {
-        // Not complete yet.
+        // The output is still incomplete.
       }
     });
   });
@@ -171,7 +171,7 @@ export async function call(url, method, path, body, person) {
   return value;
 }
 
-/** Sets up, fills and opens an election; returns its id. The token is asked for once, because sign-ins are limited. */
+/** Creates an election, adds voters, opens it and returns its id. Reuses `token`, because sign-ins are rate-limited. */
 export async function openElection(url, token, definition, voters = Object.values(PEOPLE).slice(0, 3)) {
   const post = async (path, body) => {
     const headers = { 'content-type': 'application/json', authorization: `Bearer ${token}` };
@@ -189,7 +189,7 @@ export async function openElection(url, token, definition, voters = Object.value
   return id;
 }
 
-/** Rankings as a file of ballots; `ballots` are `[how many, place, place, …]`, with places from 1. */
+/** Builds a BLT file. Each ballot is `[weight, candidate, candidate, …]`, with candidates numbered from 1. */
 export const bltOf = (names, seats, ballots) =>
   [`${names.length} ${seats}`, ...ballots.map((ballot) => `${ballot.join(' ')} 0`), '0', ...names.map((name) => `"${name}"`), '"Ward"', ''].join('\n');
 
@@ -199,7 +199,7 @@ function run(url, folder, args, input = '') {
     env: { ...process.env, VOTING_STATE_DIR: folder, ...(url && { VOTING_URL: url }) },
     stdio: ['pipe', 'pipe', 'pipe'],
   });
-  child.stdin.on('error', () => undefined); // a program that reads nothing may have ended
+  child.stdin.on('error', () => undefined); // the program may exit without reading its input
   child.stdin.end(input);
   let said = '';
   let problem = '';
@@ -236,7 +236,7 @@ export async function runVoting(url, args) {
   }
 }
 
-/** Casts the ballots of a file, or those that a seed invents, closes the election, and publishes its result; returns its id. */
+/** Imports ballots from a file or a random seed, closes the election and publishes its result. Returns its id. */
 export async function importElection(url, method, { blt, seed = 7, ballots = 60, candidates = 7, seats = 3 } = {}) {
   const folder = await folderOf(url);
   const file = join(mkdtempSync(join(folder, 'ballots-')), 'ward.blt');

@@ -1,4 +1,4 @@
-// Trustees who are asked by a link: a secretary names them, and nobody pastes a key.
+// Inviting trustees by link, so that nobody has to paste a key.
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -35,7 +35,7 @@ async function copied(page, name) {
   return page.evaluate(() => navigator.clipboard.readText());
 }
 
-/** Opens a link on a phone and makes a key there, up to the thanks. */
+/** Opens a link on a phone, generates a key, and waits for the confirmation. */
 async function makeKey(link, name) {
   const window = await openWindow(browser, app.url, PHONE);
   window.page.setDefaultTimeout(10_000);
@@ -85,7 +85,7 @@ describe('trustees asked by a link', () => {
     assert.ok(mail.searchParams.get('body').includes(ann), 'the mail has the link');
     const first = await makeKey(ann, 'Ann');
 
-    // The wizard sees the key by itself, and what is typed there meanwhile is kept.
+    // The wizard detects the key automatically, and preserves unsaved input.
     await page.getByText('Ann has made a key.').waitFor();
     const ben = await copied(page, 'Ben');
     const second = await makeKey(ben, 'Ben');
@@ -95,7 +95,7 @@ describe('trustees asked by a link', () => {
     await page.getByRole('dialog').getByRole('button', { name: 'Begin the key ceremony' }).click();
     await page.getByText('Waiting for Ann, Ben.').waitFor();
 
-    // Both left their pages open: these have the keys still, and go on.
+    // Both trustees' pages are still open, so they have the keys and continue.
     await first.page.getByText('You are trustee 1, Ann.').waitFor();
     await button(first.page, 'Take part as trustee 1').click();
     await button(second.page, 'Take part as trustee 2').click();

@@ -4,9 +4,9 @@ import { after, before, describe, it } from 'node:test';
 import { call, openElection, openWindow, PEOPLE, signIn, startApp, startBrowser, tokenOf } from './harness.mjs';
 
 const WORD = 'Rindfleischetikettierungsüberwachungsaufgabe';
-/** As long as a title can be, without a place to break it. */
+/** A title of maximum length with no line-break opportunity. */
 const ENDLESS = 'Donaudampfschifffahrt'.repeat(15).slice(0, 300);
-/** A phone of 390 px. Text is 18 px where nobody has changed it. */
+/** Enlargements of a 390 px phone whose default font size is 18 px. */
 const ENLARGED = {
   window: { viewport: { width: 195, height: 422 } },
   text: { viewport: { width: 390, height: 844 }, root: '36px' },
@@ -37,7 +37,7 @@ after(async () => {
   app?.stop();
 });
 
-/** In the page: what makes it wider than the window, is cut off, or lies on something else that can be pressed. */
+/** Runs in the page. Finds elements that overflow the window, are clipped, or overlap another control. */
 function faultsOfLayout() {
   const isSeen = (one) => one.checkVisibility({ visibilityProperty: true, contentVisibilityAuto: true }) && !one.closest('.visually-hidden, .skip, .table-wrap');
   const name = (one) => `${one.tagName} ${one.className} “${one.textContent.trim().slice(0, 40)}”`;
@@ -56,7 +56,7 @@ function faultsOfLayout() {
   }
 }
 
-/** Looks at a page as it is, with all that it folds away, in both enlargements. */
+/** Checks the current page in both enlargements, with all sections expanded. */
 async function fits(page, what) {
   await page.locator('h1').first().waitFor();
   await page.waitForFunction(() => !document.querySelector('[aria-busy=true]'));

@@ -20,10 +20,10 @@ after(async () => {
 
 const fits = (page) => page.evaluate(() => document.documentElement.scrollWidth <= innerWidth);
 
-/** Somebody else who runs elections; the link to set a password is in the mail that a demonstration keeps. */
+/** Invites another organiser, and sets the password with the link from the demonstration's outbox. */
 async function invite({ email, password }) {
   await call(app.url, 'POST', '/people', { email, name: 'Chair', roles: ['admin'] }, PEOPLE.admin);
-  // It is written a moment after the answer.
+  // The mail is written shortly after the response.
   let mail;
   while (!mail) mail = (await call(app.url, 'GET', '/outbox', undefined, PEOPLE.admin)).mails.find(({ to }) => to === email);
   const { text } = await call(app.url, 'GET', `/outbox/${mail.id}`, undefined, PEOPLE.admin);
@@ -71,7 +71,7 @@ it('two people leave out who has died, voters are told on the ballot, and the re
   await review(alice, id, 'Ada');
   await alice.getByRole('button', { name: 'Cast my vote' }).click();
   await voted(alice);
-  // Bob has chosen her, and not cast his vote yet.
+  // Bob has selected Ada, but not cast his vote yet.
   const { page: bob, faults } = await openWindow(browser, app.url, PHONE);
   await signIn(bob, PEOPLE.bob, `/app/elections/${id}/vote`);
   await bob.getByLabel('Ada', { exact: true }).check();
@@ -101,7 +101,7 @@ it('two people leave out who has died, voters are told on the ballot, and the re
   await asked.getByRole('button', { name: 'Leave out of the count' }).click();
   await chair.getByText('Ada is left out of the count.').first().waitFor();
 
-  // The ballot says so without being opened anew, and the choice is gone.
+  // The ballot shows the withdrawal without a reload, and clears the choice.
   await bob.getByText('Can no longer be elected: “Ada has died & is missed”').waitFor();
   const gone = bob.getByRole('radio', { name: /^Ada/ });
   assert.deepEqual([await gone.isDisabled(), await gone.isChecked()], [true, false]);
@@ -120,7 +120,7 @@ it('two people leave out who has died, voters are told on the ballot, and the re
   assert.deepEqual(faults, []);
 });
 
-/** As far as the page that shows the ballot once more. */
+/** Fills in the ballot and continues to the review page. */
 async function review(page, id, choice) {
   await page.goto(`/app/elections/${id}/vote`);
   await page.getByLabel(choice, { exact: true }).check();
@@ -133,7 +133,7 @@ it('whoever looked at the ballot on the phone votes from the laptop', async () =
   for (const { page } of [phone, laptop]) await signIn(page, PEOPLE.alice);
   await review(phone.page, id, 'Ada');
   await review(laptop.page, id, 'Bob');
-  // The phone is told, and can start again.
+  // The phone shows an error, and lets the voter start again.
   await castVote(phone.page);
   await phone.page.getByText('You went on voting on another device').waitFor();
   await audit(phone.page, 'a ballot that was left for another device');
@@ -173,7 +173,7 @@ it('voting goes on for longer, and a draft is thrown away', async () => {
   await audit(page, 'voting goes on for longer');
   await dialog.getByRole('button', { name: 'Set a later end' }).click();
   await page.getByText('Voting goes on for longer.').first().waitFor();
-  // Whoever looks at the election is shown the new end without doing anything.
+  // The election's page shows the new closing time without a reload.
   await voter.getByText(/2098/).first().waitFor();
 
   const { id: draft } = await call(app.url, 'POST', '/elections', { title: 'Thrown away', candidates: ['Ada'], secrecy: 'open', start_date: '2098-01-01T00:00:00Z', end_date: '2098-01-02T00:00:00Z' }, PEOPLE.admin);

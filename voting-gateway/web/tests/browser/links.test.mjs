@@ -17,7 +17,7 @@ after(async () => {
   app?.stop();
 });
 
-/** The code of a voter, as a letter has it. */
+/** Returns a voter's access code, as printed in a letter. */
 async function codeOf(election, label) {
   const answer = await fetch(`${app.url}/elections/${election}/links`, { headers: { authorization: `Bearer ${admin}` } });
   const { links } = await answer.json();
@@ -46,7 +46,7 @@ describe('voting links', () => {
     await page.reload();
     await page.getByLabel('Ada', { exact: true }).waitFor();
 
-    // Somebody else at the same machine has an account, and keeps it.
+    // Another user of the same browser stays signed in.
     const other = await context.newPage();
     await signIn(other, PEOPLE.bob);
     await choose(page, 'Ada');

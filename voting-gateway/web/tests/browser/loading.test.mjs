@@ -3,12 +3,12 @@ import assert from 'node:assert/strict';
 import { after, before, describe, it } from 'node:test';
 import { castVote, demoElection, importElection, linksOf, openElection, openWindow, PEOPLE, signIn, startApp, startBrowser, tokenOf, toLastPage } from './harness.mjs';
 
-/** Beyond this a page is said to move under the reader's eyes (web.dev/cls). */
+/** The limit for a good cumulative layout shift (web.dev/cls). */
 const CLS_MAX = 0.1;
-/** Late enough for a page to be seen without. */
+/** Delays fonts long enough that the page first renders without them. */
 const FONT_MS = 500;
 const ANSWER_MS = 250;
-/** Later than answers, so that parts of pages that are programs of their own come last. */
+/** Delays lazily loaded scripts until after the API responses. */
 const SCRIPT_MS = 400;
 
 let app, browser, admin;
@@ -22,7 +22,7 @@ after(async () => {
   app?.stop();
 });
 
-/** Names of the scripts that a page asks for, without what their content adds to them. */
+/** Records the names of the scripts that a page requests, without their content hashes. */
 function scriptsOf(page) {
   const names = new Set();
   page.on('request', (request) => {
@@ -32,11 +32,11 @@ function scriptsOf(page) {
   return names;
 }
 
-/** Parts of pages that are programs of their own, and those that came late. */
+/** Matches lazily loaded components. `cameLate` collects those that were delayed. */
 const PARTS = /\/assets\/(Part|VerifyEverything)-[\w-]{8}\.js$/;
 const cameLate = new Set();
 
-/** What moves on a page while it loads, without anybody pressing anything. */
+/** Returns the layout shifts that occur while a page loads, without user input. */
 async function shiftsOf(page, path) {
   await page.addInitScript(() => {
     window.shifts = [];
@@ -58,7 +58,7 @@ async function shiftsOf(page, path) {
   await page.locator('h1').waitFor();
   await page.waitForFunction(() => !document.querySelector('[aria-busy=true]'));
   await page.evaluate(() => document.fonts.ready);
-  await page.waitForTimeout(300); // for what comes without asking
+  await page.waitForTimeout(300); // wait for pushed updates
   return page.evaluate(() => window.shifts);
 }
 
@@ -76,7 +76,7 @@ describe('loading', () => {
     await page.getByRole('link', { name: 'Administration' }).first().click();
     await page.getByRole('link', { name: 'New election' }).click();
     await page.getByLabel('Title').fill('Kept');
-    // Another language brings its own words, and what was typed stays.
+    // Switching the language loads its texts and preserves the input.
     await page.locator('.menu > summary').click();
     await page.getByRole('radio', { name: 'Deutsch' }).check({ force: true });
     await page.getByRole('heading', { level: 1, name: 'Grundlagen' }).waitFor();
@@ -183,7 +183,7 @@ describe('loading', () => {
     };
     for (const viewport of [{ width: 1280, height: 900 }, { width: 390, height: 844 }]) {
       for (const path of paths) {
-        // A first visit: nothing is kept from another.
+        // A first visit, with an empty cache.
         const { context, page } = await openWindow(browser, app.url, { viewport });
         await check(page, path, `${viewport.width} px`);
         await context.close();

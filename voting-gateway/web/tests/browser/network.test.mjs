@@ -25,7 +25,7 @@ const verdict = (page, words) => page.locator('.verdict', { hasText: words }).wa
 const health = (page, index, ...healths) =>
   page.locator(healths.map((one) => `tr[data-authority=authority-${index}][data-health=${one}]`).join()).waitFor({ timeout: 20_000 });
 
-/** Votes in the pages. */
+/** Votes through the UI. */
 async function vote(url, person, id) {
   const { context, page } = await openWindow(browser, url);
   await signIn(page, person);
@@ -147,7 +147,7 @@ describe('the network page', () => {
       await page.locator('tr[data-authority]').first().waitFor();
       for (const width of [320, 700, 1000, 1130, 1280]) {
         await page.setViewportSize({ width, height: 568 });
-        // What the page itself is answerable for: all of main, without what is clipped for the eye.
+        // Measure only the page's own content: `main`, without visually hidden elements.
         const wide = await page.evaluate(() => document.querySelector('main').scrollWidth - document.documentElement.clientWidth);
         assert.ok(wide <= 0, `${wide} px too wide at ${width}`);
       }

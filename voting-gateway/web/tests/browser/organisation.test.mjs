@@ -11,13 +11,13 @@ import { applicationAt, castVote, openWindow, runAs, startBrowser, startServing,
 import { linkIn, startMailServer } from './mailserver.mjs';
 
 const MEMBERS = 500;
-/** Members who vote, besides those whom the test watches. */
+/** The number of additional voters, whom the test does not inspect. */
 const OTHERS = 20;
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
 const PASSWORD = 'correct horse battery staple';
 
 const addressOf = (number) => `member-${number}@example.org`;
-/** As a spreadsheet saves it: a title, semicolons, and the letters of Windows. */
+/** Returns the list as a spreadsheet exports it: with a title row, semicolons and a Windows encoding. */
 function membershipList() {
   const rows = ['Mitgliederliste 2026;;;', 'Mitgliedsnummer;Vorname;Nachname;E-Mail'];
   for (let number = 1; number <= MEMBERS; number++) rows.push(`${1000 + number};Jörg ${number};Müller;${addressOf(number)}`);
@@ -38,7 +38,7 @@ const inDialog = (page, name) => button(page.getByRole('dialog'), name);
 let folder, mail, server, app, browser;
 before(async () => {
   folder = mkdtempSync(join(tmpdir(), 'voting-club-'));
-  // Member 7 has moved on, member 8's provider wants to be asked twice.
+  // Member 7's address no longer exists. Member 8's provider accepts only the second attempt.
   mail = await startMailServer((address, attempt) => {
     if (address === addressOf(7)) return 550;
     return address === addressOf(8) && attempt === 1 ? 451 : undefined;
@@ -59,7 +59,7 @@ after(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** A path of this server, wherever the application is served from. */
+/** Removes the origin from a link, because the application may be served from another one. */
 const here = (link) => link.replace(/^https?:\/\/[^/]+/, '');
 
 /** A member votes on a phone, from the mail alone. */
@@ -74,7 +74,7 @@ async function voteOnPhone(letter, choice) {
   await context.close();
 }
 
-/** A member votes with the program. */
+/** A member votes on the command line. */
 async function voteByProgram(letter, choice) {
   const own = mkdtempSync(join(folder, 'member-'));
   const link = linkIn(letter);
@@ -82,7 +82,7 @@ async function voteByProgram(letter, choice) {
   await runAs(own, server.url, ['vote', link.match(/vote\/([0-9a-f]+)/)[1], '--choice', choice, '--yes']);
 }
 
-/** The report of a mail server that could not deliver a mail after all (RFC 3464). */
+/** Returns a bounce message for a mail (RFC 3464). */
 function bounceOf(letter) {
   const id = letter.raw.match(/^Message-ID: (<[^>]+>)/im)[1];
   return [
@@ -170,12 +170,12 @@ describe('a club', () => {
     await voteOnPhone(letters.get(addressOf(1)), 'Ada');
     await voteOnPhone(letters.get(addressOf(8)), 'Ada');
 
-    // A mail that was taken comes back later: the page names it beside the one that was refused, and both addresses are corrected.
+    // An accepted mail bounces later. The page lists it with the rejected one, and both addresses are corrected.
     writeFileSync(join(mail.bounces, 'returned'), bounceOf(letters.get(addressOf(9))));
     const token = await tokenOf(server.url, { email: 'secretary@example.org', password: PASSWORD });
     const authorization = `Bearer ${token}`;
     const mailings = async () => (await fetch(`${server.url}/elections/${id}/mailings`, { headers: { authorization } })).json();
-    while ((await mailings()).unreached < 2) await page.waitForTimeout(200); // between two looks
+    while ((await mailings()).unreached < 2) await page.waitForTimeout(200); // poll interval
     await page.reload();
     await page.getByText('2 voters have no address that works').waitFor();
     for (const number of [7, 9]) {

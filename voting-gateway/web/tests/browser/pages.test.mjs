@@ -30,7 +30,7 @@ after(async () => {
 
 let bob = null;
 
-/** A page in Bob's browser, which stays the same: sign-ins are limited, and his keys are kept where he voted. */
+/** Opens a page in Bob's browser. The browser is reused, because it stores his keys and sign-ins are rate-limited. */
 async function bobsPage() {
   if (!bob) {
     bob = await openWindow(browser, app.url);
@@ -98,7 +98,7 @@ describe('pages', () => {
     const id = await openElection(app.url, admin, { title: 'Under way', candidates: ['Ada', 'Bob'] });
     const { context, page, faults } = await openWindow(browser, app.url);
     await signIn(page, PEOPLE.carol);
-    // The first is kept waiting. What the page sends by itself later, while it is looked at, fails at once.
+    // Delay the first request. Automatic retries during the audit fail immediately.
     let sent = 0;
     let answer = () => undefined;
     await page.route('**/votes/*', async (route) => {
@@ -115,7 +115,7 @@ describe('pages', () => {
     await page.getByText('We don’t know yet').waitFor();
     await audit(page, 'unknown');
     await page.unroute('**/votes/*');
-    // It may have checked again by itself just now.
+    // An automatic retry may already have succeeded.
     await Promise.any([page.getByRole('button', { name: 'Check again' }).click(), page.waitForURL('**/receipt')]);
     await page.waitForURL('**/receipt');
     assert.deepEqual(faults, []);

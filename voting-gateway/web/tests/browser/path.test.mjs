@@ -9,11 +9,11 @@ import { startProxy } from './proxy.mjs';
 
 const SECRETARY = { email: 'secretary@example.org', password: 'correct horse battery staple' };
 const MEMBERS = [{ email: 'ada@example.org' }, { email: 'bob@example.org' }];
-/** A voting link has the same word: that confuses nobody. */
+/** Voting links also contain `/vote`, which must not cause a conflict. */
 const PATH = '/vote';
 
 let folder, club, other, browser;
-/** The same two gateways behind two hosts: one passes the path on, the other takes it away. */
+/** Two proxies for the same two gateways: one forwards the path prefix, and the other strips it. */
 const hosts = {};
 before(async () => {
   folder = mkdtempSync(join(tmpdir(), 'voting-path-'));
@@ -33,7 +33,7 @@ after(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** A window at a gateway; `wrong` collects what it asks for elsewhere or in vain. */
+/** Opens a window at a gateway. `wrong` collects requests that fail or go elsewhere. */
 async function openAt(home, options) {
   const { context, page, faults } = await openWindow(browser, home, options);
   const wrong = [];
@@ -96,7 +96,7 @@ describe('below a path of a host', () => {
       await voted(member.page);
       await member.close();
 
-      // What verifies is a program of its own.
+      // The verifier is a separately loaded script.
       await office.page.goto(`${home}/app/elections/${id}/board`);
       await openDetails(office.page);
       await office.page.getByRole('button', { name: 'Verify everything' }).click();

@@ -17,7 +17,7 @@ after(async () => {
   app?.stop();
 });
 
-/** The link in the newest mail to somebody; a demonstration keeps its mails. */
+/** Returns the link in the newest mail to `to`, from the demonstration's outbox. */
 async function mailedLink(to) {
   for (;;) {
     const { mails } = await call(app.url, 'GET', '/outbox', undefined, PEOPLE.admin);
@@ -44,7 +44,7 @@ it('an organiser is invited, sets a password on a phone, and runs elections unti
   const link = await mailedLink('olga@example.org');
   await audit(admin, 'people');
 
-  // The token leaves the address at once; what is missing is said with every letter.
+  // The token is removed from the URL immediately. The password hint updates with every keystroke.
   const { page: olga, context } = await openWindow(browser, app.url, PHONE);
   await olga.goto(new URL(link).pathname + new URL(link).hash);
   const field = olga.getByLabel('New password');
@@ -66,7 +66,7 @@ it('an organiser is invited, sets a password on a phone, and runs elections unti
   await olga.goto('/app/people');
   await olga.getByText('You cannot open this page').waitFor();
 
-  // The link is good once.
+  // The link works only once.
   const { page: late } = await openWindow(browser, app.url);
   await late.goto(new URL(link).pathname + new URL(link).hash);
   await late.getByLabel('New password').fill(PASSWORD);
@@ -93,7 +93,7 @@ it('an election has helpers, by the keyboard alone and in German', async () => {
   await page.getByLabel('Passwort').fill(PEOPLE.admin.password);
   await page.getByRole('button', { name: 'Anmelden' }).click();
   await page.waitForURL('**/app/elections');
-  // As where no mail is sent: then whoever invites hands the link over.
+  // Simulate a server without mail, where the inviter passes the link on.
   await page.route('**/people', async (route) => {
     if (route.request().method() !== 'POST') return route.fallback();
     const response = await route.fetch();

@@ -19,7 +19,7 @@ after(async () => {
   app?.stop();
 });
 
-/** Reads a page in both languages, with all unfolded but the technical details, and looks for its main button. */
+/** Checks a page's text and main button in both languages, with everything but the technical details expanded. */
 async function read(page, what) {
   await page.locator('h1').waitFor();
   await page.waitForFunction(() => !document.querySelector('[aria-busy=true]'));
@@ -62,7 +62,7 @@ it('no page of a voter speaks of what the service is made of, or asks for two th
     await page.goto(path);
     await read(page, path);
   }
-  // Its own words speak of what it demonstrates.
+  // Replace the demo election's title and description, which contain jargon.
   await page.route(`${app.url}/elections/${shed}`, async (route) => {
     const answer = await route.fetch();
     await route.fulfill({ response: answer, json: { ...(await answer.json()), title: 'Bicycle shed', description: '' } });

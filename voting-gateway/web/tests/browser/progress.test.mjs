@@ -17,7 +17,7 @@ after(async () => {
 
 const AUTHORITIES = ['authority-0', 'authority-1', 'authority-2', 'authority-3'];
 
-/** Stands between page and gateway: passes all frames on, except those of ballots where `instead` says something else. */
+/** Intercepts the WebSocket. Forwards all frames, but lets `instead` replace or drop those about ballots. */
 async function between(page, instead = () => undefined) {
   const heard = { sent: [], came: [], tell: undefined };
   await page.routeWebSocket(/\/ws$/, (socket) => {
@@ -38,7 +38,7 @@ async function between(page, instead = () => undefined) {
   return heard;
 }
 
-/** Holds back what the gateway answers about ballots until it is called. */
+/** Delays the gateway's responses about ballots until the returned function is called. */
 async function holdAnswers(page) {
   let letGo;
   const gone = new Promise((resolve) => (letGo = resolve));
@@ -81,7 +81,7 @@ describe('a ballot on its way', () => {
     let ch;
     const heard = await between(page, (frame) => {
       ch = frame.ch;
-      return null; // the test tells it
+      return null; // the test sends the progress itself
     });
     await signIn(page, PEOPLE.alice);
     const letGo = await holdAnswers(page);
@@ -125,7 +125,7 @@ describe('a ballot on its way', () => {
     await page.goto(`/app/elections/${id}/vote`);
     const letGo = await holdAnswers(page);
     await cast(page, id);
-    // The gateway tells of the real ballot that it is final, before the page has its answer.
+    // The WebSocket reports the ballot as final before the HTTP response arrives.
     await page.getByText('3 of 4 authorities agree').or(page.getByText('4 of 4 authorities agree')).waitFor();
     assert.match(await stage(page).textContent(), /^Recorded|authorities agree/);
     await until(() => heard.came.some(({ ch, data }) => ch?.startsWith('ballot:') && data.stage === 'final'));
@@ -146,7 +146,7 @@ describe('a ballot on its way', () => {
     const id = await fresh('Contrast');
     const { context, page } = await openWindow(browser, app.url, { theme: 'contrast', viewport: { width: 320, height: 568 } });
     page.setDefaultTimeout(10_000);
-    await between(page, () => null); // nobody agrees while it is looked at
+    await between(page, () => null); // drop progress frames during the audit
     await signIn(page, PEOPLE.alice);
     await page.goto(`/app/elections/${id}/vote`);
     assert.equal(await page.getByLabel('Ada', { exact: true }).evaluate((box) => getComputedStyle(box).colorScheme), 'light', 'a white box on black');

@@ -34,12 +34,12 @@ async function putBack({ localStorage: texts, database: { name, version, stores 
   request.result.close();
 }
 
-/** Her browser at a gateway; its cookie has long expired. */
+/** Opens Carol's saved browser profile at a gateway. Its cookie has long expired. */
 async function carolAt(gateway) {
   const front = await applicationAt(gateway.url);
   stops.push(front.stop, gateway.stop);
   const window = await openWindow(browser, front.url);
-  await window.page.goto('/version'); // of the same origin, without the application
+  await window.page.goto('/version'); // same origin, but does not load the application
   await window.page.evaluate(putBack, stored);
   await signIn(window.page, PEOPLE.carol);
   return { ...window, url: front.url };
@@ -61,7 +61,7 @@ after(async () => {
 it('a receipt of the first version is shown, and holds', async () => {
   const id = await demoElection(url, 'Board election');
   const { code } = JSON.parse(Object.entries(stored.localStorage).find(([name]) => name.endsWith(id))[1]);
-  await page.route('**/ballots/*/receipt', (route) => route.abort()); // it has to be the one that was kept
+  await page.route('**/ballots/*/receipt', (route) => route.abort()); // force the use of the stored receipt
   await page.goto(`/app/elections/${id}/receipt`);
   assert.equal(await page.locator('main [data-code]').getAttribute('data-code'), code);
   await page.unrouteAll();

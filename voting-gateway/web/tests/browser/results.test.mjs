@@ -46,7 +46,7 @@ describe('results', () => {
     await page.goto(`/app/elections/${id}/result`);
     await page.getByText('Final and verified').waitFor();
   }
-  /** Votes by the pages; the review says what is asked for. */
+  /** Votes through the UI, waiting for `said` on the review page if given. */
   async function vote(page, id, choice, said) {
     await page.goto(`/app/elections/${id}/vote`);
     await page.getByLabel(choice, { exact: true }).check();
@@ -124,7 +124,7 @@ describe('results', () => {
       body: JSON.stringify({ reason: 'The hall has burnt down.' }),
     });
     assert.ok(cancel.ok);
-    // The page that is open follows.
+    // The open page updates without a reload.
     await page.getByText('No ballot of it counts, and there is no result.').waitFor();
     await page.getByText('The reason: The hall has burnt down.').waitFor();
     assert.equal(await page.locator('.turnout, .result-facts, table').count(), 0);

@@ -25,7 +25,7 @@ export const SHARED = {
   contests: [{ title: 'Which pieces do you prefer?', method: 'schulze', options: options('St John Passion', 'Ein deutsches Requiem', 'Carmina Burana', 'Elijah') }],
 };
 
-/** A motion by shares: votes weigh differently, and so do majority and quorum. */
+/** A shareholders' motion: votes, majority and turnout quorum are all weighted. */
 export const MOTION = {
   title: 'Shareholders’ meeting',
   results: 'public',

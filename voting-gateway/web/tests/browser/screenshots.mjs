@@ -14,11 +14,11 @@ const [WIDTHS, LOCALES, THEMES] = [['1280', '390'], ['en', 'de'], ['light', 'dar
   return some.length > 0 ? some : all;
 });
 
-/** Changes the language of a page as it is. */
+/** Switches the language of the current page. */
 async function speak(page, locale) {
   await page.evaluate((lang) => document.querySelector(`.segments [lang=${lang}] input`).click(), locale);
   await page.waitForFunction((lang) => document.documentElement.lang === lang, locale);
-  await page.waitForTimeout(200); // words of sections come later
+  await page.waitForTimeout(200); // section texts load lazily
 }
 
 const shotOf = (page) => async (name) => {
@@ -44,7 +44,7 @@ const admin = await tokenOf(app.url, PEOPLE.admin);
 const authorized = { 'content-type': 'application/json', authorization: `Bearer ${admin}` };
 const post = async (path, body = {}) => (await fetch(app.url + path, { method: 'POST', headers: authorized, body: JSON.stringify(body) })).json();
 
-/** A window of its own; `visit` waits for the page and what it loads. */
+/** Opens a new window. Its `visit` waits until a page has fully loaded. */
 async function windowOf(person) {
   const { page } = await openWindow(browser, app.url);
   if (person) await signIn(page, person);
@@ -75,7 +75,7 @@ async function announced() {
   return { id, times };
 }
 
-/** Votes by the pages themselves; every ranking starts with another option. */
+/** Votes through the UI. Each ranking starts with a different option. */
 async function rank({ page }, id, order) {
   await page.goto(`/app/elections/${id}/vote`);
   for (const name of order) await page.getByRole('button', { name: new RegExp(`Rank as number \\d+: ${name}`) }).click();

@@ -30,7 +30,7 @@ const api = async (method, path, body) => {
   return { status: answer.status, body: await answer.json() };
 };
 
-/** Nothing is wrong with a page at either width. */
+/** Audits a page at a narrow and a wide width. */
 async function inOrder(page, what) {
   for (const width of [1280, 390]) {
     await page.setViewportSize({ width, height: 900 });
@@ -41,7 +41,7 @@ async function inOrder(page, what) {
   await page.setViewportSize({ width: 1280, height: 900 });
 }
 
-/** Notes what a page signs, message and signature, and what it sends. */
+/** Records the messages that a page signs, their signatures, and its requests. */
 const noteSignatures = (page) =>
   page.addInitScript(() => {
     [window.signed, window.sent] = [[], []];
@@ -65,7 +65,7 @@ async function toReview(page, id, choice) {
   await goOn(page);
 }
 const ready = (page) => page.getByRole('button', { name: 'Cast my vote', disabled: false }).waitFor();
-/** Opens the ballot that is ready, instead of casting it. */
+/** Challenges the prepared ballot instead of casting it. */
 async function test(page) {
   await ready(page);
   await openDetails(page);
@@ -74,7 +74,7 @@ async function test(page) {
 }
 const codeIn = (place) => place.locator('[data-code]').getAttribute('data-code');
 
-/** Everything that the page has put into the browser, as text. */
+/** Returns the page's browser storage as text. */
 const kept = (page) =>
   page.evaluate(async () => {
     const database = await new Promise((resolve, reject) => {
@@ -113,7 +113,7 @@ describe('voting', () => {
 
     await toReview(page, shed, /^Later/);
     await ready(page);
-    // Before anything tells the page that this ballot will not be cast.
+    // Read the code before the page can know that this ballot will be challenged.
     const voided = await codeIn(page.locator('main'));
     assert.match(voided, /^([0-9A-Z]{4}-){7}[0-9A-Z]{4}$/);
     await openDetails(page);
@@ -134,7 +134,7 @@ describe('voting', () => {
     assert.equal((await puts()).length, 0);
     await inOrder(page, 'outcome of a test');
 
-    // What was tested can never be cast, not even by whoever has it signed.
+    // A challenged ballot can never be cast, even with a valid signature.
     const [message, signature] = (await page.evaluate(() => window.signed)).find(([bytes]) => String.fromCharCode(...bytes.slice(1, 17)) === 'voting/ballot/v1');
     const void64 = Buffer.from([...message.slice(17), ...signature]).toString('base64');
     const refused = await api('PUT', `/votes/${shed}`, { ballot: void64 });
@@ -229,7 +229,7 @@ describe('voting', () => {
     await button(page, 'Try again').click();
     await page.getByText('The ballot said what you chose').waitFor();
 
-    // A page that seals something else than it shows: here the choice is exchanged on its way to the worker.
+    // Simulate a dishonest page: swap the displayed choice on its way to the sealing worker.
     await page.evaluate(() => {
       const post = Worker.prototype.postMessage;
       Worker.prototype.postMessage = function (task) {
@@ -280,7 +280,7 @@ describe('results', () => {
     await office.page.getByRole('dialog').getByText('Few have voted').waitFor();
     await inDialog(office.page, 'Close voting').click();
     await office.page.locator('.chip', { hasText: 'Counted' }).waitFor({ timeout: 60_000 });
-    // Two voters know each other's choices from the sums: nobody else sees these before somebody has thought about it.
+    // With two voters, the sums reveal each one's choice to the other. So the result needs explicit publication.
     assert.equal((await api('GET', `/elections/${shed}/results`)).body.code, undefined, 'the administrator does');
     await office.page.getByText('is not published by itself').waitFor();
     await button(office.page, 'Publish the result').click();
@@ -397,7 +397,7 @@ describe('administration', () => {
     assert.deepEqual(faults, []);
     await context.close();
 
-    // Trustees find the same with their files, from the ballots themselves; who was left out is told.
+    // Trustees load their key files and get the same result from the ballots. An excluded trustee sees a notice.
     const trustee = await openWindow(browser, app.url);
     const load = (file) => trustee.page.getByLabel('Your key file', { exact: true }).setInputFiles(file);
     await trustee.page.goto(`/app/trustee/${id}`);

@@ -10,7 +10,7 @@ import { openWindow, runVoting, startBrowser, sticksOut } from './harness.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'voting-simulated-'));
 const file = join(folder, 'run.html');
-/** The simulator asks no gateway. */
+/** A placeholder address: the simulator contacts no gateway. */
 const NOBODY = 'http://localhost:9';
 
 let browser;
@@ -36,7 +36,7 @@ const said = (page) => page.locator('#words').textContent();
 const lines = (page) => page.getByRole('listbox', { name: 'Story' }).getByRole('option');
 const selected = (page) => page.locator('#lines [aria-selected=true]');
 const finals = (page) => page.locator('#figures div', { hasText: 'final blocks' }).locator('dd');
-/** Points of the lanes that something is drawn at. */
+/** Returns the number of non-transparent pixels in the lanes. */
 const inked = (page) =>
   page.locator('#lanes').evaluate((canvas) => {
     const { data } = canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height);
@@ -100,7 +100,7 @@ describe('a simulated run', () => {
     for (const colorScheme of ['light', 'dark']) {
       const { context, page } = await openRun({ colorScheme, viewport: { width: 390, height: 844 } });
       await page.keyboard.press('Shift+ArrowRight');
-      // Thousands of lines are alike; the list names the selected one, which stays.
+      // Remove most of the thousands of similar lines. Keep the selected one, which the list refers to.
       await page.evaluate(() => [...document.querySelectorAll('#lines > :not([aria-selected=true])')].slice(50).forEach((line) => line.remove()));
       await audit(page, colorScheme);
       assert.deepEqual(await sticksOut(page), []);

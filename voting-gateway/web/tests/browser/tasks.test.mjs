@@ -32,7 +32,7 @@ async function api(method, path, body) {
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 const inDialog = (page, name) => button(page.getByRole('dialog'), name);
 
-/** Votes with a link, as a program. */
+/** Votes with a link's code, without the browser. */
 async function vote(id, { code }, choice) {
   const own = mkdtempSync(join(folder, 'voter-'));
   await runAs(own, app.url, ['login', '--link', `${app.url}/vote/${id}#${code}`]);
@@ -48,11 +48,11 @@ describe('an election', () => {
     const overview = `/app/admin/${id}`;
     await signIn(page, PEOPLE.admin, overview);
 
-    /** Waits until this is next, and is the only thing that stands out; looks at the page on a phone, too. */
+    /** Waits until this task is next and is the only highlighted one. Also checks the page at phone width. */
     const comes = async (name) => {
       const next = page.locator('li[aria-current=step]').filter({ has: page.getByRole('heading', { name, exact: true }) });
       await next.waitFor();
-      // The dialog of the step before stays until it is done.
+      // The previous step's dialog stays open until that step finishes.
       await page.getByRole('dialog').waitFor({ state: 'hidden' });
       assert.equal(await page.locator('li[aria-current=step]').count(), 1);
       assert.ok((await page.locator('main .button-primary').count()) <= 1, `${name}: one button stands out`);
@@ -62,7 +62,7 @@ describe('an election', () => {
       await page.setViewportSize({ width: 1280, height: 720 });
       return next;
     };
-    /** Presses the button that stands out. */
+    /** Presses the task's primary button. */
     const press = async (name) => (await comes(name)).locator('.button-primary').click();
     const send = async (name) => {
       await button(page, 'Send …').click();

@@ -30,7 +30,7 @@ const post = async (path, body = {}) => {
   return answer.json();
 };
 
-/** Nothing is wrong with a page, narrow and wide. */
+/** Audits a page at a narrow and a wide width. */
 async function inOrder(page, what) {
   for (const width of [390, 1280]) {
     await page.setViewportSize({ width, height: 900 });
@@ -40,7 +40,7 @@ async function inOrder(page, what) {
   await audit(page, what);
 }
 
-/** Whatever a browser keeps of a page, as text. */
+/** Returns the page's browser storage as text. */
 const keptBy = async (page) => {
   const kept = await page.evaluate(async () => {
     const databases = await Promise.all(
@@ -65,7 +65,7 @@ const keptBy = async (page) => {
   });
   return kept + JSON.stringify(await page.context().cookies());
 };
-/** The key is nowhere but in the worker's memory. */
+/** Asserts that the key exists only in the worker's memory. */
 const keepsNoKey = async (page, ...names) => {
   const kept = await keptBy(page);
   for (const name of names) assert.ok(!kept.includes(secretOf(name)), `the key of ${name} is kept`);
@@ -129,7 +129,7 @@ describe('an election with trustees in the browser', () => {
     await post(`/elections/${id}/credentials`, { credentials: credentials.credentials ?? credentials });
     await post(`/elections/${id}/publish`);
 
-    // The page goes on by itself. Somebody else's key does nothing.
+    // The page continues automatically. Someone else's key has no effect.
     await load(ann.page, 'Your key file', fileOf('other'));
     await ann.page.getByRole('alert').getByText('This key belongs to none of the trustees').waitFor();
     await ann.page.getByText('I have lost my file').click();
@@ -143,14 +143,14 @@ describe('an election with trustees in the browser', () => {
     await ann.page.getByText('Waiting for ben, cyd.').waitFor();
     await keepsNoKey(ann.page, 'ann');
 
-    // Left in the middle, the key is gone; with the file one goes on.
+    // Leaving the page discards the key. Loading the file again resumes the ceremony.
     await ann.page.goto('/app/elections');
     await ann.page.goto(`/app/trustee/${id}`);
     await ann.page.getByText('Load your key file').waitFor();
     await load(ann.page, 'Your key file', fileOf('ann'));
     await button(ann.page, 'Take part as trustee 1').click();
 
-    // What the program has committed to, the browser reveals: both draw the same from the same file.
+    // The CLI commits and the browser reveals: both derive the same secrets from the key file.
     await runVoting(app.url, ['trustee', 'ceremony', id, '--key', fileOf('cyd'), '--yes', '--once']);
     await ann.page.getByText('Waiting for ben.').waitFor();
     for (const [name, number] of [['ben', 2], ['cyd', 3]]) {
@@ -229,7 +229,7 @@ describe('an election with trustees in the browser', () => {
     }
     return entries;
   };
-  /** A board that exchanges the ballots under its hashes. */
+  /** Makes the board serve modified ballots with the original hashes. */
   const lieAboutEntries = (page, change) =>
     page.route('**/tile/entries/**', async (route) => {
       const answer = await route.fetch();
@@ -288,7 +288,7 @@ describe('an election with trustees in the browser', () => {
     await inOrder(page, 'a part that is recorded');
     assert.equal(sent, 1);
 
-    // Cyd is absent. What is verified meanwhile has one part, and no sums.
+    // Cyd is absent, so verification shows one partial decryption and no sums yet.
     await reader.page.goto(`/app/elections/${id}/board`);
     await verify(reader.page);
     await reader.page.getByText('1 trustee has decrypted these sums, and proves it.').waitFor();

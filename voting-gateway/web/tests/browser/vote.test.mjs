@@ -16,7 +16,7 @@ after(async () => {
   app?.stop();
 });
 
-/** Notes every ballot that a page sends. */
+/** Records every ballot that a page sends. */
 function countPuts(page) {
   const puts = [];
   page.on('request', (request) => request.method() === 'PUT' && puts.push(request.postData()));
@@ -34,9 +34,9 @@ const fresh = (title) => openElection(app.url, admin, { title, candidates: ['Ada
 const castButton = (page) => page.getByRole('button', { name: 'Cast my vote' });
 const next = (page) => page.getByRole('button', { name: 'Continue' });
 const heading = (page, name) => page.getByRole('heading', { level: 1, name }).waitFor();
-/** What this application is made of, and no voter has to know. */
+/** Technical terms that voters should not need to know. */
 const JARGON = /\b(blocks?|quorum|genesis|gateway|seal(s|ed)?|view|keys?|hash|ledger)\b/i;
-/** All that one reads from the ballot paper to the end. */
+/** The maximum number of words from the ballot page to the confirmation. */
 const WORDS_MAX = 220;
 
 describe('voting', () => {
@@ -102,7 +102,7 @@ describe('voting', () => {
     const { context, page } = await openWindow(browser, app.url, PHONE);
     const puts = countPuts(page);
     await signIn(page, PEOPLE.bob);
-    // A button that took presses at once would get the rest of these.
+    // Click rapidly. If the next page's button were active immediately, it would receive the remaining clicks.
     const hasty = () =>
       page.evaluate(() => {
         const press = () => [...document.querySelectorAll('main button')].find((one) => /Continue|Cast my vote/.test(one.textContent))?.click();
@@ -317,21 +317,21 @@ describe('lost connections', () => {
     const puts = countPuts(page);
     await signIn(page, PEOPLE.alice);
     await toReview(page, id, 'Ada');
-    // Before: the request does not leave.
+    // First failure: the request is never sent.
     await context.setOffline(true);
     await page.getByText('You are offline.').waitFor();
     await castButton(page).click();
     await page.getByText('We don’t know yet whether your vote has arrived').waitFor();
-    // After: the gateway records it, and its answer is lost.
+    // Second failure: the gateway records the ballot, but its response is lost.
     await page.route('**/votes/*', async (route) => {
       await route.fetch().catch(() => undefined);
-      // The page may have given up, or the test gone on.
+      // The page may have cancelled the request, or the test may have moved on.
       await route.abort().catch(() => undefined);
     });
     await context.setOffline(false);
     await page.waitForFunction(() => !document.querySelector('.outcome button[aria-disabled]'));
     await page.unroute('**/votes/*');
-    // Reloading takes the ballot up again.
+    // A reload resumes the pending ballot.
     await page.reload();
     await voted(page);
     assert.ok(new Set(puts).size === 1, 'every time the same bytes');
@@ -365,7 +365,7 @@ describe('lost connections', () => {
     await audit(page, 'a page that did not load');
     await context.setOffline(false);
     await page.getByLabel('Ada', { exact: true }).check();
-    // What makes the ballot is loaded with the last page.
+    // The code that builds the ballot loads with the review page.
     await context.setOffline(true);
     await next(page).click();
     await page.getByRole('alert').getByText('You are offline.').waitFor();
@@ -386,7 +386,7 @@ describe('lost connections', () => {
     await page.reload();
     await heading(page, 'Sign in');
     await page.unroute('**/auth/refresh');
-    // The page looks by itself whether the network is back.
+    // The page detects automatically that it is online again.
     await heading(page, 'Behind the tunnel');
     assert.equal(await page.getByLabel('Bob', { exact: true }).isChecked(), true);
     await context.close();

@@ -7,7 +7,7 @@ const MAIN = 'http://schemas.openxmlformats.org/spreadsheetml/2006/main';
 const cell = (value) => (typeof value === 'number' ? `<c><v>${value}</v></c>` : `<c t="inlineStr"><is><t>${value}</t></is></c>`);
 const sheetOf = (rows) => `<worksheet xmlns="${MAIN}"><sheetData>${rows.map((row) => `<row>${row.map(cell).join('')}</row>`).join('')}</sheetData></worksheet>`;
 
-/** An Excel workbook; `sheets` are rows of texts and numbers by their names. */
+/** Builds an Excel workbook. `sheets` maps each sheet's name to rows of strings and numbers. */
 export function workbook(sheets) {
   const names = Object.keys(sheets);
   const listed = names.map((name, at) => `<sheet name="${name}" sheetId="${at + 1}" r:id="r${at + 1}"/>`).join('');
@@ -22,7 +22,7 @@ export function workbook(sheets) {
   });
 }
 
-/** Files by their names, in an archive. */
+/** Builds a ZIP archive from file names and contents. */
 function zip(files) {
   const [parts, directory] = [[], []];
   let offset = 0;
