@@ -125,7 +125,7 @@ impl Board {
         }
     }
 
-    /// [`Board::positions`], borrowed.
+    /// Like [`Board::positions`], but returns a borrowed slice.
     #[must_use]
     #[deprecated(note = "use `positions`: this loads all positions of an archived election, and keeps them")]
     pub fn places(&self, from: u64, most: usize) -> &[Position] {

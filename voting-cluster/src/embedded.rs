@@ -40,7 +40,7 @@ const IDENTITY_FILE: &str = "identity.json";
 /// The file that says where the network was moved to.
 pub(crate) const MOVED_MARKER: &str = "moved-to";
 
-/// Ballots that may wait in the queue: several seconds of work.
+/// The capacity of the ballot queue: several seconds of work.
 pub const QUEUE_CAPACITY: usize = 20_000;
 
 /// The smallest network that tolerates one Byzantine authority.

@@ -22,7 +22,7 @@ use voting_core::state::{Applied, LedgerState, Position};
 
 use crate::boards::Boards;
 
-/// Blocks a slow subscriber may lag behind before it has to read the ledger instead.
+/// The number of blocks by which a subscriber may lag before it must read the ledger instead.
 pub const SUBSCRIPTION_BLOCKS: usize = 1_024;
 /// The number of entry statuses that are cached. The oldest is evicted first.
 pub const REMEMBERED_ENTRIES: usize = 200_000;

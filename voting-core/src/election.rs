@@ -389,7 +389,7 @@ pub enum DefinitionError {
         /// The name.
         name: String,
     },
-    /// Limits that no ballot could meet.
+    /// No ballot could satisfy the contest's minimum and maximum number of marks.
     #[error("contests[{contest}]: limits must satisfy 1 ≤ min ≤ max ≤ {options} options, got min {min} and max {max}")]
     Limits {
         /// Which contest, from 0.
@@ -447,7 +447,7 @@ pub enum DefinitionError {
         /// Closing.
         closes_at: Timestamp,
     },
-    /// Trustees that cannot carry out a ceremony.
+    /// The trustees or their threshold are invalid for a key ceremony.
     #[error("trustees: {0}")]
     Trustees(SetupError),
     /// Two trustees that voters cannot tell apart.

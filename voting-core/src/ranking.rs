@@ -28,7 +28,7 @@ const REPEATED: u16 = 0x7ffd;
 
 const _: () = assert!(MAX_OPTIONS < REPEATED as usize);
 
-/// Preferences, best first. Options that are not named are below all that are.
+/// Preferences, best first. Unranked options come after all ranked ones.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Hash, PartialOrd, Ord, BorshSerialize, BorshDeserialize)]
 pub struct Ranking(Box<[u16]>);
 

@@ -102,7 +102,7 @@ pub struct GatewayLinks {
 pub struct NodeSettings {
     /// The genesis of the network.
     pub genesis: PathBuf,
-    /// Name of an authority that joins later; those of the genesis are known by their keys.
+    /// The name of an authority that joined later. Founding authorities are identified by their keys.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
     /// The file of the secret key that identifies this authority.
@@ -177,7 +177,7 @@ pub struct GatewaySettings {
     /// The maximum number of WebSockets from one address.
     #[serde(default = "defaults::sockets_per_address")]
     pub sockets_per_address: usize,
-    /// Whether to set up the demonstration, with passwords that everyone knows.
+    /// Whether to create the demo accounts and elections. Their passwords are public.
     #[serde(default)]
     pub demo: bool,
     /// Shared state and the queue.
@@ -233,7 +233,7 @@ pub struct TrusteesSettings {
     /// The number of trustees needed to decrypt. The default is a majority.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub threshold: Option<u16>,
-    /// The minimum number of ballots whose sums may be decrypted. The default is [`Trustees::USUAL_MIN_BALLOTS`].
+    /// The minimum number of ballots whose sums may be decrypted. The default is [`Trustees::DEFAULT_MIN_BALLOTS`].
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub min_ballots: Option<u64>,
     /// The trustees, each with the key that `voting trustee keygen` printed.

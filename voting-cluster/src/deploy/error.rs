@@ -72,7 +72,7 @@ pub enum PlanError {
     /// The folder is not empty.
     #[error("{0} is not empty; choose a new folder, so that no key is overwritten")]
     NotEmpty(PathBuf),
-    /// The network that is to be moved cannot be read, or still runs.
+    /// The network to migrate cannot be read, or is still running.
     #[error("the network cannot be moved: {0}")]
     Moving(#[from] EmbeddedError),
     /// A file that must not be overwritten.

@@ -22,7 +22,7 @@ pub enum KeyFileError {
         /// The I/O error.
         source: io::Error,
     },
-    /// Others may read it.
+    /// Users other than the owner can read the file.
     #[error("the key file {path} can be read by others (mode {mode:03o}); run: chmod 600 {path}")]
     Readable {
         /// The path.

@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 pub struct SmtpSettings {
     /// The host name, which must match the server's certificate.
     pub server: String,
-    /// Its port; 465 with `tls`, 587 with `starttls` and 25 with `none`, unless stated.
+    /// The port. The default is 465 with `tls`, 587 with `starttls` and 25 with `none`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub port: Option<u16>,
     /// How the connection is secured.
@@ -33,7 +33,7 @@ pub struct SmtpSettings {
     /// The maximum number of mails per minute; 0 selects the default.
     #[serde(default)]
     pub per_minute: u32,
-    /// The time zone in which mails state times, as `Europe/Vienna`; otherwise UTC.
+    /// The time zone of dates in mails, such as `Europe/Vienna`. The default is UTC.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub time_zone: Option<String>,
     /// The language for people who have none set, such as `de`. The default is English.

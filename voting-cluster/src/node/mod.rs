@@ -91,9 +91,9 @@ pub struct NodeConfig {
     pub clock: ClockConfig,
 }
 
-/// Under load, blocks this far apart are large enough for their fixed cost not to matter.
+/// The default of [`NodeConfig::block_interval`]. Under load, it makes blocks large enough to amortise their fixed cost.
 pub const DEFAULT_BLOCK_INTERVAL: Duration = Duration::from_millis(4);
-/// A block that takes some 40 ms to verify on one core.
+/// The default of [`NodeConfig::block_entries`]. Such a block takes about 40 ms to verify on one core.
 pub const DEFAULT_BLOCK_ENTRIES: usize = 1_024;
 
 impl NodeConfig {
@@ -193,9 +193,9 @@ pub struct NodeStatus {
     pub ready: usize,
     /// Notarized blocks above the finalized one.
     pub depth: usize,
-    /// It has lost its ledger, and does not know yet from which view on it may vote.
+    /// Whether it has lost its ledger, and does not yet know when it may vote again.
     pub learning: bool,
-    /// It does not vote in this view: it may have done so before it lost its ledger.
+    /// Whether it abstains in this view, because it may have voted in it before losing its ledger.
     pub silenced: bool,
 }
 

@@ -32,7 +32,7 @@ use voting_core::seams::{BallotQueue, Delivery, QueueDepth, QueueError, Submitte
 
 use crate::redis::{Redis, RedisError, Script, Subscriber, Subscription, convert, random_number};
 
-/// Buckets of one queue: several per shard of an ordinary cluster, few enough to be read one by one.
+/// The default number of buckets: several per shard of a typical cluster, but few enough to poll one by one.
 pub const DEFAULT_BUCKETS: u16 = 8;
 /// The maximum number of buckets. Every consumer polls each of them.
 pub const MAX_BUCKETS: u16 = 64;
@@ -162,7 +162,7 @@ return {redis.call('XLEN', KEYS[1]), taken, tonumber(redis.call('GET', KEYS[2]) 
 ",
 );
 
-/// Which buckets a consumer is woken for.
+/// Selects the buckets whose new entries wake a consumer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Share {
     /// This consumer's index, from 0.

@@ -42,19 +42,19 @@ impl RedisBackends {
         &self.redis
     }
 
-    /// Shared state.
+    /// Creates the store backend.
     #[must_use]
     pub fn store(&self) -> RedisStore {
         RedisStore::new(self.redis.clone())
     }
 
-    /// The ballot queue. A consumer with a share is woken for its part of the buckets only.
+    /// Creates the ballot queue. With a [`Share`], only that share of the buckets wakes the consumer.
     #[must_use]
     pub fn queue(&self, layout: QueueLayout, share: Option<Share>) -> RedisQueue {
         RedisQueue::new(self.redis.clone(), self.subscriber.clone(), layout, share)
     }
 
-    /// Locks.
+    /// Creates the lock manager.
     ///
     /// # Errors
     /// [`RedisError::Unexpected`] without randomness.

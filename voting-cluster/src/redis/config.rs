@@ -17,7 +17,7 @@ pub const DEFAULT_PATIENCE: Duration = Duration::from_secs(8);
 pub struct Namespace(String);
 
 impl Namespace {
-    /// Letters, digits, `-` and `_`, at most [`MAX_NAMESPACE_BYTES`].
+    /// Validates a namespace: letters, digits, `-` and `_`, up to [`MAX_NAMESPACE_BYTES`].
     ///
     /// # Errors
     /// [`RedisConfigError::Namespace`].

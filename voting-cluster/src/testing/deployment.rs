@@ -279,7 +279,7 @@ impl Deployment {
         }
     }
 
-    /// Asks a part to end and starts another program in its place, as an upgrade does.
+    /// Stops a process gracefully and restarts it with another binary, as an upgrade does.
     ///
     /// # Panics
     /// If it does not end, or the other one does not start.

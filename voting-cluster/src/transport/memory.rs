@@ -19,9 +19,9 @@ use tokio::time::{Instant, sleep_until, timeout_at};
 use voting_core::seams::transport::MAX_MESSAGE_BYTES;
 use voting_core::seams::{Envelope, MessageKind, NodeName, Transport, TransportError};
 
-/// Messages one inbox holds: a node that is this far behind catches up from the ledger anyway.
+/// The capacity of an inbox in messages. A node that is this far behind catches up from the ledger anyway.
 pub const INBOX_MESSAGES: usize = 4_096;
-/// Bytes one inbox holds: a dozen of the largest messages.
+/// The capacity of an inbox in bytes: a dozen of the largest messages.
 pub const INBOX_BYTES: usize = 64 * 1024 * 1024;
 /// Caps the wait for an acknowledgement, so that its deadline cannot overflow.
 const MAX_WAIT: Duration = Duration::from_secs(86_400);

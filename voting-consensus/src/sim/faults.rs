@@ -30,13 +30,13 @@ pub(super) struct PlannedCrash {
 pub(super) enum CrashTrigger {
     /// Immediately, even during a write.
     Now,
-    /// The next one that writes.
+    /// At the next step that writes to disk.
     Write,
-    /// The next one with an own vote.
+    /// At the next step in which the node votes.
     Vote,
-    /// The next one with an own proposal.
+    /// At the next step in which the node proposes.
     Proposal,
-    /// The next one that makes a block final.
+    /// At the next step that makes a block final.
     Commit,
 }
 

@@ -87,7 +87,7 @@ fn ranked(ranking: &Ranking, contest: &Contest) -> Result<Vec<u16>, SelectionErr
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum SelectionError {
-    /// Blank where that is not allowed.
+    /// The selection is blank, but the contest does not allow that.
     #[error("this contest may not be left blank")]
     Blank,
     /// The selection has the wrong form, such as marks in a ranked contest.
@@ -96,7 +96,7 @@ pub enum SelectionError {
         /// The form that the contest requires.
         expected: BallotForm,
     },
-    /// Sealed, where ballots are open.
+    /// The selection is encrypted, but the election is not sealed.
     #[error("this election takes open ballots, not sealed ones")]
     Sealed,
     /// Options repeated or out of order.
@@ -114,7 +114,7 @@ pub enum SelectionError {
     /// Two options share a rank, and the method does not allow it.
     #[error("two options share a rank; this contest needs one option at each")]
     EqualRanks,
-    /// A score above the highest.
+    /// A score exceeds the contest's maximum.
     #[error("option {option} is given the score {score}, the highest is {max}")]
     Score {
         /// The option.

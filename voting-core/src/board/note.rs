@@ -1,4 +1,4 @@
-//! Signed notes: a text, and lines with signatures below it (<https://c2sp.org/signed-note>).
+//! Signed notes: a text followed by signature lines (<https://c2sp.org/signed-note>).
 
 use std::fmt;
 use std::str::FromStr;

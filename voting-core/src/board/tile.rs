@@ -5,7 +5,7 @@ use std::str::FromStr;
 
 use thiserror::Error;
 
-/// Hashes in a full tile, entries in a full bundle.
+/// The number of hashes in a full tile, and of entries in a full bundle.
 pub const TILE_WIDTH: usize = 256;
 /// The highest valid level.
 const MAX_LEVEL: u8 = 63;

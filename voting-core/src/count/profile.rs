@@ -121,13 +121,13 @@ impl Profile {
         self.ends.len()
     }
 
-    /// Whether no ballot names anybody.
+    /// Whether no ballot has a valid preference.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.ends.is_empty()
     }
 
-    /// Weight of the ballots that name somebody.
+    /// Returns the weight of the ballots with at least one valid preference.
     #[must_use]
     pub const fn valid(&self) -> u64 {
         self.weight - self.blank - self.overvotes

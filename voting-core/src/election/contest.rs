@@ -30,13 +30,13 @@ pub struct Contest {
     pub method: CountMethodId,
     /// Number of seats to fill, at least 1.
     pub seats: u16,
-    /// Fewest options that a ballot which is not blank marks.
+    /// The minimum number of options that a non-blank ballot marks.
     pub min: u16,
-    /// Most options a ballot marks.
+    /// The maximum number of options that a ballot marks.
     pub max: u16,
     /// Whether a ballot may leave this contest blank.
     pub allow_blank: bool,
-    /// Highest score, where options are scored; 0 everywhere else.
+    /// The maximum score in a score contest; 0 in all others.
     pub max_score: u16,
     /// The required majority and turnout quorum.
     pub thresholds: Thresholds,

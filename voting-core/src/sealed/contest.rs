@@ -19,7 +19,7 @@ use super::selection::{BRANCH_BYTES, FRAME_BYTES, MAX_SEALED_BALLOT_BYTES};
 use crate::ballot::{Selection, SelectionError};
 use crate::election::{BallotForm, Contest, MAX_CONTESTS, MAX_OPTIONS, MAX_SCORE};
 
-/// Most values that a limit may span. Bounds the work of one proof.
+/// Maximum number of values that a limit may span. Bounds the work of one proof.
 pub const MAX_LIMIT_VALUES: u32 = 1_001;
 
 /// The rules of one contest of a sealed election.

@@ -67,7 +67,7 @@ impl StoreKey {
         Ok(Self { tag, class, path })
     }
 
-    /// The unit of consistency.
+    /// Returns the tag. Keys with the same tag can be changed in one atomic batch.
     #[must_use]
     pub fn tag(&self) -> &str {
         &self.tag
@@ -97,7 +97,7 @@ impl fmt::Display for StoreKey {
 pub struct Versioned {
     /// The value.
     pub value: Vec<u8>,
-    /// 1 when the key is created, one more at each write, or the height it was written for.
+    /// Starts at 1 and increases with each write. [`Condition::Height`] sets it to the height instead.
     pub version: u64,
 }
 

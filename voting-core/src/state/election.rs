@@ -244,7 +244,7 @@ impl ElectionState {
         Sealer::new(self.definition.id, bound.hash(), &bound.key, contests).ok()
     }
 
-    /// Number of voters entitled.
+    /// Number of voters on the roll.
     #[must_use]
     pub const fn roll_size(&self) -> u64 {
         self.roll_size

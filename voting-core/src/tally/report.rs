@@ -67,7 +67,7 @@ impl OptionResult {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Decision {
-    /// Somebody won a seat.
+    /// At least one option won a seat.
     Elected,
     /// The turnout is below the quorum.
     NoQuorum,

@@ -37,7 +37,7 @@ pub enum Check {
     Signatures,
     /// Ballots were cast while voting was open.
     Window,
-    /// Replacing ballots follow the re-vote rule.
+    /// Replacement ballots follow the re-vote rule.
     Sequence,
     /// Selections follow the rules of their contests.
     Selections,

@@ -53,7 +53,7 @@ pub struct Options {
     pub scratch: Option<Arc<dyn Scratch>>,
 }
 
-/// A block known from elsewhere.
+/// A block known from an independent source, such as a receipt.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 pub struct KnownBlock {
     /// Its height.
@@ -108,7 +108,7 @@ pub struct Summary {
     pub network: String,
     /// Digest of its genesis.
     pub genesis: Digest,
-    /// Whether that digest was given beforehand.
+    /// Whether the caller supplied that digest in [`Options::genesis`].
     pub genesis_pinned: bool,
     /// The chain.
     pub chain: ChainId,

@@ -465,7 +465,7 @@ impl Voting<'_> {
     }
 }
 
-/// The error for somebody whose ballot would be refused.
+/// Returns the error for a voter whose ballot would be refused.
 fn cannot_vote(election: &ParsedElection, reason: &str) -> CliError {
     let ParsedElection { id, opens_at, model, .. } = election;
     let mut what = format!("you cannot vote in `{}`: {}", model.title, explain_reason(reason));

@@ -109,7 +109,7 @@ pub enum Violation {
         /// The cause.
         reason: BlockError,
     },
-    /// A block that no quorum vouches for.
+    /// A block is not certified by a quorum.
     #[error("{authority}: nobody vouches for block {height}: {reason}")]
     Certificate {
         /// The authority.
@@ -133,7 +133,7 @@ pub enum Violation {
         /// Its block.
         other_block: BlockHash,
     },
-    /// An authority's state is of a block that its ledger does not have.
+    /// An authority's state is ahead of its ledger.
     #[error("{authority} has the state of block {state}, and blocks up to {ledger} only")]
     StateAhead {
         /// The authority.

@@ -1,4 +1,4 @@
-//! Two nodes with one key: each talks to its own part of the others, and now and then to all.
+//! Two nodes with one key. Each sends to its own subset of the peers, and occasionally to all.
 
 use super::{ActorContext, Behaviour, Outgoing, Recipients};
 use crate::Message;

@@ -1,4 +1,4 @@
-//! Proportional lists: seat by seat to the list with the highest average.
+//! Proportional allocation: each seat in turn goes to the list with the highest average.
 //!
 //! A list's average is its votes divided by a divisor that grows with the seats it has: 1, 2, 3, … (D'Hondt) or
 //! 1, 3, 5, … (Sainte-Laguë). A list without votes gets no seat. Of equal averages the one of the list with more votes

@@ -60,7 +60,7 @@ pub enum BltReason {
     /// A ballot that does not end in 0.
     #[error("the ballot does not end in 0")]
     Unended,
-    /// Something after the end of a line or of the file.
+    /// Unexpected text follows a complete line or file.
     #[error("nothing may stand here, but `{0}` does")]
     Trailing(String),
     /// A ballot's id that is not closed.
@@ -80,19 +80,19 @@ pub enum BltReason {
         "the 0 between other numbers can end a ballot or be a skipped rank; write one ballot in a line, and - for a skipped rank"
     )]
     Zeros,
-    /// Names and parties that cannot be told apart.
+    /// A text could be either a candidate's name or the previous candidate's party.
     #[error("this can be a name or the party of the one before; write each party into the line of its candidate")]
     Parties,
-    /// Nicknames that do not fit the candidates.
+    /// There is not exactly one distinct nickname per candidate.
     #[error("there must be {0} nicknames, each another")]
     Nicknames(usize),
-    /// An order for ties that does not fit the candidates.
+    /// The tie order does not list every candidate.
     #[error("the order for ties must have every candidate")]
     Ties,
-    /// An option that is not closed.
+    /// An option lacks its closing bracket.
     #[error("the bracket is not closed")]
     OpenBracket,
-    /// A remark that is not closed.
+    /// A comment is not closed.
     #[error("the comment is not closed")]
     OpenComment,
     /// An I/O error.

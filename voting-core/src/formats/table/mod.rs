@@ -20,9 +20,9 @@ use thiserror::Error;
 pub(in crate::formats) use decode::{EncodingDetector, XML};
 pub(in crate::formats) use stream::{RowError, Rows, separator, stated_separator};
 
-/// Most bytes that a workbook may unpack to: a hundred thousand rows with dozens of columns are well below.
+/// Maximum uncompressed size of a workbook: ample for 100,000 rows with dozens of columns.
 pub const MAX_UNPACKED_BYTES: u64 = 256 * 1024 * 1024;
-/// Most cells in a table, including empty ones between values.
+/// Maximum number of cells in a table, including empty ones between values.
 pub const MAX_CELLS: usize = 8_000_000;
 
 /// Rows of text.

@@ -35,7 +35,7 @@ pub struct Target {
     pub variants: u64,
 }
 
-/// An input to start from.
+/// An initial input for a fuzz target.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Seed {
     /// Name of the target.
