@@ -104,9 +104,9 @@ def signatures():
         case("7: S + 8L, beyond 2^255", clean_key, clean_r, anything, lambda k: honest(k) + 8 * L, False),
         case("8: R of small order, y not reduced", mixed_key, twice, cancels(0, 1), lambda k: k * SECRET % L, False),
         case("9: R of small order, y not reduced, key clean", clean_key, twice, anything, lambda k: k * SECRET % L, False),
-        case("9: R neutral with x = 0 with the sign bit set", clean_key, negative_zero, anything, lambda k: k * SECRET % L, False),
+        case("9: R neutral with x = 0 called odd", clean_key, negative_zero, anything, lambda k: k * SECRET % L, False),
         case("10: key of small order, y not reduced", twice, clean_r, anything, lambda k: NONCE, False),
-        case("11: key of small order, x = 0 with the sign bit set", negative_zero, clean_r, anything, lambda k: NONCE, False),
+        case("11: key of small order, x = 0 called odd", negative_zero, clean_r, anything, lambda k: NONCE, False),
         case("R is no point", clean_key, scalar(2), anything, honest, False),
         case("key is no point", scalar(2), clean_r, anything, lambda k: NONCE, False),
         case("S of another nonce", clean_key, clean_r, anything, lambda k: (honest(k) + 1) % L, False),
@@ -127,7 +127,7 @@ def keys():
         for y in range(19) for parity in (0, 1) if ed25519.recover_x(y, parity) is not None
     ]
     for y in (1, P - 1):
-        listed.append(key("x = 0 with the sign bit set", (y | 1 << 255).to_bytes(32, "little"), False))
+        listed.append(key("x = 0 called odd", (y | 1 << 255).to_bytes(32, "little"), False))
     listed += [key(f"y = {y} of the canonical range", scalar(y), ed25519.usable_key(scalar(y)) is not None) for y in range(2, 12)]
     listed.append(key("all ones", b"\xff" * 32, False))
     return listed
