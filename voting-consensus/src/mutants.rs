@@ -68,6 +68,9 @@ pub(crate) fn rules(mutation: Mutation) -> &'static dyn Rules {
                 Protocol.certificate_is_valid(config, certificate) || certificate.verify(config.chain, &previous).is_ok()
             }
         },
+        Mutation::EntriesUnchecked => replace! {
+            fn entries_match_header(&self, _: &Block) -> bool { true }
+        },
         Mutation::InnocentAccused => replace! {
             fn evidence(&self, earlier: &VoteKeeper, vote: &Vote) -> Option<Evidence> {
                 match vote.statement {

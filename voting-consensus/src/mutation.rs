@@ -73,11 +73,13 @@ pub enum Mutation {
     FurtherUnasked,
     /// Acts that are not yet due count as work for the leader.
     EarlyActsWait,
+    /// A block's entries are not compared with its header.
+    EntriesUnchecked,
 }
 
 impl Mutation {
     /// All mutations, in order of declaration.
-    pub const ALL: [Self; 33] = [
+    pub const ALL: [Self; 34] = [
         Self::FsyncDropped,
         Self::SkipAfterFinalize,
         Self::GapsIgnored,
@@ -111,5 +113,6 @@ impl Mutation {
         Self::PreferenceOutlivesEpoch,
         Self::FurtherUnasked,
         Self::EarlyActsWait,
+        Self::EntriesUnchecked,
     ];
 }

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use voting_consensus::{Engine, Evidence, Input, Message, Output, Proposal, TimerId};
 use voting_core::ChainId;
-use voting_core::block::{Block, BlockHeader, FinalizedBlock, Parent};
+use voting_core::block::{Block, BlockHeader, EntryBytes, FinalizedBlock, Parent};
 use voting_core::epoch::LeaderPolicy;
 use voting_core::ids::{AuthorityIndex, Height, View};
 use voting_core::preference::Preference;
@@ -279,6 +279,41 @@ fn blocks_of_a_catch_up_are_believed_as_far_as_certificates_carry() {
     let outputs = peer.hear(2, Message::Blocks(vec![with(&one, None), with(&two, Some(proof)), with(&three, None)]));
     assert_eq!(committed(&outputs), [one.hash(), two.hash()]);
     assert_eq!(peer.engine.head().height, Height(2));
+}
+
+/// Returns a copy of `block` with the same header, and therefore the same hash, but with another entry.
+fn with_forged_entries(block: &Block) -> Block {
+    Block { header: block.header.clone(), entries: vec![EntryBytes::new(vec![1, 2, 3])] }
+}
+
+#[test]
+fn catch_up_rejects_forged_entries_under_a_certified_header() {
+    let mut peer = Peer::new();
+    let block = first(1);
+    let certificate = Some(peer.certificate(finalize(&block), &QUORUM));
+    let message = |block| Message::Blocks(vec![FinalizedBlock { block, certificate: certificate.clone(), tail: Vec::new() }]);
+    assert_eq!(committed(&peer.hear(2, message(with_forged_entries(&block)))), []);
+    peer.hear(3, message(block.clone()));
+    assert_eq!(peer.blocks[0].block, block);
+}
+
+#[test]
+fn a_requested_block_with_forged_entries_does_not_displace_the_real_one() {
+    let mut peer = Peer::new();
+    let block = first(1);
+    peer.hear(2, Message::Certificate(peer.certificate(finalize(&block), &QUORUM)));
+    assert_eq!(committed(&peer.hear(2, Message::Block(Box::new(with_forged_entries(&block))))), []);
+    peer.hear(3, Message::Block(Box::new(block.clone())));
+    assert_eq!(peer.blocks[0].block, block);
+}
+
+#[test]
+fn a_relayed_proposal_with_forged_entries_does_not_displace_the_real_one() {
+    let mut peer = Peer::new();
+    peer.hear(2, peer.proposal(0, with_forged_entries(&first(1)), &[]));
+    let block = peer.notarize_first();
+    peer.hear(2, Message::Certificate(peer.certificate(finalize(&block), &QUORUM)));
+    assert_eq!(peer.blocks[0].block, block);
 }
 
 #[test]

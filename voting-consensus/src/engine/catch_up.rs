@@ -135,7 +135,8 @@ impl Engine {
         let (mut chain, mut proven_len) = (Vec::new(), 0);
         for mut finalized in blocks.into_iter().skip_while(|finalized| finalized.block.header.height <= self.head.height) {
             let header = &finalized.block.header;
-            if header.parent.hash != parent || header.height != height.next() || !self.is_in_epoch(header) {
+            let is_next = header.parent.hash == parent && header.height == height.next() && self.is_in_epoch(header);
+            if !is_next || !self.rules.entries_match_header(&finalized.block) {
                 break;
             }
             (parent, height) = (finalized.block.hash(), header.height);
@@ -161,7 +162,7 @@ impl Engine {
         if !self.is_in_epoch(header) || header.view <= self.head.view {
             return;
         }
-        if self.missing_block() == Some(hash) {
+        if self.missing_block() == Some(hash) && self.rules.entries_match_header(&block) {
             self.catch_up.waiting = false;
             self.insert_block(hash, block);
         }

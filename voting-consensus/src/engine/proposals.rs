@@ -90,6 +90,9 @@ impl Engine {
         if !is_well_formed || !self.rules.proposer_is_leader(vote.authority, leader) || leader == self.config.me {
             return;
         }
+        if !self.rules.entries_match_header(&block) {
+            return;
+        }
         if view < self.view {
             self.store_if_certified(view, hash, block);
         } else if view <= self.view.next()

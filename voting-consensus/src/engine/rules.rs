@@ -58,6 +58,14 @@ pub(crate) trait Rules: Debug + Sync {
         certificate.verify_with(&config.epoch, |vote| config.verifier.verify(&vote, config.chain, &config.epoch)).is_ok()
     }
 
+    /// A block from a peer must carry the entries that its header commits to.
+    ///
+    /// Hashes, votes and certificates cover only the header, so anyone can attach other entries to a genuine one. Such a copy is
+    /// dropped, not marked invalid: the real block has the same hash and may still arrive.
+    fn entries_match_header(&self, block: &Block) -> bool {
+        block.check_payload().is_ok()
+    }
+
     /// A vote that contradicts an earlier vote of its author is evidence. It is reported once per author and view.
     fn evidence(&self, earlier: &VoteKeeper, vote: &Vote) -> Option<Evidence> {
         earlier.contradiction(vote).filter(|_| !earlier.is_accused(vote.authority))

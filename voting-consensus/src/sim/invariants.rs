@@ -346,6 +346,9 @@ impl Checker {
         if height != below.next() || header.parent.hash != parent {
             self.violate("blocks are committed one on top of the other", format!("node {node}: {height} after {below}"));
         }
+        if let Err(error) = finalized.block.check_payload() {
+            self.violate("a committed block has the entries of its header", format!("node {node}, height {height}: {error}"));
+        }
         let before = self.blocks.header(&parent).map(|before| (before.view, before.timestamp));
         if before.is_some_and(|(view, time)| header.view <= view || header.timestamp <= time) {
             self.violate("views and times of blocks go forward", format!("node {node}, height {height}"));

@@ -1,8 +1,8 @@
 //! Sends false catch-up blocks, requested or not.
 
-use voting_core::block::FinalizedBlock;
+use voting_core::block::{Block, BlockHeader, EntryBytes, FinalizedBlock};
 use voting_core::certificate::{Certificate, Statement};
-use voting_core::ids::{AuthorityIndex, Height, View};
+use voting_core::ids::{AuthorityIndex, Height};
 
 use super::{ActorContext, Behaviour, Outgoing, Recipients, made_up_entry};
 use crate::Message;
@@ -17,13 +17,13 @@ impl Behaviour for LyingServer {
                 let mut blocks = blocks.clone();
                 let at = context.rng.below(blocks.len().max(1) as u64) as usize;
                 if let Some(finalized) = blocks.get_mut(at) {
-                    finalized.block.header.state_root.0[0] ^= 1;
+                    falsify(context, &mut finalized.block, |header| header.state_root.0[0] ^= 1);
                 }
                 Message::Blocks(blocks)
             }
             Message::Block(block) => {
                 let mut block = block.clone();
-                block.header.view = View(block.header.view.0 + 1);
+                falsify(context, &mut block, |header| header.view = header.view.next());
                 Message::Block(block)
             }
             _ => return None,
@@ -37,6 +37,15 @@ impl Behaviour for LyingServer {
             _ => Message::Blocks(vec![invented(context)]),
         };
         vec![Outgoing::to_all(message)]
+    }
+}
+
+/// Either changes the block's header, or leaves the header genuine and changes the entries.
+fn falsify(context: &mut ActorContext<'_>, block: &mut Block, change_header: impl FnOnce(&mut BlockHeader)) {
+    if context.rng.chance(500) {
+        change_header(&mut block.header);
+    } else if block.entries.pop().is_none() {
+        block.entries.push(EntryBytes::new(vec![0]));
     }
 }
 
