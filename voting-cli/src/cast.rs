@@ -20,7 +20,7 @@ use serde_json::Value;
 use tokio::time::{Instant, sleep};
 use voting_core::BallotHash;
 use voting_core::ballot::SignedBallot;
-use voting_core::receipt::{Receipt, Recorded};
+use voting_core::receipt::{Receipt, VerifiedReceipt};
 use voting_gateway::api::{BallotStage, BallotStatus, CastBallot, ReceiptModel};
 
 use crate::client::{Auth, Body, CallError, Client, Response, json_body};
@@ -42,7 +42,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(300);
 pub(crate) struct RecordedBallot {
     pub(crate) receipt: Receipt,
     /// The facts that the receipt proves.
-    pub(crate) recorded: Recorded,
+    pub(crate) recorded: VerifiedReceipt,
 }
 
 /// Why a ballot is not known to be recorded.

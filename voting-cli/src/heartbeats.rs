@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use voting_cluster::deploy::{ClusterSettings, Listed, Overrides, handovers_of, heartbeats_of};
+use voting_cluster::deploy::{ClusterSettings, DirectoryEntry, Overrides, handovers_of, heartbeats_of};
 use voting_cluster::membership::Announcement;
 use voting_cluster::redis::RedisBackends;
 use voting_core::epoch::change::Epochs;
@@ -38,7 +38,7 @@ pub(crate) struct Heartbeats {
     pub(crate) genesis: Genesis,
     /// The authorities in office.
     pub(crate) epoch: Epoch,
-    pub(crate) heartbeats: Vec<Listed>,
+    pub(crate) heartbeats: Vec<DirectoryEntry>,
     pub(crate) redis: RedisBackends,
 }
 

@@ -128,7 +128,7 @@ pub(crate) fn find_listed_option(contest: &Contest, typed: &str) -> Result<u16> 
 
 /// Returns the options in this voter's order, each with its index.
 pub(crate) fn options_in_order(contest: &Contest, lot: Lot) -> impl Iterator<Item = (usize, &str)> {
-    let places = contest.shown_by(lot).into_iter().map(usize::from);
+    let places = contest.display_order(lot).into_iter().map(usize::from);
     places.filter_map(|at| Some((at, contest.options.get(at)?.name.as_str())))
 }
 

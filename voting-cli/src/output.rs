@@ -16,7 +16,7 @@ use crate::exit::{CliError, Exit, Result};
 use crate::local_time::localize_times;
 
 pub(crate) use voting_core::report::fields;
-pub(crate) use voting_core::text::{count as plural, harmless as clean};
+pub(crate) use voting_core::text::{pluralize as plural, sanitize as clean};
 
 /// A terminal that reports fewer columns has an unknown size. Tables are not wrapped for it.
 const MIN_TABLE_WIDTH: u16 = 40;

@@ -12,7 +12,7 @@ use reqwest::Method;
 use voting_core::ballot::SignedBallot;
 use voting_core::epoch::Genesis;
 use voting_core::epoch::change::{Epochs, Handover};
-use voting_core::receipt::{ElectionProof, Receipt, ReceiptError, Recorded};
+use voting_core::receipt::{ElectionProof, Receipt, ReceiptError, VerifiedReceipt};
 use voting_core::state::ElectionSummary;
 use voting_core::{Canonical as _, ChainId, Digest, PartitionId, Timestamp};
 use voting_gateway::api;
@@ -134,7 +134,7 @@ impl ProofVerifier {
     }
 
     /// Verifies a ballot's receipt.
-    pub(crate) async fn verify(&self, client: &Client, receipt: &Receipt, ballot: &SignedBallot) -> Result<Recorded, String> {
+    pub(crate) async fn verify(&self, client: &Client, receipt: &Receipt, ballot: &SignedBallot) -> Result<VerifiedReceipt, String> {
         self.verify_with_refresh(client, |epochs| receipt.verify(epochs, Some(ballot))).await
     }
 

@@ -25,7 +25,7 @@ pub(crate) fn post(public_url: Option<&String>, mail: Option<&SmtpSettings>) -> 
 /// Parses the setting `trusted_proxies`.
 pub(crate) fn proxies(trusted: &[String], begin_with_address: bool) -> Result<Proxies> {
     let proxies = Proxies::at(trusted).map_err(|error| invalid_config(format!("trusted_proxies: {error}")))?;
-    Ok(proxies.beginning_with_address(begin_with_address))
+    Ok(proxies.with_proxy_protocol(begin_with_address))
 }
 
 /// Converts the section `[backup]` into a schedule.

@@ -227,7 +227,7 @@ fn without_redis_votes_in_flight_finish_and_new_ones_are_refused_until_it_is_bac
     assert!(ballot_took < PATIENCE / 2, "a refusal took {ballot_took:?}");
     let login = request(&url, "POST /auth/login", &[], r#"{"email":"bob@example.com","password":"bobpass"}"#).unwrap();
     assert!(is_a_refusal_for_now(&login), "{login:?}");
-    assert!(network.says(0, "/readyz", 503) && network.says(0, "/healthz", 200), "the process itself is well");
+    assert!(network.responds_with(0, "/readyz", 503) && network.responds_with(0, "/healthz", 200), "the process itself is well");
     println!("a new ballot was refused with {} after {ballot_took:.1?}: {}", refused.status, refused.json()["code"]);
 
     all.into_iter().for_each(|id| network.servers.restart(id));

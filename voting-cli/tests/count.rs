@@ -450,7 +450,7 @@ fn a_page_is_one_file_without_anything_from_elsewhere() {
         let transfers = matches!(method.as_str(), "instant-runoff" | "scottish-stv" | "wigm-stv" | "meek-stv");
         assert_eq!(page.contains("class=\"flow\""), transfers, "{method}");
         assert_eq!(page.contains("class=\"matrix\""), matches!(method.as_str(), "schulze" | "ranked-pairs"), "{method}");
-        assert_eq!(page.contains("class=\"seats\""), method.is_of_lists(), "{method}");
+        assert_eq!(page.contains("class=\"seats\""), method.is_list_method(), "{method}");
     }
 }
 

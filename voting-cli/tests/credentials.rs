@@ -6,7 +6,7 @@ use std::fs;
 use std::path::PathBuf;
 
 use serde_json::{Value, json};
-use voting_gateway::testing::smtp::{MailServer, Taken, Treatment};
+use voting_gateway::testing::smtp::{MailServer, ReceivedMail, Treatment};
 
 use crate::support::network::Network;
 use crate::support::running::Running;
@@ -66,13 +66,13 @@ impl Authority {
 }
 
 /// The link in a mail.
-fn link_in(mail: &Taken) -> String {
+fn link_in(mail: &ReceivedMail) -> String {
     let text = mail.data.replace("=\r\n", "").replace("=23", "#").replace("=3D", "=");
     let at = text.find("http://").unwrap();
     text[at..].split_whitespace().next().unwrap().to_owned()
 }
 
-fn recipients(taken: &[Taken]) -> BTreeMap<&str, usize> {
+fn recipients(taken: &[ReceivedMail]) -> BTreeMap<&str, usize> {
     taken.iter().fold(BTreeMap::new(), |mut all, mail| {
         *all.entry(mail.to.as_str()).or_default() += 1;
         all

@@ -58,7 +58,7 @@ fn every_method_counts_from_the_ballot_to_a_verified_bundle() {
     let (admin, voters) = (network.person("admin@example.com", "adminpass"), voters(&network));
     let offline = Person::at(&nobody());
     for method in CountMethodId::ALL {
-        let lists = method.is_of_lists();
+        let lists = method.is_list_method();
         let id = open(&admin, method, if lists { "4" } else { "1" }, &[]);
         cast(&voters, &id, method.form());
         assert_eq!(json(&admin, &["elections", "close", &id])["phase"], "published");

@@ -128,7 +128,7 @@ fn a_network_of_the_first_version_that_was_killed_in_an_election_finishes_it() {
         let values = std::fs::read_to_string(&backup).unwrap().lines().count() - 2; // without the header and the trailer
         assert_eq!(restored["restored"], values);
     };
-    let mut network = Deployment::start_kept(voting(), |folder| unpack("network.tar.xz", folder), restore);
+    let mut network = Deployment::start_saved(voting(), |folder| unpack("network.tar.xz", folder), restore);
     let admin = person(&network, 0, "admin@example.com", "adminpass");
     let of_server = std::fs::read_dir(admin.state_dir().join("servers")).unwrap().next().unwrap().unwrap().path();
     std::fs::rename(kept.join("imports"), of_server.join("imports")).unwrap();

@@ -129,7 +129,7 @@ fn sealed(ballots: u64, file: &Path) {
         let entry = sealed.trustee(trustee, TrusteeStep::Decrypt(sealed.part(trustee)));
         sealed.chain.append(&[entry]).unwrap();
     }
-    sealed.chain.count_election(id).unwrap();
+    sealed.chain.certify_and_publish(id).unwrap();
     write(&sealed.chain, id, file);
 }
 

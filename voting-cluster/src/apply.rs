@@ -8,7 +8,7 @@ use voting_core::codec::Canonical as _;
 use voting_core::entry::{Entry, VerifiedEntry};
 use voting_core::ids::ElectionId;
 use voting_core::seams::LedgerError;
-use voting_core::state::{Place, Position};
+use voting_core::state::{BlockContext, Position};
 
 use crate::boards::Boards;
 use crate::mempool::Tip;
@@ -36,7 +36,7 @@ pub(crate) fn apply_skipping(
     skips: impl Fn(ElectionId) -> bool,
 ) -> Result<Tip, LedgerError> {
     check_parent(tip, block)?;
-    let mut draft = tip.state.begin(Place::of(&block.header)).map_err(|error| damaged(block, error))?;
+    let mut draft = tip.state.begin(BlockContext::of(&block.header)).map_err(|error| damaged(block, error))?;
     for (index, bytes) in (0..).zip(&block.entries) {
         if Entry::from_canonical(bytes.as_slice()).map_err(|error| damaged(block, error))?.election().is_some_and(&skips) {
             continue;

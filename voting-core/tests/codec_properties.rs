@@ -30,7 +30,7 @@ use voting_core::preference::{PreferLeader, Preference};
 use voting_core::ranking::Ranking;
 use voting_core::receipt::Receipt;
 use voting_core::state::Position;
-use voting_core::tally::{ContestReport, Counts, ElectionReport, OptionResult};
+use voting_core::tally::{ContestReport, BallotTotals, ElectionReport, OptionResult};
 use voting_core::time::Timestamp;
 
 // Strategies for all values, including invalid ones: the codec does not apply the ledger's rules.
@@ -333,7 +333,7 @@ fn report() -> impl Strategy<Value = ElectionReport> {
     let total = (any::<u128>(), any::<u8>()).prop_map(|(units, decimals)| Amount { units, decimals });
     let line = (any::<u16>(), text(), any::<u64>(), total, any::<u16>());
     let line = line.prop_map(|(option, name, votes, total, seats)| OptionResult { option, name, votes, total, seats });
-    let counts = any::<[u64; 6]>().prop_map(|[ballots, weight, blank, undervotes, overvotes, rankings]| Counts {
+    let counts = any::<[u64; 6]>().prop_map(|[ballots, weight, blank, undervotes, overvotes, rankings]| BallotTotals {
         ballots,
         weight,
         blank,

@@ -17,7 +17,7 @@ use voting_core::entry::{Act, Challenge, Entry, KeyReplacement, TrusteeAct, Trus
 use voting_core::ids::{BlockHash, Digest, ElectionId, Height, PartitionId};
 use voting_core::sealed::BallotOpening;
 use voting_core::state::{BlockDraft, LedgerState, Position};
-use voting_core::tally::Counts;
+use voting_core::tally::BallotTotals;
 use voting_core::testing::chain::pseudonym;
 use voting_core::testing::sealed::{dealers, trustee_key};
 use voting_core::testing::{TestChain, definition, key};
@@ -445,7 +445,7 @@ fn compare(state: &LedgerState, model: &Model) {
         let by_hand = recount(&sheet.definition, &counted, Digest::ZERO).contests;
         let running = &election.tally().expect("open ballots are counted as they come").0;
         for (tally, by_hand) in running.iter().zip(&by_hand) {
-            assert_eq!(Counts::from(tally), by_hand.counts, "the running count is the count of all ballots anew");
+            assert_eq!(BallotTotals::from(tally), by_hand.counts, "the running count is the count of all ballots anew");
             assert!(by_hand.options.iter().all(|line| tally.options[usize::from(line.option)] == line.votes));
         }
         assert_eq!(running.len(), by_hand.len());

@@ -338,7 +338,7 @@ fn motions_are_decided_alike() {
             Contest { thresholds, ..Contest::new(format!("Motion {at}"), CountMethodId::Plurality, ["yes", "no"]) }
         });
         let mut contests: Vec<Contest> = motions.collect();
-        contests.extend(CountMethodId::ALL.into_iter().filter(|method| !method.is_of_lists()).map(|method| {
+        contests.extend(CountMethodId::ALL.into_iter().filter(|method| !method.is_list_method()).map(|method| {
             let contest = numbers.contest(method);
             Contest { thresholds: Thresholds::default().with_ties(Ties::Fail), ..contest }
         }));

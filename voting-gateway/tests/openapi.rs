@@ -58,7 +58,7 @@ fn the_forms_have_every_method_setting_and_statute() {
     let of_each = |facts: &dyn Fn(CountMethodId) -> String| -> String {
         CountMethodId::ALL.iter().map(|method| format!("  '{method}': {{ {} }},\n", facts(*method))).collect()
     };
-    let paper: Vec<&str> = Setting::ALL.iter().filter(|setting| setting.is_of_paper()).map(|setting| setting.name()).collect();
+    let paper: Vec<&str> = Setting::ALL.iter().filter(|setting| setting.is_paper_only()).map(|setting| setting.name()).collect();
     let statutes: String = STATUTES.iter().map(|statute| format!("  '{}': '{}',\n", statute.name, statute.method)).collect();
     let text = format!(
         "/** Made of what the library declares in `voting-core/src/count`. {REGENERATE}=1 with the tests of the API's description writes it. */
@@ -99,7 +99,7 @@ fn facts(method: CountMethodId) -> String {
         BallotForm::Scores => "scores",
         BallotForm::Ranking => "ranking",
     };
-    let (lists, equal, one) = (method.is_of_lists(), method.takes_equal_ranks(), method.fills_one_seat());
+    let (lists, equal, one) = (method.is_list_method(), method.takes_equal_ranks(), method.fills_one_seat());
     format!("form: '{form}', lists: {lists}, equalRanks: {equal}, oneSeat: {one}")
 }
 

@@ -1,7 +1,7 @@
 //! Options that describe the layout of a ballot file.
 
 use voting_core::election::CountMethodId;
-use voting_core::formats::ballots::Reading;
+use voting_core::formats::ballots::ReadOptions;
 
 /// Hints for reading a ballot file.
 #[derive(Debug, Clone, Default, clap::Args)]
@@ -28,8 +28,8 @@ pub(crate) struct Columns {
 }
 
 impl Columns {
-    pub(crate) fn reading(&self, method: CountMethodId) -> Reading {
-        Reading {
+    pub(crate) fn reading(&self, method: CountMethodId) -> ReadOptions {
+        ReadOptions {
             method: Some(method),
             candidates: names(&self.candidates),
             candidate_columns: names(&self.candidate_columns),

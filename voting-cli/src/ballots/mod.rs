@@ -9,7 +9,7 @@ use std::path::Path;
 
 use sha2::{Digest as _, Sha256};
 use voting_core::Digest;
-use voting_core::formats::ballots::{self, BallotFile, BallotFileError, Files as _, Reading, Reason};
+use voting_core::formats::ballots::{self, BallotFile, BallotFileError, Files as _, ReadOptions, Reason};
 use voting_core::report::Source;
 
 use self::folder::Folder;
@@ -23,7 +23,7 @@ pub(crate) use self::columns::Columns;
 const MAX_FILE_BYTES: u64 = 1024 * 1024 * 1024;
 
 /// Reads a file and reports the detected format. `-` is standard input.
-pub(crate) fn read(path: &Path, reading: &Reading, out: &Output) -> Result<Source> {
+pub(crate) fn read(path: &Path, reading: &ReadOptions, out: &Output) -> Result<Source> {
     let cannot = |error: io::Error| match error.kind() {
         io::ErrorKind::NotFound | io::ErrorKind::IsADirectory => {
             CliError::usage(format!("cannot read {}: {error}", path.display()), "name a file of ballots, such as BLT or CSV")
@@ -44,7 +44,7 @@ pub(crate) fn read(path: &Path, reading: &Reading, out: &Output) -> Result<Sourc
     let name = path.file_name().map(|name| name.to_string_lossy().into_owned()).unwrap_or_default();
     match read {
         Ok(file) => {
-            out.note(format!("{} is read as {}", path.display(), file.taken_for()));
+            out.note(format!("{} is read as {}", path.display(), file.describe_format()));
             Ok(Source { name, digest, file })
         }
         Err(error) => {
@@ -58,7 +58,7 @@ pub(crate) fn read(path: &Path, reading: &Reading, out: &Output) -> Result<Sourc
 
 type Outcome = (Digest, Result<BallotFile, BallotFileError>);
 
-fn read_file(mut file: File, reading: &Reading) -> io::Result<Outcome> {
+fn read_file(mut file: File, reading: &ReadOptions) -> io::Result<Outcome> {
     if file.metadata()?.len() > MAX_FILE_BYTES {
         return Ok((Digest::ZERO, Err(too_large()))); // fail before reading it
     }
@@ -68,7 +68,7 @@ fn read_file(mut file: File, reading: &Reading) -> io::Result<Outcome> {
 }
 
 /// A folder's digest is the SHA-256 of its file list in the format of `sha256sum`.
-fn read_folder(path: &Path, reading: &Reading) -> io::Result<Outcome> {
+fn read_folder(path: &Path, reading: &ReadOptions) -> io::Result<Outcome> {
     let mut folder = Folder::new(path)?;
     let mut list = String::new();
     for name in folder.names()? {
@@ -78,7 +78,7 @@ fn read_folder(path: &Path, reading: &Reading) -> io::Result<Outcome> {
     Ok((Digest(Sha256::digest(&list).into()), ballots::read_files(&mut folder, reading)))
 }
 
-fn read_pipe(file: impl Read, reading: &Reading) -> io::Result<Outcome> {
+fn read_pipe(file: impl Read, reading: &ReadOptions) -> io::Result<Outcome> {
     let mut bytes = Vec::new();
     file.take(MAX_FILE_BYTES + 1).read_to_end(&mut bytes)?;
     let Some(digest) = hash(&mut bytes.as_slice())? else { return Ok((Digest::ZERO, Err(too_large()))) };

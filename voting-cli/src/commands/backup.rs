@@ -14,7 +14,7 @@ use voting_core::Canonical as _;
 use voting_core::epoch::Genesis;
 use voting_core::ids::Height;
 use voting_core::seams::{Clock as _, KeyClass, Store, StoreError, StoreKey};
-use voting_gateway::backup::{self, About, BackupError, Options, Restored, Summary};
+use voting_gateway::backup::{self, Metadata, BackupError, Options, RestoreSummary, Summary};
 
 use crate::consent::Consent;
 use crate::context::Context;
@@ -158,7 +158,7 @@ async fn create(args: Create, context: &Context) -> Result<()> {
     }
     let target = NetworkStore::open(&args.place, true).await?;
     let Genesis { network, .. } = &target.genesis;
-    let about = About {
+    let about = Metadata {
         network: network.clone(),
         genesis: target.genesis.digest(),
         created_at: SystemClock::new().now(),
@@ -177,11 +177,11 @@ fn verify(args: &Verify, context: &Context) -> Result<()> {
 
 /// The output of `restore`.
 #[derive(Debug, Serialize)]
-struct RestoreSummary<'a> {
+struct RestoreOutput<'a> {
     file: &'a Path,
     dry_run: bool,
     #[serde(flatten)]
-    restored: Restored,
+    restored: RestoreSummary,
 }
 
 async fn restore(args: Restore, context: &Context) -> Result<()> {
@@ -198,7 +198,7 @@ async fn restore(args: Restore, context: &Context) -> Result<()> {
     }
     let restored = target.restore(&file, Options { overwrite, dry_run }).await?;
     target.close().await?;
-    context.out.result(&RestoreSummary { file: &file, dry_run, restored }, || {
+    context.out.result(&RestoreOutput { file: &file, dry_run, restored }, || {
         let rows = [
             (if dry_run { "would be restored" } else { "restored" }, restored.restored.to_string()),
             ("there, the same", restored.present_same.to_string()),
@@ -259,7 +259,7 @@ impl NetworkStore {
         Ok(Self { store: Arc::new(store), genesis, is_local: true })
     }
 
-    async fn restore(&self, file: &Path, options: Options) -> Result<Restored> {
+    async fn restore(&self, file: &Path, options: Options) -> Result<RestoreSummary> {
         let restored = backup::restore(self.store.as_ref(), file, self.genesis.digest(), options).await;
         restored.map_err(|error| self.explain(error, Exit::Unknown))
     }

@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use clap::Subcommand;
 use serde::Serialize;
-use voting_core::board::{BoardTree, Cosigned, Origin, SignedCheckpoint, TileLevel, VerifierKey, read_entries, tiles_of};
+use voting_core::board::{BoardTree, Cosigner, Origin, SignedCheckpoint, TileLevel, VerifierKey, read_entries, tiles_of};
 use voting_core::epoch::change::Epochs;
 use voting_core::{Digest, ElectionId, PartitionId, Timestamp};
 
@@ -173,7 +173,7 @@ fn verify_cosignatures(
         )
         .with_code("history_changed"));
     }
-    let named = |Cosigned { name, seconds }| {
+    let named = |Cosigner { name, seconds }| {
         let at = Timestamp::from_millis(seconds.saturating_mul(1_000)).unwrap_or(Timestamp::MAX);
         Cosignature { witness: name, at }
     };

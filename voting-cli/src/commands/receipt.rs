@@ -7,7 +7,7 @@ use clap::Subcommand;
 use serde::Serialize;
 use voting_core::board::{LogProof, LogProofError};
 use voting_core::entry::Entry;
-use voting_core::receipt::{Receipt, ReceiptError, Recorded};
+use voting_core::receipt::{Receipt, ReceiptError, VerifiedReceipt};
 use voting_core::{BallotHash, Canonical as _, ElectionId, Height, PartitionId, Timestamp};
 use voting_gateway::api::ReceiptModel;
 
@@ -109,12 +109,12 @@ struct BallotRow {
 
 /// The output for a verified receipt.
 #[derive(Debug, Serialize)]
-struct VerifiedReceipt {
+struct ReceiptOutput {
     election: ElectionId,
     ballot_hash: BallotHash,
     code: String,
     #[serde(flatten)]
-    recorded: Recorded,
+    recorded: VerifiedReceipt,
 }
 
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
@@ -173,7 +173,7 @@ fn verify(args: &VerifyArgs, server: &ServerDir, context: &Context) -> Result<()
     let proved = match args.which.as_deref().map(Path::new).filter(|which| which.is_file()) {
         Some(path) => {
             let bytes = std::fs::read(path).map_err(|error| state::io_error("read", path, &error))?;
-            if LogProof::is_meant(&bytes) {
+            if LogProof::has_header(&bytes) {
                 let trusted = TrustedNetwork { epochs: trust.epochs(PartitionId(0))?, genesis: trust.genesis };
                 let found = BoardPosition::find(&bytes, &path.display(), &trusted, server)?;
                 return context.out.result(&found, || found.describe());
@@ -189,7 +189,7 @@ fn verify(args: &VerifyArgs, server: &ServerDir, context: &Context) -> Result<()
             table(
                 ["code", "block", "entry", "time"],
                 several.iter().map(|proved| {
-                    let Recorded { height, index, timestamp, .. } = &proved.recorded;
+                    let VerifiedReceipt { height, index, timestamp, .. } = &proved.recorded;
                     [proved.code.clone(), height.to_string(), index.to_string(), timestamp.to_string()]
                 }),
             ) + "\nEvery receipt holds.\n"
@@ -202,7 +202,7 @@ fn verify_stored(
     trust: &OfflineTrust<'_>,
     server: &ServerDir,
     context: &Context,
-) -> Result<Vec<VerifiedReceipt>> {
+) -> Result<Vec<ReceiptOutput>> {
     let mut proved = Vec::new();
     for (wallet, _, stored) in stored_ballots(server, which)? {
         if let Some(receipt) = &stored.receipt {
@@ -217,7 +217,7 @@ fn verify_stored(
     }
 }
 
-fn verify_file(path: &Path, bytes: &[u8], trust: &OfflineTrust<'_>, server: &ServerDir) -> Result<VerifiedReceipt> {
+fn verify_file(path: &Path, bytes: &[u8], trust: &OfflineTrust<'_>, server: &ServerDir) -> Result<ReceiptOutput> {
     let receipt = read_receipt(bytes).map_err(|reason| {
         CliError::verification(
             format!("{} is no receipt: {reason}", path.display()),
@@ -242,7 +242,7 @@ fn check(
     receipt: &Receipt,
     trust: &OfflineTrust<'_>,
     stored: Option<&StoredBallot>,
-) -> Result<std::result::Result<Recorded, ReceiptError>> {
+) -> Result<std::result::Result<VerifiedReceipt, ReceiptError>> {
     let genesis = &trust.genesis;
     let chain = receipt.headers.first().map(|header| header.chain);
     let partition = (0..genesis.partitions).map(PartitionId).find(|partition| Some(genesis.chain_id(*partition)) == chain);
@@ -250,12 +250,12 @@ fn check(
     Ok(receipt.verify(&epochs, stored.map(|stored| &stored.ballot)))
 }
 
-fn prove(receipt: &Receipt, recorded: Recorded) -> VerifiedReceipt {
-    VerifiedReceipt { election: receipt.election, ballot_hash: receipt.ballot, code: receipt.ballot.code(), recorded }
+fn prove(receipt: &Receipt, recorded: VerifiedReceipt) -> ReceiptOutput {
+    ReceiptOutput { election: receipt.election, ballot_hash: receipt.ballot, code: receipt.ballot.code(), recorded }
 }
 
-fn describe(proved: &VerifiedReceipt) -> String {
-    let Recorded { height, index, timestamp, signers, ballot_checked, .. } = &proved.recorded;
+fn describe(proved: &ReceiptOutput) -> String {
+    let VerifiedReceipt { height, index, timestamp, signers, ballot_checked, .. } = &proved.recorded;
     let same = if *ballot_checked {
         "yes: it is the ballot signed on this machine"
     } else {

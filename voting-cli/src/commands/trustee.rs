@@ -392,7 +392,7 @@ impl VerifiedCeremony {
     fn share(&self, key: &SigningKey) -> Result<ShareOfKey> {
         let share = self.dealer(key)?.finish(&self.ceremony).map_err(|error| dealer_error(&error))?;
         let outcome = self.ceremony.outcome();
-        let known = outcome.as_ref().and_then(|outcome| outcome.trustees.iter().find(|known| share.opens(known)));
+        let known = outcome.as_ref().and_then(|outcome| outcome.trustees.iter().find(|known| share.matches(known)));
         match known {
             Some(_) => Ok(share),
             None => Err(CliError::verification(

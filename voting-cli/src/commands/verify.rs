@@ -205,7 +205,7 @@ fn describe_summary(summary: &Summary, election: Option<&ElectionState>) -> Stri
     }
     for (place, contest) in summary.report.iter().flat_map(|report| &report.contests).enumerate() {
         let rows = contest.options.iter().map(|option| {
-            let elected = match (option.seats, contest.method.is_of_lists()) {
+            let elected = match (option.seats, contest.method.is_list_method()) {
                 (0, _) => String::new(),
                 (seats, true) => format!("{seats} seats"),
                 _ => "elected".to_owned(),

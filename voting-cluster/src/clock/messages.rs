@@ -1,7 +1,7 @@
 //! The messages of clock synchronisation.
 
 use borsh::{BorshDeserialize, BorshSerialize};
-use voting_consensus::clock::{Answer, Corrected};
+use voting_consensus::clock::{Answer, Correction};
 use voting_core::codec::Canonical;
 use voting_core::crypto::{Signature, SigningKey};
 use voting_core::epoch::Epoch;
@@ -46,7 +46,7 @@ impl Canonical for ClockAnswer {
 impl ClockAnswer {
     /// Returns the times that the synchronisation algorithm needs.
     pub(crate) fn times(&self) -> Answer {
-        let corrected = self.corrected.map(|(ahead_us, bound_us)| Corrected { ahead_us, bound_us });
+        let corrected = self.corrected.map(|(ahead_us, bound_us)| Correction { ahead_us, bound_us });
         Answer { received_us: self.received_us, answered_us: self.answered_us, corrected }
     }
 }

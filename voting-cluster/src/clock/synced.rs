@@ -7,7 +7,7 @@ use parking_lot::Mutex;
 use tokio::sync::watch;
 use tracing::{info, warn};
 use voting_consensus::clock::{
-    Answer, ClockAlarm, ClockConfig, ClockReport, ClockState, ClockSync, NothingAgreed, Reading, Seats, Unasked,
+    Answer, ClockAlarm, ClockConfig, ClockReport, ClockState, ClockSync, NothingAgreed, Reading, ClockMembers, Unasked,
 };
 use voting_core::epoch::Epoch;
 use voting_core::ids::AuthorityIndex;
@@ -33,8 +33,8 @@ impl std::fmt::Debug for SyncedClock {
     }
 }
 
-fn seats(epoch: &Epoch, me: Option<AuthorityIndex>) -> Seats {
-    Seats {
+fn seats(epoch: &Epoch, me: Option<AuthorityIndex>) -> ClockMembers {
+    ClockMembers {
         names: epoch.authorities.iter().map(|authority| authority.name.clone()).collect(),
         me: me.map(|me| usize::from(me.0)),
         quorum: usize::from(epoch.quorum),

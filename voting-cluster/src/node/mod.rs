@@ -256,7 +256,7 @@ impl Shared {
     /// Locks the mempool and updates its time.
     fn mempool(&self) -> MutexGuard<'_, Mempool> {
         let mut mempool = self.mempool.lock();
-        mempool.tell_time(self.synced.now());
+        mempool.set_time(self.synced.now());
         mempool
     }
 

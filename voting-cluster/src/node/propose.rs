@@ -14,7 +14,7 @@ use voting_core::block::{Block, BlockError, BlockHeader, EntryBytes, MAX_BLOCK_B
 use voting_core::entry::{EntryError, VerifiedEntry};
 use voting_core::ids::View;
 use voting_core::seams::Clock as _;
-use voting_core::state::{ApplyError, Place};
+use voting_core::state::{ApplyError, BlockContext};
 
 use super::Shared;
 use super::seat::Seat;
@@ -127,7 +127,7 @@ enum Contents {
 fn assemble(shared: &Shared, view: View, parent: Parent, tip: &Tip, contents: Contents) -> Option<Arc<Block>> {
     let later = tip.state.timestamp().saturating_add(Duration::from_millis(1));
     let timestamp = shared.synced.now().max(later);
-    let place = Place { height: tip.state.height().next(), parent: parent.hash, timestamp, view };
+    let place = BlockContext { height: tip.state.height().next(), parent: parent.hash, timestamp, view };
     let mut draft = match tip.state.begin(place) {
         Ok(draft) => draft,
         Err(error) => {

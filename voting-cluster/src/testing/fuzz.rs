@@ -9,7 +9,7 @@ use voting_core::crypto::Signature;
 use voting_core::ids::{AuthorityIndex, BlockHash, ElectionId, EntryHash, Height, View};
 use voting_core::seams::MessageKind;
 use voting_core::testing::chain::authority_key;
-use voting_core::testing::fuzz::{Seed, Target, known, one_spelling};
+use voting_core::testing::fuzz::{Seed, Target, fixture, check_canonical};
 
 use crate::clock::{ClockAnswer, ClockMessage, ClockState, ClockSummary, SignedClockAnswer};
 use crate::follow::{Blocks, Follow, RefusedEntries, RefusedEntry};
@@ -50,22 +50,22 @@ pub fn frames(data: &[u8]) {
 pub fn messages(data: &[u8]) {
     let Some((kind, bytes)) = data.split_first() else { return };
     match kind {
-        0 => drop(one_spelling::<Follow>(bytes)),
-        1 => drop(one_spelling::<Blocks>(bytes)),
-        2 => drop(one_spelling::<RefusedEntries>(bytes)),
-        3 => drop(one_spelling::<Inquiry>(bytes)),
-        4 => drop(one_spelling::<Response>(bytes)),
+        0 => drop(check_canonical::<Follow>(bytes)),
+        1 => drop(check_canonical::<Blocks>(bytes)),
+        2 => drop(check_canonical::<RefusedEntries>(bytes)),
+        3 => drop(check_canonical::<Inquiry>(bytes)),
+        4 => drop(check_canonical::<Response>(bytes)),
         5 => {
-            let Some(signed) = one_spelling::<SignedHeartbeat>(bytes) else { return };
-            let chain = &known().chain;
+            let Some(signed) = check_canonical::<SignedHeartbeat>(bytes) else { return };
+            let chain = &fixture().chain;
             if let Some(verified) = signed.verify(chain.chain(), &chain.genesis.epoch) {
                 assert_eq!(verified, heartbeat(), "a heartbeat is forged");
             }
         }
-        6 => drop(one_spelling::<SharedEntries>(bytes)),
+        6 => drop(check_canonical::<SharedEntries>(bytes)),
         7 => {
-            let Some(ClockMessage::Answer(signed)) = one_spelling::<ClockMessage>(bytes) else { return };
-            let chain = &known().chain;
+            let Some(ClockMessage::Answer(signed)) = check_canonical::<ClockMessage>(bytes) else { return };
+            let chain = &fixture().chain;
             if let Some(verified) = signed.verify(chain.chain(), &chain.genesis.epoch) {
                 assert_eq!(verified, clock_answer(), "what time it is is forged");
             }
@@ -77,7 +77,7 @@ pub fn messages(data: &[u8]) {
 /// The only heartbeat that has a valid signature in the corpus.
 fn heartbeat() -> Heartbeat {
     Heartbeat {
-        chain: known().chain.chain(),
+        chain: fixture().chain.chain(),
         epoch: 0,
         authority: AuthorityIndex(2),
         started: voting_core::testing::TestChain::FOUNDED,
@@ -104,7 +104,7 @@ fn heartbeat() -> Heartbeat {
 /// The only clock answer that has a valid signature in the corpus.
 fn clock_answer() -> ClockAnswer {
     ClockAnswer {
-        chain: known().chain.chain(),
+        chain: fixture().chain.chain(),
         epoch: 0,
         authority: AuthorityIndex(2),
         number: 11,
@@ -120,7 +120,7 @@ fn clock_answer() -> ClockAnswer {
 /// If the known network has no blocks.
 #[must_use]
 pub fn seeds() -> Vec<Seed> {
-    let chain = &known().chain;
+    let chain = &fixture().chain;
     let entries = chain.blocks.iter().flat_map(|finalized| &finalized.block.entries);
     let entries: Vec<EntryBytes> = entries.rev().take(3).cloned().collect();
     let with_tail = chain.blocks.iter().filter(|finalized| !finalized.tail.is_empty());

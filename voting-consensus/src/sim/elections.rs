@@ -21,7 +21,7 @@ use voting_core::ids::{AuthorityIndex, BlockHash, Digest, ElectionId, View};
 use voting_core::mempool::Tip;
 use voting_core::preference::PreferLeader;
 use voting_core::sealed::ceremony::Dealer;
-use voting_core::state::{BlockDraft, ElectionState, LedgerState, Place, Refusal};
+use voting_core::state::{BlockDraft, ElectionState, LedgerState, BlockContext, Refusal};
 use voting_core::testing::chain::{authority_key, pseudonym};
 use voting_core::testing::sealed::{SealedChain, trustee_key, trustees};
 use voting_core::testing::{Draws, TestChain, ballot, definition, key};
@@ -139,7 +139,7 @@ impl Elections {
     /// Begins a block. `timestamp` must be later than this state's time.
     pub(super) fn draft(&self, parent: BlockHash, timestamp: Timestamp, view: View) -> Option<BlockDraft> {
         // The fixture already has blocks, so its heights differ from the run's.
-        self.state.begin(Place { height: self.state.height().next(), parent, timestamp, view }).ok()
+        self.state.begin(BlockContext { height: self.state.height().next(), parent, timestamp, view }).ok()
     }
 
     /// Applies a block's entries. Returns `None` if one is refused.

@@ -2,7 +2,7 @@
 
 use comfy_table::{CellAlignment, LineStyle, Table, TableStyle};
 
-use crate::text::harmless;
+use crate::text::sanitize;
 
 /// Only a rule under the headings, so that both people and `grep` can read the table.
 const RULED: TableStyle = TableStyle::new().header_separator(LineStyle::none().fill('─').junction('─'));
@@ -24,9 +24,9 @@ pub(super) fn table<const N: usize>(headings: [&str; N], rows: impl IntoIterator
 
 fn aligned(headings: &[String], rows: impl IntoIterator<Item = Vec<String>>, is_right: impl Fn(usize) -> bool) -> String {
     let mut table = Table::new();
-    table.load_style(RULED).set_header(headings.iter().map(|cell| harmless(cell)));
+    table.load_style(RULED).set_header(headings.iter().map(|cell| sanitize(cell)));
     for row in rows {
-        table.add_row(row.iter().map(|cell| harmless(cell)));
+        table.add_row(row.iter().map(|cell| sanitize(cell)));
     }
     for (_, column) in table.column_iter_mut().enumerate().filter(|(at, _)| is_right(*at)) {
         column.set_cell_alignment(CellAlignment::Right);

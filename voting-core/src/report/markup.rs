@@ -1,6 +1,6 @@
 //! Colours and escaping that the HTML page and its SVG diagrams share.
 
-use crate::text::harmless;
+use crate::text::sanitize;
 
 /// Colours that colour-blind readers can distinguish. Further options are grey.
 const COLOURS: [&str; 10] =
@@ -15,7 +15,7 @@ pub(super) const fn colour(place: usize) -> &'static str {
 /// Escapes text for HTML and SVG.
 pub(super) fn escape(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());
-    for c in harmless(text).chars() {
+    for c in sanitize(text).chars() {
         match c {
             '&' => escaped.push_str("&amp;"),
             '<' => escaped.push_str("&lt;"),

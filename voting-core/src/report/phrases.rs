@@ -10,7 +10,7 @@ use crate::tally::Decision;
 
 use super::Seed;
 use super::tabulate::{FileCount, Totals};
-use crate::text::count;
+use crate::text::pluralize;
 
 /// Returns the name of the winning threshold: "majority" for a single-seat method, otherwise "quota".
 pub(super) const fn quota(method: CountMethodId) -> &'static str {
@@ -81,8 +81,8 @@ pub(super) fn figures(numbers: Totals) -> Vec<(&'static str, String)> {
 /// Describes the number of ballots, and their weight if they are weighted.
 pub(super) fn ballots_cast(numbers: Totals) -> String {
     match numbers.heads {
-        None => count(numbers.ballots, "ballot", "ballots"),
-        Some(heads) => format!("{} weighing {}", count(heads, "ballot", "ballots"), numbers.ballots),
+        None => pluralize(numbers.ballots, "ballot", "ballots"),
+        Some(heads) => format!("{} weighing {}", pluralize(heads, "ballot", "ballots"), numbers.ballots),
     }
 }
 
@@ -118,7 +118,7 @@ pub(super) fn names(counted: &FileCount, options: &[u16]) -> String {
 /// Returns the winners in one line.
 pub(super) fn elected_line(counted: &FileCount) -> String {
     let won = |option: u16| match counted.won(option) {
-        seats if counted.method.is_list_method() => format!("{} ({})", counted.name(option), count(seats, "seat", "seats")),
+        seats if counted.method.is_list_method() => format!("{} ({})", counted.name(option), pluralize(seats, "seat", "seats")),
         _ => counted.name(option).to_owned(),
     };
     let elected: Vec<_> = counted.outcome.elected().map(won).collect();
@@ -191,7 +191,7 @@ pub(super) fn status(counted: &FileCount, option: u16, standing: Option<Standing
     match (counted.won(option), standing) {
         (0, Some(Standing::Excluded(stage))) => format!("excluded, stage {}", stage + 1),
         (0, _) => String::new(),
-        (seats, _) if counted.method.is_list_method() => count(seats, "seat", "seats"),
+        (seats, _) if counted.method.is_list_method() => pluralize(seats, "seat", "seats"),
         (_, Some(Standing::Elected(stage))) => format!("elected, stage {}", stage + 1),
         _ => "elected".to_owned(),
     }
@@ -206,7 +206,7 @@ pub(super) fn verdict(counted: &FileCount) -> Vec<String> {
         let (percent, cast) = (counted.thresholds.quorum_percent, verdict.ballots);
         sentences.push(match counted.thresholds.quorum_of() {
             QuorumOf::Voters => {
-                let needed = count(verdict.quorum, "ballot", "ballots");
+                let needed = pluralize(verdict.quorum, "ballot", "ballots");
                 format!("Quorum of {percent} %: {needed} needed, {cast} cast. It is {reached}.")
             }
             QuorumOf::Weight => {

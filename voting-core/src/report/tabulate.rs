@@ -14,7 +14,7 @@ use super::names::withdrawn;
 use super::settings::{effective_settings, suitable_methods};
 use super::{CountError, Result, Rules, Seed, Source};
 use crate::formats::ballots::{Ballots, Format, Setting};
-use crate::text::count;
+use crate::text::pluralize;
 
 /// The ballot totals of a count: numbers of ballots, or weights if the ballots are weighted.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -234,10 +234,10 @@ fn seats(source: &Source, rules: &Rules) -> Result<u16> {
         let of = if method.is_list_method() {
             String::new()
         } else {
-            format!(" for {}", count(candidates as u64, "candidate", "candidates"))
+            format!(" for {}", pluralize(candidates as u64, "candidate", "candidates"))
         };
         return Err(CountError::new(
-            format!("there cannot be {}{of}", count(seats, "seat", "seats")),
+            format!("there cannot be {}{of}", pluralize(seats, "seat", "seats")),
             format!("choose --seats from 1 to {most}"),
         ));
     }

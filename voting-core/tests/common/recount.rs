@@ -7,7 +7,7 @@ use voting_core::ballot::Selection;
 use voting_core::count::Amount;
 use voting_core::election::{Contest, ElectionDefinition};
 use voting_core::ids::Digest;
-use voting_core::tally::{ContestReport, Counts, ElectionReport, OptionResult};
+use voting_core::tally::{ContestReport, BallotTotals, ElectionReport, OptionResult};
 
 /// The selections of one ballot with its weight.
 pub(crate) type Counted = (Vec<Selection>, u64);
@@ -33,7 +33,7 @@ pub(crate) fn recount_contest(contest: &Contest, ballots: &[(&Selection, u64)], 
     let max = usize::from(contest.max);
     let options = 0..contest.options.len() as u16;
     let votes: Vec<u64> = options.clone().map(|option| weigh(&|marks| marks.len() <= max && marks.contains(&option))).collect();
-    let counts = Counts {
+    let counts = BallotTotals {
         ballots: ballots.len() as u64,
         weight: weigh(&|_| true),
         blank: weigh(&|marks| marks.is_empty()),

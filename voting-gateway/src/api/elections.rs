@@ -480,7 +480,7 @@ fn reason(caller: Option<&Caller>, status: &VoterStatus, election: &ElectionStat
 
 /// Returns a contest with the default rules: a tied motion fails, and a lot decides between candidates or lists.
 fn default_contest(title: String, method: CountMethodId, names: Vec<String>) -> Contest {
-    let ties = method.usual_ties(&names);
+    let ties = method.default_ties(&names);
     let usual = Contest::new(title, method, names);
     Contest { thresholds: usual.thresholds.with_ties(ties), ..usual }
 }

@@ -8,7 +8,7 @@ use voting_cluster::membership::{Health, Heartbeat, Member};
 use voting_cluster::redis::{ServerStatus, ShardStatus, Topology};
 use voting_core::epoch::Epoch;
 use voting_core::ids::AuthorityIndex;
-use voting_core::state::{Accused, LedgerState};
+use voting_core::state::{Equivocation, LedgerState};
 use voting_core::time::Timestamp;
 
 use super::clock::ClockModel;
@@ -94,7 +94,7 @@ impl GatewayState {
 }
 
 fn accused(state: &LedgerState) -> Vec<AccusedModel> {
-    let named = |accused: &Accused| {
+    let named = |accused: &Equivocation| {
         let epoch = state.epoch_numbered(accused.epoch)?;
         Some(AccusedModel {
             name: epoch.name_of(accused.authority)?.to_owned(),

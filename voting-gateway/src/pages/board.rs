@@ -140,7 +140,7 @@ impl GatewayState {
         let first = id.index().saturating_mul(voting_core::board::TILE_WIDTH as u64);
         let positions = {
             let boards = self.backend.replica.boards();
-            let Some(board) = boards.get(election.id()).filter(|board| id.is_of(board.size())) else { return Ok(None) };
+            let Some(board) = boards.get(election.id()).filter(|board| id.exists_at_size(board.size())) else { return Ok(None) };
             board.positions(first, id.width())
         };
         let bundle = EntryBundle(self.entries_at(&positions).await?);

@@ -8,7 +8,7 @@ use data_encoding::HEXLOWER;
 use serde_json::Value;
 use sha2::{Digest as _, Sha256};
 use voting_core::Canonical as _;
-use voting_core::testing::fuzz::{Seed, Target, known};
+use voting_core::testing::fuzz::{Seed, Target, fixture};
 
 use crate::ledger::cursor;
 use crate::middleware::strict_json;
@@ -80,7 +80,7 @@ pub fn roll_file(data: &[u8]) {
 }
 
 fn backups() -> Vec<Seed> {
-    let genesis = known().chain.genesis.digest();
+    let genesis = fixture().chain.genesis.digest();
     let digit = |hash: &str| hash.chars().next().unwrap_or('0');
     let mut records: Vec<(String, String)> = Vec::new();
     for label in ["ada", "bob"] {
@@ -109,7 +109,7 @@ fn backups() -> Vec<Seed> {
 #[must_use]
 pub fn seeds() -> Vec<Seed> {
     let election = voting_core::ElectionId([1; 16]);
-    let hash = known().ballots[0].hash();
+    let hash = fixture().ballots[0].hash();
     let json = [
         r#"{"a":[1,2.5,-0,"x",null,true],"b":{}}"#.to_owned(),
         r#"{"a":1,"\u0061":2}"#.to_owned(),

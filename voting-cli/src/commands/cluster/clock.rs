@@ -78,7 +78,7 @@ fn clock(summary: &ClockSummary, epoch: &Epoch) -> Clock {
 
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     let Heartbeats { genesis, epoch, heartbeats, .. } = read_heartbeats(&args.network).await?;
-    let row = |listed: voting_cluster::deploy::Listed| Row {
+    let row = |listed: voting_cluster::deploy::DirectoryEntry| Row {
         name: listed.name,
         clock: listed.heartbeat.map(|heartbeat| clock(&heartbeat.clock, &epoch)),
     };

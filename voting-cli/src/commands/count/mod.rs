@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use serde_json::json;
 use voting_core::count::{Thresholds, Ties};
 use voting_core::election::{CountMethodId, MAX_SCORE};
-use voting_core::report::{Counted, Rules, Seed};
+use voting_core::report::{FileCount, Rules, Seed};
 
 use crate::ballots::{self, Columns};
 use crate::context::Context;
@@ -109,9 +109,9 @@ pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
         title: args.title,
         ..args.settings.on_paper(method, args.paper)
     };
-    let source = source.settled(&rules)?;
+    let source = source.resolve_doubts(&rules)?;
     source.file.notes.iter().for_each(|note| context.out.note(note.to_string()));
-    let counted = Counted::of(source, rules)?;
+    let counted = FileCount::of(source, rules)?;
     let report = match context.out.format() {
         Format::Table => clean(&counted.text()),
         Format::Json => counted.json()?,

@@ -214,7 +214,7 @@ fn days_left(_: &reqwest::Response) -> Option<i64> {
 
 async fn check_mail_server(settings: &SmtpSettings) -> Finding {
     let entered = match SmtpPostman::new(settings) {
-        Ok(postman) => postman.greet().await.map_err(|error| error.to_string()),
+        Ok(postman) => postman.check_connection().await.map_err(|error| error.to_string()),
         Err(error) => Err(error.to_string()),
     };
     match entered {

@@ -6,7 +6,7 @@ use voting_core::Digest;
 use voting_core::ballot::Selection;
 use voting_core::count::{Profile, Settings};
 use voting_core::election::{BallotForm, Contest};
-use voting_core::formats::ballots::{BallotFile, Ballots, Reading};
+use voting_core::formats::ballots::{BallotFile, Ballots, ReadOptions};
 use voting_core::formats::blt::BltBallot;
 use voting_core::ranking::{Ranking, Tier};
 use voting_core::report::{self, Rules};
@@ -43,7 +43,7 @@ pub(super) struct Source {
 impl Source {
     /// Reads a file, or its first `limit` ballots, to be counted by a method.
     pub(super) fn read(path: &Path, limit: Option<u64>, rules: &Rules, columns: &Columns, out: &Output) -> Result<Self> {
-        let reading = Reading { one_by_one: true, ..columns.reading(rules.method) };
+        let reading = ReadOptions { one_by_one: true, ..columns.reading(rules.method) };
         let mut read = ballots::read(path, &reading, out)?;
         read.file.notes.iter().for_each(|note| out.note(note.to_string()));
         if let Some(name) = read.file.doubts.first().and_then(|doubt| read.file.candidates.get(usize::from(doubt.option))) {
@@ -143,7 +143,7 @@ fn contest(file: &BallotFile, rules: &Rules) -> Result<Contest> {
             Ok(Contest { max_score: highest.max(1), ..contest })
         }
         Ballots::Rankings(_) if method.form() == BallotForm::Scores => Err(CliError::usage(
-            format!("{} holds rankings, which cannot be counted by {method}", file.taken_for()),
+            format!("{} holds rankings, which cannot be counted by {method}", file.describe_format()),
             "choose another --method",
         )),
         Ballots::Rankings(_) => Ok(contest),

@@ -188,7 +188,7 @@ mod tests {
         };
         assert_eq!((lists(&[contest]).len(), lists(&drawn).len() > 10), (1, true));
         assert_eq!(marks(&drawn, &["--choice", "3"]).unwrap().unwrap(), [Selection::Marks(vec![2])]);
-        let first = usize::from(drawn[0].shown_by(Lot { seed: Digest::ZERO, contest: 0 })[0]);
+        let first = usize::from(drawn[0].display_order(Lot { seed: Digest::ZERO, contest: 0 })[0]);
         let listed = format!("choose one of: {} {},", first + 1, drawn[0].options[first].name);
         assert!(marks(&drawn, &["--choice", "Eve"]).unwrap_err().next.starts_with(&listed));
     }

@@ -16,7 +16,7 @@ use voting_core::crypto::SigningKey;
 use voting_core::election::{Order, RevoteRule};
 use voting_core::entry::{Challenge, Entry};
 use voting_core::epoch::Genesis;
-use voting_core::receipt::Recorded;
+use voting_core::receipt::VerifiedReceipt;
 use voting_core::sealed::PreparedBallot;
 use voting_core::{BallotHash, Digest, ElectionId, Height, PartitionId, Timestamp};
 use voting_gateway::api::{AccessCodeModel, CertifiedKey, NewKey, ParsedElection, Session, SignedEntry};
@@ -225,7 +225,7 @@ const KEY_REPLACED: &str = "key_replaced";
 
 /// The action to take, given the stored ballots and the requested choices.
 enum Plan {
-    Recorded(Box<StoredBallot>, Recorded),
+    Recorded(Box<StoredBallot>, VerifiedReceipt),
     Resend(Box<StoredBallot>),
     Sign { selections: Vec<Selection>, sequence: u32 },
 }
@@ -436,7 +436,7 @@ impl Voting<'_> {
         })
     }
 
-    fn print_summary(&self, ballot: &SignedBallot, recorded: &Recorded, new: bool) -> Result<()> {
+    fn print_summary(&self, ballot: &SignedBallot, recorded: &VerifiedReceipt, new: bool) -> Result<()> {
         let answer = VoteSummary {
             election: self.election.id,
             title: self.election.model.title.clone(),

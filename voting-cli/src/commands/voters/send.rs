@@ -20,7 +20,7 @@ use voting_cluster::deploy::{MailingSettings, Overrides, read_key};
 use voting_core::crypto::{PublicKey, SigningKey};
 use voting_core::election::Phase;
 use voting_gateway::api::ParsedElection;
-use voting_gateway::mail::{Invitation, OwnWords, Post, PostError, Recipient};
+use voting_gateway::mail::{Invitation, CustomTemplate, Post, PostError, Recipient};
 use voting_gateway::proofs::proof;
 
 use super::credentials::{self, PUBLIC_FILE, PublicList, VOTERS_FILE, key_file, read_list};
@@ -380,9 +380,9 @@ fn read_recipients(args: &SendArgs, keys: &HashMap<String, (usize, PublicKey)>) 
     Ok(recipients)
 }
 
-fn read_words(path: &Path) -> Result<OwnWords> {
+fn read_words(path: &Path) -> Result<CustomTemplate> {
     let text = std::fs::read_to_string(path).map_err(|error| state::io_error("read", path, &error))?;
-    OwnWords::read(&text).map_err(|reason| {
+    CustomTemplate::read(&text).map_err(|reason| {
         let next = "write the subject on the first line, and the text with {link} below it";
         CliError::usage(format!("{}: {reason}", path.display()), next)
     })

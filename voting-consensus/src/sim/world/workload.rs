@@ -93,7 +93,7 @@ impl World {
         let time = self.time_of_pool(node);
         let here = &mut self.nodes[node];
         let (tip, now) = (here.finalized.elections.tip(here.finalized.hash), here.local_time(self.now));
-        here.pool.tell_time(time);
+        here.pool.set_time(time);
         drop(here.pool.admit(entry, &tip, now)); // no simulated client waits for refusals
     }
 
@@ -103,7 +103,7 @@ impl World {
         let here = &mut self.nodes[node];
         let (tip, now) = (here.finalized.elections.tip(here.finalized.hash), here.local_time(self.now));
         here.next_expiry_check = None;
-        here.pool.tell_time(time);
+        here.pool.set_time(time);
         drop(here.pool.expire(&tip, now));
     }
 

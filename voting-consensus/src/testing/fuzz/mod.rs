@@ -8,7 +8,7 @@ mod seeds;
 pub use seeds::seeds;
 use voting_core::ids::View;
 use voting_core::seams::JournalRecord;
-use voting_core::testing::fuzz::{Target, one_spelling};
+use voting_core::testing::fuzz::{Target, check_canonical};
 
 use crate::config::{EngineConfig, OBSERVER};
 use crate::engine::Engine;
@@ -24,13 +24,13 @@ pub const TARGETS: [Target; 3] = [
 
 /// Checks that a message is either rejected or canonically encoded.
 pub fn message(data: &[u8]) {
-    one_spelling::<Message>(data);
-    one_spelling::<ViewReport>(data);
+    check_canonical::<Message>(data);
+    check_canonical::<ViewReport>(data);
 }
 
 /// Checks that recovery rejects a malformed journal record, and that a well-formed one survives a round trip.
 pub fn journal(data: &[u8]) {
-    let written = one_spelling::<StoredRecord>(data);
+    let written = check_canonical::<StoredRecord>(data);
     let record = JournalRecord { view: View(u64::MAX), bytes: data.to_vec() };
     let (key, epoch) = host::authority(host::ME);
     let config = EngineConfig::new(host::CHAIN, epoch.clone(), host::ME, key.clone());

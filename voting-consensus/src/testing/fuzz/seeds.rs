@@ -7,7 +7,7 @@ use voting_core::epoch::LeaderPolicy;
 use voting_core::ids::{AuthorityIndex, BlockHash, Height, View};
 use voting_core::seams::JournalRecord;
 use voting_core::testing::TestChain;
-use voting_core::testing::fuzz::{Seed, known};
+use voting_core::testing::fuzz::{Seed, fixture};
 
 use super::host::{CHAIN, Host, certificate, key, vote};
 use super::script::{Player, play};
@@ -56,7 +56,7 @@ fn scripts() -> Vec<Seed> {
 
 /// Returns a block with entries from voting-core's test chain.
 fn block() -> (Block, FinalizedBlock) {
-    let chain: &TestChain = &known().chain;
+    let chain: &TestChain = &fixture().chain;
     let finalized = chain.blocks.iter().find(|finalized| finalized.block.entries.len() > 1).unwrap_or(&chain.blocks[0]);
     (finalized.block.clone(), finalized.clone())
 }
@@ -75,7 +75,7 @@ fn messages() -> Vec<Seed> {
         parent_header: header,
         block: block.clone(),
     };
-    let with_tail = known().chain.blocks.iter().find(|finalized| !finalized.tail.is_empty()).cloned();
+    let with_tail = fixture().chain.blocks.iter().find(|finalized| !finalized.tail.is_empty()).cloned();
     let messages = [
         ("proposal", Message::Proposal(Box::new(proposal))),
         ("vote", Message::Vote(vote(3, Statement::Finalize { view, block: hash }))),

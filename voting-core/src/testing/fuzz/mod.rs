@@ -26,14 +26,14 @@ use crate::entry::{Certification, Challenge, Entry, KeyReplacement, OfficerAct, 
 use crate::epoch::change::{EpochChange, Epochs, Handover};
 use crate::epoch::{Epoch, Genesis, LeaderPolicy, QuorumRule};
 use crate::evidence::Accusation;
-use crate::formats::ballots::{self, Ballots, Reading};
+use crate::formats::ballots::{self, Ballots, ReadOptions};
 use crate::formats::blt::Blt;
 use crate::formats::rankings_csv::{RankingsCsv, ScoresCsv};
 use crate::formats::table::Table;
 use crate::ids::{BallotCode, BallotHash, BlockHash, ChainId, Digest, ElectionId, EntryHash, PartitionId, Pseudonym};
 use crate::preference::PreferLeader;
 use crate::receipt::{ElectionProof, Receipt};
-use crate::report::{Counted, Rules, Source};
+use crate::report::{FileCount, Rules, Source};
 use crate::sealed::ceremony::{CeremonyRecord, SignedMessage};
 use crate::sealed::{BallotOpening, PartialDecryption};
 use crate::state::{BlockContext, LedgerState};
@@ -298,7 +298,7 @@ pub fn csv(data: &[u8]) {
 /// Fuzzes reading and counting ballot files of any format, with several methods.
 pub fn ballots(data: &[u8]) {
     for method in [CountMethodId::InstantRunoff, CountMethodId::Approval, CountMethodId::Score] {
-        let reading = Reading { method: Some(method), ..Reading::default() };
+        let reading = ReadOptions { method: Some(method), ..ReadOptions::default() };
         let file = match ballots::read(&mut Cursor::new(data), &reading) {
             Ok(file) => file,
             Err(error) => {
@@ -311,7 +311,7 @@ pub fn ballots(data: &[u8]) {
             Ballots::Rankings(ballots) => assert!(ballots.iter().all(|ballot| ballot.ranking.options().all(named))),
             Ballots::Scores(ballots) => assert!(ballots.iter().flat_map(|ballot| &ballot.scores).all(|(place, _)| named(*place))),
         }
-        if let Ok(counted) = Counted::of(Source { name: "ballots".to_owned(), digest: Digest::ZERO, file }, Rules::of(method)) {
+        if let Ok(counted) = FileCount::of(Source { name: "ballots".to_owned(), digest: Digest::ZERO, file }, Rules::of(method)) {
             assert!(!counted.text().is_empty());
         }
     }
