@@ -4,7 +4,7 @@ use voting_core::count::{QuorumOf, Roll, Settings, Ties, Unranked, Verdict, asks
 use voting_core::election::{BallotForm, Contest, Majority};
 use voting_core::tally::Decision;
 
-use crate::output::plural;
+use crate::output::pluralize;
 
 /// A contest with its vote totals, from a server or a bundle.
 #[derive(Debug)]
@@ -34,7 +34,7 @@ impl ContestSummary<'_> {
     /// Describes the turnout. The weight is stated separately if it differs from the number of ballots.
     fn turnout(&self) -> String {
         let Self { ballots, weight, blank, .. } = self;
-        let ballots_cast = plural(*ballots, "ballot", "ballots");
+        let ballots_cast = pluralize(*ballots, "ballot", "ballots");
         match (weight == ballots, blank) {
             (true, 0) => ballots_cast,
             (true, blank) => format!("{ballots_cast}, {blank} of them blank"),
@@ -69,8 +69,8 @@ impl ContestSummary<'_> {
         let reached = reached(cast >= quorum);
         Some(match self.rules.thresholds.quorum_of() {
             QuorumOf::Voters => {
-                let voters = plural(self.roll.voters, "voter", "voters");
-                let have_voted = plural(cast, "has voted", "have voted");
+                let voters = pluralize(self.roll.voters, "voter", "voters");
+                let have_voted = pluralize(cast, "has voted", "have voted");
                 format!("quorum {reached}: {percent} % of {voters} are {quorum}, and {have_voted}")
             }
             QuorumOf::Weight => {

@@ -1,5 +1,6 @@
 //! Redis and gateway settings for the local networks of `voting dev` and `voting bench`.
 
+use voting_cluster::deploy::defaults;
 use voting_cluster::embedded::Embedded;
 use voting_cluster::local::{RedisServers, redis_server};
 use voting_cluster::redis::{Namespace, RedisConfig, RedisConfigError};
@@ -12,7 +13,7 @@ use crate::standalone;
 use crate::version::COMMIT;
 
 /// The limit is high because all local clients, including imports, share one address.
-const MAX_CONNECTIONS: usize = 4_096;
+const MAX_CONNECTIONS: usize = defaults::SERVER_CONNECTIONS;
 
 /// Resolves `--redis`. For `auto`, also returns the started servers, which stop when dropped.
 pub(crate) async fn prepare_redis(given: &[String], context: &Context) -> Result<(Option<RedisServers>, Option<RedisConfig>)> {
@@ -20,7 +21,7 @@ pub(crate) async fn prepare_redis(given: &[String], context: &Context) -> Result
         return Ok((None, None));
     }
     let wrong = |error: RedisConfigError| CliError::usage(error, "write --redis auto, or --redis redis://HOST:PORT");
-    let namespace = Namespace::new("voting").map_err(wrong)?;
+    let namespace = Namespace::new(defaults::REDIS_NAMESPACE).map_err(wrong)?;
     if given != ["auto"] {
         return RedisConfig::new(given, namespace).map(|config| (None, Some(config))).map_err(wrong);
     }

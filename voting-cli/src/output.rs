@@ -16,7 +16,7 @@ use crate::exit::{CliError, Exit, Result};
 use crate::local_time::localize_times;
 
 pub(crate) use voting_core::report::fields;
-pub(crate) use voting_core::text::{pluralize as plural, sanitize as clean};
+pub(crate) use voting_core::text::{pluralize, sanitize};
 
 /// A terminal that reports fewer columns has an unknown size. Tables are not wrapped for it.
 const MIN_TABLE_WIDTH: u16 = 40;
@@ -54,7 +54,7 @@ impl Output {
     /// Prints the command's result: `value` as JSON, or the text from `human`.
     pub(crate) fn result(&self, value: &impl Serialize, human: impl FnOnce() -> String) -> Result<()> {
         let text = match self.format {
-            Format::Table | Format::Html | Format::Rctab => clean(&human()),
+            Format::Table | Format::Html | Format::Rctab => sanitize(&human()),
             Format::Json => serde_json::to_string_pretty(value)
                 .map_err(|error| CliError::failure(format!("the result cannot be written as JSON: {error}"), "report this"))?,
         };
@@ -65,7 +65,7 @@ impl Output {
     /// Prints one of several results. JSON takes a single line.
     pub(crate) fn line(&self, value: &impl Serialize, human: impl FnOnce() -> String) -> Result<()> {
         let text = match self.format {
-            Format::Table | Format::Html | Format::Rctab => clean(&human()),
+            Format::Table | Format::Html | Format::Rctab => sanitize(&human()),
             Format::Json => serde_json::to_string(value)
                 .map_err(|error| CliError::failure(format!("the result cannot be written as JSON: {error}"), "report this"))?,
         };
@@ -89,20 +89,20 @@ impl Output {
     /// Prints a progress message, unless `--quiet` is given.
     pub(crate) fn note(&self, text: impl AsRef<str>) {
         if !self.quiet {
-            write_stderr(&clean(text.as_ref()));
+            write_stderr(&sanitize(text.as_ref()));
         }
     }
 
     /// Prints a message only with `-v`.
     pub(crate) fn detail(&self, text: impl AsRef<str>) {
         if self.verbose > 0 {
-            write_stderr(&clean(text.as_ref()));
+            write_stderr(&sanitize(text.as_ref()));
         }
     }
 
     /// Prints a warning, even with `--quiet`.
     pub(crate) fn warn(&self, text: impl AsRef<str>) {
-        write_stderr(&format!("warning: {}", clean(text.as_ref())));
+        write_stderr(&format!("warning: {}", sanitize(text.as_ref())));
     }
 
     /// Prints the error that ended the command.
@@ -112,7 +112,7 @@ impl Output {
                 // A user at a terminal needs the times in a refusal in local time. A log keeps UTC.
                 let by_wall_clock = error.exit == Exit::Refused && io::stderr().is_terminal();
                 let what = if by_wall_clock { localize_times(&error.what) } else { error.what.clone() };
-                write_stderr(&format!("error: {}\n next: {}", clean(&what), clean(&error.next)));
+                write_stderr(&format!("error: {}\n next: {}", sanitize(&what), sanitize(&error.next)));
             }
             Format::Json => write_stderr(&error.to_json().to_string()),
         }
@@ -142,7 +142,7 @@ impl Output {
     /// Prompts for a line and returns it in lower case.
     pub(crate) fn ask(&self, question: &str) -> Option<String> {
         let mut stderr = io::stderr();
-        write!(stderr, "{}", clean(question)).and_then(|()| stderr.flush()).ok()?;
+        write!(stderr, "{}", sanitize(question)).and_then(|()| stderr.flush()).ok()?;
         let mut answer = String::new();
         io::stdin().read_line(&mut answer).ok()?;
         Some(answer.trim().to_lowercase())
@@ -162,7 +162,7 @@ pub(crate) fn table<const N: usize>(headings: [&str; N], rows: impl IntoIterator
             *number &=
                 cell.starts_with(|c: char| c.is_ascii_digit()) && cell.chars().all(|c| c.is_ascii_digit() || " .%".contains(c));
         }
-        table.add_row(row.map(|cell| clean(&cell)));
+        table.add_row(row.map(|cell| sanitize(&cell)));
     }
     for (column, _) in table.column_iter_mut().zip(numbers).filter(|(_, number)| *number) {
         column.set_cell_alignment(CellAlignment::Right);
@@ -193,7 +193,7 @@ mod tests {
 
     #[test]
     fn terminals_are_not_told_what_to_do_by_servers() {
-        assert_eq!(clean("Ada\u{1b}[2K\r\u{202e}Bob\nEve"), "Ada\u{fffd}[2K\u{fffd}\u{fffd}Bob\nEve");
+        assert_eq!(sanitize("Ada\u{1b}[2K\r\u{202e}Bob\nEve"), "Ada\u{fffd}[2K\u{fffd}\u{fffd}Bob\nEve");
         let table = table(["name"], [["\u{7}Ada".to_owned()]]);
         assert!(table.contains("\u{fffd}Ada") && !table.contains('\u{7}'));
     }

@@ -134,7 +134,12 @@ impl ProofVerifier {
     }
 
     /// Verifies a ballot's receipt.
-    pub(crate) async fn verify(&self, client: &Client, receipt: &Receipt, ballot: &SignedBallot) -> Result<VerifiedReceipt, String> {
+    pub(crate) async fn verify(
+        &self,
+        client: &Client,
+        receipt: &Receipt,
+        ballot: &SignedBallot,
+    ) -> Result<VerifiedReceipt, String> {
         self.verify_with_refresh(client, |epochs| receipt.verify(epochs, Some(ballot))).await
     }
 

@@ -18,7 +18,7 @@ use voting_core::entry::VerifiedEntry;
 use voting_core::epoch::Epoch;
 use voting_core::ids::{BallotCode, BallotHash, ElectionId, EntryHash, Height};
 use voting_core::seams::LedgerHead;
-use voting_core::state::{Applied, LedgerState, Position};
+use voting_core::state::{EntryEffect, LedgerState, Position};
 
 use crate::boards::Boards;
 
@@ -35,7 +35,7 @@ pub struct Committed {
     /// Its entries, decoded.
     pub entries: Arc<[Arc<VerifiedEntry>]>,
     /// The effect of each entry.
-    pub applied: Arc<[Applied]>,
+    pub applied: Arc<[EntryEffect]>,
     /// The state after the block.
     pub state: LedgerState,
 }

@@ -13,7 +13,7 @@ use voting_cluster::testing::RedisServers;
 use voting_cluster::transport::RedisTransport;
 use voting_core::block::EntryBytes;
 use voting_core::ids::PartitionId;
-use voting_core::seams::{BallotQueue, LockManager, NodeName, Store, StoreError, Submitted, Transport};
+use voting_core::seams::{BallotQueue, LockManager, NodeName, Store, StoreError, SubmitOutcome, Transport};
 use voting_core::testing::conformance::lock::LockBuilder;
 use voting_core::testing::conformance::queue::QueueBuilder;
 use voting_core::testing::conformance::store::StoreBuilder;
@@ -159,7 +159,7 @@ async fn entries_whose_delivery_is_lost_on_the_way_are_delivered_by_the_same_cal
         assert_eq!(queue.take("a consumer", 10, Duration::ZERO).await, Ok(Vec::new()));
         let entries: Vec<_> = (0..3).map(|n| EntryBytes::new(vec![attempt, n])).collect();
         for entry in &entries {
-            assert_eq!(queue.submit(entry.clone()).await, Ok(Submitted::Queued));
+            assert_eq!(queue.submit(entry.clone()).await, Ok(SubmitOutcome::Queued));
         }
         redis.servers.ask::<()>(SERVER, cmd("CONFIG").arg("RESETSTAT"));
         let (mut sleeper, mut cutter) = (Wire::to(&redis.servers, SERVER), Wire::to(&redis.servers, SERVER));

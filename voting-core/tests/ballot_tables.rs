@@ -257,7 +257,7 @@ fn workbooks_are_tables_too() {
         &[Value::Text("Bob"), Value::Text("Ada")],
         &[Value::Text("Ada")],
     ];
-    let notes_sheet: [&[Value<'_>]; 1] = [&[Value::Text("FileCount on Monday")]];
+    let notes_sheet: [&[Value<'_>]; 1] = [&[Value::Text("Counted on Monday")]];
     for bytes in [xlsx(&[&rows]), ods(&rows), xlsx(&[&notes_sheet, &rows])] {
         let file = read(&bytes, &by(InstantRunoff)).unwrap();
         assert_eq!((file.describe_format().as_str(), file.lines), ("workbook, a column per rank", 3));

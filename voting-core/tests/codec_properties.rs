@@ -30,7 +30,7 @@ use voting_core::preference::{PreferLeader, Preference};
 use voting_core::ranking::Ranking;
 use voting_core::receipt::Receipt;
 use voting_core::state::Position;
-use voting_core::tally::{ContestReport, BallotTotals, ElectionReport, OptionResult};
+use voting_core::tally::{BallotTotals, ContestReport, ElectionReport, OptionResult};
 use voting_core::time::Timestamp;
 
 // Strategies for all values, including invalid ones: the codec does not apply the ledger's rules.

@@ -15,7 +15,7 @@ use voting_core::epoch::Genesis;
 use voting_core::epoch::change::Epochs;
 use voting_core::ids::{EntryHash, PartitionId};
 use voting_core::receipt::Receipt;
-use voting_core::seams::{BallotQueue, QueueError, Submitted};
+use voting_core::seams::{BallotQueue, QueueError, SubmitOutcome};
 use voting_core::verify::{Options, verify};
 
 use crate::support;
@@ -282,8 +282,8 @@ struct Unsettled(Mutex<HashSet<EntryHash>>);
 
 #[async_trait]
 impl OnSubmit for Unsettled {
-    async fn submit(&self, queue: &dyn BallotQueue, entry: EntryBytes) -> Result<Submitted, QueueError> {
-        if self.0.lock().unwrap().insert(entry.hash()) { queue.submit(entry).await } else { Ok(Submitted::Present) }
+    async fn submit(&self, queue: &dyn BallotQueue, entry: EntryBytes) -> Result<SubmitOutcome, QueueError> {
+        if self.0.lock().unwrap().insert(entry.hash()) { queue.submit(entry).await } else { Ok(SubmitOutcome::Present) }
     }
 }
 

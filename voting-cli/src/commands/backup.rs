@@ -11,15 +11,16 @@ use voting_cluster::projection::HeadModel;
 use voting_cluster::redis::RedisBackends;
 use voting_cluster::store::RedbStore;
 use voting_core::Canonical as _;
+use voting_core::PartitionId;
 use voting_core::epoch::Genesis;
 use voting_core::ids::Height;
-use voting_core::seams::{Clock as _, KeyClass, Store, StoreError, StoreKey};
-use voting_gateway::backup::{self, Metadata, BackupError, Options, RestoreSummary, Summary};
+use voting_core::seams::{Clock as _, Store, StoreError};
+use voting_gateway::backup::{self, BackupError, Metadata, Options, RestoreSummary, Summary};
 
 use crate::consent::Consent;
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
-use crate::output::{fields, plural};
+use crate::output::{fields, pluralize};
 use crate::server::invalid_config;
 use crate::state;
 
@@ -144,7 +145,7 @@ fn show(file: &Path, summary: &Summary, context: &Context) -> Result<()> {
             ("made", summary.created_at.to_string()),
             ("height", height),
             ("accounts", summary.accounts.to_string()),
-            ("voters", format!("{} on {}", summary.voters, plural(summary.rolls, "roll", "rolls"))),
+            ("voters", format!("{} on {}", summary.voters, pluralize(summary.rolls, "roll", "rolls"))),
         ];
         rows.extend((summary.mailings > 0).then(|| ("mailings", summary.mailings.to_string())));
         rows.extend([("bytes", summary.bytes.to_string()), ("sha256", summary.sha256.clone())]);
@@ -191,7 +192,7 @@ async fn restore(args: Restore, context: &Context) -> Result<()> {
     if overwrite && !dry_run && consent.needs_prompt(&context.out) {
         let lost = target.restore(&file, Options { overwrite, dry_run: true }).await?.overwritten;
         if lost > 0 {
-            let differing = plural(lost, "account or voter is", "accounts and voters are");
+            let differing = pluralize(lost, "account or voter is", "accounts and voters are");
             let question = format!("{differing} not as in the backup; what they are now would be lost.\nOverwrite them?");
             consent.confirm(&context.out, &question, "nothing was written")?;
         }
@@ -266,8 +267,11 @@ impl NetworkStore {
 
     /// Returns the ledger's height from the read models, if they have it.
     async fn height(&self) -> std::result::Result<Option<Height>, StoreError> {
-        let found = self.store.get(&StoreKey::new("chain:0", KeyClass::Projection, "head")?).await?;
-        Ok(found.and_then(|found| serde_json::from_slice::<HeadModel>(&found.value).ok()).map(|head| head.height))
+        match HeadModel::read(self.store.as_ref(), PartitionId(0)).await {
+            // The height is only a note in the backup, so a damaged read model must not prevent one.
+            Err(StoreError::Damaged(_)) => Ok(None),
+            head => Ok(head?.map(|head| head.height)),
+        }
     }
 
     async fn close(&self) -> Result<()> {

@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use serde::Serialize;
+use voting_cluster::deploy::defaults;
 use voting_cluster::embedded::{Embedded, EmbeddedConfig};
 use voting_core::Canonical as _;
 use voting_core::board::VerifierKey;
@@ -35,7 +36,7 @@ Accounts of the demonstration: alice@example.com (alicepass), bob@example.com (b
 carol@example.com (carolpass), and the administrator admin@example.com (adminpass).")]
 pub(crate) struct Args {
     /// Port to listen on; 0 takes any free one
-    #[arg(long, default_value_t = 8000, value_name = "PORT")]
+    #[arg(long, default_value_t = defaults::PORT, value_name = "PORT")]
     port: u16,
     /// Address to listen on; by default only this machine can connect
     #[arg(long, default_value = "127.0.0.1", value_name = "ADDRESS")]

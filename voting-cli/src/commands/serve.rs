@@ -4,6 +4,7 @@ use std::net::SocketAddr;
 use std::path::PathBuf;
 
 use serde::Serialize;
+use voting_cluster::deploy::defaults;
 use voting_cluster::deploy::{NewServer, Overrides, PlanError, ServeSettings, TrusteesSettings};
 use voting_cluster::embedded::{Embedded, EmbeddedConfig};
 use voting_core::Canonical as _;
@@ -62,7 +63,7 @@ struct StartupInfo {
 }
 
 /// The default listen address. A reverse proxy on the same machine forwards to it.
-const DEFAULT_LISTEN: SocketAddr = SocketAddr::new(std::net::IpAddr::V4(std::net::Ipv4Addr::LOCALHOST), 8000);
+const DEFAULT_LISTEN: SocketAddr = SocketAddr::new(std::net::IpAddr::V4(std::net::Ipv4Addr::LOCALHOST), defaults::PORT);
 
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     match (args.init.clone(), args.config.clone()) {

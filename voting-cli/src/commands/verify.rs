@@ -17,7 +17,7 @@ use crate::bundle::{BUFFER_BYTES, verify};
 use crate::context::Context;
 use crate::decision::ContestSummary;
 use crate::exit::{CliError, Result};
-use crate::output::{clean, fields, plural, table};
+use crate::output::{fields, pluralize, sanitize, table};
 use crate::pinned;
 use crate::state::{self, ServerDir};
 use crate::wallet::{StoredBallot, Wallet, invalid_receipt};
@@ -193,12 +193,12 @@ fn describe_summary(summary: &Summary, election: Option<&ElectionState>) -> Stri
         .map(|authority| [authority.name.clone(), authority.fingerprint.clone(), authority.signatures.to_string()]);
     text.push_str(&format!("\n{}\n", table(["authority", "fingerprint of its key", "signatures"], rows)));
     for RollExtension { voters, reason, timestamp, .. } in &summary.roll_extensions {
-        let voters = plural(*voters, "voter was", "voters were");
-        text.push_str(&format!("\n{voters} added after the election was published, at {timestamp}: {}\n", clean(reason)));
+        let voters = pluralize(*voters, "voter was", "voters were");
+        text.push_str(&format!("\n{voters} added after the election was published, at {timestamp}: {}\n", sanitize(reason)));
     }
     for Withdrawal { contest, option, reason, timestamp, .. } in &summary.withdrawals {
         let name = election.and_then(|election| election.definition().option_name(*contest, *option)).unwrap_or("?");
-        text.push_str(&format!("\n{} was left out of the count at {timestamp}: {}\n", clean(name), clean(reason)));
+        text.push_str(&format!("\n{} was left out of the count at {timestamp}: {}\n", sanitize(name), sanitize(reason)));
     }
     if let Some(reason) = &summary.cancel_reason {
         text.push_str(&format!("\nThe election was cancelled: {reason}\n"));

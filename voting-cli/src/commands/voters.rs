@@ -22,7 +22,7 @@ use crate::context::Context;
 use crate::election::fetch;
 use crate::exit::{CliError, Result};
 use crate::naming::resolve;
-use crate::output::{fields, plural};
+use crate::output::{fields, pluralize};
 use crate::state;
 
 /// The most that a gateway accepts. It also guards against endless input.
@@ -110,7 +110,7 @@ async fn freeze(client: &Client, args: &FreezeArgs, context: &Context) -> Result
     let id = resolve(client, &args.election).await?;
     if args.consent.needs_prompt(&context.out) {
         let Election { title, certified, .. } = fetch(client, id).await?.model;
-        let certified = plural(certified, "voter has a certified key", "voters have a certified key");
+        let certified = pluralize(certified, "voter has a certified key", "voters have a certified key");
         let question = format!(
             "In `{title}`, {certified}. Once the roll is frozen, nobody else can ever vote in it.\nFreeze it at {}?",
             client.address()
@@ -142,7 +142,7 @@ async fn register(args: &RegisterArgs, context: &Context) -> Result<()> {
     }
     bar.finish_and_clear();
     context.out.result(&json!({ "election": id, "added": added, "roll_size": total }), || {
-        fields(&[("added", plural(added, "voter", "voters")), ("on the roll", plural(total, "voter", "voters"))])
+        fields(&[("added", pluralize(added, "voter", "voters")), ("on the roll", pluralize(total, "voter", "voters"))])
     })
 }
 
@@ -159,7 +159,7 @@ async fn import(args: ImportArgs, context: &Context) -> Result<()> {
 /// Prints the outcome of an upload.
 fn print_added(response: &VotersAdded, context: &Context) -> Result<()> {
     context.out.result(response, || {
-        let voters = |number| plural(number, "voter", "voters");
+        let voters = |number| pluralize(number, "voter", "voters");
         let mut rows = vec![("added", voters(response.added)), ("already there", voters(response.already))];
         rows.extend(response.corrected.filter(|corrected| *corrected > 0).map(|corrected| ("corrected", voters(corrected))));
         rows.push(("on the roll", voters(response.total)));

@@ -20,8 +20,12 @@ pub use summary::{ClockSummary, MAX_OUTLIERS_NAMED};
 pub use synced::SyncedClock;
 pub use system::{ASSUMED_ERROR, SystemClock};
 pub use voting_consensus::clock::{
-    ClockAlarm, ClockConfig, ClockConfigError, ClockReport, ClockState, NothingAgreed, SourceReport, Standing,
+    ClockAlarm, ClockConfig, ClockConfigError, ClockReport, ClockState, NothingAgreed, SourceReport, SourceStatus,
 };
 
 /// How often a node sends due time requests and evaluates the responses.
 pub(crate) const TICK: std::time::Duration = std::time::Duration::from_millis(250);
+
+/// The former name of [`SourceStatus`].
+#[deprecated(note = "renamed to `SourceStatus`")]
+pub use SourceStatus as Standing;

@@ -2,7 +2,7 @@
 
 use borsh::{BorshDeserialize, BorshSerialize};
 use serde::{Deserialize, Serialize};
-use voting_consensus::clock::{ClockReport, ClockState, Standing};
+use voting_consensus::clock::{ClockReport, ClockState, SourceStatus};
 use voting_core::ids::AuthorityIndex;
 
 /// The maximum number of outliers in a heartbeat: more than a network of thirty tolerates.
@@ -44,7 +44,7 @@ impl From<&ClockReport> for ClockSummary {
     fn from(report: &ClockReport) -> Self {
         let index_of = |name: &String| report.sources.iter().position(|source| source.name == *name);
         let index = |at: usize| AuthorityIndex(u16::try_from(at).unwrap_or(u16::MAX));
-        let outliers = report.sources.iter().enumerate().filter(|(_, source)| source.standing == Standing::Outlier);
+        let outliers = report.sources.iter().enumerate().filter(|(_, source)| source.standing == SourceStatus::Outlier);
         Self {
             state: report.state,
             master: report.master.as_ref().and_then(index_of).map(index),

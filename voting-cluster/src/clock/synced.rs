@@ -7,7 +7,7 @@ use parking_lot::Mutex;
 use tokio::sync::watch;
 use tracing::{info, warn};
 use voting_consensus::clock::{
-    Answer, ClockAlarm, ClockConfig, ClockReport, ClockState, ClockSync, NothingAgreed, Reading, ClockMembers, Unasked,
+    Answer, AnswerError, ClockAlarm, ClockConfig, ClockMembers, ClockReport, ClockState, ClockSync, NothingAgreed, Reading,
 };
 use voting_core::epoch::Epoch;
 use voting_core::ids::AuthorityIndex;
@@ -91,7 +91,7 @@ impl SyncedClock {
         number: u64,
         answer: &Answer,
         received_at: Duration,
-    ) -> Result<(), Unasked> {
+    ) -> Result<(), AnswerError> {
         let result = self.sync.lock().hear(authority, number, answer, received_at);
         self.publish_state();
         result

@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use voting_core::entry::VerifiedEntry;
 use voting_core::ids::{BlockHash, EntryHash};
-use voting_core::state::Applied;
+use voting_core::state::EntryEffect;
 
 use crate::mempool::Tip;
 
@@ -16,7 +16,7 @@ use crate::mempool::Tip;
 #[derive(Debug, Clone)]
 pub(super) struct Candidate {
     pub(super) entries: Arc<[Arc<VerifiedEntry>]>,
-    pub(super) applied: Arc<[Applied]>,
+    pub(super) applied: Arc<[EntryEffect]>,
     pub(super) tip: Tip,
 }
 

@@ -15,7 +15,7 @@ use tokio::time::{Instant, timeout_at};
 use voting_core::block::EntryBytes;
 use voting_core::ids::EntryHash;
 use voting_core::seams::queue::MAX_DELIVERIES;
-use voting_core::seams::{BallotQueue, Clock, Delivery, QueueDepth, QueueError, Submitted};
+use voting_core::seams::{BallotQueue, Clock, Delivery, QueueDepth, QueueError, SubmitOutcome};
 
 /// A full queue empties at the pace of blocks: about one per second.
 const RETRY_AFTER: Duration = Duration::from_secs(1);
@@ -101,11 +101,11 @@ impl MemoryQueue {
 
 #[async_trait]
 impl BallotQueue for MemoryQueue {
-    async fn submit(&self, entry: EntryBytes) -> Result<Submitted, QueueError> {
+    async fn submit(&self, entry: EntryBytes) -> Result<SubmitOutcome, QueueError> {
         let hash = entry.hash();
         let mut inner = self.inner.lock();
         if inner.items.contains_key(&hash) {
-            return Ok(Submitted::Present);
+            return Ok(SubmitOutcome::Present);
         }
         if inner.items.len() >= self.capacity {
             return Err(QueueError::Full { capacity: self.capacity, retry_after: RETRY_AFTER });
@@ -115,7 +115,7 @@ impl BallotQueue for MemoryQueue {
         inner.waiting.insert(number, hash);
         drop(inner);
         self.arrived.notify_one();
-        Ok(Submitted::Queued)
+        Ok(SubmitOutcome::Queued)
     }
 
     async fn take(&self, _consumer: &str, max: usize, wait: Duration) -> Result<Vec<Delivery>, QueueError> {

@@ -28,7 +28,7 @@ use tokio::time::{Instant, timeout_at};
 use voting_core::block::EntryBytes;
 use voting_core::ids::{EntryHash, PartitionId};
 use voting_core::seams::queue::MAX_DELIVERIES;
-use voting_core::seams::{BallotQueue, Delivery, QueueDepth, QueueError, Submitted};
+use voting_core::seams::{BallotQueue, Delivery, QueueDepth, QueueError, SubmitOutcome};
 
 use crate::redis::{Redis, RedisError, Script, Subscriber, Subscription, convert, random_number};
 
@@ -376,7 +376,7 @@ impl From<RedisError> for QueueError {
 
 #[async_trait]
 impl BallotQueue for RedisQueue {
-    async fn submit(&self, entry: EntryBytes) -> Result<Submitted, QueueError> {
+    async fn submit(&self, entry: EntryBytes) -> Result<SubmitOutcome, QueueError> {
         let hash = entry.hash();
         let bucket = &self.shared.buckets[self.bucket_of(&hash)];
         let keys = [&bucket.stream, &bucket.known, &bucket.channel];
@@ -388,8 +388,8 @@ impl BallotQueue for RedisQueue {
             result => convert::<String>(result?)?,
         };
         match answer.as_str() {
-            "queued" => Ok(Submitted::Queued),
-            "present" => Ok(Submitted::Present),
+            "queued" => Ok(SubmitOutcome::Queued),
+            "present" => Ok(SubmitOutcome::Present),
             "full" => Err(QueueError::Full { capacity: self.layout.capacity, retry_after: RETRY_AFTER }),
             other => Err(QueueError::Unavailable(format!("Redis answered `{other}`"))),
         }

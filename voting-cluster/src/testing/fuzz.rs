@@ -9,7 +9,7 @@ use voting_core::crypto::Signature;
 use voting_core::ids::{AuthorityIndex, BlockHash, ElectionId, EntryHash, Height, View};
 use voting_core::seams::MessageKind;
 use voting_core::testing::chain::authority_key;
-use voting_core::testing::fuzz::{Seed, Target, fixture, check_canonical};
+use voting_core::testing::fuzz::{Seed, Target, check_canonical, fixture};
 
 use crate::clock::{ClockAnswer, ClockMessage, ClockState, ClockSummary, SignedClockAnswer};
 use crate::follow::{Blocks, Follow, RefusedEntries, RefusedEntry};

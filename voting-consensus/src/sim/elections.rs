@@ -21,7 +21,7 @@ use voting_core::ids::{AuthorityIndex, BlockHash, Digest, ElectionId, View};
 use voting_core::mempool::Tip;
 use voting_core::preference::PreferLeader;
 use voting_core::sealed::ceremony::Dealer;
-use voting_core::state::{BlockDraft, ElectionState, LedgerState, BlockContext, Refusal};
+use voting_core::state::{BlockContext, BlockDraft, ElectionState, LedgerState, Refusal};
 use voting_core::testing::chain::{authority_key, pseudonym};
 use voting_core::testing::sealed::{SealedChain, trustee_key, trustees};
 use voting_core::testing::{Draws, TestChain, ballot, definition, key};

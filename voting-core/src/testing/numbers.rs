@@ -43,7 +43,7 @@ impl Numbers {
     pub fn contest(&mut self, method: CountMethodId) -> Contest {
         let plain = Contest::new(method.as_str(), method, ["a", "b", "c", "d", "e"]);
         let withdrawn = if self.below(3) == 0 { vec![1, 3] } else { vec![] };
-        let seats = if method == CountMethodId::InstantRunoff { 1 } else { 1 + self.below(3) as u16 };
+        let seats = if method.fills_one_seat() { 1 } else { 1 + self.below(3) as u16 };
         Contest { seats, withdrawn, ..plain }
     }
 

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::io;
+use std::panic::RefUnwindSafe;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 use parking_lot::Mutex;
@@ -19,6 +20,9 @@ pub struct MemoryScratch {
     room: AtomicUsize,
     tables: Mutex<Tables>,
 }
+
+// Callers may use it across `catch_unwind`, which `parking_lot` locks alone would forbid.
+impl RefUnwindSafe for MemoryScratch {}
 
 impl MemoryScratch {
     /// Creates an unlimited disk with this batch size.

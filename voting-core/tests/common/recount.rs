@@ -7,7 +7,7 @@ use voting_core::ballot::Selection;
 use voting_core::count::Amount;
 use voting_core::election::{Contest, ElectionDefinition};
 use voting_core::ids::Digest;
-use voting_core::tally::{ContestReport, BallotTotals, ElectionReport, OptionResult};
+use voting_core::tally::{BallotTotals, ContestReport, ElectionReport, OptionResult};
 
 /// The selections of one ballot with its weight.
 pub(crate) type Counted = (Vec<Selection>, u64);

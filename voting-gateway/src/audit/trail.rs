@@ -3,6 +3,7 @@
 use std::fmt;
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, BufRead as _, BufReader, Read as _, Seek as _, SeekFrom, Write as _};
+use std::panic::{RefUnwindSafe, UnwindSafe};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -59,6 +60,10 @@ pub(crate) struct Page {
 /// The log of this gateway. Cheap to clone.
 #[derive(Clone)]
 pub struct Trail(Arc<Mutex<Inner>>);
+
+// Callers may use it across `catch_unwind`, which `parking_lot` locks alone would forbid.
+impl UnwindSafe for Trail {}
+impl RefUnwindSafe for Trail {}
 
 struct Inner {
     key: SigningKey,

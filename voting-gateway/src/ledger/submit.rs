@@ -13,7 +13,7 @@ use voting_core::entry::{
 };
 use voting_core::ids::{BallotHash, BlockHash, ElectionId};
 use voting_core::sealed::ceremony::CeremonyRefusal;
-use voting_core::seams::Submitted;
+use voting_core::seams::SubmitOutcome;
 use voting_core::state::{ElectionState, Refusal};
 
 use crate::codes::Code;
@@ -83,7 +83,7 @@ impl GatewayState {
             return Ok(known);
         }
         // The entry was just refused, but the queue still lists it. No authority will process it again.
-        if self.backend.queue.submit(bytes).await? == Submitted::Present && matches!(known, EntryStatus::Refused { .. }) {
+        if self.backend.queue.submit(bytes).await? == SubmitOutcome::Present && matches!(known, EntryStatus::Refused { .. }) {
             return Ok(known);
         }
         replica.note_pending(hash);

@@ -13,7 +13,7 @@ use voting_core::election::Phase;
 use voting_core::entry::{Act, Entry};
 use voting_core::ids::{BallotHash, Height, Pseudonym};
 use voting_core::seams::Ledger;
-use voting_core::state::{Applied, ElectionState, LedgerState, Position};
+use voting_core::state::{ElectionState, EntryEffect, LedgerState, Position};
 use voting_core::time::Timestamp;
 
 use super::channel::{Aspect, Channel};
@@ -301,8 +301,8 @@ impl Hub {
         }
     }
 
-    fn ballot(&mut self, election: &Arc<ElectionState>, applied: &Applied, position: Position, at: Timestamp) {
-        let Applied::Cast { voter, ballot, .. } = applied else { return };
+    fn ballot(&mut self, election: &Arc<ElectionState>, applied: &EntryEffect, position: Position, at: Timestamp) {
+        let EntryEffect::Cast { voter, ballot, .. } = applied else { return };
         self.touch(election, position);
         if let Some(topic) = self.topics.get_mut(&Channel::Election(election.id(), Aspect::Board)) {
             topic.pending.ballots.push((position, BallotEvent::new(position, at, *ballot)));

@@ -99,7 +99,7 @@ impl Server {
         if self.proxies.sends_proxy_header(remote.ip()) {
             let header = tokio::time::timeout(self.header_timeout, proxies::read_proxy_header(&mut stream)).await;
             let Ok(Ok((caller, rest))) = header else {
-                return debug!(%remote, ?header, "a proxy did not say whose connection this is");
+                return debug!(%remote, introduced = ?header, "a proxy did not say whose connection this is");
             };
             read = rest;
             if let Some(caller) = caller {

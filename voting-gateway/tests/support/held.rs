@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex};
 use async_trait::async_trait;
 use tokio::sync::Notify;
 use voting_core::block::EntryBytes;
-use voting_core::seams::{BallotQueue, QueueError, Submitted};
+use voting_core::seams::{BallotQueue, QueueError, SubmitOutcome};
 
 use super::intercepted::{Intercepted, OnSubmit};
 
@@ -53,7 +53,7 @@ impl Held {
 
 #[async_trait]
 impl OnSubmit for GateBefore {
-    async fn submit(&self, queue: &dyn BallotQueue, entry: EntryBytes) -> Result<Submitted, QueueError> {
+    async fn submit(&self, queue: &dyn BallotQueue, entry: EntryBytes) -> Result<SubmitOutcome, QueueError> {
         let gate = Arc::clone(&self.0.lock().unwrap());
         gate.pass().await;
         queue.submit(entry).await

@@ -6,12 +6,12 @@ use std::time::Duration;
 use async_trait::async_trait;
 use voting_core::block::EntryBytes;
 use voting_core::ids::EntryHash;
-use voting_core::seams::{BallotQueue, Delivery, QueueDepth, QueueError, Submitted};
+use voting_core::seams::{BallotQueue, Delivery, QueueDepth, QueueError, SubmitOutcome};
 
 /// The hook that handles a submitted entry.
 #[async_trait]
 pub(crate) trait OnSubmit: Send + Sync + 'static {
-    async fn submit(&self, queue: &dyn BallotQueue, entry: EntryBytes) -> Result<Submitted, QueueError>;
+    async fn submit(&self, queue: &dyn BallotQueue, entry: EntryBytes) -> Result<SubmitOutcome, QueueError>;
 }
 
 pub(crate) struct Intercepted<T> {
@@ -21,7 +21,7 @@ pub(crate) struct Intercepted<T> {
 
 #[async_trait]
 impl<T: OnSubmit> BallotQueue for Intercepted<T> {
-    async fn submit(&self, entry: EntryBytes) -> Result<Submitted, QueueError> {
+    async fn submit(&self, entry: EntryBytes) -> Result<SubmitOutcome, QueueError> {
         self.by.submit(self.queue.as_ref(), entry).await
     }
 

@@ -9,7 +9,7 @@ use voting_cluster::EntryStatus;
 use voting_cluster::boards::Boards;
 use voting_cluster::replica::Replica;
 use voting_core::block::EntryBytes;
-use voting_core::seams::{BallotQueue, QueueError, Submitted};
+use voting_core::seams::{BallotQueue, QueueError, SubmitOutcome};
 use voting_gateway::Backend;
 
 use super::PATIENCE;
@@ -65,7 +65,7 @@ struct RefusalForwarder(Arc<Lag>);
 
 #[async_trait]
 impl OnSubmit for RefusalForwarder {
-    async fn submit(&self, queue: &dyn BallotQueue, entry: EntryBytes) -> Result<Submitted, QueueError> {
+    async fn submit(&self, queue: &dyn BallotQueue, entry: EntryBytes) -> Result<SubmitOutcome, QueueError> {
         let (hash, lag) = (entry.hash(), Arc::clone(&self.0));
         let waiter = lag.ahead.watch(hash);
         // Two gateways may submit an identical act.

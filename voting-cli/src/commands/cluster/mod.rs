@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 
 use serde::Serialize;
 use voting_cluster::clock::{ClockState, SystemClock};
+use voting_cluster::deploy::defaults;
 use voting_cluster::deploy::{Messages, Newcomer, Plan, PlanError, RedisSettings, coordinator_of};
 use voting_cluster::membership::Heartbeat;
 use voting_cluster::redis::Topology;
@@ -66,13 +67,13 @@ struct Init {
     #[arg(long, default_value = "round-robin", value_name = "POLICY")]
     leader: LeaderPolicy,
     /// A Redis server; repeat the option for several servers of a cluster
-    #[arg(long = "redis", default_value = "redis://127.0.0.1:6379", value_name = "URL")]
+    #[arg(long = "redis", default_value = defaults::REDIS_SERVER, value_name = "URL")]
     redis: Vec<String>,
     /// Prefix for all Redis keys, so that several networks can share one Redis
-    #[arg(long, default_value = "voting", value_name = "WORD")]
+    #[arg(long, default_value = defaults::REDIS_NAMESPACE, value_name = "WORD")]
     namespace: String,
     /// Port of the first gateway; the others take the next ones
-    #[arg(long, default_value_t = 8000, value_name = "PORT")]
+    #[arg(long, default_value_t = defaults::PORT, value_name = "PORT")]
     port: u16,
     /// How messages travel: over direct links, or through Redis
     #[arg(long, value_enum, default_value_t = TransportChoice::Direct, value_name = "WAY")]

@@ -11,7 +11,7 @@ use crate::ballots::{self, Columns};
 use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::files;
-use crate::output::{Format, clean};
+use crate::output::{Format, sanitize};
 use crate::rules::{MajorityChoice, PaperArgs, QuorumOfChoice, SettingArgs, TiesChoice, methods};
 
 /// Count a file of ballots, by any method, without a server
@@ -113,7 +113,7 @@ pub(crate) fn run(args: Args, context: &Context) -> Result<()> {
     source.file.notes.iter().for_each(|note| context.out.note(note.to_string()));
     let counted = FileCount::of(source, rules)?;
     let report = match context.out.format() {
-        Format::Table => clean(&counted.text()),
+        Format::Table => sanitize(&counted.text()),
         Format::Json => counted.json()?,
         Format::Html => counted.page(),
         Format::Rctab => counted.rounds()?,

@@ -10,7 +10,7 @@ use crate::decision::ContestSummary;
 use crate::election::fetch;
 use crate::exit::Result;
 use crate::naming::resolve;
-use crate::output::{Format, clean, table};
+use crate::output::{Format, sanitize, table};
 
 pub(super) async fn run(client: &Client, context: &Context, which: &ElectionArg) -> Result<()> {
     let id = resolve(client, &which.election).await?;
@@ -39,7 +39,7 @@ fn result_text(result: &ElectionResult, rules: &[Contest]) -> String {
         text.push('\n');
     }
     for WithdrawalModel { name, reason, at, .. } in &result.withdrawals {
-        text.push_str(&format!("{} was left out of the count at {at}: {}\n", clean(name), clean(reason)));
+        text.push_str(&format!("{} was left out of the count at {at}: {}\n", sanitize(name), sanitize(reason)));
     }
     text.push_str(if result.is_final {
         "This is the final result. Anyone can check it: voting export, voting verify.\n"

@@ -10,7 +10,7 @@ use crate::decision::rules;
 use crate::election::{explain_reason, fetch, vote_option};
 use crate::exit::Result;
 use crate::naming::resolve;
-use crate::output::{Output, clean, fields, plural};
+use crate::output::{Output, fields, pluralize, sanitize};
 
 pub(super) async fn run(client: &Client, context: &Context, which: &ElectionArg) -> Result<()> {
     let election = fetch(client, resolve(client, &which.election).await?).await?;
@@ -40,10 +40,15 @@ pub(super) fn describe(election: &ParsedElection, out: &Output) -> String {
     let mut text = fields(&rows);
     let time = |text: &str| text.parse().map_or_else(|_| text.to_owned(), |moment| format_time(moment, out));
     for RollExtensionModel { voters, reason, at: added, .. } in &election.model.roll_extensions {
-        text.push_str(&format!("{} added at {}: {}\n", plural(*voters, "voter was", "voters were"), time(added), clean(reason)));
+        text.push_str(&format!(
+            "{} added at {}: {}\n",
+            pluralize(*voters, "voter was", "voters were"),
+            time(added),
+            sanitize(reason)
+        ));
     }
     for WithdrawalModel { name, reason, at: since, .. } in &election.model.withdrawals {
-        text.push_str(&format!("{} was left out of the count at {}: {}\n", clean(name), time(since), clean(reason)));
+        text.push_str(&format!("{} was left out of the count at {}: {}\n", sanitize(name), time(since), sanitize(reason)));
     }
     let awaited =
         election.model.sealing.iter().flat_map(|sealing| &sealing.trustees).filter(|trustee| trustee.awaited == Some(true));

@@ -10,7 +10,7 @@ use crate::context::Context;
 use crate::election::fetch;
 use crate::exit::{CliError, Result};
 use crate::naming::{find_listed_option, resolve};
-use crate::output::{clean, table};
+use crate::output::{sanitize, table};
 
 /// The option to withdraw, or the request to answer.
 #[derive(Debug, clap::Args)]
@@ -42,7 +42,7 @@ pub(super) async fn run(client: &Client, context: &Context, args: &WithdrawArgs)
     let path = format!("/elections/{id}/withdrawals");
     if let Some(number) = args.decline {
         let request: WithdrawalRequest = client.post(&format!("{path}/{number}/decline"), &json!({})).await?;
-        return context.out.result(&request, || format!("{} still stands.\n", clean(&request.name)));
+        return context.out.result(&request, || format!("{} still stands.\n", sanitize(&request.name)));
     }
     if let Some(number) = args.agree {
         if args.consent.needs_prompt(&context.out) {
@@ -51,15 +51,15 @@ pub(super) async fn run(client: &Client, context: &Context, args: &WithdrawArgs)
                 let question = format!(
                     "{} would be left out of the count: {}\nVotes for them count for nobody, and they cannot be brought back.\n\
                      Leave them out at {}?",
-                    clean(&request.name),
-                    clean(&request.reason),
+                    sanitize(&request.name),
+                    sanitize(&request.reason),
                     client.address()
                 );
                 args.consent.confirm(&context.out, &question, "the election stays as it is")?;
             }
         }
         let request: WithdrawalRequest = client.post(&format!("{path}/{number}/agree"), &json!({})).await?;
-        return context.out.result(&request, || format!("{} is left out of the count.\n", clean(&request.name)));
+        return context.out.result(&request, || format!("{} is left out of the count.\n", sanitize(&request.name)));
     }
     let Some((name, reason)) = args.option.as_ref().zip(args.reason.as_ref()) else {
         let requests: WithdrawalRequests = client.get(&path, Auth::Required).await?;
@@ -82,7 +82,7 @@ pub(super) async fn run(client: &Client, context: &Context, args: &WithdrawArgs)
     context.out.result(&request, || {
         format!(
             "Asked to leave {} out of the count.\nIt is done when somebody else who runs the election agrees: voting elections withdraw {id} --agree {}\n",
-            clean(&request.name),
+            sanitize(&request.name),
             request.number
         )
     })
@@ -93,9 +93,9 @@ fn describe(requests: &[WithdrawalRequest]) -> String {
         return "Nobody has asked to leave anybody out of the count.\n".to_owned();
     }
     let rows = requests.iter().map(|request| {
-        let by = request.answered_by.as_deref().map(clean).unwrap_or_default();
+        let by = request.answered_by.as_deref().map(sanitize).unwrap_or_default();
         let question = (u32::from(request.contest) + 1).to_string();
-        let (name, reason, asked) = (clean(&request.name), clean(&request.reason), clean(&request.asked_by));
+        let (name, reason, asked) = (sanitize(&request.name), sanitize(&request.reason), sanitize(&request.asked_by));
         [request.number.to_string(), question, name, reason, asked, request.state.clone(), by]
     });
     table(["number", "question", "left out", "reason", "asked by", "state", "answered by"], rows) + "\n"

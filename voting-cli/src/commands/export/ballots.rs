@@ -17,7 +17,7 @@ use crate::bundle::{download, verify};
 use crate::client::Client;
 use crate::context::Context;
 use crate::exit::{CliError, Result};
-use crate::output::{fields, plural};
+use crate::output::{fields, pluralize};
 use crate::{files, state};
 
 pub(super) async fn save(args: &Args, client: &Client, id: ElectionId, context: &Context) -> Result<()> {
@@ -53,7 +53,7 @@ pub(super) async fn save(args: &Args, client: &Client, id: ElectionId, context: 
     let answer =
         json!({ "election": id, "file": args.out, "question": contests[at].title, "ballots": chosen.len(), "command": counting });
     context.out.result(&answer, || {
-        let rows = [("file", args.out.display().to_string()), ("ballots", plural(chosen.len() as u64, "ballot", "ballots"))];
+        let rows = [("file", args.out.display().to_string()), ("ballots", pluralize(chosen.len() as u64, "ballot", "ballots"))];
         format!("{}Count them with: {counting}\n", fields(&rows))
     })
 }

@@ -38,7 +38,7 @@ use crate::cast::Caster;
 use crate::client::{Auth, Body, CallError, Client, Response, json_body};
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
-use crate::output::{Output, fields, plural, table};
+use crate::output::{Output, fields, pluralize, table};
 use crate::pinned;
 use crate::rules::{PaperArgs, SealingArgs, SettingArgs, methods};
 use crate::sealing::BallotSealer;
@@ -211,7 +211,7 @@ impl Import<'_> {
         if *overvotes > 0 {
             self.out.warn(format!(
                 "{} without a clear first preference: left out, no voter can cast such a ballot",
-                plural(*overvotes, "ballot", "ballots")
+                pluralize(*overvotes, "ballot", "ballots")
             ));
         }
         if !withdrawn.is_empty() && self.source.contest.withdrawn.is_empty() {

@@ -18,7 +18,7 @@ use voting_core::epoch::QuorumRule;
 
 use crate::context::Context;
 use crate::exit::{CliError, Result};
-use crate::output::{fields, plural, table};
+use crate::output::{fields, pluralize, table};
 
 /// The default number of seeds, which takes a few seconds.
 const DEFAULT_SEEDS: u64 = 100;
@@ -387,7 +387,12 @@ fn quorum_advice(n: usize) -> String {
 /// The error at the end of a run in which rules were broken.
 fn broken_rules(first: &Violation, violations: u64) -> CliError {
     CliError::failure(
-        format!("{}: {}: {}", plural(violations, "seed broke a rule", "seeds broke a rule; the first"), first.rule, first.detail),
+        format!(
+            "{}: {}: {}",
+            pluralize(violations, "seed broke a rule", "seeds broke a rule; the first"),
+            first.rule,
+            first.detail
+        ),
         format!(
             "see it again with: {}, or what it takes at least with --shrink; with no more liars than the quorum tolerates it is a defect to report",
             first.reproduce
@@ -406,7 +411,7 @@ fn describe_run(run: &Run) -> String {
         ("authorities", format!("{}, a quorum is {}", run.authorities, run.quorum)),
         ("liars", if liars.is_empty() { "none".to_owned() } else { liars.join(", ") }),
         ("simulated", format!("{:.1} s", run.simulated_seconds)),
-        ("final", format!("{} with {}", plural(run.blocks as u64, "block", "blocks"), entries(run.entries as u64))),
+        ("final", format!("{} with {}", pluralize(run.blocks as u64, "block", "blocks"), entries(run.entries as u64))),
         ("trace", run.trace.clone()),
     ];
     let verdict = match &run.violation {
@@ -428,7 +433,7 @@ fn describe(summary: &Summary) -> String {
     let rows = [
         ("seeds", summary.seeds.to_string()),
         ("simulated", format!("{:.1} hours", summary.simulated_hours)),
-        ("final", format!("{} with {}", plural(summary.blocks, "block", "blocks"), entries(summary.entries))),
+        ("final", format!("{} with {}", pluralize(summary.blocks, "block", "blocks"), entries(summary.entries))),
         ("liars", summary.liars.to_string()),
         ("trace", summary.trace.clone()),
         (
@@ -440,7 +445,7 @@ fn describe(summary: &Summary) -> String {
     if summary.violations == 0 {
         return text + "No rule was broken.";
     }
-    text += &format!("{}:\n", plural(summary.violations, "seed broke a rule", "seeds broke a rule"));
+    text += &format!("{}:\n", pluralize(summary.violations, "seed broke a rule", "seeds broke a rule"));
     for broken in &summary.first_violations {
         text += &format!("  {}\n    {}: {}\n", broken.reproduce, broken.rule, broken.detail);
     }
@@ -452,7 +457,7 @@ fn describe(summary: &Summary) -> String {
 }
 
 fn entries(number: u64) -> String {
-    plural(number, "entry", "entries")
+    pluralize(number, "entry", "entries")
 }
 
 #[cfg(test)]

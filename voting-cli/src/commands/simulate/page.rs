@@ -6,7 +6,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD as BASE64;
 use serde::Serialize;
 use sha2::{Digest as _, Sha256};
-use voting_consensus::sim::{Happening, TraceEvent};
+use voting_consensus::sim::{EventKind, TraceEvent};
 
 const PAGE: &str = include_str!("page.html");
 const STYLE: &str = include_str!("page.css");
@@ -53,14 +53,14 @@ impl<'a> Run<'a> {
         let mut nodes: &[String] = &[];
         for event in events {
             match &event.what {
-                Happening::Message { from, to, message, arrives_ms, .. } => {
+                EventKind::Message { from, to, message, arrives_ms, .. } => {
                     let row = |name: &String| nodes.iter().position(|node| node == name).unwrap_or_default();
                     let takes = arrives_ms.map(|arrives| arrives.saturating_sub(event.at_ms));
                     let kind = run.kind(message);
                     run.messages.push((event.at_ms, row(from), row(to), kind, takes));
                 }
                 what => {
-                    if let Happening::Run { nodes: all, .. } = what {
+                    if let EventKind::Run { nodes: all, .. } = what {
                         nodes = all;
                     }
                     run.events.extend(what.line().map(|line| DescribedEvent { event, line }));
@@ -82,18 +82,18 @@ impl<'a> Run<'a> {
 mod tests {
     use super::*;
 
-    fn event(what: Happening) -> TraceEvent {
+    fn event(what: EventKind) -> TraceEvent {
         TraceEvent { at_ms: 7, what }
     }
 
     fn message(arrives_ms: Option<u64>) -> TraceEvent {
-        event(Happening::Message { from: "a1".into(), to: "a0".into(), message: "skip", view: None, arrives_ms })
+        event(EventKind::Message { from: "a1".into(), to: "a0".into(), message: "skip", view: None, arrives_ms })
     }
 
     #[test]
     fn text_cannot_break_out_of_the_data() {
         let hostile = "</script><script>alert(1)</script><!-- {{run}} {{style}} \u{2028}";
-        let page = of(&[event(Happening::Violation { rule: "r", detail: hostile.to_owned() })]);
+        let page = of(&[event(EventKind::Violation { rule: "r", detail: hostile.to_owned() })]);
         assert_eq!(page.matches("</script").count(), of(&[]).matches("</script").count());
         let (_, data) = page.split_once("id=\"run\">").unwrap();
         let data: serde_json::Value = serde_json::from_str(data.split_once("</script>").unwrap().0).unwrap();
@@ -104,8 +104,8 @@ mod tests {
     fn messages_are_ways_between_rows_and_the_rest_is_told() {
         let nodes = vec!["a0".to_owned(), "a1".to_owned()];
         let begin =
-            Happening::Run { seed: 1, authorities: nodes.clone(), nodes, quorum: 2, leader: "fixed".into(), liars: Vec::new() };
-        let untold = Happening::Timer { node: "a0".into(), timer: "standstill", view: 1 };
+            EventKind::Run { seed: 1, authorities: nodes.clone(), nodes, quorum: 2, leader: "fixed".into(), liars: Vec::new() };
+        let untold = EventKind::Timer { node: "a0".into(), timer: "standstill", view: 1 };
         let events = [event(begin), message(Some(19)), event(untold), message(None)];
         let run = Run::of(&events);
         assert_eq!((run.messages, run.kinds), (vec![(7, 1, 0, 0, Some(12)), (7, 1, 0, 0, None)], vec!["skip"]));

@@ -11,7 +11,7 @@ use crate::client::{Auth, Body, Client};
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
 use crate::naming::resolve;
-use crate::output::{clean, fields, plural, table};
+use crate::output::{fields, pluralize, sanitize, table};
 
 /// Maximum number of problems, and of corrections, to print.
 const LISTED_MAX: usize = 20;
@@ -52,7 +52,7 @@ pub(super) async fn run(args: AddArgs, context: &Context) -> Result<()> {
     client.signed_in().await?;
     let id = resolve(&client, &args.election).await?;
     let kind = match args.encoding {
-        Some(encoding) => format!("text/plain; charset={}", clean(&encoding)),
+        Some(encoding) => format!("text/plain; charset={}", sanitize(&encoding)),
         None => "application/octet-stream".to_owned(),
     };
     let body = Body::File { bytes: &bytes, kind: &kind };
@@ -66,7 +66,7 @@ pub(super) async fn run(args: AddArgs, context: &Context) -> Result<()> {
         return match preview.problems {
             0 => Ok(()),
             problems => {
-                let what = format!("{} not acceptable", plural(problems, "line is", "lines are"));
+                let what = format!("{} not acceptable", pluralize(problems, "line is", "lines are"));
                 Err(CliError::new(Exit::Refused, what, "correct the list, or say what its columns mean with --columns"))
             }
         };
@@ -106,13 +106,13 @@ fn describe(preview: &ListPreview) -> String {
     let mut text = String::new();
     if !preview.columns.is_empty() {
         let rows = (1..).zip(&preview.columns).map(|(number, column)| {
-            let heading = if column.heading.is_empty() { number.to_string() } else { clean(&column.heading) };
+            let heading = if column.heading.is_empty() { number.to_string() } else { sanitize(&column.heading) };
             let taken_for = if column.field == "-" { "not read".to_owned() } else { column.field.clone() };
-            [heading, taken_for, clean(&column.samples.join(" · "))]
+            [heading, taken_for, sanitize(&column.samples.join(" · "))]
         });
         text = table(["column", "taken for", "for example"], rows) + "\n\n";
     }
-    let voters = |number| plural(number, "voter", "voters");
+    let voters = |number| pluralize(number, "voter", "voters");
     text += &fields(&[
         ("new", voters(preview.added)),
         ("corrected", voters(preview.corrected)),
@@ -127,20 +127,20 @@ fn describe(preview: &ListPreview) -> String {
             text += &format!("  and {} more\n", all - lines.len() as u64);
         }
     };
-    let notes = preview.notes.iter().map(|note| format!("  {}", clean(&note.message))).collect();
+    let notes = preview.notes.iter().map(|note| format!("  {}", sanitize(&note.message))).collect();
     list("notes", notes, preview.notes.len() as u64);
     let fact = |fact: &FactCorrection| format!("{} {} → {}", fact.fact, quote(&fact.old), quote(&fact.new));
     let corrections = preview.corrections.iter().take(LISTED_MAX).map(|voter| {
         let facts: Vec<String> = voter.facts.iter().map(fact).collect();
-        format!("  {}: {}", clean(&voter.label), facts.join("; "))
+        format!("  {}: {}", sanitize(&voter.label), facts.join("; "))
     });
     list("corrected", corrections.collect(), preview.corrected);
     let problems =
-        preview.errors.iter().take(LISTED_MAX).map(|problem| format!("  line {}: {}", problem.line, clean(&problem.message)));
+        preview.errors.iter().take(LISTED_MAX).map(|problem| format!("  line {}: {}", problem.line, sanitize(&problem.message)));
     list("not acceptable", problems.collect(), preview.problems);
     text
 }
 
 fn quote(value: &str) -> String {
-    if value.is_empty() { "nothing".to_owned() } else { format!("`{}`", clean(value)) }
+    if value.is_empty() { "nothing".to_owned() } else { format!("`{}`", sanitize(value)) }
 }

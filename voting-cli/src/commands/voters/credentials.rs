@@ -21,7 +21,7 @@ use super::read_file;
 use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::keys::key_file_error;
-use crate::output::{fields, plural};
+use crate::output::{fields, pluralize};
 use crate::state;
 
 /// The contents of `public.json`.
@@ -107,7 +107,7 @@ pub(super) fn run(args: &CredentialsArgs, context: &Context) -> Result<()> {
         } else {
             "Hand out the key files, each to its voter alone, and keep none. Give the list to whoever sets up the election."
         };
-        format!("{}{next}\n", fields(&[("made", plural(made, "key", "keys")), ("list", path.display().to_string())]))
+        format!("{}{next}\n", fields(&[("made", pluralize(made, "key", "keys")), ("list", path.display().to_string())]))
     })
 }
 

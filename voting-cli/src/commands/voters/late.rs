@@ -11,7 +11,7 @@ use crate::client::{Auth, Body};
 use crate::context::Context;
 use crate::exit::Result;
 use crate::naming::resolve;
-use crate::output::{clean, plural, table};
+use crate::output::{pluralize, sanitize, table};
 
 /// Add forgotten voters after the election was published.
 ///
@@ -71,14 +71,14 @@ pub(super) async fn run(args: LateArgs, context: &Context) -> Result<()> {
         let number = request.number;
         format!(
             "Asked for {}: {}.\nThey can vote when somebody else who runs the election agrees: voting voters late {id} --agree {number}\n",
-            plural(request.voters.len() as u64, "voter", "voters"),
+            pluralize(request.voters.len() as u64, "voter", "voters"),
             names(&request),
         )
     })
 }
 
 fn names(request: &LateRequest) -> String {
-    let name = |voter: &VoterItem| if voter.name.is_empty() { clean(&voter.label) } else { clean(&voter.name) };
+    let name = |voter: &VoterItem| if voter.name.is_empty() { sanitize(&voter.label) } else { sanitize(&voter.name) };
     request.voters.iter().map(name).collect::<Vec<_>>().join(", ")
 }
 
@@ -87,8 +87,15 @@ fn describe(requests: &[LateRequest]) -> String {
         return "Nobody has asked to add voters.\n".to_owned();
     }
     let rows = requests.iter().map(|request| {
-        let by = request.answered_by.as_deref().map(clean).unwrap_or_default();
-        [request.number.to_string(), names(request), clean(&request.reason), clean(&request.asked_by), request.state.clone(), by]
+        let by = request.answered_by.as_deref().map(sanitize).unwrap_or_default();
+        [
+            request.number.to_string(),
+            names(request),
+            sanitize(&request.reason),
+            sanitize(&request.asked_by),
+            request.state.clone(),
+            by,
+        ]
     });
     table(["number", "voters", "reason", "asked by", "state", "answered by"], rows) + "\n"
 }

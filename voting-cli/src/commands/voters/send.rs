@@ -20,7 +20,7 @@ use voting_cluster::deploy::{MailingSettings, Overrides, read_key};
 use voting_core::crypto::{PublicKey, SigningKey};
 use voting_core::election::Phase;
 use voting_gateway::api::ParsedElection;
-use voting_gateway::mail::{Invitation, CustomTemplate, Post, PostError, Recipient};
+use voting_gateway::mail::{CustomTemplate, Invitation, Post, PostError, Recipient};
 use voting_gateway::proofs::proof;
 
 use super::credentials::{self, PUBLIC_FILE, PublicList, VOTERS_FILE, key_file, read_list};
@@ -34,7 +34,7 @@ use crate::exit::{CliError, Exit, Result};
 use crate::keys::key_file_error;
 use crate::links::{Link, Secret};
 use crate::naming::resolve;
-use crate::output::{fields, plural, table};
+use crate::output::{fields, pluralize, table};
 use crate::server::{self, invalid_config};
 use crate::session::now;
 use crate::signals::stop_requested;
@@ -198,7 +198,7 @@ pub(super) async fn run(args: SendArgs, context: &Context) -> Result<()> {
     }
     if !waiting.is_empty() && args.consent.needs_prompt(&context.out) {
         let who = if args.reminder { "those who have not voted of " } else { "" };
-        let voters = plural(waiting.len() as u64, "voter", "voters");
+        let voters = pluralize(waiting.len() as u64, "voter", "voters");
         let question = format!("Send a mail about `{}`, as {}, to {who}{voters}?", sending.election.model.title, mail.sender);
         args.consent.confirm(&context.out, &question, "nothing was sent")?;
     }
@@ -257,7 +257,7 @@ impl Mailer<'_> {
                 break;
             }
             let wait = self.post.retry_after.saturating_mul(3u32.saturating_pow(tries - 1)).min(MAX_RETRY_DELAY);
-            let mails = plural(later.len() as u64, "mail", "mails");
+            let mails = pluralize(later.len() as u64, "mail", "mails");
             context.out.note(format!(
                 "the mail server has put off {mails}, to be tried again in {} s; Ctrl-C ends this, and the same command goes on with it",
                 wait.as_secs()
@@ -275,7 +275,7 @@ impl Mailer<'_> {
         let mail = first.as_ref().map(|mail| json!({ "to": mail.address, "subject": mail.subject, "text": mail.text }));
         let answer = json!({ "would_send": waiting.len(), "before": outcome.before, "unreached": outcome.unreached, "mail": mail });
         context.out.result(&answer, || {
-            let mut text = format!("would be sent to {}; nothing was sent\n", plural(waiting.len() as u64, "voter", "voters"));
+            let mut text = format!("would be sent to {}; nothing was sent\n", pluralize(waiting.len() as u64, "voter", "voters"));
             text.push_str(&unreached(&outcome.unreached));
             if let Some(mail) = &first {
                 text.push_str(&format!("\nTo: {}\nSubject: {}\n\n{}\n", mail.address, mail.subject, mail.text));
@@ -397,7 +397,7 @@ fn unreached(all: &[Unreached]) -> String {
 }
 
 fn describe(outcome: &Outcome) -> String {
-    let voters = |number| plural(number, "voter", "voters");
+    let voters = |number| pluralize(number, "voter", "voters");
     let mut rows = vec![("sent to", voters(outcome.sent))];
     rows.extend((outcome.before > 0).then(|| ("had it before", voters(outcome.before))));
     rows.extend((outcome.voted > 0).then(|| ("have voted", voters(outcome.voted))));

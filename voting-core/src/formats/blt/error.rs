@@ -84,7 +84,7 @@ pub enum BltReason {
     #[error("this can be a name or the party of the one before; write each party into the line of its candidate")]
     Parties,
     /// There is not exactly one distinct nickname per candidate.
-    #[error("there must be {0} nicknames, each another")]
+    #[error("there must be {0} different nicknames")]
     Nicknames(usize),
     /// The tie order does not list every candidate.
     #[error("the order for ties must have every candidate")]
