@@ -81,18 +81,23 @@ pub(super) struct Scanner<'a> {
 impl Scanner<'_> {
     /// Reads the next word, skipping comments. Returns `false` at the end of the text, or of the line if `in_line` is set.
     pub(super) fn read(&mut self, word: &mut Word, in_line: bool) -> Result<bool, Fault> {
-        if !self.read_any(word, in_line)? {
-            return Ok(false);
+        while self.read_any(word, in_line)? {
+            if !word.bytes.starts_with(b"/*") {
+                return Ok(true);
+            }
+            self.skip_comment(word)?;
         }
-        if !word.bytes.starts_with(b"/*") {
-            return Ok(true);
-        }
+        Ok(false)
+    }
+
+    /// Skips the comment that `word` opens. Comments may nest.
+    fn skip_comment(&mut self, word: &mut Word) -> Result<(), Fault> {
         let (begin, mut depth) = (word.clone(), 0_u32);
         loop {
             depth += u32::from(word.bytes.starts_with(b"/*"));
             depth -= u32::from(word.bytes.ends_with(b"*/"));
             if depth == 0 {
-                return self.read(word, in_line);
+                return Ok(());
             }
             if !self.read_any(word, false)? {
                 return Err(begin.error(0, BltReason::OpenComment).into());

@@ -72,6 +72,13 @@ fn a_ballot_per_line_may_have_other_zeros_or_none() {
 }
 
 #[test]
+fn a_long_run_of_comments_does_not_overflow_the_stack() {
+    let comments = "/* x */\n".repeat(300_000);
+    let (_, ballots) = read(&format!("2 1\n{comments}3 2 1 0\n0\n\"Ada\"\n\"Bob\"\n\"Chair\"\n")).unwrap();
+    assert_eq!(ballots, "3:[[1],[0]]");
+}
+
+#[test]
 fn the_beginning_of_the_ballots_shows_their_layout() {
     for (text, expected) in [
         ("\n1 1 0\n2 2 1 0\n0\n", Layout::Lines),
