@@ -49,7 +49,7 @@ fn of_contest(name: &str) -> ReadOptions {
     ReadOptions { contest: Some(name.into()), ..ReadOptions::default() }
 }
 
-/// Formats ballots as `Ada > Bob = Cyd > _ > Dan`, with `_` for a skipped rank and `!` for an overvote.
+/// Formats ballots as `Ada > Bob = Cyd > _ > Dan`, with `_` for a skipped rank, `!` for an overvote and `^` for a repeat.
 fn formatted(file: &BallotFile) -> Vec<String> {
     let Ballots::Rankings(ballots) = &file.ballots else { panic!("{file:?}") };
     let name = |place: u16| file.candidates[usize::from(place)].as_str();
@@ -57,6 +57,7 @@ fn formatted(file: &BallotFile) -> Vec<String> {
         let tier = ranking.tiers().map(|tier| match (tier.is_overvoted(), tier.is_skipped()) {
             (true, _) => "!".to_owned(),
             (_, true) => "_".to_owned(),
+            _ if tier.options().len() == 0 => "^".to_owned(),
             _ => tier.options().map(name).collect::<Vec<_>>().join(" = "),
         });
         tier.collect::<Vec<_>>().join(" > ")
@@ -304,9 +305,18 @@ fn marks_mean_what_the_machine_says_of_them() {
     let report = report(&json!({}), records);
     for text in [report.to_string(), xml(&report)] {
         let file = read_with(text, &ReadOptions { one_by_one: true, ..ReadOptions::default() }).unwrap();
-        assert_eq!(formatted(&file), ["_ > Bob", "_ > Bob", "Ada > !", "_ > _ > Cyd", "Ada > _ > Bob", "Ada > !"]);
+        assert_eq!(formatted(&file), ["_ > Bob", "_ > Bob", "Ada > !", "_ > _ > Cyd", "Ada > ^ > Bob", "Ada > !"]);
         assert!(file.notes.iter().any(|note| note.0.contains("nobody has decided") && note.0.ends_with(": 1")), "{:?}", file.notes);
     }
+}
+
+#[test]
+fn a_repeated_candidate_is_read_as_in_a_table() {
+    let ranks = ["Ada", "Ada", "Ada", "Bob"].into_iter().zip(1..).map(|(name, rank)| mark(name, json!({"Rank": rank})));
+    let record = read(report(&json!({}), vec![ranks.collect()]).to_string()).unwrap();
+    let table = read("rank 1,rank 2,rank 3,rank 4\nAda,Ada,Ada,Bob\n").unwrap();
+    assert_eq!(formatted(&record), ["Ada > ^ > ^ > Bob"], "two skipped ranks would exhaust the ballot in Maine");
+    assert_eq!(formatted(&record), formatted(&table));
 }
 
 #[test]

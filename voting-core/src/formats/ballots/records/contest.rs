@@ -185,7 +185,9 @@ impl MarkCollector {
                 self.written.overvote();
                 break;
             }
-            if marked > 0 || void > 0 {
+            if marked > 0 && here.is_empty() {
+                self.written.repeat();
+            } else if marked > 0 || void > 0 {
                 self.written.rank(here.iter().copied());
             }
             named.extend_from_slice(&here);
