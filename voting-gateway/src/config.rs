@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use voting_cluster::deploy::defaults;
 use voting_core::board::VerifierKey;
 use voting_core::election::Trustees;
 
@@ -48,10 +49,10 @@ impl Default for Config {
             limits: Limits::default(),
             ballot_wait: Duration::from_secs(5),
             act_wait: Duration::from_secs(15),
-            secure_cookies: true,
+            secure_cookies: defaults::SECURE_COOKIES,
             allowed_origins: Vec::new(),
             proxies: Proxies::default(),
-            office: "Election office".to_owned(),
+            office: defaults::OFFICE.to_owned(),
             witnesses: Vec::new(),
             trustees: None,
         }

@@ -5,6 +5,8 @@
 use std::num::NonZeroU32;
 use std::time::Duration;
 
+use voting_cluster::deploy::defaults;
+
 /// Configurable limits on connections, request sizes and request rates.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Limits {
@@ -39,10 +41,10 @@ pub struct Limits {
 impl Default for Limits {
     fn default() -> Self {
         Self {
-            connections_per_address: 1_000,
-            connections: 2_000,
-            sockets: 10_000,
-            sockets_per_address: 1_000,
+            connections_per_address: defaults::CONNECTIONS_PER_ADDRESS,
+            connections: defaults::GATEWAY_CONNECTIONS,
+            sockets: defaults::SOCKETS,
+            sockets_per_address: defaults::SOCKETS_PER_ADDRESS,
             header_timeout: Duration::from_secs(10),
             body_timeout: Duration::from_secs(15),
             handler_timeout: Duration::from_secs(30),
