@@ -1,11 +1,11 @@
 //! The HTTP router: the JSON API, the pages beside it, and the middleware around both.
 //!
-//! An API route is declared on its handler in [`api`]. All other routes are in [`page_routes`].
+//! An API route is declared on its handler in [`api`]. All other routes are in [`PAGES`].
 
 use std::sync::Arc;
 
 use poem::endpoint::BoxEndpoint;
-use poem::{Endpoint as _, EndpointExt as _, Request, Route, get, post};
+use poem::{Endpoint as _, EndpointExt as _, Request, Route, RouteMethod, get, post};
 use poem_openapi::OpenApiService;
 
 use crate::api::{self, spec};
@@ -20,18 +20,44 @@ use crate::state::GatewayState;
 const DESCRIPTION: &str =
     "Verifiable elections that need no trusted server. Errors are application/problem+json with a stable code.";
 
-/// The exact paths of the pages. See also [`PAGE_PREFIXES`].
-const PAGE_PATHS: [&str; 12] =
-    ["/", "/app", "/vote", "/count", "/ws", "/style.css", "/docs", "/openapi.json", "/healthz", "/readyz", "/metrics", "/version"];
+/// The routes outside the API: each one's path pattern and handler.
+const PAGES: &[(&str, MakeHandler)] = &[
+    ("/", application),
+    ("/app", application),
+    ("/app/*path", application),
+    ("/vote", application),
+    ("/count", application),
+    ("/vote/*path", application),
+    ("/assets/*path", |_| get(assets::file)),
+    ("/ws", |data| get(live::upgrade.data(data.state.clone()))),
+    ("/style.css", |_| get(docs::style)),
+    ("/docs", |data| get(docs::page.data(data.reference.clone()))),
+    ("/openapi.json", |data| get(docs::openapi.data(data.reference.clone()))),
+    ("/healthz", |_| get(health::healthz)),
+    ("/readyz", |data| get(health::readyz.data(data.state.clone()))),
+    ("/metrics", |data| get(health::prometheus.data(data.state.clone()))),
+    ("/version", |data| get(health::version.data(data.state.clone()))),
+    ("/board/:id/checkpoint", |data| get(board::checkpoint.data(data.state.clone()))),
+    ("/board/:id/tile/*path", |data| get(board::tile.data(data.state.clone()))),
+    ("/board/:id/witnessed", |data| get(board::witnessed.data(data.state.clone()))),
+    ("/board/:id/cosignatures", |data| post(board::cosign.data(data.state.clone()))),
+    ("/board/:id/proof/:ballot", |data| get(board::proof.data(data.state.clone()))),
+];
 
-/// Every path under these prefixes is a page too.
-const PAGE_PREFIXES: [&str; 4] = ["/app/", "/vote/", "/assets/", "/board/"];
+type MakeHandler = fn(&PageData) -> RouteMethod;
+
+/// The data that the handlers of pages need.
+struct PageData {
+    state: GatewayState,
+    index: assets::Index,
+    reference: docs::Reference,
+}
 
 /// Builds the whole service as a poem endpoint, for embedding and tests.
 #[must_use]
 pub fn build(state: &GatewayState) -> BoxEndpoint<'static> {
     let service = OpenApiService::new(api::all(state), "Voting gateway", env!("CARGO_PKG_VERSION")).description(DESCRIPTION);
-    let spec = spec::complete(&service.spec());
+    let spec = spec::complete(&service.spec(), &live::schemas());
     // The API is nested at the root, where it would hide the pages. So each has its own router.
     let routers = Arc::new((page_routes(state, &spec).boxed(), Route::new().nest("/", service).boxed()));
     let routes = poem::endpoint::make(move |request: Request| {
@@ -41,40 +67,28 @@ pub fn build(state: &GatewayState) -> BoxEndpoint<'static> {
             if is_page(request.uri().path()) { pages.call(request).await } else { api.call(request).await }
         }
     });
-    let paths = PAGE_PATHS.into_iter().chain(PAGE_PREFIXES).map(str::to_owned).chain(spec::paths(&spec));
+    let paths = PAGES.iter().map(|(pattern, _)| (*pattern).to_owned()).chain(spec::paths(&spec));
     Pipeline::new(state, Prefix::new(state.post.path(), paths), Schemas::of(&spec), page_methods).wrap(routes)
 }
 
 /// Returns the routes outside the API.
 fn page_routes(state: &GatewayState, spec: &str) -> Route {
-    let reference = docs::Reference::new(spec);
-    let index = assets::Index::below(state.post.path());
-    Route::new()
-        .at("/", get(assets::page).data(index.clone()))
-        .at("/app", get(assets::page).data(index.clone()))
-        .at("/app/*path", get(assets::page).data(index.clone()))
-        .at("/vote", get(assets::page).data(index.clone()))
-        .at("/count", get(assets::page).data(index.clone()))
-        .at("/vote/*path", get(assets::page).data(index))
-        .at("/assets/*path", get(assets::file))
-        .at("/ws", get(live::upgrade).data(state.clone()))
-        .at("/style.css", get(docs::style))
-        .at("/docs", get(docs::page).data(reference.clone()))
-        .at("/openapi.json", get(docs::openapi).data(reference))
-        .at("/healthz", get(health::healthz))
-        .at("/readyz", get(health::readyz).data(state.clone()))
-        .at("/metrics", get(health::prometheus).data(state.clone()))
-        .at("/version", get(health::version).data(state.clone()))
-        .at("/board/:id/checkpoint", get(board::checkpoint).data(state.clone()))
-        .at("/board/:id/tile/*path", get(board::tile).data(state.clone()))
-        .at("/board/:id/witnessed", get(board::witnessed).data(state.clone()))
-        .at("/board/:id/cosignatures", post(board::cosign).data(state.clone()))
-        .at("/board/:id/proof/:ballot", get(board::proof).data(state.clone()))
+    let data =
+        PageData { state: state.clone(), index: assets::Index::below(state.post.path()), reference: docs::Reference::new(spec) };
+    PAGES.iter().fold(Route::new(), |routes, (pattern, handler)| routes.at(pattern, handler(&data)))
 }
 
-/// Whether `path` belongs to a page rather than to the API.
+/// Whether `path` belongs to a page rather than to the API. A pattern claims every path that matches up to its first parameter.
 fn is_page(path: &str) -> bool {
-    PAGE_PATHS.contains(&path) || PAGE_PREFIXES.iter().any(|tree| path.starts_with(tree))
+    PAGES.iter().any(|(pattern, _)| match pattern.split_once([':', '*']) {
+        Some((prefix, _)) => path.starts_with(prefix),
+        None => path == *pattern,
+    })
+}
+
+/// Serves the web application, which does its own routing.
+fn application(data: &PageData) -> RouteMethod {
+    get(assets::page.data(data.index.clone()))
 }
 
 /// Returns the `Allow` header for the path of a page.

@@ -1,5 +1,6 @@
 //! Completes the OpenAPI description that the framework derives from the handlers.
 
+use poem_openapi::registry::Registry;
 use serde_json::{Value, json};
 
 /// Operations that ignore the session.
@@ -26,9 +27,14 @@ const WITHOUT_SESSION: [&str; 17] = [
 const SESSION_OPTIONAL: [&str; 7] =
     ["listElections", "getElection", "getElectionProof", "listCandidates", "getResults", "listEvents", "getBundle"];
 
-/// Adds security requirements and missing response descriptions. An operation needs a session unless it is listed above.
-pub(crate) fn complete(derived: &str) -> String {
+/// Adds the `extra` schemas, security requirements and missing response descriptions.
+///
+/// An operation needs a session unless it is listed above.
+pub(crate) fn complete(derived: &str, extra: &Registry) -> String {
     let Ok(mut spec) = serde_json::from_str::<Value>(derived) else { return derived.to_owned() };
+    for (name, schema) in &extra.schemas {
+        spec["components"]["schemas"][name] = json!(schema);
+    }
     spec["components"]["securitySchemes"] = json!({
         "session": {"type": "http", "scheme": "bearer", "description": "The access token that POST /auth/login gives."}
     });

@@ -374,8 +374,7 @@ impl Connection {
             rest = later;
             // The last frame, even if empty, must end where the hub's frames begin.
             let position = chunk.last().filter(|_| !later.is_empty()).map_or(until, |(position, _)| *position);
-            let items = payload::ballots(chunk.iter().map(|(_, ballot)| ballot));
-            let frame = frame::event(name, after, position, "ballots", &serde_json::json!({"ballots": items}));
+            let frame = frame::event(name, after, position, "ballots", &payload::ballots(chunk, None));
             self.send(&frame).await?;
             after = position;
         }

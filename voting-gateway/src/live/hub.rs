@@ -183,7 +183,7 @@ impl Hub {
                     Aspect::Results => {
                         return Err(LiveError::temporary("results_hidden", Code::ResultsHidden.detail()));
                     }
-                    Aspect::Board => serde_json::json!({"total": Turnout::of(election).ballots}),
+                    Aspect::Board => payload::board(election),
                 }
             }
             Channel::Me(_) => match client.viewer.account() {
@@ -395,8 +395,7 @@ impl Hub {
         let pending = topic.take(now);
         if let (Channel::Election(id, _), Some((last, _))) = (channel, pending.ballots.last()) {
             let total = self.state.election(*id).map_or(0, |election| Turnout::of(election).ballots);
-            let (last, items) = (*last, payload::ballots(pending.ballots.iter().map(|(_, ballot)| ballot)));
-            self.emit(channel, last, "ballots", &serde_json::json!({"total": total, "ballots": items}));
+            self.emit(channel, *last, "ballots", &payload::ballots(&pending.ballots, Some(total)));
         }
         let mut figures: Vec<_> = pending.figures.into_iter().collect();
         figures.sort_unstable_by_key(|(_, position)| *position);

@@ -14,12 +14,14 @@ mod connection;
 mod frame;
 mod handle;
 mod hub;
+mod models;
 mod payload;
 mod progress;
 mod sockets;
 mod topic;
 
 pub(crate) use handle::Live;
+pub(crate) use models::schemas;
 pub(crate) use sockets::upgrade;
 
 /// Fuzzes the parsing of a client's frame. Panics if an invariant fails.

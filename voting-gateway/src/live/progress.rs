@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use serde_json::{Value, json};
+use serde_json::Value;
 use tokio::sync::{mpsc, watch};
 use tokio::time::{MissedTickBehavior, interval};
 use voting_cluster::EntryStatus;
@@ -11,6 +11,8 @@ use voting_core::epoch::Epoch;
 use voting_core::ids::{AuthorityIndex, BallotHash};
 
 use super::command::Command;
+use super::models::{LiveProgress, LiveStage};
+use super::payload;
 use crate::state::{GatewayState, WeakState};
 
 /// How often to poll.
@@ -60,12 +62,12 @@ async fn inquire(state: &GatewayState, ballots: BTreeSet<BallotHash>) -> Vec<(Ba
 
 fn show(epoch: &Epoch, ballot: BallotHash, status: &EntryStatus, agreed: &[AuthorityIndex]) -> Value {
     let stage = match status {
-        EntryStatus::Unknown => "unknown",
-        EntryStatus::Pending => "pending",
-        EntryStatus::Final(_) => "final",
-        EntryStatus::Refused { .. } => "refused",
+        EntryStatus::Unknown => LiveStage::Unknown,
+        EntryStatus::Pending => LiveStage::Pending,
+        EntryStatus::Final(_) => LiveStage::Final,
+        EntryStatus::Refused { .. } => LiveStage::Refused,
     };
-    let names: Vec<&str> = epoch.authorities.iter().map(|authority| authority.name.as_str()).collect();
-    let agreed: Vec<&str> = agreed.iter().filter_map(|index| names.get(usize::from(index.0)).copied()).collect();
-    json!({"ballot_hash": ballot, "stage": stage, "agreed": agreed, "authorities": names, "quorum": epoch.quorum})
+    let authorities: Vec<String> = epoch.authorities.iter().map(|authority| authority.name.clone()).collect();
+    let agreed = agreed.iter().filter_map(|index| authorities.get(usize::from(index.0)).cloned()).collect();
+    payload::json(&LiveProgress { ballot_hash: ballot.to_string(), stage, agreed, authorities, quorum: epoch.quorum })
 }

@@ -12,8 +12,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * The audit log of this gateway
-         * @description For auditors and administrators. Every gateway has a log of its own. `after` is the number of lines already known.
+         * Read this gateway's audit log
+         * @description For auditors and administrators. Each gateway has its own log. `after` is the number of lines to skip.
          */
         get: operations["readAuditLog"];
         put?: never;
@@ -34,8 +34,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Ask for a link to set a new password
-         * @description It goes to the address, if there is an account for it; the answer is the same if there is none.
+         * Request a password reset
+         * @description Mails a link to the address if it has an account. The response is the same if it has none.
          */
         post: operations["forgotPassword"];
         delete?: never;
@@ -55,8 +55,8 @@ export interface paths {
         put?: never;
         /**
          * Sign in with a voting link
-         * @description For the election that the code was made for, and nothing else. Nothing is used up: the same code may be sent again, on any
-         *     device, until it is replaced. Voters whose keys were made apart from the servers send a proof that a key is theirs instead.
+         * @description Gives access only to the election that the code belongs to. The code works repeatedly, on any device, until it is
+         *     replaced. Voters whose keys were generated offline send a key proof instead.
          */
         post: operations["enterByLink"];
         delete?: never;
@@ -76,8 +76,8 @@ export interface paths {
         put?: never;
         /**
          * Sign in
-         * @description The refresh token comes as an HttpOnly cookie, or in the answer if `client` is `cli`. An unknown
-         *     account and a wrong password get the same answer.
+         * @description Returns the refresh token as an HttpOnly cookie, or in the body if `client` is `cli`. An unknown account and a wrong
+         *     password get the same response.
          */
         post: operations["login"];
         delete?: never;
@@ -95,7 +95,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Sign out here */
+        /** Sign out of this session */
         post: operations["logout"];
         delete?: never;
         options?: never;
@@ -127,7 +127,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Who is signed in */
+        /** Get the signed-in user */
         get: operations["me"];
         put?: never;
         post?: never;
@@ -148,7 +148,7 @@ export interface paths {
         put?: never;
         /**
          * Set a password
-         * @description With the token of a link for it, which is good once. Signs in, and ends all other sessions of the account.
+         * @description Consumes the token from a password link. Signs the caller in and ends the account's other sessions.
          */
         post: operations["setPassword"];
         delete?: never;
@@ -167,7 +167,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Get fresh tokens
+         * Refresh a session
          * @description Rotates the refresh token. Using an old one ends the session on all devices that share it.
          */
         post: operations["refresh"];
@@ -185,8 +185,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * What became of a ballot
-         * @description Any gateway can tell. The ballot is named by its hash or, once it is recorded, by its code.
+         * Get a ballot's status
+         * @description Works on any gateway. Identify the ballot by its hash or, once it is recorded, by its code.
          */
         get: operations["getBallot"];
         put?: never;
@@ -205,8 +205,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * The receipt of a recorded ballot
-         * @description The ballot is named by its hash or its code.
+         * Get a recorded ballot's receipt
+         * @description Identify the ballot by its hash or its code.
          */
         get: operations["getReceipt"];
         put?: never;
@@ -227,9 +227,9 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Hand in a mail that came back
-         * @description For administrators: a report of a mail server (RFC 3464) on a mail that was sent from here. Its voter counts as out of reach from then
-         *     on. Other mails change nothing.
+         * Report a bounce
+         * @description For administrators. Takes a delivery status notification (RFC 3464) for a mail from this service, and marks the voter as
+         *     unreachable. Other messages are ignored.
          */
         post: operations["noteBounce"];
         delete?: never;
@@ -247,13 +247,13 @@ export interface paths {
         };
         /**
          * List elections
-         * @description Announced, open and finished ones; organisers also see their own drafts, administrators all.
+         * @description Lists every published election. Organisers also see their own drafts, and administrators see all drafts.
          */
         get: operations["listElections"];
         put?: never;
         /**
-         * Set up an election
-         * @description For organisers and administrators. It begins as a draft, which only those see who run it.
+         * Create an election
+         * @description For organisers and administrators. It starts as a draft, visible only to those who run it.
          */
         post: operations["createElection"];
         delete?: never;
@@ -269,18 +269,18 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** One election */
+        /** Get an election */
         get: operations["getElection"];
         /**
          * Replace a draft
-         * @description For those who run it, until it is published. With `If-Match` and the `context` of the draft that was looked at, in
-         *     quotes, it is refused with 412 if somebody else has replaced that draft meanwhile.
+         * @description For those who run the election, until it is published. To detect a concurrent edit, send the draft's `context` in quotes
+         *     as `If-Match`. The response is 412 if the draft has changed.
          */
         put: operations["replaceElection"];
         post?: never;
         /**
          * Delete a draft
-         * @description For those who run the election. Nobody sees it any more; the ledger, which forgets nothing, keeps it. What was published can only be
+         * @description For those who run the election. The API hides the draft, but it remains on the ledger. A published election can only be
          *     cancelled.
          */
         delete: operations["deleteDraft"];
@@ -297,10 +297,10 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Everything needed to verify the election offline
-         * @description A file for `voting verify`: docs/SPEC.md describes every byte. Of an open election for those who may see the result,
-         *     which can be counted from it; of a sealed one for everyone. It reaches to the newest block. With `short=true` that of an
-         *     archived election ends soon after its result, and does not grow with the ledger.
+         * Download an election's bundle
+         * @description The file lets `voting verify` check the election offline; docs/SPEC.md defines it. The bundle of a sealed election is
+         *     public. That of an open election reveals the result, so it needs the same permission. It ends at the newest block. With
+         *     `short=true`, the bundle of an archived election ends soon after its result, and does not grow with the ledger.
          */
         get: operations["getBundle"];
         put?: never;
@@ -322,7 +322,7 @@ export interface paths {
         put?: never;
         /**
          * Cancel an election
-         * @description For those who run it, with a reason that everyone can read.
+         * @description For those who run the election. The reason is public.
          */
         post: operations["cancelElection"];
         delete?: never;
@@ -338,7 +338,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Candidates of an election */
+        /** List an election's candidates */
         get: operations["listCandidates"];
         put?: never;
         post?: never;
@@ -356,9 +356,9 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * The key ceremony of a sealed election
-         * @description Everything said so far, to be replayed by trustees and by anyone. Whoever knows the id may ask, also before the
-         *     election is announced: trustees need no account.
+         * Get a sealed election's key ceremony
+         * @description Returns all messages so far, for anyone to replay. Trustees have no accounts, so this needs only the election's id, even
+         *     before publication.
          */
         get: operations["getCeremony"];
         put?: never;
@@ -379,8 +379,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Leave out trustees that the ceremony waits for
-         * @description For those who run the election: ends the ceremony's phase without those who have not done their part.
+         * End a ceremony phase without the missing trustees
+         * @description For those who run the election. Excludes the trustees who have not done their part.
          */
         post: operations["closeCeremonyPhase"];
         delete?: never;
@@ -399,8 +399,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Test the seal of a ballot
-         * @description The ballot is opened instead of being cast, for everyone to recompute, and void from then on.
+         * Challenge a sealed ballot
+         * @description Opens the ballot instead of casting it, so that anyone can check its encryption. The ballot becomes void.
          */
         post: operations["postChallenge"];
         delete?: never;
@@ -420,9 +420,8 @@ export interface paths {
         put?: never;
         /**
          * Close an election
-         * @description For those who run it. The count is stated for the authorities to certify, and published unless
-         *     `publish` is false. Repeating the call completes what was interrupted. A sealed election is closed only; it is counted
-         *     once its trustees have decrypted the sums.
+         * @description For those who run the election. Also has the result certified, and publishes it unless `publish` is false. Repeat the call
+         *     to resume after an interruption. A sealed election is counted later, once its trustees have decrypted the tally.
          */
         post: operations["closeElection"];
         delete?: never;
@@ -460,9 +459,9 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * What happened
-         * @description Events after a position, in ledger order, the same from every gateway. With `wait_ms` the answer
-         *     waits for the first new one.
+         * List an election's events
+         * @description Returns the events after a position, in ledger order. Every gateway returns the same ones. With `wait_ms`, the request
+         *     waits for the first new event.
          */
         get: operations["listEvents"];
         put?: never;
@@ -481,14 +480,14 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Who runs an election
-         * @description For those who do. Administrators run every election, and are not listed.
+         * Get an election's team
+         * @description For those who run the election. Administrators run every election and are not listed.
          */
         get: operations["getHelpers"];
         /**
-         * Say who helps to run an election
-         * @description For those who run it. Helpers may do all that its organiser may; who is not named any more helps no longer. With `If-Match` and
-         *     the `version` of what was looked at, in quotes, it is refused if somebody else has changed it meanwhile.
+         * Set an election's helpers
+         * @description For those who run the election. Replaces the whole list. Helpers have the same permissions as the organiser. To detect a
+         *     concurrent edit, send the team's `version` in quotes as `If-Match`.
          */
         put: operations["setHelpers"];
         post?: never;
@@ -508,9 +507,9 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Have a key certified
-         * @description For voters on the roll: the key then signs the ballot, without a session. Whoever goes on on another device sends the key of that
-         *     one, which takes the place of the first as long as no ballot is recorded; and later too, where the last ballot counts.
+         * Certify a voter's key
+         * @description For voters on the roll. The key then signs the ballot, which needs no session. A voter who moves to another device sends a
+         *     new key. It replaces the old one if no ballot is recorded yet, or if the election lets voters vote again.
          */
         post: operations["certifyKey"];
         delete?: never;
@@ -527,15 +526,15 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Requests to add forgotten voters
-         * @description For those who run the election, with what came of them.
+         * List requests to add late voters
+         * @description For those who run the election. Includes answered requests.
          */
         get: operations["listLateRequests"];
         put?: never;
         /**
-         * Ask to add forgotten voters
-         * @description For those who run the election, from its publication to the close. They are added when somebody else who runs it agrees. Everybody
-         *     can see then how many were added, when, and for which reason.
+         * Request to add late voters
+         * @description For those who run the election, from its publication until it closes. A second person who runs it must approve. The number
+         *     of added voters, the time and the reason then become public.
          */
         post: operations["askToAddVoters"];
         delete?: never;
@@ -554,8 +553,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Agree to add forgotten voters
-         * @description For those who run the election, but for who asked. If it cannot be finished, repeating the call goes on.
+         * Approve a request to add late voters
+         * @description For those who run the election, except the request's author. Repeat the call to resume after an interruption.
          */
         post: operations["agreeToAddVoters"];
         delete?: never;
@@ -574,8 +573,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Decline to add forgotten voters
-         * @description For those who run the election; who asked takes it back so.
+         * Decline a request to add late voters
+         * @description For those who run the election. The author can use this to retract the request.
          */
         post: operations["declineToAddVoters"];
         delete?: never;
@@ -593,9 +592,9 @@ export interface paths {
         };
         get?: never;
         /**
-         * Note that the letters are out
-         * @description For those who run the election: that all have theirs who need one now, or that nobody has. Whoever needs one later, as mail to them has
-         *     come back or their link was replaced, counts as without.
+         * Mark letters as sent
+         * @description For those who run the election. Marks all currently needed letters as sent, or clears all marks. A voter whose mail
+         *     bounces or whose link is replaced afterwards needs a new letter.
          */
         put: operations["noteLetters"];
         post?: never;
@@ -613,9 +612,9 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Voting links
-         * @description For those who run the election, in pages: whoever has a voter's link can vote in their place, until the voter has. Voters whose keys were
-         *     made apart from the servers have none.
+         * List voting links
+         * @description For those who run the election. Paged. Keep the links secret: anyone with a link can vote in that voter's place. Voters
+         *     whose keys were generated offline have no link.
          */
         get: operations["listLinks"];
         put?: never;
@@ -634,19 +633,19 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * The mails of an election
-         * @description For those who run the election: mailings, what is sent by itself, and whom mail does not reach.
+         * List an election's mailings
+         * @description For those who run the election. Also returns the mail settings and the voters whom mail does not reach.
          */
         get: operations["listMailings"];
         /**
-         * What an election sends by itself
+         * Configure an election's automatic mails
          * @description For those who run the election.
          */
         put: operations["setMailSettings"];
         /**
-         * Send mails to voters
-         * @description For those who run the election. They go out one after the other; reminders go to those who have not voted when it is their turn. Nobody
-         *     gets the same mail twice, unless a server failed just when it was under way.
+         * Start a mailing
+         * @description For those who run the election. Mails are sent one at a time. A reminder skips voters who have voted by then. Nobody gets
+         *     a mail twice, unless a server fails while sending it.
          */
         post: operations["sendMailing"];
         delete?: never;
@@ -665,8 +664,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Look at a mail before it is sent
-         * @description For those who run the election: as it would go to one voter, with a link that opens nothing.
+         * Preview a mail
+         * @description For those who run the election. Renders the mail for one voter, with a dummy link.
          */
         post: operations["previewMail"];
         delete?: never;
@@ -685,8 +684,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Send a mail to yourself
-         * @description For those who run the election: at once, and with a link that opens nothing.
+         * Send a test mail to yourself
+         * @description For those who run the election. The mail is sent at once, with a dummy link.
          */
         post: operations["testMail"];
         delete?: never;
@@ -703,8 +702,9 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * A mailing
-         * @description For those who run the election: what became of each voter, in pages; with `unsent` only of those who did not get it.
+         * Get a mailing
+         * @description For those who run the election. Returns each voter's delivery status, paged. `unsent` omits the voters who were sent the
+         *     mail.
          */
         get: operations["getMailing"];
         put?: never;
@@ -725,9 +725,9 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Send a mailing to those who have not had it
-         * @description For those who run the election: goes through the roll once more. Written to are those who are new, whose address was corrected, or whose link was
-         *     replaced, and whoever was left when the mailing was stopped.
+         * Resend a mailing to voters who missed it
+         * @description For those who run the election. Sends it to new voters, to those with a corrected address or a replaced link, and to those
+         *     who remained when it was stopped.
          */
         post: operations["sendMailingAgain"];
         delete?: never;
@@ -747,7 +747,7 @@ export interface paths {
         put?: never;
         /**
          * Stop a mailing
-         * @description For those who run the election: what is not sent yet is not sent.
+         * @description For those who run the election. The remaining mails are not sent.
          */
         post: operations["stopMailing"];
         delete?: never;
@@ -767,7 +767,7 @@ export interface paths {
         put?: never;
         /**
          * Open an election
-         * @description For those who run it. With fixed times this is done by itself when it is due, and refused before.
+         * @description For those who run the election. An election with fixed times opens automatically, and cannot be opened early.
          */
         post: operations["openElection"];
         delete?: never;
@@ -786,8 +786,9 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Let voting go on for longer
-         * @description For those who run the election, from its publication to its end. Everybody is shown the new end; an earlier one cannot be set.
+         * Extend the voting period
+         * @description For those who run the election, from its publication to its end. The new end is public, and must be later than the current
+         *     one.
          */
         post: operations["prolongElection"];
         delete?: never;
@@ -804,9 +805,9 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * What a quorum has certified of an election
-         * @description Above all what ballots are bound to, which covers the key that sealed ballots are sealed to: whoever relies on the
-         *     authorities need not rely on this server for it.
+         * Get a proof of an election's state
+         * @description A quorum certifies the state, including the context that ballots are bound to and thus the key of a sealed election. A
+         *     client that trusts the authorities need not trust this server for them.
          */
         get: operations["getElectionProof"];
         put?: never;
@@ -827,10 +828,10 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Announce an election
-         * @description For those who run it: fixes the definition and the roll. A sealed election becomes ready first, and its trustees begin the
-         *     key ceremony; called again when that is done, its key is fixed. `If-Match` as for replacing a draft: what nobody has looked at
-         *     is not announced.
+         * Publish an election
+         * @description For those who run the election. Fixes the definition and the roll. For a sealed election, the first call starts the key
+         *     ceremony; a second call after the ceremony fixes the key. `If-Match` works as when replacing a draft, and prevents
+         *     publishing unseen changes.
          */
         post: operations["publishElection"];
         delete?: never;
@@ -850,7 +851,7 @@ export interface paths {
         put?: never;
         /**
          * Publish a certified result
-         * @description For those who run it, where closing did not.
+         * @description For those who run the election, if closing it did not publish the result.
          */
         post: operations["publishResult"];
         delete?: never;
@@ -867,8 +868,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * How voters get their links
-         * @description For those who run the election: how many by mail, and how many need a letter.
+         * Get delivery totals for voting links
+         * @description For those who run the election. Reports how many voters get their link by mail, and how many need a letter.
          */
         get: operations["getReach"];
         put?: never;
@@ -887,10 +888,10 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * The result
-         * @description For those who voted while it runs, for everyone once it is published (or from the beginning, where
-         *     the election says so); a cancelled election has none. `final` tells whether the authorities have certified the count. `votes` asks
-         *     for the votes of so many ballots beside it, in the order of the ledger; `votes_after` for those that follow.
+         * Get an election's result
+         * @description A published result is public. Before that, the election's `results` setting decides who sees it. A cancelled election has
+         *     none. `final` tells whether the authorities have certified it. `votes` adds the votes of that many ballots, in ledger
+         *     order, starting after the cursor `votes_after`.
          */
         get: operations["getResults"];
         put?: never;
@@ -912,8 +913,8 @@ export interface paths {
         put?: never;
         /**
          * Freeze the roll
-         * @description For those who run the election, until the election opens: the voters whose keys are certified are all who may vote. From then on no
-         *     server can certify a key for somebody who stays away.
+         * @description For those who run the election, until it opens. Only voters whose keys are already certified can then vote, so no server
+         *     can certify a key in the name of an absent voter.
          */
         post: operations["freezeRoll"];
         delete?: never;
@@ -932,7 +933,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Take a trustee's step
+         * Submit a trustee's step
          * @description A step of the ceremony, or a part of the decryption, signed with the key that the election names.
          */
         post: operations["postTrusteeStep"];
@@ -952,8 +953,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * What a trustee's link asks for
-         * @description For whoever was asked to be a trustee: the code stands behind the `#` of the link.
+         * Get a trustee's invitation
+         * @description For invited trustees. The code is the part of the link after the `#`.
          */
         post: operations["getTrusteeInvitation"];
         delete?: never;
@@ -971,8 +972,8 @@ export interface paths {
         };
         get?: never;
         /**
-         * Send a trustee's key
-         * @description For whoever was asked to be a trustee, while the election is a draft. It is taken once.
+         * Submit a trustee's key
+         * @description For invited trustees, while the election is a draft. Each link accepts one key.
          */
         put: operations["putTrusteeKey"];
         post?: never;
@@ -990,15 +991,15 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * The roll
-         * @description For those who run the election, in order of name, in pages.
+         * List the roll
+         * @description For those who run the election. Sorted by name and paged.
          */
         get: operations["listVoters"];
         put?: never;
         /**
-         * Put voters on the roll
-         * @description For those who run the election, until it is published. All or nothing: every bad line is named. Of voters who are on the roll
-         *     already, facts are corrected where the list says others.
+         * Import voters
+         * @description For those who run the election, until it is published. If any line is invalid, nothing is imported and the response names
+         *     each such line. Voters who are already on the roll are updated from the list.
          */
         post: operations["addVoters"];
         delete?: never;
@@ -1017,8 +1018,9 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * What a list would change
-         * @description For those who run the election: how each column is understood, who would be new or corrected, and every line with a problem. Changes nothing.
+         * Preview an import
+         * @description For those who run the election. Reports the detected columns, the new and corrected voters, and the invalid lines. Changes
+         *     nothing.
          */
         post: operations["previewVoters"];
         delete?: never;
@@ -1035,8 +1037,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * How far an import is
-         * @description For those who run the election, while a list is taken, at whichever gateway.
+         * Get an import's progress
+         * @description For those who run the election. Works on any gateway.
          */
         get: operations["getImportProgress"];
         put?: never;
@@ -1057,12 +1059,12 @@ export interface paths {
         get?: never;
         /**
          * Correct a voter
-         * @description For those who run the election. The weight can change until the roll is fixed, all else later as well.
+         * @description For those who run the election. The weight can change until the roll is fixed; the other fields can change at any time.
          */
         put: operations["correctVoter"];
         post?: never;
         /**
-         * Strike a voter out
+         * Remove a voter from the roll
          * @description For those who run the election, until the roll is fixed.
          */
         delete: operations["strikeOutVoter"];
@@ -1082,7 +1084,7 @@ export interface paths {
         put?: never;
         /**
          * Replace a voting link
-         * @description For those who run the election: the voter gets another link, and all that they had before are no longer good.
+         * @description For those who run the election. The voter's earlier links stop working.
          */
         post: operations["replaceLink"];
         delete?: never;
@@ -1099,15 +1101,15 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Requests to leave somebody out of the count
-         * @description For those who run the election, with what came of them.
+         * List withdrawal requests
+         * @description For those who run the election. Includes answered requests.
          */
         get: operations["listWithdrawalRequests"];
         put?: never;
         /**
-         * Ask to leave somebody out of the count
-         * @description For those who run the election, from its publication until the count is certified. The option is left out when somebody else who runs
-         *     it agrees. Everybody can see then who was left out, when, and for which reason.
+         * Request to withdraw an option
+         * @description For those who run the election, from its publication until the result is certified. A second person who runs it must
+         *     approve. The option is then left out of the count, and the time and the reason become public.
          */
         post: operations["askToLeaveOut"];
         delete?: never;
@@ -1126,8 +1128,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Agree to leave somebody out of the count
-         * @description For those who run the election, but for who asked. If it cannot be finished, repeating the call goes on.
+         * Approve a withdrawal request
+         * @description For those who run the election, except the request's author. Repeat the call to resume after an interruption.
          */
         post: operations["agreeToLeaveOut"];
         delete?: never;
@@ -1146,8 +1148,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Decline to leave somebody out of the count
-         * @description For those who run the election; who asked takes it back so.
+         * Decline a withdrawal request
+         * @description For those who run the election. The author can use this to retract the request.
          */
         post: operations["declineToLeaveOut"];
         delete?: never;
@@ -1164,8 +1166,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * The canonical bytes of the genesis
-         * @description Its SHA-256 under the genesis tag is what clients pin.
+         * Get the genesis
+         * @description Returns its canonical bytes. Clients pin their SHA-256 under the genesis tag.
          */
         get: operations["getGenesis"];
         put?: never;
@@ -1184,8 +1186,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * The usual words of mails
-         * @description For everyone who is signed in: what is sent where organisers write nothing else, and what can be filled in.
+         * Get the default mail templates
+         * @description For everyone who is signed in. Returns each template with its placeholders.
          */
         get: operations["getMailWords"];
         put?: never;
@@ -1203,7 +1205,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** The authorities, and how far the ledger is */
+        /** Get the authorities and the ledger's height */
         get: operations["getNetwork"];
         put?: never;
         post?: never;
@@ -1221,16 +1223,16 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * The authorities since the genesis
-         * @description Each set of them with the first height that it decides on and, from the second one on, the proof that the one before
-         *     handed over to it. Who trusts the genesis needs nothing else to check receipts.
+         * List the epochs
+         * @description Returns each set of authorities with its first height and, except for the first set, its handover proof. Together with a
+         *     trusted genesis, this is enough to verify receipts.
          */
         get: operations["listEpochs"];
         put?: never;
         /**
          * Change the authorities
-         * @description For administrators. A quorum of the authorities in force must have approved the change: it is their signatures that
-         *     count. Answers once the new authorities are in office.
+         * @description For administrators. The change needs the signatures of a quorum of the current authorities. Responds once the new
+         *     authorities have taken over.
          */
         post: operations["changeAuthorities"];
         delete?: never;
@@ -1247,9 +1249,9 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * The network as it is right now
-         * @description What this gateway hears of the authorities, the newest block, and Redis where there is one; at most a second old.
-         *     Signed heartbeats are behind it, but nothing may be decided by it.
+         * Get the network's status
+         * @description Reports the authorities' health, the newest block and, if used, Redis. The data is at most a second old. It comes from
+         *     signed heartbeats, but is for monitoring only.
          */
         get: operations["getNetworkStatus"];
         put?: never;
@@ -1268,7 +1270,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * The outbox of a demonstration
+         * List a demonstration's outbox
          * @description For administrators: mails that would have been sent, the newest first.
          */
         get: operations["listOutbox"];
@@ -1288,7 +1290,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * A mail in the outbox
+         * Read a mail in the outbox
          * @description For administrators of a demonstration.
          */
         get: operations["readOutbox"];
@@ -1308,14 +1310,14 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * People with accounts
-         * @description For administrators, in order of name, in pages. `search` finds a part of a name or an address.
+         * List accounts
+         * @description For administrators. Sorted by name and paged. `search` matches part of a name or an address.
          */
         get: operations["listPeople"];
         put?: never;
         /**
-         * Invite somebody
-         * @description For administrators. They get an account, and a link on which they set a password: by mail, if this service sends any.
+         * Invite a person
+         * @description For administrators. Creates an account and a link for setting its password. The link is mailed if this service sends mail.
          */
         post: operations["addPerson"];
         delete?: never;
@@ -1333,8 +1335,8 @@ export interface paths {
         };
         get?: never;
         /**
-         * Change somebody's name and roles
-         * @description For administrators. It counts at once, wherever the person is signed in.
+         * Change an account's name and roles
+         * @description For administrators. The change applies to all sessions at once.
          */
         put: operations["changePerson"];
         post?: never;
@@ -1354,9 +1356,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Give somebody a new link
-         * @description For administrators: to set a password, when the first link is lost or the password forgotten. The links before it are worthless
-         *     from then on; the password stays until another is set.
+         * Issue a new password link
+         * @description For administrators. Earlier links stop working. The current password stays valid until a new one is set.
          */
         post: operations["sendSetupLink"];
         delete?: never;
@@ -1375,8 +1376,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Remove somebody
-         * @description For administrators. They are signed out at once. What they did stays in the audit log, and their elections stay as they are.
+         * Remove an account
+         * @description For administrators. Its sessions end at once. Its elections and its records in the audit log remain.
          */
         post: operations["removePerson"];
         delete?: never;
@@ -1392,7 +1393,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Elections the caller has voted in */
+        /** List the elections that the caller has voted in */
         get: operations["listVotedElections"];
         put?: never;
         post?: never;
@@ -1432,9 +1433,12 @@ export interface components {
          * @description The access code of a voting link.
          */
         AccessCodeModel: {
-            /** @description The code, as it stands behind the `#` of the link or in a letter; or `key.ELECTION.KEY.SIGNATURE`, the proof that a voter's key is theirs. */
+            /**
+             * @description The code from a letter, or the part of a voting link after the `#`. A voter with a pre-registered key sends
+             *     `key.ELECTION.KEY.SIGNATURE` instead, which proves that they hold the key.
+             */
             code: string;
-            /** @description The election; left out where somebody types a code, and it is looked for. */
+            /** @description The election's id. If omitted, the gateway finds the election from the code. */
             election_id?: string;
         };
         /**
@@ -1458,7 +1462,7 @@ export interface components {
             name: string;
             /**
              * Format: uint64
-             * @description The view in which it signed two votes that no honest authority signs both.
+             * @description The view in which it signed two conflicting consensus votes.
              */
             view: number;
         };
@@ -1467,9 +1471,9 @@ export interface components {
          * @description Lines of a gateway's audit log.
          */
         AuditPage: {
-            /** @description That number and the hash of the last line, signed by the gateway: a signed note of the C2SP. */
+            /** @description The number of lines and the hash of the last one, signed by the gateway as a C2SP signed note. */
             head: string;
-            /** @description The lines as they stand in the log, without their ends: each is an object in JSON, and names the SHA-256 of the one before. */
+            /** @description The exact lines, without line breaks. Each is a JSON object that contains the SHA-256 of the previous line. */
             lines: string[];
             /**
              * Format: uint64
@@ -1482,7 +1486,7 @@ export interface components {
          * @description One authority.
          */
         AuthorityModel: {
-            /** @description Short form of the key, to compare. */
+            /** @description A short form of the key that people can compare. */
             fingerprint: string;
             /** @description Public key. */
             key: string;
@@ -1491,14 +1495,14 @@ export interface components {
         };
         /**
          * AuthorityStatus
-         * @description An authority as this gateway hears of it.
+         * @description The status of an authority, from its last heartbeat.
          */
         AuthorityStatus: {
-            /** @description Its clock, as it says. */
+            /** @description The clock status that it reports. */
             clock?: components["schemas"]["ClockModel"] & unknown;
             /**
              * Format: int32
-             * @description Its machine's clock against what the authorities agree on, in milliseconds; positive when ahead.
+             * @description Offset of its machine's clock from the agreed time, in milliseconds; positive when ahead.
              */
             clock_ahead_ms?: number;
             /** @description Whether it holds the coordinator's lease. */
@@ -1508,9 +1512,9 @@ export interface components {
              * @description Processor time of its process, in thousandths of one core.
              */
             cpu_permille?: number;
-            /** @description That block. */
+            /** @description Hash of its last final block. */
             head?: string;
-            /** @description Whether it is heard of. */
+            /** @description Its health. */
             health: components["schemas"]["HealthModel"] & unknown;
             /**
              * Format: uint64
@@ -1519,10 +1523,10 @@ export interface components {
             height?: number;
             /**
              * Format: uint64
-             * @description Blocks behind the highest.
+             * @description Number of blocks by which it trails the most advanced authority.
              */
             lag?: number;
-            /** @description Who leads that view, as it sees it. */
+            /** @description The leader of that view, according to this authority. */
             leader?: string;
             /**
              * Format: uint64
@@ -1533,7 +1537,7 @@ export interface components {
             name: string;
             /**
              * Format: uint64
-             * @description Milliseconds since it was heard of.
+             * @description Milliseconds since its last heartbeat.
              */
             silent_ms?: number;
             /** @description When its process started. */
@@ -1559,23 +1563,23 @@ export interface components {
          * @description A ballot was recorded.
          */
         BallotEvent: {
-            /** @description When. */
+            /** @description Time of the block. */
             at: string;
-            /** @description The ballot. */
+            /** @description Hash of the ballot. */
             ballot_hash: string;
-            /** @description Its code. */
+            /** @description Short code of the ballot. */
             code: string;
-            /** @description Place in the ledger: `height.index`. */
+            /** @description Position in the ledger: `height.index`. */
             position: string;
         };
         /**
          * BallotStatus
-         * @description What became of a ballot.
+         * @description The status of a ballot.
          */
         BallotStatus: {
-            /** @description The ballot. */
+            /** @description The ballot's hash. */
             ballot_hash: string;
-            /** @description The same, for people. */
+            /** @description The ballot code: a readable form of the hash. */
             code: string;
             /**
              * Format: uint64
@@ -1584,14 +1588,14 @@ export interface components {
             height?: number;
             /**
              * Format: uint32
-             * @description Place in the block.
+             * @description Index in the block, from 0.
              */
             index?: number;
-            /** @description The refusal in words. */
+            /** @description A readable explanation of the refusal. */
             reason?: string;
             /** @description Stable code of the refusal. */
             reason_code?: string;
-            /** @description Where the receipt is. */
+            /** @description The URL of the receipt. */
             receipt_url?: string;
             /** @description unknown, pending, final or refused. */
             status: string;
@@ -1625,7 +1629,7 @@ export interface components {
              * @description Height.
              */
             height: number;
-            /** @description Names of those whose signatures made it final; empty where a later block's did. */
+            /** @description The authorities that signed its certificate. Empty if a later block made it final. */
             signers: string[];
             /**
              * Format: uint64
@@ -1635,29 +1639,29 @@ export interface components {
         };
         /**
          * Bounce
-         * @description A mail that came back.
+         * @description A bounce message from a mail server.
          */
         Bounce: {
-            /** @description The whole message as it came, in base64. */
+            /** @description Base64 of the complete, unchanged message. */
             message: string;
         };
         /**
          * BounceNoted
-         * @description What it led to.
+         * @description The outcome of processing a bounce.
          */
         BounceNoted: {
             /**
              * Format: uint32
-             * @description Voters who count as out of reach because of it: 0 if it is no report on a mail from here.
+             * @description Number of voters marked as unreachable. It is 0 if the message is not a delivery report for an e-mail from this service.
              */
             voters: number;
         };
         /**
          * Cancel
-         * @description A cancellation.
+         * @description A request to cancel an election.
          */
         Cancel: {
-            /** @description Why, for everyone to read. */
+            /** @description The reason. It is public. */
             reason: string;
         };
         /**
@@ -1667,18 +1671,18 @@ export interface components {
         Candidate: {
             /**
              * Format: uint16
-             * @description Place of the contest.
+             * @description Index of the contest.
              */
             contest: number;
-            /** @description Party, explanation, or nothing. */
+            /** @description A party or an explanation. May be empty. */
             description: string;
-            /** @description `contest-option`, each by place, from 0. */
+            /** @description `contest-option`: the two indexes, from 0. */
             id: string;
             /** @description Name. */
             name: string;
             /**
              * Format: uint16
-             * @description Place of the option.
+             * @description Index of the option.
              */
             option: number;
         };
@@ -1689,10 +1693,10 @@ export interface components {
         CandidateResult: {
             /**
              * Format: uint16
-             * @description Place of the contest.
+             * @description Index of the contest, from 0.
              */
             contest: number;
-            /** @description Whether elected; final only when the result is. */
+            /** @description Whether the candidate is elected. Provisional until the result is final. */
             elected: boolean;
             /** @description `contest-option`. */
             id: string;
@@ -1703,44 +1707,44 @@ export interface components {
              * @description Seats won: 1 for a candidate elected, any number for a list.
              */
             seats: number;
-            /** @description `votes` as a percentage of the contest's `share_of`, with one decimal; null where shares mean nothing. */
+            /** @description `votes` as a percentage of the contest's `share_of`, with one decimal. Null if shares do not apply. */
             share?: string;
             /**
-             * @description What the method decides by, with the decimals of its rule: votes, points, or votes held at the end. Known
-             *     when the result is final.
+             * @description The figure that decides under the count method, with the method's decimals: votes, points, or votes held after the last
+             *     round. Present when the result is final.
              */
             total?: string;
             /**
              * Format: uint64
-             * @description What the ballots themselves say: weighted votes, scores, or first preferences.
+             * @description The direct sum from the ballots: weighted votes, scores or first preferences.
              */
             votes: number;
         };
         /**
          * CastBallot
-         * @description A ballot to be cast.
+         * @description A request to cast a ballot.
          */
         CastBallot: {
             /** @description Base64 of the canonical bytes of the signed ballot (docs/SPEC.md). */
             ballot: string;
             /**
-             * @description The same choices readable, one per contest: `"blank"`, `{"marks": [0]}`, `{"scores": [[0, 5]]}` or
-             *     `{"ranking": [[2], [0]]}`, best first. Must agree with the bytes.
+             * @description The same choices in readable form, one per contest: `"blank"`, `{"marks": [0]}`, `{"scores": [[0, 5]]}` or `{"ranking":
+             *     [[2], [0]]}` (best first). They must match the bytes.
              */
             selections?: unknown[];
         };
         /**
          * CeremonyModel
-         * @description A key ceremony, to be replayed by anyone.
+         * @description The record of a key ceremony. Anyone can replay it.
          */
         CeremonyModel: {
             /** @description Base64 of the canonical bytes of the definition that the ceremony is bound to. */
             definition: string;
             /** @description commit, reveal, deal, check, open, sign or done. */
             phase: string;
-            /** @description Base64 of the canonical bytes of the record: setup, and what has been said so far. */
+            /** @description Base64 of the canonical bytes of the record: the setup and all messages so far. */
             record: string;
-            /** @description Numbers of the trustees that it waits for. */
+            /** @description Numbers of the trustees that the ceremony waits for. */
             waits_for: number[];
         };
         /**
@@ -1748,14 +1752,14 @@ export interface components {
          * @description Voters' keys were certified.
          */
         CertifiedEvent: {
-            /** @description When. */
+            /** @description Time of the block. */
             at: string;
             /**
              * Format: uint32
-             * @description How many.
+             * @description Number of keys.
              */
             count: number;
-            /** @description Place in the ledger: `height.index`. */
+            /** @description Position in the ledger: `height.index`. */
             position: string;
         };
         /**
@@ -1765,7 +1769,7 @@ export interface components {
         CertifiedKey: {
             /** @description The key. */
             key: string;
-            /** @description How the ledger knows the voter. */
+            /** @description The voter's pseudonym in the ledger. */
             pseudonym: string;
             /**
              * Format: uint64
@@ -1778,59 +1782,59 @@ export interface components {
          * @description A change of the authorities.
          */
         Change: {
-            /** @description Canonical bytes in base64 of the approved entry. */
+            /** @description Base64 of the canonical bytes of the approved entry. */
             change: string;
         };
         /**
          * ClockModel
-         * @description A clock. Times are microseconds, and positive where something is ahead.
+         * @description The status of a clock. Times are in microseconds; a positive offset means ahead.
          */
         ClockModel: {
-            /** @description What should be looked after, in words. */
+            /** @description Warnings for the operator. */
             alarms: string[];
             /**
              * Format: int64
-             * @description The true time is within this of the corrected time.
+             * @description Maximum distance between the corrected time and the true time.
              */
             bound_us: number;
             /**
              * Format: int64
-             * @description The way to the master and back.
+             * @description Round-trip time to the master.
              */
             delay_us?: number;
             /**
              * Format: int64
-             * @description The machine's own time against the corrected time.
+             * @description Offset of the machine's own time from the corrected time.
              */
             machine_us?: number;
             /** @description The authority whose clock is followed, as long as the others agree with it. */
             master?: string;
             /**
              * Format: int64
-             * @description What is followed against the corrected time; absent where nothing is.
+             * @description Offset of the followed time from the corrected time. Absent if the clock follows nothing.
              */
             offset_us?: number;
-            /** @description Authorities whose machines' clocks are not where a quorum agrees they should be. */
+            /** @description Authorities whose machine clocks are outside the interval that a quorum agrees on. */
             outliers: string[];
             /**
              * Format: double
              * @description The correction of the machine's rate, in parts per million.
              */
             ppm: number;
-            /** @description How far it can be relied on. */
+            /** @description The synchronisation state. */
             state: components["schemas"]["ClockStateModel"] & unknown;
         };
         /**
-         * @description How far a clock can be relied on.
+         * @description The synchronisation state of a clock.
          * @enum {string}
          */
         ClockStateModel: "unsynced" | "synced" | "holdover" | "faulty";
         /**
          * Close
-         * @description How to close.
+         * @description A request to close an election.
          */
         Close: {
-            /** @description Whether the result is published at once; yes if left out. */
+            /** @description Whether to publish the result immediately. Default: true. */
             publish?: boolean;
         };
         /**
@@ -1838,45 +1842,45 @@ export interface components {
          * @description A question on the ballot.
          */
         ContestModel: {
-            /** @description Whether it may be left blank. */
+            /** @description Whether voters may leave the contest blank. */
             allow_blank: boolean;
-            /** @description What earlier stages of the count mean for a tie, where that is not the usual. */
+            /** @description Whether earlier stages of the count break a tie. Omitted if it is the default. */
             earlier_stages?: components["schemas"]["EarlierStagesRule"] & unknown;
             /**
              * Format: uint16
-             * @description Most options it names.
+             * @description Maximum number of options on a ballot.
              */
             max: number;
             /**
              * Format: uint16
-             * @description Highest score of an option; 0 where nothing is scored.
+             * @description The highest score, or 0 if the method uses no scores.
              */
             max_score: number;
-            /** @description How it is counted. */
+            /** @description The count method. */
             method: components["schemas"]["Method"] & unknown;
             /**
              * Format: uint16
-             * @description Fewest options that a ballot which is not blank names.
+             * @description Minimum number of options on a ballot that is not blank.
              */
             min: number;
-            /** @description The options; ballots refer to them by place, from 0. */
+            /** @description The options. Ballots refer to them by index, from 0. */
             options: components["schemas"]["OptionModel"][];
-            /** @description In which order voters see the options. Ballots and results name them by their places in the list. */
+            /** @description The order in which voters see the options. Ballots and results always use the indexes in `options`. */
             order: components["schemas"]["OptionOrder"] & unknown;
             /**
              * Format: uint16
-             * @description Options to win.
+             * @description Number of seats to fill.
              */
             seats: number;
-            /** @description What winners need beyond the most votes. */
+            /** @description The conditions for winning. */
             thresholds: components["schemas"]["ThresholdsModel"] & unknown;
-            /** @description The names of the options, as they are listed, where that order decides ties; otherwise left out. */
+            /** @description The names of the options in listed order. Present only if that order breaks ties. */
             tie_order?: string[];
             /** @description The question. */
             title: string;
-            /** @description What a ballot says about those whom it does not rank, where that is not the usual. */
+            /** @description The rule for options that a ballot does not rank. Omitted if it is the default. */
             unranked?: components["schemas"]["UnrankedRule"] & unknown;
-            /** @description Places of options that can no longer be elected, from 0. */
+            /** @description Indexes of withdrawn options, from 0. */
             withdrawn: number[];
         };
         /**
@@ -1886,36 +1890,36 @@ export interface components {
         ContestResult: {
             /**
              * Format: uint64
-             * @description Ballots counted.
+             * @description Number of ballots counted.
              */
             ballots: number;
             /**
              * Format: uint64
-             * @description Weight of the blank ones.
+             * @description Weight of the blank ballots.
              */
             blank: number;
-            /** @description Places of the options between which a lot decided. */
+            /** @description Indexes of the options between which a lot decided. */
             decided_by_lot: number[];
-            /** @description What the contest has led to; left out while the result is not final. */
+            /** @description The outcome of the contest. Omitted until the result is final. */
             decision?: components["schemas"]["Decision"] & unknown;
-            /** @description How it was counted. */
+            /** @description The count method. */
             method: components["schemas"]["Method"] & unknown;
-            /** @description Best first, as the method orders them; the withdrawn last. */
+            /** @description The options, best first. Withdrawn options come last. */
             options: components["schemas"]["CandidateResult"][];
-            /** @description How options fare in pairs, where the method compares them so. */
+            /** @description Pairwise comparisons, if the method uses them. */
             pairs?: components["schemas"]["PairsModel"] & unknown;
-            /** @description The roll that a quorum is of. */
+            /** @description The roll that the turnout quorum refers to. */
             roll: components["schemas"]["RollModel"] & unknown;
-            /** @description The count step by step, where it has steps and is final. */
+            /** @description The steps of the count. Empty unless the method has rounds and the result is final. */
             rounds: components["schemas"]["RoundModel"][];
             /**
              * Format: uint16
-             * @description Options to win.
+             * @description Number of seats to fill.
              */
             seats: number;
             /**
              * Format: uint64
-             * @description The votes that are 100 %, as the rule for winners has it; left out where shares mean nothing, as for rankings.
+             * @description The number of votes that equals 100 % under the majority rule. Omitted if shares do not apply, as with rankings.
              */
             share_of?: number;
             /** @description Every tie. */
@@ -1924,129 +1928,126 @@ export interface components {
             title: string;
             /**
              * Format: uint64
-             * @description Weight of those that name fewer options than they may.
+             * @description Weight of the ballots that select fewer options than allowed.
              */
             undervotes: number;
-            /**
-             * @description Whether winners reached what the contest demands beyond the most votes: `needed` votes, and a `quorum`, with which `cast`
-             *     is compared.
-             */
+            /** @description The thresholds in figures: the votes `needed` to win, the turnout `quorum`, and the actual turnout, `cast`. */
             verdict?: unknown;
             /**
              * Format: uint64
-             * @description Their weight.
+             * @description Total weight of the ballots.
              */
             weight: number;
         };
         /**
          * CredentialsAdded
-         * @description What pre-registration led to.
+         * @description The outcome of registering credentials.
          */
         CredentialsAdded: {
             /**
              * Format: uint64
-             * @description New.
+             * @description Number of new credentials.
              */
             added: number;
             /**
              * Format: uint64
-             * @description Were there already, with the same keys.
+             * @description Number of credentials that were already registered with the same key.
              */
             already: number;
             /**
              * Format: uint64
-             * @description Voters entitled now.
+             * @description Number of voters now on the roll.
              */
             roll_size: number;
         };
         /**
-         * @description What a contest has led to.
+         * @description The outcome of a contest.
          * @enum {string}
          */
         Decision: "elected" | "no_quorum" | "no_majority" | "tied" | "no_votes";
         /**
          * DemoAccount
-         * @description An account of the demonstration.
+         * @description A demo account.
          */
         DemoAccount: {
-            /** @description Address. */
+            /** @description E-mail address. */
             email: string;
             /** @description Name. */
             name: string;
-            /** @description Password, which everyone knows. */
+            /** @description The password, which is public. */
             password: string;
-            /** @description What it may do. */
+            /** @description The account's role. */
             role: string;
         };
         /**
          * DisclosureModel
-         * @description What the result of a sealed election would tell of single voters.
+         * @description The ways in which the result of a sealed election would reveal how individuals voted.
          */
         DisclosureModel: {
-            /** @description Questions that all ballots answer alike, from 0. */
+            /** @description Indexes of the contests in which all ballots agree, from 0. */
             alike: number[];
             /**
              * Format: uint64
-             * @description How many ballots count, if they are so few that each voter learns much about the others.
+             * @description The number of counted ballots. Present if it is so small that each voter learns much about the others.
              */
             few?: number;
         };
         /**
-         * @description What earlier stages of a count mean for a tie.
+         * @description Whether earlier stages of a count break a tie.
          * @enum {string}
          */
         EarlierStagesRule: "decide" | "ignore";
         /**
          * Election
-         * @description An election in full.
+         * @description An election with all its details.
          */
         Election: {
-            /** @description What sealed ballots are bound to, once the key is fixed; otherwise the same as `context`. */
+            /** @description The digest that sealed ballots are bound to, once the key is fixed. Otherwise equal to `context`. */
             ballot_context: string;
             /**
              * Format: uint64
-             * @description Ballots recorded, replaced ones included.
+             * @description Number of recorded ballots, including replaced ones.
              */
             ballots: number;
-            /** @description Why it was cancelled. */
+            /** @description The reason for the cancellation. */
             cancel_reason?: string;
             /**
              * Format: uint64
-             * @description Voters with a certified key.
+             * @description Number of voters with a certified key.
              */
             certified: number;
-            /** @description The chain it is on. */
+            /** @description Id of the chain that records the election. */
             chain: string;
             /** @description When it was closed. */
             closed_at?: string;
-            /** @description When voting closes: that time, or a later one. */
+            /** @description The closing time in force: `end_date`, or a later time if voting was prolonged. */
             closes_at: string;
             /** @description The questions. */
             contests: components["schemas"]["ContestModel"][];
-            /** @description Digest of the definition in its chain: what ballots are bound to, unless they are sealed. */
+            /** @description Digest of the chain and the definition. Open ballots are bound to it. */
             context: string;
-            /** @description Who set it up. */
+            /** @description Name of the office that created the election. */
             created_by: string;
-            /** @description What it is about. */
+            /** @description Description. */
             description: string;
             /**
-             * @description What the result would tell of single voters, between count and publication, for those who run the election: such a result is not
-             *     published by itself.
+             * @description Present if the result would reveal how individuals voted. Such a result is not published automatically. Only organisers
+             *     see this field, between count and publication.
              */
             discloses?: components["schemas"]["DisclosureModel"] & unknown;
             /** @description Whether the caller is on the roll. */
             eligible: boolean;
-            /** @description Addresses of the entitled; for administrators only, otherwise empty. */
+            /** @description Addresses of eligible voters. Empty unless the caller runs the election. */
             eligible_voters: string[];
-            /** @description When voting closes, as its definition says: with it a client computes `context` itself. */
+            /** @description The closing time in the definition. A client needs it to compute `context`. */
             end_date: string;
-            /** @description Merkle root of the roll, if it is frozen: nobody else is certified any more. */
+            /** @description Merkle root of the roll. Present once the roll is frozen and no more keys are certified. */
             frozen_roll?: string;
             /** @description Whether the caller has voted. */
             hasVoted: boolean;
             /** @description Id. */
             id: string;
-            /** @description Whether the caller runs it. */
+            /** @description Whether the caller runs the election. */
             managed: boolean;
             /** @description The caller's certified key. */
             my_key?: string;
@@ -2057,7 +2058,7 @@ export interface components {
             my_sequence?: number;
             /**
              * Format: uint64
-             * @description What the caller's vote weighs, if they are on the roll.
+             * @description The weight of the caller's vote, if they are on the roll.
              */
             my_weight?: number;
             /** @description When it was opened. */
@@ -2066,9 +2067,9 @@ export interface components {
             phase: string;
             /** @description Why the caller cannot vote now: not_signed_in, not_on_roll, not_open_yet, closed, already_voted or cancelled. */
             reason?: string;
-            /** @description Key that certifies voters' keys; with it a client computes `context` itself. */
+            /** @description The key that certifies voters' keys. A client needs it to compute `context`. */
             registrar: string;
-            /** @description Who sees results before they are published: voters, public, or nobody with after-close. */
+            /** @description The people who may see results before they are published: voters, public or after-close. */
             results: string;
             /** @description first-counts or last-counts. */
             revote: string;
@@ -2076,17 +2077,17 @@ export interface components {
             roll_extensions: components["schemas"]["RollExtensionModel"][];
             /**
              * Format: uint64
-             * @description Voters entitled.
+             * @description Number of voters on the roll.
              */
             roll_size: number;
             /**
              * Format: uint64
-             * @description What their votes weigh together; left out where the ledger does not say it.
+             * @description Total weight of the roll. Omitted if the ledger does not record it.
              */
             roll_weight?: number;
             /** @description Trustees, ceremony and key of a sealed election. */
             sealing?: components["schemas"]["SealingModel"] & unknown;
-            /** @description open: choices stand in the ledger in clear, under a pseudonym; or sealed. */
+            /** @description sealed (choices are encrypted) or open (the ledger stores them unencrypted, under a pseudonym). */
             secrecy: string;
             /** @description When voting opens. */
             start_date: string;
@@ -2096,10 +2097,10 @@ export interface components {
             title: string;
             /**
              * Format: uint64
-             * @description Voters whose ballot counts.
+             * @description Number of voters whose ballot counts.
              */
             voted: number;
-            /** @description Who was left out of the count after the election was published: beside those whom `contests` calls withdrawn. */
+            /** @description Options withdrawn after the election was published, in addition to `withdrawn` in `contests`. */
             withdrawals: components["schemas"]["WithdrawalModel"][];
         };
         /**
@@ -2107,7 +2108,7 @@ export interface components {
          * @description An election in a list.
          */
         ElectionListItem: {
-            /** @description What it is about. */
+            /** @description Description. */
             description: string;
             /** @description Whether the caller is on the roll. */
             eligible: boolean;
@@ -2117,16 +2118,16 @@ export interface components {
             hasVoted: boolean;
             /** @description Id. */
             id: string;
-            /** @description Whether the caller runs it. */
+            /** @description Whether the caller runs the election. */
             managed: boolean;
-            /** @description Where it stands. */
+            /** @description The election's phase. */
             phase: string;
             /**
              * Format: uint64
-             * @description Voters entitled.
+             * @description Number of voters on the roll.
              */
             roll_size: number;
-            /** @description open or sealed, as the election tells. */
+            /** @description open or sealed. */
             secrecy: string;
             /** @description When voting opens. */
             start_date: string;
@@ -2134,13 +2135,13 @@ export interface components {
             title: string;
             /**
              * Format: uint64
-             * @description Voters whose ballot counts.
+             * @description Number of voters whose ballot counts.
              */
             voted: number;
         };
         /**
          * ElectionProofModel
-         * @description What a quorum has certified of an election.
+         * @description Proof of an election's state, certified by a quorum of the authorities.
          */
         ElectionProofModel: {
             /** @description The election. */
@@ -2161,27 +2162,27 @@ export interface components {
             election_id: string;
             /** @description Whether the authorities have certified the count. */
             final: boolean;
-            /** @description What draws the lots of ties: the hash of the block that closed the election. */
+            /** @description The seed for breaking ties by lot: the hash of the block that closed the election. */
             lot_seed?: string;
-            /** @description Where the election stands. */
+            /** @description The election's phase. */
             phase: string;
             /** @description Digest of the certified report. */
             report?: string;
             /**
              * Format: uint64
-             * @description Voters whose ballot counts.
+             * @description Number of voters whose ballot counts.
              */
             total_votes: number;
-            /** @description The votes of as many ballots as were asked for: of those that count, a vote for each mark. */
+            /** @description The votes of the requested number of counted ballots, one for each mark. */
             votes: components["schemas"]["VoteRecord"][];
-            /** @description Give this as `votes_after` to get those that follow. */
+            /** @description Pass this as `votes_after` to get the next votes. */
             votes_next?: string;
-            /** @description Who was left out of the count after the election was published, when and why. Their votes count for nobody. */
+            /** @description Options withdrawn after the election was published. Votes for them count for nobody. */
             withdrawals: components["schemas"]["WithdrawalModel"][];
         };
         /**
          * EntryPlace
-         * @description Where an entry stands.
+         * @description The position of an entry in the ledger.
          */
         EntryPlace: {
             /**
@@ -2191,7 +2192,7 @@ export interface components {
             height: number;
             /**
              * Format: uint32
-             * @description Place in the block, from 0.
+             * @description Index in the block, from 0.
              */
             index: number;
         };
@@ -2204,21 +2205,21 @@ export interface components {
             authorities: components["schemas"]["AuthorityModel"][];
             /**
              * Format: uint64
-             * @description The first height that they decide on.
+             * @description Height of the epoch's first block.
              */
             first_height: number;
-            /** @description Canonical bytes in base64 of the proof that the ones before handed over; none for those of the genesis. */
+            /** @description Base64 of the canonical bytes of the handover from the previous epoch. Omitted for the first epoch. */
             handover?: string;
-            /** @description Who of them leads: `fixed`, `round-robin`, `round-robin:VIEWS` or `elected`. */
+            /** @description The leader policy: `fixed`, `round-robin`, `round-robin:VIEWS` or `elected`. */
             leader: string;
             /**
              * Format: uint32
-             * @description How many there were before.
+             * @description The epoch's number, from 0.
              */
             number: number;
             /**
              * Format: uint16
-             * @description Authorities that make a quorum.
+             * @description Number of authorities that form a quorum.
              */
             quorum: number;
         };
@@ -2227,12 +2228,12 @@ export interface components {
          * @description The authorities since the genesis.
          */
         Epochs: {
-            /** @description In order; the last one is in office. */
+            /** @description All epochs, oldest first. The last one is current. */
             epochs: components["schemas"]["EpochModel"][];
         };
-        /** @description One thing that happened. */
+        /** @description An event in an election. */
         Event: components["schemas"]["Event_PhaseEvent"] | components["schemas"]["Event_CertifiedEvent"] | components["schemas"]["Event_BallotEvent"];
-        /** @description One thing that happened. */
+        /** @description An event in an election. */
         Event_BallotEvent: {
             /**
              * @example ballot
@@ -2246,7 +2247,7 @@ export interface components {
              */
             type: "ballot";
         };
-        /** @description One thing that happened. */
+        /** @description An event in an election. */
         Event_CertifiedEvent: {
             /**
              * @example certified
@@ -2260,7 +2261,7 @@ export interface components {
              */
             type: "certified";
         };
-        /** @description One thing that happened. */
+        /** @description An event in an election. */
         Event_PhaseEvent: {
             /**
              * @example phase
@@ -2276,29 +2277,29 @@ export interface components {
         };
         /**
          * Events
-         * @description Events in order, and where to go on.
+         * @description A page of events, in ledger order.
          */
         Events: {
             /** @description The events. */
             events: components["schemas"]["Event"][];
-            /** @description Give this as `after` to get what follows. */
+            /** @description Pass this as `after` to get the next page. */
             next: string;
         };
         /**
          * FactCorrection
-         * @description A fact that differs.
+         * @description A detail that differs between the roll and the list.
          */
         FactCorrection: {
             /** @description `name`, `weight`, `email`, `language` or `postal`. */
             fact: string;
-            /** @description On the list. */
+            /** @description The value in the list. */
             new: string;
-            /** @description On the roll now. */
+            /** @description The value on the roll. */
             old: string;
         };
         /**
          * Forgotten
-         * @description Whose password is forgotten.
+         * @description A request to reset a forgotten password.
          */
         Forgotten: {
             /** @description E-mail address of the account. */
@@ -2306,67 +2307,67 @@ export interface components {
         };
         /**
          * FrozenRoll
-         * @description A roll that nobody can be added to any more.
+         * @description A frozen roll. No more voters can be added to it.
          */
         FrozenRoll: {
             /**
              * Format: uint64
-             * @description Voters on it.
+             * @description Number of voters on the roll.
              */
             roll_size: number;
             /** @description Merkle root over their pseudonyms, keys and weights. */
             root: string;
         };
         /**
-         * @description Whether an authority is heard of.
+         * @description The health of an authority, judged by its heartbeats.
          * @enum {string}
          */
         HealthModel: "unknown" | "alive" | "suspect" | "down";
         /**
          * Helpers
-         * @description Who is to help.
+         * @description A request to set the helpers of an election.
          */
         Helpers: {
-            /** @description Addresses of accounts with the role `organiser`: all who help from now on. */
+            /** @description The complete new list of helpers: e-mail addresses of accounts with the role `organiser`. */
             helpers: string[];
         };
         /**
          * ImportProgress
-         * @description How far an import has come.
+         * @description The progress of an import.
          */
         ImportProgress: {
             /**
              * Format: uint64
-             * @description Steps that are done.
+             * @description Number of completed steps.
              */
             done: number;
             /**
              * Format: uint64
-             * @description All steps; 0 if nothing is imported.
+             * @description Total number of steps, or 0 if no import is running.
              */
             of: number;
         };
         /**
          * LateRequest
-         * @description Somebody asks to add voters who were forgotten.
+         * @description A request to add voters after the election was published.
          */
         LateRequest: {
-            /** @description When. */
+            /** @description When they agreed or declined. */
             answered_at?: string;
-            /** @description Who has answered. */
+            /** @description The person who agreed or declined. */
             answered_by?: string;
-            /** @description When. */
+            /** @description When the request was made. */
             asked_at: string;
-            /** @description Who asks. */
+            /** @description The person who made the request. */
             asked_by: string;
-            /** @description Whether you can agree: somebody else has asked, or has agreed and was interrupted. */
+            /** @description Whether the caller can agree: another person made the request, or an earlier agreement was interrupted. */
             may_agree: boolean;
             /**
              * Format: uint32
              * @description Its number, from 1.
              */
             number: number;
-            /** @description Why they were not on the roll, for everybody to read. */
+            /** @description The reason why they were not on the roll. It is public. */
             reason: string;
             /** @description asked, agreed (but not on the roll yet), added or declined. */
             state: string;
@@ -2375,18 +2376,18 @@ export interface components {
         };
         /**
          * LateRequests
-         * @description All such requests about an election.
+         * @description All requests to add late voters to an election.
          */
         LateRequests: {
-            /** @description The oldest first. */
+            /** @description The requests, oldest first. */
             requests: components["schemas"]["LateRequest"][];
         };
         /**
          * LettersOut
-         * @description Whether letters are on their way.
+         * @description A request to mark letters as sent or unsent.
          */
         LettersOut: {
-            /** @description Whether those have theirs who need one. */
+            /** @description Whether the letters have been sent to all voters who need one. */
             out: boolean;
         };
         /**
@@ -2399,7 +2400,7 @@ export interface components {
              * @description Line in the file, from 1; for JSON the place in the list, from 1.
              */
             line: number;
-            /** @description What is wrong with it. */
+            /** @description A description of the error. */
             message: string;
         };
         /**
@@ -2407,89 +2408,331 @@ export interface components {
          * @description A column of a list.
          */
         ListColumn: {
-            /** @description What it was taken for, as `columns` names it; `-` if it is not read. */
+            /** @description The field that the column maps to, named as in the parameter `columns`. `-` means that it is ignored. */
             field: string;
             /** @description Its heading; empty if it has none. */
             heading: string;
-            /** @description What stands in it, for example. */
+            /** @description Sample values from the column. */
             samples: string[];
         };
         /**
          * ListNote
-         * @description Something worth knowing about a list.
+         * @description A remark about a voter list.
          */
         ListNote: {
             /** @description `weights_in_parts`, `columns_ignored`, `encoding_assumed`, `no_headings` or `without_address`. */
             code: string;
-            /** @description The same for people. */
+            /** @description A readable explanation. */
             message: string;
-            /** @description What it is about. */
+            /** @description The value that the remark refers to. */
             value: string;
         };
         /**
          * ListPreview
-         * @description What a list would do to the roll. Nothing has changed yet.
+         * @description The changes that a voter list would make to the roll. A preview changes nothing.
          */
         ListPreview: {
             /**
              * Format: uint64
-             * @description Voters who would be new.
+             * @description Number of voters who would be added.
              */
             added: number;
             /**
              * Format: uint64
-             * @description Voters who are there as the list says.
+             * @description Number of voters who are already on the roll with the same details.
              */
             already: number;
-            /** @description The columns, and what each was taken for. */
+            /** @description The columns, and how each was interpreted. */
             columns: components["schemas"]["ListColumn"][];
             /**
              * Format: uint64
-             * @description Voters who are there with other facts, which would be corrected.
+             * @description Number of voters whose details would be corrected.
              */
             corrected: number;
-            /** @description What would be corrected, of the first 200 of them. */
+            /** @description The corrections for the first 200 corrected voters. */
             corrections: components["schemas"]["VoterCorrection"][];
-            /** @description The first 1,000 of them. */
+            /** @description The first 1,000 invalid lines. */
             errors: components["schemas"]["ListProblem"][];
             /**
              * Format: uint64
-             * @description Line of the headings; left out if there are none.
+             * @description Line number of the headings. Omitted if there are none.
              */
             headings?: number;
-            /** @description What is worth knowing before the list is taken. */
+            /** @description Remarks to read before importing the list. */
             notes: components["schemas"]["ListNote"][];
             /**
              * Format: uint64
-             * @description Lines with problems in all. With any, the list is not taken.
+             * @description Number of invalid lines. The list is accepted only if this is 0.
              */
             problems: number;
         };
         /**
          * ListProblem
-         * @description A line that cannot be taken.
+         * @description An invalid line of a voter list.
          */
         ListProblem: {
-            /** @description The kind of problem, for programs. */
+            /** @description Stable code of the problem. */
             code: string;
             /**
              * Format: uint64
              * @description Line in the list, from 1.
              */
             line: number;
-            /** @description What is wrong and what to do, for people. */
+            /** @description A readable explanation, with advice. */
             message: string;
-            /** @description What it collides with: a line, a column, a voter. */
+            /** @description The line, column or voter that the value conflicts with. */
             other: string;
-            /** @description What stands there. */
+            /** @description The invalid value. */
             value: string;
         };
         /**
+         * LiveBallots
+         * @description The `ballots` event: ballots were recorded.
+         */
+        LiveBallots: {
+            /** @description The new ballots. */
+            ballots: components["schemas"]["BallotEvent"][];
+            /**
+             * Format: uint64
+             * @description Number of recorded ballots. Absent when missed ballots are replayed.
+             */
+            total?: number;
+        };
+        /**
+         * LiveBoard
+         * @description The snapshot of an election's `board` channel.
+         */
+        LiveBoard: {
+            /**
+             * Format: uint64
+             * @description Number of recorded ballots.
+             */
+            total: number;
+        };
+        /**
+         * LiveCertified
+         * @description The `certified` event: voters' keys were certified.
+         */
+        LiveCertified: {
+            /** @description Time of the block. */
+            at: string;
+            /**
+             * Format: uint64
+             * @description Number of keys.
+             */
+            count: number;
+            /** @description The election. */
+            election_id: string;
+            /** @description Position in the ledger: `height.index`. */
+            position: string;
+        };
+        /**
+         * LiveContestTally
+         * @description The running sums of one contest.
+         */
+        LiveContestTally: {
+            /**
+             * Format: uint64
+             * @description Number of ballots.
+             */
+            ballots: number;
+            /**
+             * Format: uint64
+             * @description Weight of the blank ballots.
+             */
+            blank: number;
+            /**
+             * Format: uint64
+             * @description Weight of the ballots that name fewer options than allowed, excluding blank ones.
+             */
+            undervotes: number;
+            /** @description Votes by option index. */
+            votes: number[];
+            /**
+             * Format: uint64
+             * @description Total weight of the ballots.
+             */
+            weight: number;
+        };
+        /**
+         * LiveElection
+         * @description An election in the `elections` channel.
+         */
+        LiveElection: {
+            /** @description When voting closes, including any extension. */
+            end_date: string;
+            /** @description The election. */
+            id: string;
+            /** @description The current phase. */
+            phase: string;
+            /**
+             * Format: uint64
+             * @description Number of voters on the roll.
+             */
+            roll_size: number;
+            /** @description When voting opens. */
+            start_date: string;
+            /** @description The election's title. */
+            title: string;
+            /**
+             * Format: uint64
+             * @description Number of voters whose ballot counts.
+             */
+            voted: number;
+        };
+        /**
+         * LiveElections
+         * @description The snapshot of the `elections` channel.
+         */
+        LiveElections: {
+            /** @description The elections that the subscriber may see. */
+            elections: components["schemas"]["LiveElection"][];
+        };
+        /**
+         * LiveOwnVote
+         * @description The `voted` event: one of the subscriber's ballots was recorded.
+         */
+        LiveOwnVote: {
+            /** @description Time of the block. */
+            at: string;
+            /** @description Hash of the ballot. */
+            ballot_hash: string;
+            /** @description Short code of the ballot. */
+            code: string;
+            /** @description The election. */
+            election_id: string;
+            /** @description Position in the ledger: `height.index`. */
+            position: string;
+        };
+        /**
+         * LiveOwnVotes
+         * @description The snapshot of the `me` channel.
+         */
+        LiveOwnVotes: {
+            /** @description The subscriber's ballots that count. */
+            voted: components["schemas"]["LiveOwnVote"][];
+        };
+        /**
+         * LivePhase
+         * @description The `phase` event: an election entered a phase.
+         */
+        LivePhase: {
+            /** @description Time of the block. */
+            at: string;
+            /** @description The election. */
+            election_id: string;
+            /** @description When voting closes. Only with `title`. */
+            end_date?: string;
+            /** @description The phase entered. */
+            phase: string;
+            /** @description Position in the ledger: `height.index`. */
+            position: string;
+            /** @description When voting opens. Only with `title`. */
+            start_date?: string;
+            /** @description The election's title. Only with `draft` and `scheduled`, when the election may be new to the subscriber. */
+            title?: string;
+        };
+        /**
+         * LiveProgress
+         * @description The snapshot of a ballot's channel, and the `progress` event.
+         */
+        LiveProgress: {
+            /** @description Names of the authorities that have checked the ballot and hold it. */
+            agreed: string[];
+            /** @description Names of all authorities. */
+            authorities: string[];
+            /** @description Hash of the ballot. */
+            ballot_hash: string;
+            /**
+             * Format: uint16
+             * @description Number of authorities that must agree.
+             */
+            quorum: number;
+            /** @description How far the ballot has come. */
+            stage: components["schemas"]["LiveStage"] & unknown;
+        };
+        /**
+         * @description The stage of a ballot between casting and the ledger.
+         * @enum {string}
+         */
+        LiveStage: "unknown" | "pending" | "final" | "refused";
+        /**
+         * LiveStatus
+         * @description The snapshot of an election's `status` channel, and the `status` event.
+         */
+        LiveStatus: {
+            /** @description The reason, if the election was cancelled. */
+            cancel_reason?: string;
+            /**
+             * Format: uint64
+             * @description Number of certified keys.
+             */
+            certified: number;
+            /** @description When voting closes, including any extension. */
+            closes_at: string;
+            /** @description When voting closes according to the definition. */
+            end_date: string;
+            /** @description The current phase. */
+            phase: string;
+            /**
+             * Format: uint64
+             * @description Number of voters on the roll.
+             */
+            roll_size: number;
+            /** @description When voting opens. */
+            start_date: string;
+            /**
+             * Format: uint64
+             * @description Number of options withdrawn since publication.
+             */
+            withdrawals: number;
+        };
+        /**
+         * LiveTally
+         * @description The `tally` event: the running sums of an election.
+         */
+        LiveTally: {
+            /** @description Time of the block. */
+            at: string;
+            /** @description The sums of each contest, in the order of the definition. */
+            contests: components["schemas"]["LiveContestTally"][];
+            /**
+             * Format: uint64
+             * @description Number of voters whose ballot counts.
+             */
+            total_votes: number;
+        };
+        /**
+         * LiveTurnout
+         * @description The snapshot of an election's `turnout` channel, and the `turnout` event.
+         */
+        LiveTurnout: {
+            /** @description Time of the block. */
+            at: string;
+            /**
+             * Format: uint64
+             * @description Number of recorded ballots, including replaced ones.
+             */
+            ballots: number;
+            /** @description The election. */
+            election_id: string;
+            /**
+             * Format: uint64
+             * @description Number of voters on the roll.
+             */
+            roll_size: number;
+            /**
+             * Format: uint64
+             * @description Number of voters whose ballot counts.
+             */
+            voted: number;
+        };
+        /**
          * Login
-         * @description Someone's login.
+         * @description A request to sign in with a password.
          */
         Login: {
-            /** @description `cli` to get the refresh token in the answer instead of a cookie. */
+            /** @description Set to `cli` to receive the refresh token in the response body instead of a cookie. */
             client?: string;
             /** @description E-mail address of the account. */
             email: string;
@@ -2498,22 +2741,22 @@ export interface components {
         };
         /**
          * MailCounts
-         * @description Voters by what became of their mail.
+         * @description The number of voters in each delivery state.
          */
         MailCounts: {
             /**
              * Format: uint64
-             * @description Left out as no address is known.
+             * @description Skipped because they have no address.
              */
             no_address: number;
             /**
              * Format: uint64
-             * @description Left out for other reasons: they have a key of their own, or were struck out.
+             * @description Skipped because they have a pre-registered key or were removed from the roll.
              */
             others: number;
             /**
              * Format: uint64
-             * @description Refused for good.
+             * @description Rejected permanently by the mail server.
              */
             refused: number;
             /**
@@ -2523,12 +2766,12 @@ export interface components {
             sent: number;
             /**
              * Format: uint64
-             * @description Left out as their address takes no mail.
+             * @description Skipped because their address is undeliverable.
              */
             undeliverable: number;
             /**
              * Format: uint64
-             * @description Left out as they have voted.
+             * @description Skipped because they have voted.
              */
             voted: number;
             /**
@@ -2538,43 +2781,43 @@ export interface components {
             voters: number;
             /**
              * Format: uint64
-             * @description Not sent yet, or to be tried again.
+             * @description Not sent yet, or waiting for a retry.
              */
             waiting: number;
         };
         /**
          * MailDraft
-         * @description A mail to be looked at before it is sent.
+         * @description An e-mail to preview.
          */
         MailDraft: {
-            /** @description What for. */
+            /** @description The purpose. */
             kind: components["schemas"]["MailKind"] & unknown;
-            /** @description The language for voters of whom none is known. */
+            /** @description The language for voters whose language is unknown. */
             language?: components["schemas"]["MailLanguage"] & unknown;
-            /** @description The voter to whom it is addressed; otherwise an imagined one who reads `language`. */
+            /** @description The voter to address. Default: a sample voter who reads `language`. */
             voter?: string;
             /**
-             * @description Words to be used instead of the usual ones, by language.
+             * @description Templates that replace the default ones, one per language.
              * @default []
              */
             words: components["schemas"]["MailWords"][];
         };
         /**
-         * @description What a mailing is for.
+         * @description The purpose of a mailing.
          * @enum {string}
          */
         MailKind: "invitation" | "reminder" | "correction" | "result";
         /**
-         * @description A language of mails.
+         * @description The language of an e-mail.
          * @enum {string}
          */
         MailLanguage: "en" | "de";
         /**
          * MailPreview
-         * @description A mail as it would go out. The link in it opens nothing.
+         * @description The preview of an e-mail. Its link is a dummy.
          */
         MailPreview: {
-            /** @description The same as HTML. */
+            /** @description The text as HTML. */
             html: string;
             /** @description Subject. */
             subject: string;
@@ -2585,25 +2828,25 @@ export interface components {
         };
         /**
          * MailSettingsModel
-         * @description What an election sends by itself.
+         * @description The settings for an election's automatic e-mails.
          */
         MailSettingsModel: {
-            /** @description For voters of whom no language is known. */
+            /** @description The language for voters whose language is unknown. */
             language: components["schemas"]["MailLanguage"] & unknown;
-            /** @description Whether voters are told that their vote is recorded. Counts for those who begin to vote from then on. */
+            /** @description Whether voters get a confirmation when their ballot is recorded. A change applies to voters who start voting after it. */
             recorded: boolean;
         };
         /**
          * MailTested
-         * @description A mail was sent to whoever asked for it.
+         * @description Confirms that a test e-mail was sent to the caller.
          */
         MailTested: {
-            /** @description Where it went. */
+            /** @description The recipient's address. */
             to: string;
         };
         /**
          * MailWords
-         * @description Subject and text of a mail in one language. Words in braces, as `{name}`, are filled in; an empty line begins a paragraph.
+         * @description An e-mail template in one language. Placeholders in braces, such as `{name}`, are filled in. An empty line starts a paragraph.
          */
         MailWords: {
             /** @description The language. */
@@ -2615,22 +2858,25 @@ export interface components {
         };
         /**
          * MailedVoter
-         * @description What became of a voter's mail.
+         * @description The delivery status of one voter's e-mail.
          */
         MailedVoter: {
-            /** @description When that was. */
+            /** @description When this state was reached. */
             at: string;
-            /** @description Where it went. */
+            /** @description The recipient's address. */
             email?: string;
-            /** @description What the voter is known by. */
+            /** @description The voter's identifier. */
             label: string;
             /** @description Name. */
             name: string;
-            /** @description When it is tried again. */
+            /** @description The time of the next attempt. */
             next_try?: string;
-            /** @description Why it was refused, or has to wait. */
+            /** @description The reason for the rejection or delay. */
             reason?: string;
-            /** @description `sent`, `refused`, `waiting`, or why the voter was left out: `no-address`, `undeliverable`, `own-key`, `voted`, `struck-out`. */
+            /**
+             * @description `sent`, `refused`, `waiting`, or the reason for skipping the voter: `no-address`, `undeliverable`, `own-key`, `voted`,
+             *     `struck-out`.
+             */
             state: string;
         };
         /**
@@ -2638,18 +2884,18 @@ export interface components {
          * @description A mailing.
          */
         MailingModel: {
-            /** @description Who sent it. */
+            /** @description The person who started the mailing. */
             by: string;
-            /** @description What became of it. */
+            /** @description The number of voters in each delivery state. */
             counts: components["schemas"]["MailCounts"] & unknown;
-            /** @description When it was put on the queue. */
+            /** @description When it was queued. */
             created_at: string;
             /**
              * Format: uint32
-             * @description Hours before the election's end at which it begins.
+             * @description The mailing starts this many hours before the election closes.
              */
             hours_before_end?: number;
-            /** @description What for. */
+            /** @description The purpose. */
             kind: components["schemas"]["MailKind"] & unknown;
             /**
              * Format: uint32
@@ -2658,49 +2904,49 @@ export interface components {
             number: number;
             /** @description `planned`, `going`, `stopped` or `done`. */
             state: string;
-            /** @description Why nothing goes out at the moment. */
+            /** @description The reason why sending is stalled. */
             trouble?: string;
         };
         /**
          * MailingPage
-         * @description A mailing with its voters, in pages.
+         * @description A mailing with one page of its recipients.
          */
         MailingPage: {
             /** @description The mailing. */
             mailing: components["schemas"]["MailingModel"] & unknown;
-            /** @description Give this as `after` for the next page; left out at the end. */
+            /** @description Pass this as `after` to get the next page. Omitted on the last page. */
             next?: string;
-            /** @description Voters who were looked at. */
+            /** @description Voters that the mailing has processed. */
             voters: components["schemas"]["MailedVoter"][];
         };
         /**
          * Mailings
-         * @description The mails of an election.
+         * @description The mailings of an election.
          */
         Mailings: {
             /** @description Whether this server can send mail. */
             can_send: boolean;
-            /** @description Whether mails are kept in the outbox of a demonstration instead of being sent. */
+            /** @description Whether e-mails go to the demo outbox instead of being sent. */
             keeps_mail: boolean;
             /** @description All mailings, the newest first. */
             mailings: components["schemas"]["MailingModel"][];
-            /** @description What is sent by itself. */
+            /** @description The settings for automatic e-mails. */
             settings: components["schemas"]["MailSettingsModel"] & unknown;
             /**
              * Format: uint64
-             * @description How many voters mail does not reach.
+             * @description Number of voters who cannot be reached by e-mail.
              */
             unreached: number;
-            /** @description The first of them. */
+            /** @description The first of these voters. */
             unreached_voters: components["schemas"]["Unreached"][];
         };
         /**
-         * @description What winners need beyond the most votes.
+         * @description The majority that a winner needs.
          * @enum {string}
          */
         MajorityRule: "most-votes" | "simple" | "two-thirds" | "absolute";
         /**
-         * @description How a contest is counted.
+         * @description The count method of a contest.
          * @enum {string}
          */
         Method: "plurality" | "approval" | "score" | "instant-runoff" | "scottish-stv" | "wigm-stv" | "meek-stv" | "schulze" | "ranked-pairs" | "borda" | "dhondt" | "sainte-lague";
@@ -2713,28 +2959,28 @@ export interface components {
             authorities: components["schemas"]["AuthorityModel"][];
             /**
              * Format: uint16
-             * @description Authorities that may lie without endangering safety.
+             * @description Number of dishonest authorities that the network tolerates safely.
              */
             byzantine_safe: number;
-            /** @description Chain served here. */
+            /** @description Id of the chain that this gateway serves. */
             chain: string;
-            /** @description Accounts to try with; in a demonstration only. */
+            /** @description The demo accounts. Present only in demo mode. */
             demo?: components["schemas"]["DemoAccount"][];
             /**
              * Format: uint16
-             * @description Authorities that may be down.
+             * @description Number of authorities that may be down without stopping the network.
              */
             down_tolerated: number;
             /**
              * Format: uint32
-             * @description How often the authorities have changed.
+             * @description Number of the current epoch. It grows with each change of the authorities.
              */
             epoch: number;
-            /** @description The gateway that answers. */
+            /** @description Name of this gateway. */
             gateway: string;
-            /** @description Digest of the genesis: pin it. */
+            /** @description Digest of the genesis. Clients should pin it. */
             genesis: string;
-            /** @description Its hash. */
+            /** @description Hash of that block. */
             head?: string;
             /**
              * Format: uint64
@@ -2745,30 +2991,30 @@ export interface components {
             network: string;
             /**
              * Format: uint16
-             * @description Authorities that make a quorum.
+             * @description Number of authorities that form a quorum.
              */
             quorum: number;
-            /** @description The office's trustees, who decrypt elections that name none of their own; if it has any. */
+            /** @description The default trustees for elections that name none, if any are configured. */
             trustees?: components["schemas"]["NewSealing"] & unknown;
             /**
              * Format: uint64
-             * @description Its view.
+             * @description View of that block.
              */
             view?: number;
         };
         /**
          * NetworkStatus
-         * @description The network as it is right now.
+         * @description The current status of the network.
          */
         NetworkStatus: {
-            /** @description Authorities that contradicted themselves, by the ledger's proof. */
+            /** @description Authorities that the ledger proves to have contradicted themselves. */
             accused: components["schemas"]["AccusedModel"][];
             /**
              * Format: uint16
-             * @description Authorities heard of.
+             * @description Number of authorities that are alive.
              */
             alive: number;
-            /** @description When this was found out. */
+            /** @description When this status was collected. */
             at: string;
             /** @description The authorities, in their order. */
             authorities: components["schemas"]["AuthorityStatus"][];
@@ -2790,78 +3036,78 @@ export interface components {
              * @description Authorities that make a quorum.
              */
             quorum: number;
-            /** @description Redis, where the network has it. */
+            /** @description The status of Redis, if the network uses it. */
             redis?: components["schemas"]["RedisModel"] & unknown;
-            /** @description Since when nothing has been decided although ballots or other entries wait; left out while all is well. */
+            /** @description The start of a standstill: entries are waiting, but none becomes final. Absent in normal operation. */
             undecided_since?: string;
             /**
              * Format: uint64
-             * @description The view that most authorities alive are in, and who leads it.
+             * @description The view that most live authorities are in.
              */
             view?: number;
         };
         /**
          * NewContest
-         * @description A question to be asked.
+         * @description A contest of a new election.
          */
         NewContest: {
-            /** @description Whether it may be left blank; yes if left out. */
+            /** @description Whether voters may leave the contest blank. Default: true. */
             allow_blank?: boolean;
             /**
-             * @description What earlier stages of the count mean for a tie; `decide` if left out, and `ignore` where `tie_order` is given, but for `scottish-stv`.
-             *     For the methods `instant-runoff`, `scottish-stv` and `wigm-stv`.
+             * @description Whether earlier stages of the count break a tie. Default: `decide`, or `ignore` if `tie_order` is given and the method is
+             *     not `scottish-stv`. Only for `instant-runoff`, `scottish-stv` and `wigm-stv`.
              */
             earlier_stages?: components["schemas"]["EarlierStagesRule"] & unknown;
-            /** @description What winners need beyond the most votes; nothing if left out. For plurality, approval and score. */
+            /** @description The majority that a winner needs. Default: `most-votes`. Only for plurality, approval and score. */
             majority?: components["schemas"]["MajorityRule"] & unknown;
             /**
              * Format: uint16
-             * @description Most options it names; 1 for plurality and lists, all for everything else if left out.
+             * @description Maximum number of options on a ballot. Default: 1 for plurality and list methods, otherwise all.
              */
             max?: number;
             /**
              * Format: uint16
-             * @description Highest score of an option, up to 100; 5 if left out. For the method `score` only.
+             * @description The highest score, up to 100. Default: 5. Only for the method `score`.
              */
             max_score?: number;
-            /** @description How it is counted. */
+            /** @description The count method. */
             method: components["schemas"]["Method"] & unknown;
             /**
              * Format: uint16
-             * @description Fewest options that a ballot which is not blank names; 1 if left out.
+             * @description Minimum number of options on a ballot that is not blank. Default: 1.
              */
             min?: number;
             /** @description The options. */
             options: components["schemas"]["OptionModel"][];
-            /** @description In which order voters see the options; `listed` if left out. */
+            /** @description The order in which voters see the options. Default: `listed`. */
             order?: components["schemas"]["OptionOrder"] & unknown;
-            /** @description What the quorum is a percentage of; `voters` if left out. */
+            /** @description The total that `quorum_percent` refers to. Default: `voters`. */
             quorum_of?: components["schemas"]["QuorumBase"] & unknown;
             /**
              * Format: uint8
-             * @description Percentage of the roll that must have voted; 0 if left out. For plurality, approval and score.
+             * @description Minimum turnout, as a percentage of the roll. Default: 0. Only for plurality, approval and score.
              */
             quorum_percent?: number;
             /**
              * Format: uint16
-             * @description Options to win; 1 if left out.
+             * @description Number of seats to fill. Default: 1.
              */
             seats?: number;
             /**
-             * @description An order drawn before the election, which decides ties in place of a lot: the names of all options, the first of those tied being taken.
-             *     The options are then listed in this order.
+             * @description The names of all options, in an order drawn before the election. It replaces the lot: the first of the tied options is
+             *     chosen. The options are then listed in this order.
              */
             tie_order?: string[];
             /**
-             * @description What becomes of a tie for the last seat. If left out, `fail` where all options are answers, like yes and no, and otherwise `lot`;
-             *     lists always draw lots.
+             * @description The rule for a tie for the last seat. Default: `fail` if all options are answers such as yes and no, otherwise `lot`. List
+             *     methods always draw lots.
              */
             ties?: components["schemas"]["TieRule"] & unknown;
             /** @description The question. */
             title: string;
-            /** @description What a ballot says about those whom it does not rank; `last` if left out. For the methods `schulze` and `ranked-pairs`. */
+            /** @description The rule for options that a ballot does not rank. Default: `last`. Only for `schulze` and `ranked-pairs`. */
             unranked?: components["schemas"]["UnrankedRule"] & unknown;
-            /** @description Places of options that can no longer be elected and are struck out of every ballot, from 0. */
+            /** @description Indexes of withdrawn options, from 0. They cannot be elected, and the count ignores them on every ballot. */
             withdrawn?: number[];
         };
         /**
@@ -2871,11 +3117,11 @@ export interface components {
         NewCredential: {
             /** @description Public key, 64 hexadecimal digits. */
             key: string;
-            /** @description Unique in the election, not an e-mail address. */
+            /** @description An identifier that is unique in the election. It must not be an e-mail address. */
             label: string;
             /**
              * Format: uint64
-             * @description Weight of the ballot; 1 if left out.
+             * @description Weight of the ballot. Default: 1.
              */
             weight?: number;
         };
@@ -2884,43 +3130,43 @@ export interface components {
          * @description Pre-registered credentials.
          */
         NewCredentials: {
-            /** @description At most 800. */
+            /** @description The credentials, at most 800. */
             credentials: components["schemas"]["NewCredential"][];
         };
         /**
          * NewElection
-         * @description An election to be set up, or a draft's new contents.
+         * @description A new election, or the new contents of a draft.
          */
         NewElection: {
-            /** @description Short for one plurality question, titled as the election. */
+            /** @description Shorthand for one plurality contest with these options and the election's title. */
             candidates?: string[];
-            /** @description The questions; left out where `candidates` is given. */
+            /** @description The contests. Give either this or `candidates`. */
             contests?: components["schemas"]["NewContest"][];
             /**
-             * @description What it is about.
+             * @description Description.
              * @default
              */
             description: string;
             /** @description When voting closes, RFC 3339. */
             end_date: string;
-            /** @description Who may see results early; nobody (`after-close`) if left out. */
+            /** @description The people who may see results before they are published. Default: `after-close`. */
             results?: components["schemas"]["Visibility"] & unknown;
-            /** @description Which ballot counts; `first-counts` if left out. */
+            /** @description The rule for voters who cast more than one ballot. Default: `first-counts`. */
             revote?: components["schemas"]["Revote"] & unknown;
-            /** @description Who decrypts the sums of a sealed election; the office's own trustees if left out, where it has any. */
+            /** @description The trustees of a sealed election. Default: the gateway's configured trustees, if it has any. */
             sealing?: components["schemas"]["NewSealing"] & unknown;
-            /** @description How ballots are kept; `sealed` if left out. */
+            /** @description Whether ballots are encrypted. Default: `sealed`. */
             secrecy?: components["schemas"]["SecrecyRule"] & unknown;
             /** @description When voting opens, RFC 3339. */
             start_date: string;
-            /** @description Whether the times bind; `fixed` if left out. */
+            /** @description Whether the times are binding. Default: `fixed`. */
             timing?: components["schemas"]["TimingRule"] & unknown;
             /** @description Title. */
             title: string;
         };
         /**
          * NewKey
-         * @description A voter's key to be certified.
+         * @description A request to certify a voter's key.
          */
         NewKey: {
             /** @description Public key, 64 hexadecimal digits. */
@@ -2928,20 +3174,20 @@ export interface components {
         };
         /**
          * NewMailing
-         * @description What is to be sent.
+         * @description A request to send a mailing.
          */
         NewMailing: {
             /**
              * Format: uint32
-             * @description Sent so many hours before the election's end, instead of at once.
+             * @description Send this many hours before the election closes, instead of immediately.
              */
             hours_before_end?: number;
-            /** @description What for. */
+            /** @description The purpose. */
             kind: components["schemas"]["MailKind"] & unknown;
-            /** @description The language for voters of whom none is known; otherwise that of the election's mail settings. */
+            /** @description The language for voters whose language is unknown. Default: the one in the election's mail settings. */
             language?: components["schemas"]["MailLanguage"] & unknown;
             /**
-             * @description Words to be used instead of the usual ones, by language.
+             * @description Templates that replace the default ones, one per language.
              * @default []
              */
             words: components["schemas"]["MailWords"][];
@@ -2951,71 +3197,71 @@ export interface components {
          * @description A new password.
          */
         NewPassword: {
-            /** @description `cli` to get the refresh token in the answer instead of a cookie. */
+            /** @description Set to `cli` to receive the refresh token in the response body instead of a cookie. */
             client?: string;
-            /** @description At least 15 characters. */
+            /** @description The password, at least 15 characters long. */
             password: string;
-            /** @description What stands behind the `#` of the link. */
+            /** @description The part of the setup link after the `#`. */
             token: string;
         };
         /**
          * NewPerson
-         * @description Somebody new.
+         * @description A request to create an account.
          */
         NewPerson: {
-            /** @description Address, by which they sign in. */
+            /** @description The e-mail address to sign in with. */
             email: string;
-            /** @description Name; what stands before the `@` if left out. */
+            /** @description Name. Default: the part of the address before the `@`. */
             name?: string;
-            /** @description What they may do: at least one role. */
+            /** @description The person's roles, at least one. */
             roles: components["schemas"]["Role"][];
         };
         /**
          * NewSealing
-         * @description Who decrypts the sums of a sealed election to be set up.
+         * @description The trustees of a new sealed election.
          */
         NewSealing: {
             /**
              * Format: uint64
-             * @description Fewest ballots whose sums are decrypted; 3 if left out.
+             * @description Sums are decrypted only if there are at least this many ballots. Default: 3.
              */
             min_ballots?: number;
             /**
              * Format: uint16
-             * @description How many trustees it takes to decrypt; more than half if left out.
+             * @description Number of trustees needed to decrypt. Default: more than half.
              */
             threshold?: number;
-            /** @description The trustees, in the order of their numbers from 1. */
+            /** @description The trustees. They are numbered in this order, from 1. */
             trustees: components["schemas"]["NewTrustee"][];
         };
         /**
          * NewTrustee
-         * @description A trustee to be.
+         * @description A trustee of a new election.
          */
         NewTrustee: {
-            /** @description The public key it signs with, as `voting trustee keygen` prints it. Left out for somebody who is asked for it by a link. */
+            /** @description The trustee's public signing key, as printed by `voting trustee keygen`. Omit it to invite the trustee with a link. */
             key?: string;
-            /** @description Who it is, as shown to voters. */
+            /** @description The name that voters see. */
             name: string;
         };
         /**
          * NewVoter
-         * @description A voter to be put on the roll.
+         * @description A voter to add to the roll.
          */
         NewVoter: {
-            /** @description Address of their account. */
+            /** @description E-mail address of their account. */
             email: string;
             /** @description Name, for administrators. */
             name?: string;
             /**
              * Format: uint64
-             * @description Weight of their ballot; 1 if left out.
+             * @description Weight of their ballot. Default: 1.
              */
             weight?: number;
         };
         /**
          * NewVoters
-         * @description Voters to be put on the roll.
+         * @description Voters to add to the roll.
          */
         NewVoters: {
             /** @description The voters. */
@@ -3023,21 +3269,21 @@ export interface components {
         };
         /**
          * NewWithdrawal
-         * @description Whom to leave out of the count.
+         * @description The option to withdraw.
          */
         NewWithdrawal: {
             /**
              * Format: uint16
-             * @description Place of the contest, from 0.
+             * @description Index of the contest, from 0.
              * @default 0
              */
             contest: number;
             /**
              * Format: uint16
-             * @description Place of the option in it, from 0.
+             * @description Index of the option in the contest, from 0.
              */
             option: number;
-            /** @description Why, for everybody to read. */
+            /** @description The reason. It is public. */
             reason: string;
         };
         /**
@@ -3046,24 +3292,24 @@ export interface components {
          */
         OptionModel: {
             /**
-             * @description Party, explanation, or nothing.
+             * @description A party or an explanation. May be empty.
              * @default
              */
             description: string;
-            /** @description Name as it stands on the ballot. */
+            /** @description The name on the ballot. */
             name: string;
         };
         /**
-         * @description In which order voters see the options.
+         * @description The order in which voters see the options.
          * @enum {string}
          */
         OptionOrder: "listed" | "drawn";
         /**
          * OutboxItem
-         * @description A mail that a demonstration has kept.
+         * @description A summary of an e-mail in the demo outbox.
          */
         OutboxItem: {
-            /** @description When it would have gone out. */
+            /** @description When it would have been sent. */
             at: string;
             /** @description Its id. */
             id: string;
@@ -3076,29 +3322,29 @@ export interface components {
         };
         /**
          * OutboxList
-         * @description Mails that a demonstration has kept, the newest first.
+         * @description The e-mails in the demo outbox, newest first.
          */
         OutboxList: {
-            /** @description The newest of them. */
+            /** @description The newest e-mails. */
             mails: components["schemas"]["OutboxItem"][];
             /**
              * Format: uint64
-             * @description How many there are.
+             * @description Number of e-mails in the outbox.
              */
             total: number;
         };
         /**
          * OutboxMail
-         * @description One of them.
+         * @description An e-mail in the demo outbox.
          */
         OutboxMail: {
-            /** @description When it would have gone out. */
+            /** @description When it would have been sent. */
             at: string;
-            /** @description The same as HTML. */
+            /** @description The text as HTML. */
             html: string;
             /** @description Name of the recipient. */
             name: string;
-            /** @description Where answers go. */
+            /** @description The address for replies. */
             reply_to?: string;
             /** @description Subject. */
             subject: string;
@@ -3109,7 +3355,7 @@ export interface components {
         };
         /**
          * PairsModel
-         * @description Comparisons of options in pairs.
+         * @description Pairwise comparisons of the options.
          */
         PairsModel: {
             /** @description Ranked pairs: victories locked in, strongest first; otherwise empty. */
@@ -3121,54 +3367,54 @@ export interface components {
         };
         /**
          * PendingBallot
-         * @description A ballot on its way.
+         * @description A ballot that is submitted but not yet recorded.
          */
         PendingBallot: {
-            /** @description The ballot. */
+            /** @description The ballot's hash. */
             ballot_hash: string;
             /** @description Always `pending`. */
             status: string;
-            /** @description Where to ask what became of it. */
+            /** @description The URL to poll for the ballot's status. */
             status_url: string;
         };
         /**
          * Person
-         * @description Somebody with an account.
+         * @description A person with an account.
          */
         Person: {
-            /** @description Address. */
+            /** @description E-mail address. */
             email: string;
-            /** @description Stable id, as the audit log names them. */
+            /** @description Stable id. The audit log uses it. */
             id: string;
-            /** @description Whether they have not set a password yet, and cannot sign in. */
+            /** @description True until the person sets a password. They cannot sign in before that. */
             invited: boolean;
             /** @description Name. */
             name: string;
-            /** @description What they may do. */
+            /** @description The person's roles. */
             roles: components["schemas"]["Role"][];
         };
         /**
          * PersonChange
-         * @description What changes about a person; the rest stays.
+         * @description Changes to an account. Omitted fields keep their values.
          */
         PersonChange: {
             /** @description Name. */
             name?: string;
-            /** @description All roles from now on. */
+            /** @description The complete new list of roles. */
             roles?: components["schemas"]["Role"][];
         };
         /**
          * PersonPage
-         * @description Some of the people with accounts, in order of name.
+         * @description A page of accounts, sorted by name.
          */
         PersonPage: {
-            /** @description `after` for the next page; missing on the last. */
+            /** @description Pass this as `after` to get the next page. Omitted on the last page. */
             next?: string;
-            /** @description These. */
+            /** @description The accounts on this page. */
             people: components["schemas"]["Person"][];
             /**
              * Format: uint64
-             * @description How many there are in all, of those that were asked for.
+             * @description Number of matching accounts, across all pages.
              */
             total: number;
         };
@@ -3177,50 +3423,50 @@ export interface components {
          * @description The election entered a phase.
          */
         PhaseEvent: {
-            /** @description When. */
+            /** @description Time of the block. */
             at: string;
             /** @description The phase entered. */
             phase: string;
-            /** @description Place in the ledger: `height.index`. */
+            /** @description Position in the ledger: `height.index`. */
             position: string;
         };
         /**
          * ProblemBody
-         * @description A refusal or failure, for programs and people.
+         * @description The body of an error response.
          */
         ProblemBody: {
             /** @description The ballot that counts; only with `already_voted`. */
             ballot_hash?: string;
             /** @description Stable code for programs. */
             code: string;
-            /** @description What is wrong, by name. */
+            /** @description An explanation for people. */
             detail: string;
-            /** @description Single errors of an uploaded list. */
+            /** @description The errors in individual lines of an uploaded list. */
             errors?: components["schemas"]["LineError"][];
             /** @description When the ballot that counts was recorded; only with `already_voted`. */
             recorded_at?: string;
-            /** @description The request, as the header `x-request-id` names it: for asking the operator about it. */
+            /** @description The value of the `x-request-id` header. Quote it when you contact the operator. */
             request_id?: string;
             /**
              * Format: uint16
              * @description The HTTP status.
              */
             status: number;
-            /** @description What happened, in a few words. */
+            /** @description A short description of the HTTP status. */
             title: string;
-            /** @description Always `about:blank`: the code says more. */
+            /** @description Always `about:blank`. Use `code` to tell errors apart. */
             type: string;
         };
         /**
          * Prolong
-         * @description A later end.
+         * @description A request to close an election later.
          */
         Prolong: {
-            /** @description When voting closes instead. */
+            /** @description The new closing time. */
             end_date: string;
         };
         /**
-         * @description What a quorum is a percentage of.
+         * @description The total that a turnout quorum is a percentage of.
          * @enum {string}
          */
         QuorumBase: "voters" | "weight";
@@ -3229,9 +3475,9 @@ export interface components {
          * @description Proof that a ballot is recorded.
          */
         ReceiptModel: {
-            /** @description The ballot. */
+            /** @description The ballot's hash. */
             ballot_hash: string;
-            /** @description The same, for people. */
+            /** @description The ballot code: a readable form of the hash. */
             code: string;
             /** @description The election. */
             election_id: string;
@@ -3242,7 +3488,7 @@ export interface components {
             height: number;
             /**
              * Format: uint32
-             * @description Place in the block, from 0.
+             * @description Index in the block, from 0.
              */
             index: number;
             /** @description Base64 of the canonical receipt: verifiable offline (docs/SPEC.md). */
@@ -3252,10 +3498,10 @@ export interface components {
         };
         /**
          * RedisModel
-         * @description Redis as it describes itself.
+         * @description The topology that Redis reports.
          */
         RedisModel: {
-            /** @description Why nothing is known. */
+            /** @description The reason why the topology is unavailable. */
             error?: string;
             /** @description The shards. */
             shards: components["schemas"]["RedisShardModel"][];
@@ -3294,138 +3540,138 @@ export interface components {
         };
         /**
          * Refresh
-         * @description A refresh without a cookie.
+         * @description A request to renew a session.
          */
         Refresh: {
-            /** @description The refresh token; left out where the cookie carries it. */
+            /** @description The refresh token. Omit it if the cookie carries it. */
             refresh_token?: string;
         };
         /**
-         * @description Which of a voter's ballots counts.
+         * @description The rule for voters who cast more than one ballot.
          * @enum {string}
          */
         Revote: "first-counts" | "last-counts";
         /**
-         * @description What an account may do.
+         * @description A set of permissions that an account can have.
          * @enum {string}
          */
         Role: "voter" | "admin" | "organiser" | "trustee" | "auditor" | "observer";
         /**
          * RollExtensionModel
-         * @description Voters who were forgotten, and added after the election was published.
+         * @description An addition to the roll after the election was published.
          */
         RollExtensionModel: {
-            /** @description When. */
+            /** @description When the voters were added. */
             at: string;
             /** @description Why they were not on the roll before. */
             reason: string;
             /**
              * Format: uint64
-             * @description How many.
+             * @description Number of voters added.
              */
             voters: number;
             /**
              * Format: uint64
-             * @description What their votes weigh together.
+             * @description Their total weight.
              */
             weight: number;
         };
         /**
          * RollModel
-         * @description A roll in figures.
+         * @description The size of a roll.
          */
         RollModel: {
             /**
              * Format: uint64
-             * @description Voters on it.
+             * @description Number of voters.
              */
             voters: number;
             /**
              * Format: uint64
-             * @description What their votes weigh together; left out where the ledger does not say it.
+             * @description Their total weight. Omitted if the ledger does not record it.
              */
             weight?: number;
         };
         /**
          * RoundModel
-         * @description One step of a count, and how things stand after it. Votes have the decimals of the rule.
+         * @description One step of a count, and the totals after it. Amounts have the count method's decimals.
          */
         RoundModel: {
             /**
              * Format: uint64
-             * @description For a seat of a list, what its votes are divided by.
+             * @description For a list seat: the divisor of the list's votes.
              */
             divisor?: number;
-            /** @description Places of the options elected after this step. */
+            /** @description Indexes of the options elected after this step. */
             elected: number[];
-            /** @description Votes of ballots that name nobody any more. */
+            /** @description Votes on ballots that have no preference left. */
             exhausted: string;
             /** @description Per option, the share of each vote that it keeps (Meek). */
             keep: string[];
             /** @description Votes lost by rounding. */
             lost: string;
-            /** @description Places of the options that the step is about. */
+            /** @description Indexes of the options that the step affects. */
             options: number[];
             /** @description Votes needed to be elected. */
             quota?: string;
             /** @description first, surplus, exclude, adjust, fill or seat. */
             step: string;
-            /** @description In a surplus, what each vote goes on with. */
+            /** @description For a surplus: the transfer value of each vote. */
             value?: string;
             /** @description Per option, votes held after the step. */
             votes: string[];
         };
         /**
          * SealingModel
-         * @description The sealed side of an election.
+         * @description The trustees, key ceremony and key of a sealed election.
          */
         SealingModel: {
-            /** @description Digest of the authorities in force then. */
+            /** @description Digest of the authorities in office when the key was fixed. */
             authorities?: string;
-            /** @description Where the key ceremony stands: commit, reveal, deal, check, open, sign or done; from the ready phase on. */
+            /** @description The phase of the key ceremony: commit, reveal, deal, check, open, sign or done. Present once the election is ready. */
             ceremony?: string;
-            /** @description Hash of everything said in the ceremony. */
+            /** @description Hash of the ceremony's transcript. */
             ceremony_hash?: string;
             /**
              * Format: uint64
-             * @description Ballots opened to test the seal; they do not count.
+             * @description Number of ballots opened to test the encryption. They do not count.
              */
             challenged: number;
             /** @description Whether enough trustees have decrypted. */
             decrypted: boolean;
-            /** @description What every proof is bound to: docs/SPEC.md, section 20. */
+            /** @description The hash that every proof is bound to: docs/SPEC.md, section 20. */
             election_hash?: string;
             /** @description The key that ballots are sealed to, once it is fixed. */
             key?: string;
             /**
              * Format: uint64
-             * @description Fewest ballots whose sums are decrypted.
+             * @description Sums are decrypted only if there are at least this many ballots.
              */
             min_ballots: number;
             /** @description Merkle root of the voters certified when the key was fixed. */
             roll_root?: string;
             /**
              * Format: uint16
-             * @description How many trustees it takes to decrypt.
+             * @description Number of trustees needed to decrypt.
              */
             threshold: number;
-            /** @description The trustees, in the order of their numbers from 1. */
+            /** @description The trustees, ordered by number. */
             trustees: components["schemas"]["TrusteeModel"][];
             /** @description Numbers of the trustees that the ceremony waits for. */
             waits_for: number[];
         };
         /**
-         * @description How ballots are kept.
+         * @description Whether ballots are encrypted.
          * @enum {string}
          */
         SecrecyRule: "open" | "sealed";
         /**
          * SendAgain
-         * @description For whom a mailing is begun anew.
+         * @description A request to restart a mailing.
          */
         SendAgain: {
             /**
-             * @description Also for those whose mail was refused, at the same address.
+             * @description Also retry rejected e-mails whose address has not changed.
              * @default false
              */
             refused: boolean;
@@ -3435,28 +3681,28 @@ export interface components {
          * @description A session.
          */
         Session: {
-            /** @description For the header `Authorization: Bearer …`. */
+            /** @description The token to send in the header `Authorization: Bearer …`. */
             access_token: string;
-            /** @description When it ends; refresh before. */
+            /** @description When the access token expires. Refresh it before then. */
             expires_at: string;
-            /** @description Only for clients without cookies. */
+            /** @description The token that renews the session, once. Present only for clients without cookies. */
             refresh_token?: string;
-            /** @description Who signed in. */
+            /** @description The signed-in user. */
             user: components["schemas"]["User"] & unknown;
         };
         /**
          * SetupLink
-         * @description How a person gets in.
+         * @description An invitation to set a password.
          */
         SetupLink: {
             /**
-             * @description The link on which they set a password, good once and for 24 hours, where it is not sent by mail. Without a configured
-             *     public address it begins with `/`: put the address in front under which people reach this service.
+             * @description The link, unless it is sent by e-mail. It works once and expires after 24 hours. If the gateway has no public URL
+             *     configured, the link starts with `/`: prepend the service's address.
              */
             link?: string;
-            /** @description Whether the link goes to them by mail. */
+            /** @description Whether the link is sent by e-mail. */
             mailed: boolean;
-            /** @description Who. */
+            /** @description The invited person. */
             person: components["schemas"]["Person"] & unknown;
         };
         /**
@@ -3469,19 +3715,19 @@ export interface components {
         };
         /**
          * Team
-         * @description Who runs an election, besides administrators.
+         * @description The people who run an election, apart from administrators.
          */
         Team: {
-            /** @description Who was added. */
+            /** @description The organisers who were added to the team. */
             helpers: components["schemas"]["TeamMember"][];
-            /** @description Who set it up; nobody, if that was the office or somebody who has no account any more. */
+            /** @description The election's creator. Omitted if the office created it or the account no longer exists. */
             organiser?: components["schemas"]["TeamMember"] & unknown;
-            /** @description For `If-Match`: another one after each change. */
+            /** @description The value for `If-Match`. It changes with every update. */
             version: string;
         };
         /**
          * TeamMember
-         * @description Somebody on the team of an election.
+         * @description A member of an election's team.
          */
         TeamMember: {
             /** @description Address of the account. */
@@ -3491,19 +3737,19 @@ export interface components {
         };
         /**
          * ThresholdsModel
-         * @description What winners need beyond the most votes.
+         * @description The conditions for winning a contest.
          */
         ThresholdsModel: {
-            /** @description A majority. */
+            /** @description The majority that a winner needs. */
             majority: components["schemas"]["MajorityRule"] & unknown;
-            /** @description What it is a percentage of. */
+            /** @description The total that `quorum_percent` refers to. */
             quorum_of: components["schemas"]["QuorumBase"] & unknown;
             /**
              * Format: uint8
-             * @description Percentage of the roll that must have voted.
+             * @description Minimum turnout, as a percentage of the roll.
              */
             quorum_percent: number;
-            /** @description What becomes of a tie for the last seat. */
+            /** @description The rule for a tie for the last seat. */
             ties: components["schemas"]["TieRule"] & unknown;
         };
         /**
@@ -3511,16 +3757,16 @@ export interface components {
          * @description A tie, and how it was decided.
          */
         TieModel: {
-            /** @description earlier-round, lot or order; fails, where ties fail. */
+            /** @description The tie-breaker: earlier-round, lot or order. The value fails means that no tied option wins. */
             by: string;
             /**
              * Format: uint32
              * @description The earlier round that decided.
              */
             decided_in?: number;
-            /** @description Places of those tied. */
+            /** @description Indexes of the tied options. */
             options: number[];
-            /** @description Places of those picked, in order. */
+            /** @description Indexes of the chosen options, in order. */
             picked: number[];
             /** @description election, exclusion, surplus or order. */
             purpose: string;
@@ -3531,39 +3777,39 @@ export interface components {
             round: number;
         };
         /**
-         * @description What becomes of a tie for the last seat.
+         * @description The rule for a tie for the last seat.
          * @enum {string}
          */
         TieRule: "lot" | "fail";
         /**
-         * @description Who decides when an election opens and closes.
+         * @description The rule for when an election opens and closes.
          * @enum {string}
          */
         TimingRule: "fixed" | "officer";
         /**
          * TrusteeAnswer
-         * @description What somebody who was asked to be a trustee answers.
+         * @description A trustee's acceptance of an invitation.
          */
         TrusteeAnswer: {
-            /** @description What stands behind the `#` of the link. */
+            /** @description The part of the link after the `#`. */
             code: string;
             /** @description The public key that the trustee will sign with. */
             key: string;
         };
         /**
          * TrusteeInvitation
-         * @description What somebody is asked for who is to be a trustee.
+         * @description An invitation to be a trustee.
          */
         TrusteeInvitation: {
-            /** @description Who sets it up. */
+            /** @description Name of the office that created the election. */
             created_by: string;
-            /** @description The key that was sent with this link; absent as long as none was. */
+            /** @description The key that was sent with this link, if any. */
             key?: string;
-            /** @description Who is asked. */
+            /** @description Name of the invited person. */
             name: string;
             /**
              * Format: uint16
-             * @description How many of them it takes to decrypt.
+             * @description Number of trustees needed to decrypt.
              */
             threshold: number;
             /** @description Title of the election. */
@@ -3573,10 +3819,10 @@ export interface components {
         };
         /**
          * TrusteeLink
-         * @description The link of somebody who was asked to be a trustee.
+         * @description The code from a trustee's invitation link.
          */
         TrusteeLink: {
-            /** @description What stands behind the `#` of the link. */
+            /** @description The part of the link after the `#`. */
             code: string;
         };
         /**
@@ -3584,22 +3830,22 @@ export interface components {
          * @description A trustee of a sealed election.
          */
         TrusteeModel: {
-            /** @description Whether it takes part: who does not do its share of the ceremony is left out. */
+            /** @description False if the trustee was excluded for not completing the ceremony. */
             active: boolean;
-            /** @description There if the trustee was asked for a key and has not sent one: `key` then stands in for it, and nobody has its private half. */
+            /** @description Present if the trustee is invited but has not sent a key. `key` is then a placeholder whose private key nobody has. */
             awaited?: boolean;
-            /** @description Whether it has decrypted. */
+            /** @description Whether the trustee has submitted their part of the decryption. */
             decrypted: boolean;
-            /** @description Short form of the key, to compare. */
+            /** @description A short form of the key that people can compare. */
             fingerprint: string;
-            /** @description The public key it signs with. */
+            /** @description The trustee's public signing key. */
             key: string;
             /**
-             * @description The link by which a trustee sends a key, in a draft, for those who run the election. It begins with `/` where this service does not
-             *     know under which address people reach it.
+             * @description The link with which the trustee sends a key. Only organisers see it, and only in a draft. It starts with `/` if the
+             *     gateway has no public URL configured.
              */
             link?: string;
-            /** @description Who it is. */
+            /** @description Name. */
             name: string;
             /**
              * Format: uint16
@@ -3608,32 +3854,32 @@ export interface components {
             number: number;
         };
         /**
-         * @description What a ballot says about those whom it does not rank.
+         * @description The rule for options that a ballot does not rank.
          * @enum {string}
          */
         UnrankedRule: "last" | "no-opinion";
         /**
          * Unreached
-         * @description A voter whom mail does not reach.
+         * @description A voter who cannot be reached by e-mail.
          */
         Unreached: {
             /** @description Address, if there is one. */
             email?: string;
-            /** @description What the voter is known by. */
+            /** @description The voter's identifier. */
             label: string;
             /** @description Name. */
             name: string;
-            /** @description Why mail to it does not arrive. */
+            /** @description The reason why delivery fails. */
             reason?: string;
         };
         /**
          * User
-         * @description Who is signed in.
+         * @description The signed-in user.
          */
         User: {
-            /** @description The only election that this session is for, if it was begun with a voting link. */
+            /** @description The only election that the session is valid for. Present if the user signed in with a voting link. */
             election_id?: string;
-            /** @description Address. */
+            /** @description E-mail address. */
             email: string;
             /** @description Stable id. */
             id: string;
@@ -3644,24 +3890,24 @@ export interface components {
         };
         /**
          * UsualWords
-         * @description The usual words of a kind of mail.
+         * @description The default templates for one kind of e-mail.
          */
         UsualWords: {
-            /** @description What for. */
+            /** @description The purpose. */
             kind: components["schemas"]["MailKind"] & unknown;
-            /** @description What can be filled in, without its braces. */
+            /** @description The available placeholders, without braces. */
             placeholders: string[];
-            /** @description The words, by language. */
+            /** @description The templates, one per language. */
             words: components["schemas"]["MailWords"][];
         };
         /**
-         * @description Who may see results before they are published.
+         * @description The people who may see results before they are published.
          * @enum {string}
          */
         Visibility: "voters" | "public" | "after-close";
         /**
          * VoteRecord
-         * @description One recorded vote of an open election: never names a person.
+         * @description One recorded vote of an open election. It never names a person.
          */
         VoteRecord: {
             /** @description `contest-option`, or `contest-blank`. */
@@ -3685,12 +3931,12 @@ export interface components {
         };
         /**
          * VoterCorrection
-         * @description A voter whom a list corrects.
+         * @description The corrections that a list makes to one voter.
          */
         VoterCorrection: {
-            /** @description What differs. */
+            /** @description The details that differ. */
             facts: components["schemas"]["FactCorrection"][];
-            /** @description What the voter is known by. */
+            /** @description The voter's identifier. */
             label: string;
             /**
              * Format: uint64
@@ -3702,22 +3948,22 @@ export interface components {
         };
         /**
          * VoterFacts
-         * @description Facts about a voter. What is left out stays as it is, what is empty is taken away.
+         * @description Changes to a voter's details. An omitted field keeps its value, and an empty one clears it.
          */
         VoterFacts: {
-            /** @description Where mail goes. */
+            /** @description E-mail address. */
             email?: string;
-            /** @description The language that they read, as `de`. */
+            /** @description The voter's language, such as `de`. */
             language?: string;
             /** @description Name. */
             name?: string;
-            /** @description Where letters go, line by line. */
+            /** @description Postal address, with line breaks. */
             postal?: string;
-            /** @description Why mail does not arrive; another mail address takes it away. */
+            /** @description The reason why e-mail cannot be delivered. Changing the address clears it. */
             undeliverable?: string;
             /**
              * Format: uint64
-             * @description Weight of their ballot, as the roll shows it; only until the roll is fixed.
+             * @description Weight of their ballot, in the roll's units. It can change only until the roll is fixed.
              */
             weight?: number;
         };
@@ -3730,22 +3976,22 @@ export interface components {
             certified: boolean;
             /**
              * Format: uint8
-             * @description Decimals of the weight: with 1, a weight of 125 stands for 12.5 votes. Left out if weights are whole votes.
+             * @description Decimal places of the weight: with 1, a weight of 125 means 12.5 votes. Omitted if weights are whole votes.
              */
             decimals?: number;
-            /** @description Where mail goes, if the label is not that address; empty if there is none. */
+            /** @description E-mail address, if it differs from the label. Empty if the voter has none. */
             email?: string;
             /** @description Whether they voted. */
             has_voted: boolean;
-            /** @description What the voter is known by: member number, mail address, or label of a pre-registered credential. */
+            /** @description The voter's identifier: a member number, an e-mail address, or the label of a pre-registered credential. */
             label: string;
-            /** @description The language that they read. */
+            /** @description The voter's language. */
             language?: string;
             /** @description Name. */
             name: string;
-            /** @description Where letters go, line by line. */
+            /** @description Postal address, with line breaks. */
             postal?: string;
-            /** @description Why mail does not arrive. */
+            /** @description The reason why e-mail to this voter cannot be delivered. */
             undeliverable?: string;
             /**
              * Format: uint64
@@ -3760,100 +4006,100 @@ export interface components {
         VoterPage: {
             /**
              * Format: uint64
-             * @description Found by `search`, on all pages.
+             * @description Number of voters that match `search`, across all pages.
              */
             found?: number;
-            /** @description Give this as `after` for the next page; left out at the end. */
+            /** @description Pass this as `after` to get the next page. Omitted on the last page. */
             next?: string;
             /**
              * Format: uint64
-             * @description On the roll in all.
+             * @description Number of voters on the roll.
              */
             total: number;
-            /** @description This page. */
+            /** @description The voters on this page. */
             voters: components["schemas"]["VoterItem"][];
         };
         /**
          * VoterReach
-         * @description How the voters of an election come by their links.
+         * @description The number of voters by the way they receive their voting link.
          */
         VoterReach: {
             /**
              * Format: uint64
-             * @description By letter. Where no mail is sent, everybody without a key of their own.
+             * @description Voters who need a letter. If the gateway sends no e-mail, these are all voters without a pre-registered key.
              */
             by_letter: number;
             /**
              * Format: uint64
-             * @description By mail: their address is known, and no mail to it has come back.
+             * @description Voters with an e-mail address that has not bounced.
              */
             by_mail: number;
             /**
              * Format: uint64
-             * @description Those of them whose letter is out, as far as somebody has noted it.
+             * @description Voters whose letter is marked as sent.
              */
             letters_out: number;
             /**
              * Format: uint64
-             * @description They need none: their keys were made apart from the servers.
+             * @description Voters who need no link because they have a pre-registered key.
              */
             own_key: number;
         };
         /**
          * VoterStruckOut
-         * @description What striking a voter out led to.
+         * @description The outcome of removing a voter from the roll.
          */
         VoterStruckOut: {
             /**
              * Format: uint64
-             * @description On the roll now.
+             * @description Number of voters now on the roll.
              */
             total: number;
         };
         /**
          * VotersAdded
-         * @description What an addition to the roll led to.
+         * @description The outcome of adding voters to the roll.
          */
         VotersAdded: {
             /**
              * Format: uint64
-             * @description New on the roll.
+             * @description Number of new voters.
              */
             added: number;
             /**
              * Format: uint64
-             * @description Were there already, with the same names and weights.
+             * @description Number of voters who were already on the roll with the same name and weight.
              */
             already: number;
             /**
              * Format: uint64
-             * @description Were there with another name or weight, which is corrected; left out if there are none.
+             * @description Number of voters whose name or weight was corrected. Omitted if 0.
              */
             corrected?: number;
             /**
              * Format: uint64
-             * @description On the roll now.
+             * @description Number of voters now on the roll.
              */
             total: number;
         };
         /**
          * VotingLink
-         * @description The link of a voter.
+         * @description A voter's personal voting link.
          */
         VotingLink: {
-            /** @description The access code, to be typed. */
+            /** @description The access code, which the voter can type instead of opening the link. */
             code: string;
-            /** @description Address for mail. */
+            /** @description E-mail address. */
             email?: string;
-            /** @description What the voter is known by. */
+            /** @description The voter's identifier. */
             label: string;
             /** @description Name. */
             name: string;
-            /** @description Address for letters, line by line. */
+            /** @description Postal address, with line breaks. */
             postal?: string;
-            /** @description Whether mail to it is known not to arrive. */
+            /** @description Whether e-mail to this address is known to fail. */
             undeliverable?: boolean;
-            /** @description The link; not there while nobody has told the gateway under which address people reach it. */
+            /** @description The link. Omitted if the gateway has no public URL configured. */
             url?: string;
         };
         /**
@@ -3861,54 +4107,54 @@ export interface components {
          * @description A page of links.
          */
         VotingLinkPage: {
-            /** @description This page. */
+            /** @description The links on this page. */
             links: components["schemas"]["VotingLink"][];
-            /** @description Where the next page begins; none after the last. */
+            /** @description Cursor for the next page. Omitted on the last page. */
             next?: string;
         };
         /**
          * WithdrawalModel
-         * @description Somebody who was left out of the count after the election was published.
+         * @description An option that was withdrawn after the election was published. The count ignores it.
          */
         WithdrawalModel: {
-            /** @description When. */
+            /** @description When the option was withdrawn. */
             at: string;
             /**
              * Format: uint16
-             * @description Place of the contest, from 0.
+             * @description Index of the contest, from 0.
              */
             contest: number;
-            /** @description Its name. */
+            /** @description The option's name. */
             name: string;
             /**
              * Format: uint16
-             * @description Place of the option in it, from 0.
+             * @description Index of the option in the contest, from 0.
              */
             option: number;
-            /** @description Why. */
+            /** @description The reason. */
             reason: string;
         };
         /**
          * WithdrawalRequest
-         * @description Somebody asks to leave an option out of the count.
+         * @description A request to withdraw an option.
          */
         WithdrawalRequest: {
-            /** @description When. */
+            /** @description When they agreed or declined. */
             answered_at?: string;
-            /** @description Who has answered. */
+            /** @description The person who agreed or declined. */
             answered_by?: string;
-            /** @description When. */
+            /** @description When the request was made. */
             asked_at: string;
-            /** @description Who asks. */
+            /** @description The person who made the request. */
             asked_by: string;
             /**
              * Format: uint16
-             * @description Place of the contest, from 0.
+             * @description Index of the contest, from 0.
              */
             contest: number;
-            /** @description Whether you can agree: somebody else has asked, or has agreed and was interrupted. */
+            /** @description Whether the caller can agree: another person made the request, or an earlier agreement was interrupted. */
             may_agree: boolean;
-            /** @description Its name. */
+            /** @description The option's name. */
             name: string;
             /**
              * Format: uint32
@@ -3917,20 +4163,20 @@ export interface components {
             number: number;
             /**
              * Format: uint16
-             * @description Place of the option in it, from 0.
+             * @description Index of the option in the contest, from 0.
              */
             option: number;
-            /** @description Why, for everybody to read. */
+            /** @description The reason. It is public. */
             reason: string;
-            /** @description asked, agreed (but not left out yet), left-out or declined. */
+            /** @description asked, agreed (but not yet in effect), left-out or declined. */
             state: string;
         };
         /**
          * WithdrawalRequests
-         * @description All such requests about an election.
+         * @description All withdrawal requests of an election.
          */
         WithdrawalRequests: {
-            /** @description The oldest first. */
+            /** @description The requests, oldest first. */
             requests: components["schemas"]["WithdrawalRequest"][];
         };
     };
@@ -3990,7 +4236,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -3999,7 +4245,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -4017,7 +4263,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -4026,7 +4272,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -4035,7 +4281,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -4044,7 +4290,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -4053,7 +4299,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -4062,7 +4308,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -4081,7 +4327,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -4140,7 +4386,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -4149,7 +4395,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -4167,7 +4413,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -4176,7 +4422,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -4185,7 +4431,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -4194,7 +4440,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -4203,7 +4449,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -4212,7 +4458,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -4231,7 +4477,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -4292,7 +4538,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -4301,7 +4547,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -4319,7 +4565,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -4328,7 +4574,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -4337,7 +4583,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -4346,7 +4592,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -4355,7 +4601,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -4364,7 +4610,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -4383,7 +4629,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -4444,7 +4690,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -4453,7 +4699,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -4471,7 +4717,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -4480,7 +4726,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -4489,7 +4735,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -4498,7 +4744,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -4507,7 +4753,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -4516,7 +4762,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -4535,7 +4781,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -4590,7 +4836,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -4599,7 +4845,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -4617,7 +4863,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -4626,7 +4872,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -4635,7 +4881,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -4644,7 +4890,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -4653,7 +4899,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -4662,7 +4908,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -4681,7 +4927,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -4736,7 +4982,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -4745,7 +4991,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -4763,7 +5009,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -4772,7 +5018,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -4781,7 +5027,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -4790,7 +5036,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -4799,7 +5045,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -4808,7 +5054,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -4827,7 +5073,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -4884,7 +5130,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -4893,7 +5139,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -4911,7 +5157,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -4920,7 +5166,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -4929,7 +5175,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -4938,7 +5184,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -4947,7 +5193,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -4956,7 +5202,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -4975,7 +5221,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -5036,7 +5282,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -5045,7 +5291,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -5063,7 +5309,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -5072,7 +5318,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -5081,7 +5327,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -5090,7 +5336,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -5099,7 +5345,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -5108,7 +5354,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -5127,7 +5373,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -5188,7 +5434,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -5197,7 +5443,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -5215,7 +5461,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -5224,7 +5470,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -5233,7 +5479,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -5242,7 +5488,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -5251,7 +5497,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -5260,7 +5506,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -5279,7 +5525,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -5338,7 +5584,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -5347,7 +5593,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -5365,7 +5611,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -5374,7 +5620,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -5383,7 +5629,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -5392,7 +5638,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -5401,7 +5647,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -5410,7 +5656,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -5429,7 +5675,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -5488,7 +5734,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -5497,7 +5743,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -5515,7 +5761,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -5524,7 +5770,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -5533,7 +5779,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -5542,7 +5788,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -5551,7 +5797,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -5560,7 +5806,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -5579,7 +5825,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -5640,7 +5886,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -5649,7 +5895,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -5667,7 +5913,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -5676,7 +5922,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -5685,7 +5931,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -5694,7 +5940,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -5703,7 +5949,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -5712,7 +5958,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -5731,7 +5977,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -5788,7 +6034,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -5797,7 +6043,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -5815,7 +6061,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -5824,7 +6070,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -5833,7 +6079,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -5842,7 +6088,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -5851,7 +6097,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -5860,7 +6106,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -5879,7 +6125,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -5940,7 +6186,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -5949,7 +6195,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -5967,7 +6213,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -5976,7 +6222,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -5985,7 +6231,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -5994,7 +6240,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -6003,7 +6249,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -6012,7 +6258,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -6031,7 +6277,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -6090,7 +6336,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -6099,7 +6345,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -6117,7 +6363,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -6126,7 +6372,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -6135,7 +6381,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -6144,7 +6390,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -6153,7 +6399,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -6162,7 +6408,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -6181,7 +6427,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -6246,7 +6492,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -6255,7 +6501,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -6273,7 +6519,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -6282,7 +6528,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -6291,7 +6537,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -6300,7 +6546,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -6309,7 +6555,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -6318,7 +6564,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -6337,7 +6583,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -6394,7 +6640,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -6403,7 +6649,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -6421,7 +6667,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -6430,7 +6676,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -6439,7 +6685,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -6448,7 +6694,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -6457,7 +6703,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -6466,7 +6712,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -6485,7 +6731,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -6548,7 +6794,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -6557,7 +6803,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -6575,7 +6821,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -6584,7 +6830,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -6593,7 +6839,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -6602,7 +6848,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -6611,7 +6857,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -6620,7 +6866,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -6639,7 +6885,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -6702,7 +6948,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -6711,7 +6957,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -6729,7 +6975,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -6738,7 +6984,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -6747,7 +6993,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -6756,7 +7002,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -6765,7 +7011,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -6774,7 +7020,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -6793,7 +7039,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -6852,7 +7098,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -6861,7 +7107,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -6879,7 +7125,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -6888,7 +7134,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -6897,7 +7143,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -6906,7 +7152,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -6915,7 +7161,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -6924,7 +7170,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -6943,7 +7189,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -7002,7 +7248,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -7011,7 +7257,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -7029,7 +7275,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -7038,7 +7284,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -7047,7 +7293,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -7056,7 +7302,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -7065,7 +7311,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -7074,7 +7320,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -7093,7 +7339,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -7152,7 +7398,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -7161,7 +7407,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -7179,7 +7425,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -7188,7 +7434,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -7197,7 +7443,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -7206,7 +7452,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -7215,7 +7461,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -7224,7 +7470,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -7243,7 +7489,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -7306,7 +7552,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -7315,7 +7561,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -7333,7 +7579,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -7342,7 +7588,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -7351,7 +7597,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -7360,7 +7606,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -7369,7 +7615,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -7378,7 +7624,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -7397,7 +7643,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -7460,7 +7706,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -7469,7 +7715,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -7487,7 +7733,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -7496,7 +7742,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -7505,7 +7751,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -7514,7 +7760,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -7523,7 +7769,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -7532,7 +7778,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -7551,7 +7797,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -7614,7 +7860,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -7623,7 +7869,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -7641,7 +7887,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -7650,7 +7896,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -7659,7 +7905,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -7668,7 +7914,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -7677,7 +7923,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -7686,7 +7932,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -7705,7 +7951,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -7768,7 +8014,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -7777,7 +8023,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -7795,7 +8041,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -7804,7 +8050,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -7813,7 +8059,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -7822,7 +8068,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -7831,7 +8077,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -7840,7 +8086,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -7859,7 +8105,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -7918,7 +8164,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -7927,7 +8173,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -7945,7 +8191,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -7954,7 +8200,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -7963,7 +8209,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -7972,7 +8218,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -7981,7 +8227,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -7990,7 +8236,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -8009,7 +8255,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -8074,7 +8320,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -8083,7 +8329,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -8101,7 +8347,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -8110,7 +8356,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -8119,7 +8365,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -8128,7 +8374,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -8137,7 +8383,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -8146,7 +8392,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -8165,7 +8411,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -8192,7 +8438,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description It was certified before. */
+            /** @description The key was already certified. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -8201,7 +8447,7 @@ export interface operations {
                     "application/json; charset=utf-8": components["schemas"]["CertifiedKey"];
                 };
             };
-            /** @description It is now. */
+            /** @description The key is now certified. */
             201: {
                 headers: {
                     [name: string]: unknown;
@@ -8237,7 +8483,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -8246,7 +8492,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -8264,7 +8510,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -8273,7 +8519,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -8282,7 +8528,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -8291,7 +8537,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -8300,7 +8546,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -8309,7 +8555,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -8328,7 +8574,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -8387,7 +8633,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -8396,7 +8642,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -8414,7 +8660,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -8423,7 +8669,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -8432,7 +8678,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -8441,7 +8687,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -8450,7 +8696,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -8459,7 +8705,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -8478,7 +8724,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -8493,9 +8739,9 @@ export interface operations {
     askToAddVoters: {
         parameters: {
             query?: {
-                /** @description Why they were not on the roll, for everybody to read. Without their names. */
+                /** @description The public reason why they were not on the roll. Do not include their names. */
                 reason?: string;
-                /** @description What each column of a file means, in their order, as `number,first_name,last_name,-,email`; found out if left out. */
+                /** @description The field of each column, in order, such as `number,first_name,last_name,-,email`. Detected if omitted. */
                 columns?: string;
             };
             header?: never;
@@ -8554,7 +8800,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -8563,7 +8809,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -8581,7 +8827,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -8590,7 +8836,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -8599,7 +8845,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -8608,7 +8854,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -8617,7 +8863,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -8626,7 +8872,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -8645,7 +8891,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -8705,7 +8951,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -8714,7 +8960,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -8732,7 +8978,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -8741,7 +8987,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -8750,7 +8996,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -8759,7 +9005,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -8768,7 +9014,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -8777,7 +9023,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -8796,7 +9042,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -8856,7 +9102,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -8865,7 +9111,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -8883,7 +9129,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -8892,7 +9138,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -8901,7 +9147,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -8910,7 +9156,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -8919,7 +9165,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -8928,7 +9174,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -8947,7 +9193,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -9010,7 +9256,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -9019,7 +9265,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -9037,7 +9283,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -9046,7 +9292,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -9055,7 +9301,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -9064,7 +9310,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -9073,7 +9319,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -9082,7 +9328,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -9101,7 +9347,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -9163,7 +9409,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -9172,7 +9418,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -9190,7 +9436,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -9199,7 +9445,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -9208,7 +9454,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -9217,7 +9463,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -9226,7 +9472,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -9235,7 +9481,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -9254,7 +9500,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -9313,7 +9559,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -9322,7 +9568,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -9340,7 +9586,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -9349,7 +9595,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -9358,7 +9604,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -9367,7 +9613,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -9376,7 +9622,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -9385,7 +9631,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -9404,7 +9650,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -9467,7 +9713,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -9476,7 +9722,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -9494,7 +9740,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -9503,7 +9749,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -9512,7 +9758,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -9521,7 +9767,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -9530,7 +9776,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -9539,7 +9785,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -9558,7 +9804,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -9621,7 +9867,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -9630,7 +9876,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -9648,7 +9894,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -9657,7 +9903,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -9666,7 +9912,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -9675,7 +9921,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -9684,7 +9930,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -9693,7 +9939,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -9712,7 +9958,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -9775,7 +10021,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -9784,7 +10030,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -9802,7 +10048,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -9811,7 +10057,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -9820,7 +10066,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -9829,7 +10075,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -9838,7 +10084,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -9847,7 +10093,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -9866,7 +10112,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -9929,7 +10175,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -9938,7 +10184,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -9956,7 +10202,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -9965,7 +10211,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -9974,7 +10220,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -9983,7 +10229,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -9992,7 +10238,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -10001,7 +10247,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -10020,7 +10266,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -10084,7 +10330,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -10093,7 +10339,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -10111,7 +10357,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -10120,7 +10366,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -10129,7 +10375,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -10138,7 +10384,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -10147,7 +10393,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -10156,7 +10402,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -10175,7 +10421,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -10239,7 +10485,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -10248,7 +10494,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -10266,7 +10512,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -10275,7 +10521,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -10284,7 +10530,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -10293,7 +10539,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -10302,7 +10548,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -10311,7 +10557,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -10330,7 +10576,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -10390,7 +10636,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -10399,7 +10645,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -10417,7 +10663,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -10426,7 +10672,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -10435,7 +10681,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -10444,7 +10690,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -10453,7 +10699,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -10462,7 +10708,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -10481,7 +10727,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -10540,7 +10786,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -10549,7 +10795,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -10567,7 +10813,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -10576,7 +10822,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -10585,7 +10831,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -10594,7 +10840,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -10603,7 +10849,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -10612,7 +10858,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -10631,7 +10877,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -10694,7 +10940,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -10703,7 +10949,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -10721,7 +10967,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -10730,7 +10976,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -10739,7 +10985,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -10748,7 +10994,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -10757,7 +11003,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -10766,7 +11012,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -10785,7 +11031,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -10844,7 +11090,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -10853,7 +11099,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -10871,7 +11117,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -10880,7 +11126,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -10889,7 +11135,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -10898,7 +11144,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -10907,7 +11153,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -10916,7 +11162,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -10935,7 +11181,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -10996,7 +11242,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -11005,7 +11251,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -11023,7 +11269,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -11032,7 +11278,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -11041,7 +11287,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -11050,7 +11296,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -11059,7 +11305,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -11068,7 +11314,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -11087,7 +11333,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -11146,7 +11392,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -11155,7 +11401,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -11173,7 +11419,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -11182,7 +11428,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -11191,7 +11437,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -11200,7 +11446,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -11209,7 +11455,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -11218,7 +11464,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -11237,7 +11483,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -11296,7 +11542,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -11305,7 +11551,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -11323,7 +11569,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -11332,7 +11578,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -11341,7 +11587,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -11350,7 +11596,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -11359,7 +11605,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -11368,7 +11614,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -11387,7 +11633,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -11449,7 +11695,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -11458,7 +11704,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -11476,7 +11722,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -11485,7 +11731,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -11494,7 +11740,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -11503,7 +11749,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -11512,7 +11758,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -11521,7 +11767,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -11540,7 +11786,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -11599,7 +11845,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -11608,7 +11854,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -11626,7 +11872,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -11635,7 +11881,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -11644,7 +11890,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -11653,7 +11899,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -11662,7 +11908,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -11671,7 +11917,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -11690,7 +11936,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -11753,7 +11999,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -11762,7 +12008,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -11780,7 +12026,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -11789,7 +12035,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -11798,7 +12044,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -11807,7 +12053,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -11816,7 +12062,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -11825,7 +12071,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -11844,7 +12090,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -11907,7 +12153,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -11916,7 +12162,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -11934,7 +12180,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -11943,7 +12189,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -11952,7 +12198,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -11961,7 +12207,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -11970,7 +12216,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -11979,7 +12225,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -11998,7 +12244,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -12061,7 +12307,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -12070,7 +12316,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -12088,7 +12334,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -12097,7 +12343,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -12106,7 +12352,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -12115,7 +12361,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -12124,7 +12370,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -12133,7 +12379,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -12152,7 +12398,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -12169,7 +12415,7 @@ export interface operations {
             query?: {
                 after?: string;
                 limit?: number;
-                /** @description Words that all stand in the label, the name or the mail address. */
+                /** @description Words that must all occur in the label, the name or the e-mail address. */
                 search?: string;
             };
             header?: never;
@@ -12216,7 +12462,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -12225,7 +12471,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -12243,7 +12489,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -12252,7 +12498,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -12261,7 +12507,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -12270,7 +12516,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -12279,7 +12525,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -12288,7 +12534,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -12307,7 +12553,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -12322,7 +12568,7 @@ export interface operations {
     addVoters: {
         parameters: {
             query?: {
-                /** @description What each column of a file means, in their order, as `number,first_name,last_name,-,email`; found out if left out. */
+                /** @description The field of each column, in order, such as `number,first_name,last_name,-,email`. Detected if omitted. */
                 columns?: string;
             };
             header?: never;
@@ -12381,7 +12627,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -12390,7 +12636,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -12408,7 +12654,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -12417,7 +12663,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -12426,7 +12672,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -12435,7 +12681,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -12444,7 +12690,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -12453,7 +12699,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -12472,7 +12718,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -12487,7 +12733,7 @@ export interface operations {
     previewVoters: {
         parameters: {
             query?: {
-                /** @description What each column means, in their order, as `number,first_name,last_name,-,email`; found out if left out. */
+                /** @description The field of each column, in order, such as `number,first_name,last_name,-,email`. Detected if omitted. */
                 columns?: string;
             };
             header?: never;
@@ -12546,7 +12792,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -12555,7 +12801,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -12573,7 +12819,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -12582,7 +12828,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -12591,7 +12837,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -12600,7 +12846,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -12609,7 +12855,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -12618,7 +12864,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -12637,7 +12883,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -12696,7 +12942,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -12705,7 +12951,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -12723,7 +12969,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -12732,7 +12978,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -12741,7 +12987,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -12750,7 +12996,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -12759,7 +13005,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -12768,7 +13014,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -12787,7 +13033,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -12851,7 +13097,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -12860,7 +13106,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -12878,7 +13124,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -12887,7 +13133,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -12896,7 +13142,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -12905,7 +13151,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -12914,7 +13160,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -12923,7 +13169,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -12942,7 +13188,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -13002,7 +13248,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -13011,7 +13257,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -13029,7 +13275,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -13038,7 +13284,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -13047,7 +13293,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -13056,7 +13302,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -13065,7 +13311,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -13074,7 +13320,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -13093,7 +13339,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -13153,7 +13399,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -13162,7 +13408,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -13180,7 +13426,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -13189,7 +13435,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -13198,7 +13444,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -13207,7 +13453,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -13216,7 +13462,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -13225,7 +13471,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -13244,7 +13490,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -13303,7 +13549,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -13312,7 +13558,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -13330,7 +13576,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -13339,7 +13585,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -13348,7 +13594,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -13357,7 +13603,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -13366,7 +13612,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -13375,7 +13621,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -13394,7 +13640,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -13457,7 +13703,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -13466,7 +13712,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -13484,7 +13730,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -13493,7 +13739,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -13502,7 +13748,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -13511,7 +13757,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -13520,7 +13766,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -13529,7 +13775,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -13548,7 +13794,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -13608,7 +13854,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -13617,7 +13863,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -13635,7 +13881,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -13644,7 +13890,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -13653,7 +13899,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -13662,7 +13908,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -13671,7 +13917,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -13680,7 +13926,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -13699,7 +13945,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -13759,7 +14005,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -13768,7 +14014,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -13786,7 +14032,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -13795,7 +14041,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -13804,7 +14050,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -13813,7 +14059,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -13822,7 +14068,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -13831,7 +14077,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -13850,7 +14096,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -13927,7 +14173,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -13936,7 +14182,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -13954,7 +14200,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -13963,7 +14209,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -13972,7 +14218,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -13981,7 +14227,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -13990,7 +14236,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -13999,7 +14245,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -14018,7 +14264,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -14095,7 +14341,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -14104,7 +14350,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -14122,7 +14368,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -14131,7 +14377,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -14140,7 +14386,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -14149,7 +14395,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -14158,7 +14404,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -14167,7 +14413,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -14186,7 +14432,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -14211,7 +14457,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The new ones are in office. */
+            /** @description The new authorities have taken over. */
             201: {
                 headers: {
                     [name: string]: unknown;
@@ -14247,7 +14493,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -14256,7 +14502,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -14274,7 +14520,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -14283,7 +14529,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -14292,7 +14538,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -14301,7 +14547,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -14310,7 +14556,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -14319,7 +14565,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -14338,7 +14584,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -14415,7 +14661,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -14424,7 +14670,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -14442,7 +14688,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -14451,7 +14697,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -14460,7 +14706,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -14469,7 +14715,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -14478,7 +14724,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -14487,7 +14733,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -14506,7 +14752,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -14565,7 +14811,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -14574,7 +14820,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -14592,7 +14838,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -14601,7 +14847,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -14610,7 +14856,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -14619,7 +14865,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -14628,7 +14874,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -14637,7 +14883,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -14656,7 +14902,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -14717,7 +14963,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -14726,7 +14972,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -14744,7 +14990,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -14753,7 +14999,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -14762,7 +15008,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -14771,7 +15017,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -14780,7 +15026,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -14789,7 +15035,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -14808,7 +15054,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -14833,7 +15079,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description They have an account, and no password yet. */
+            /** @description The account was created. It has no password yet. */
             201: {
                 headers: {
                     [name: string]: unknown;
@@ -14869,7 +15115,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -14878,7 +15124,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -14896,7 +15142,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -14905,7 +15151,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -14914,7 +15160,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -14923,7 +15169,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -14932,7 +15178,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -14941,7 +15187,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -14960,7 +15206,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -15023,7 +15269,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -15032,7 +15278,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -15050,7 +15296,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -15059,7 +15305,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -15068,7 +15314,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -15077,7 +15323,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -15086,7 +15332,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -15095,7 +15341,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -15114,7 +15360,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -15173,7 +15419,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -15182,7 +15428,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -15200,7 +15446,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -15209,7 +15455,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -15218,7 +15464,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -15227,7 +15473,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -15236,7 +15482,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -15245,7 +15491,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -15264,7 +15510,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -15321,7 +15567,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -15330,7 +15576,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -15348,7 +15594,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -15357,7 +15603,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -15366,7 +15612,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -15375,7 +15621,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -15384,7 +15630,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -15393,7 +15639,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -15412,7 +15658,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -15469,7 +15715,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -15478,7 +15724,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -15496,7 +15742,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -15505,7 +15751,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -15514,7 +15760,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -15523,7 +15769,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -15532,7 +15778,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -15541,7 +15787,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -15560,7 +15806,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -15596,7 +15842,7 @@ export interface operations {
                     "application/json; charset=utf-8": components["schemas"]["ReceiptModel"];
                 };
             };
-            /** @description It is recorded. */
+            /** @description The ballot is recorded. */
             201: {
                 headers: {
                     [name: string]: unknown;
@@ -15605,7 +15851,7 @@ export interface operations {
                     "application/json; charset=utf-8": components["schemas"]["ReceiptModel"];
                 };
             };
-            /** @description It is on its way; ask at the address given, or send the same bytes again. */
+            /** @description The ballot is pending. Poll the status URL, or send the same bytes again. */
             202: {
                 headers: {
                     LOCATION: string;
@@ -15642,7 +15888,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description No such thing. */
+            /** @description The resource does not exist. */
             404: {
                 headers: {
                     [name: string]: unknown;
@@ -15651,7 +15897,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The address is right, the method is not. */
+            /** @description The path does not support this method. */
             405: {
                 headers: {
                     [name: string]: unknown;
@@ -15669,7 +15915,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Contradicts what is already there. */
+            /** @description The request conflicts with the current state. */
             409: {
                 headers: {
                     [name: string]: unknown;
@@ -15678,7 +15924,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description What the request is about is no longer what the caller had looked at. */
+            /** @description The resource has changed since the caller read it. */
             412: {
                 headers: {
                     [name: string]: unknown;
@@ -15687,7 +15933,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Larger than allowed. */
+            /** @description The body is too large. */
             413: {
                 headers: {
                     [name: string]: unknown;
@@ -15696,7 +15942,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Not a type of content that is accepted here. */
+            /** @description The content type is not accepted. */
             415: {
                 headers: {
                     [name: string]: unknown;
@@ -15705,7 +15951,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description Understood, and not acceptable. */
+            /** @description The request is well-formed but invalid. */
             422: {
                 headers: {
                     [name: string]: unknown;
@@ -15714,7 +15960,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description The caller asks too often. */
+            /** @description The caller has exceeded a rate limit. */
             429: {
                 headers: {
                     "RETRY-AFTER": number;
@@ -15733,7 +15979,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["ProblemBody"];
                 };
             };
-            /** @description This server cannot take it now. */
+            /** @description The service is temporarily unavailable. */
             503: {
                 headers: {
                     "RETRY-AFTER": number;

@@ -1,15 +1,15 @@
 /** Reducers for the messages of the live channels. */
-import type { Contest, ContestResult, Election, ElectionListItem, ElectionResult, ListedBallot, Receipt } from '../api/types';
+import type { Contest, ContestResult, ElectionListItem, ElectionResult, Schemas } from '../api/types';
 import { usesScores } from '../ballot/form';
 import type { LiveMessage } from '../live/react';
 import { shareOf } from '../ui/share';
 
 /** An election in the `elections` channel. */
-type LiveElection = Pick<ElectionListItem, 'id' | 'phase' | 'voted' | 'roll_size'>;
+type LiveElection = Pick<Schemas['LiveElection'], 'id' | 'phase' | 'voted' | 'roll_size'>;
 
 export function reduceElections(state: LiveElection[] | undefined, message: LiveMessage): LiveElection[] {
-  if (message.kind === 'snapshot') return (message.data as { elections: LiveElection[] }).elections;
-  const { election_id: id, ...update } = message.data as { election_id: string } & Partial<LiveElection>;
+  if (message.kind === 'snapshot') return (message.data as Schemas['LiveElections']).elections;
+  const { election_id: id, ...update } = message.data as Schemas['LivePhase'] | Turnout;
   const known = state ?? [];
   if (!known.some((election) => election.id === id)) {
     return [...known, { phase: 'scheduled', voted: 0, roll_size: 0, ...update, id }];
@@ -26,25 +26,19 @@ export function withLive(list: ElectionListItem[], live: LiveElection[] | undefi
   });
 }
 
-type Turnout = Pick<Election, 'voted' | 'roll_size'>;
+type Turnout = Schemas['LiveTurnout'];
 
 export const reduceTurnout = (_: Turnout | undefined, message: LiveMessage): Turnout => message.data as Turnout;
 
 /** The state of an election's `status` channel. */
-export interface Status extends Partial<Pick<Election, 'phase' | 'closes_at'>> {
-  /** Number of options withdrawn since publication. */
-  withdrawals?: number;
-}
+export type Status = Partial<Pick<Schemas['LiveStatus'], 'phase' | 'closes_at' | 'withdrawals'>>;
 
 export const reduceStatus = (state: Status | undefined, { data }: LiveMessage): Status => {
   const { phase = state?.phase, closes_at = state?.closes_at, withdrawals = state?.withdrawals } = data as Status;
   return { phase, closes_at, withdrawals };
 };
 
-interface Tally {
-  total_votes: number;
-  contests: (Pick<ContestResult, 'ballots' | 'weight' | 'blank' | 'undervotes'> & { votes: number[] })[];
-}
+type Tally = Schemas['LiveTally'];
 
 /** Returns the reducer of a `results` channel. `contests` must include withdrawals, which affect the shares. */
 export const reduceResult =
@@ -57,7 +51,7 @@ export const reduceResult =
 const placeOf = (id: string): number => Number(id.split('-')[1]);
 
 /** Returns the base of the shares: the votes that the majority rule refers to. */
-function baseOf({ share_of: before, roll }: ContestResult, { ballots, weight, blank, votes }: Tally['contests'][number], rules: Contest | undefined): number | undefined {
+function baseOf({ share_of: before, roll }: ContestResult, { ballots, weight, blank, votes }: Schemas['LiveContestTally'], rules: Contest | undefined): number | undefined {
   // Rankings have none.
   if (before === undefined) return undefined;
   // The roll is constant. But its size is no base once ballots show unequal weights and the total weight is unknown.
@@ -85,22 +79,20 @@ function withTally(result: ElectionResult, tally: Tally, rules: readonly Contest
   return { ...result, total_votes: tally.total_votes, contests, candidates: contests.flatMap((contest) => contest.options) };
 }
 
-interface LiveBoard {
-  total: number;
-  ballots: ListedBallot[];
-}
+/** The board's size, and the ballots recorded since the snapshot. */
+type LiveBoard = Required<Schemas['LiveBallots']>;
 
 export function reduceBoard(state: LiveBoard | undefined, message: LiveMessage): LiveBoard {
-  if (message.kind === 'snapshot') return message.data as LiveBoard;
-  const { ballots } = message.data as { ballots: ListedBallot[] };
+  if (message.kind === 'snapshot') return { ballots: [], ...(message.data as Schemas['LiveBoard']) };
+  const { ballots } = message.data as Schemas['LiveBallots'];
   return { total: (state?.total ?? 0) + ballots.length, ballots: [...(state?.ballots ?? []), ...ballots] };
 }
 
-type OwnBallot = Pick<Receipt, 'election_id' | 'ballot_hash' | 'code'>;
+type OwnBallot = Pick<Schemas['LiveOwnVote'], 'election_id' | 'ballot_hash' | 'code'>;
 
 /** The caller's ballots that count, by election. */
 export function reduceMe(state: OwnBallot[] | undefined, message: LiveMessage): OwnBallot[] {
-  if (message.kind === 'snapshot') return (message.data as { voted: OwnBallot[] }).voted;
+  if (message.kind === 'snapshot') return (message.data as Schemas['LiveOwnVotes']).voted;
   if (message.type !== 'voted') return state ?? [];
   const own = message.data as OwnBallot;
   return [...(state ?? []).filter((other) => other.election_id !== own.election_id), own];

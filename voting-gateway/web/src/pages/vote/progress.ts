@@ -4,19 +4,16 @@
  * Progress never goes back: a later frame cannot remove an authority. It also proves nothing. Only the receipt shows that the
  * ballot is recorded.
  */
+import type { Schemas } from '../../api/types';
 import type { LiveMessage } from '../../live/react';
 import type { CastState } from './cast';
 
 /** The accumulated state of a ballot's channel. */
-export interface BallotChannelState {
+export interface BallotChannelState extends Pick<Schemas['LiveProgress'], 'agreed' | 'authorities' | 'quorum'> {
   /** Whether the gateway has it. */
   received: boolean;
   /** Whether the network says that it is final. */
   final: boolean;
-  /** Names of the authorities that have checked the ballot and hold it. */
-  agreed: string[];
-  authorities: string[];
-  quorum: number;
 }
 
 /** Returns the name of a ballot's channel. Anyone who knows the hash may subscribe. */
@@ -24,11 +21,11 @@ export const ballotChannel = (hash: string): string => `ballot:${hash}`;
 
 const isNames = (value: unknown): value is string[] => Array.isArray(value) && value.every((name) => typeof name === 'string');
 
-const RECEIVED_STAGES: ReadonlySet<unknown> = new Set(['pending', 'final']);
+const RECEIVED_STAGES: ReadonlySet<Schemas['LiveStage'] | undefined> = new Set(['pending', 'final']);
 
 /** Merges a message into the state. Ignores malformed messages and those about other ballots. */
 export function reduceBallot(hash: string, state: BallotChannelState | null | undefined, { data }: LiveMessage): BallotChannelState | null {
-  const { ballot_hash, stage, agreed, authorities, quorum } = (data ?? {}) as Record<string, unknown>;
+  const { ballot_hash, stage, agreed, authorities, quorum } = (data ?? {}) as Partial<Schemas['LiveProgress']>;
   if (ballot_hash !== hash || !isNames(agreed) || !isNames(authorities) || typeof quorum !== 'number') return state ?? null;
   const holds = new Set([...(state?.agreed ?? []), ...agreed]);
   return {
