@@ -94,7 +94,7 @@ web: web-tools ## All checks of the web application: types, unit tests, a fresh 
 
 .PHONY: generate
 generate: lint-tools ## Rewrite the files that are generated from Rust: openapi.json, the web client, the built web application
-	REGENERATE_OPENAPI=1 $(CARGO_TEST) --package voting-gateway --test it -- openapi::the_committed_description openapi::the_forms
+	REGENERATE_OPENAPI=1 $(CARGO_TEST) --package voting-gateway --test it -- openapi::generated::
 	$(MAKE) web-dist
 
 .PHONY: web-dist

@@ -1,4 +1,10 @@
-//! Test support: fuzz targets and a mail server.
+//! Test support: fuzz targets, a mail server, and input for generated files.
 
 pub mod fuzz;
 pub mod smtp;
+
+/// Returns the API's names for the fields that a column of a voter list can hold.
+#[must_use]
+pub fn voter_list_fields() -> Vec<&'static str> {
+    crate::roll::columns::Field::names()
+}

@@ -1,4 +1,4 @@
-//! The description of the API is what is served, is unambiguous, and is complete.
+//! Checks that the API's description and error codes are complete, and that the files generated from Rust are current.
 
 use std::collections::HashSet;
 use std::fmt;
@@ -6,29 +6,16 @@ use std::path::Path;
 
 use serde::de::{DeserializeSeed, Deserializer, Error as _, MapAccess, SeqAccess, Visitor};
 use serde_json::Value;
-use voting_core::count::{STATUTES, Setting, Settings};
-use voting_core::election::{BallotForm, CountMethodId};
+use voting_gateway::CODES;
 
 use crate::support::Gateway;
 
-/// Set to write the file anew after the API has changed.
-const REGENERATE: &str = "REGENERATE_OPENAPI";
-
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn the_committed_description_is_the_one_served() {
+async fn the_description_is_complete_and_unambiguous() {
     let gateway = Gateway::start().await;
-    let served = gateway.http.get(gateway.url("/openapi.json")).send().await.unwrap().text().await.unwrap();
-    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("openapi.json");
-    if std::env::var_os(REGENERATE).is_some() {
-        std::fs::write(&file, &served).unwrap();
-    }
-    let committed = std::fs::read_to_string(&file).unwrap();
-    let (committed_spec, served_spec): (Value, Value) =
-        (serde_json::from_str(&committed).unwrap(), serde_json::from_str(&served).unwrap());
-    assert_eq!(committed_spec, served_spec, "openapi.json is stale: run this test with {REGENERATE}=1");
-    for text in [&committed, &served] {
-        NoDuplicates.deserialize(&mut serde_json::Deserializer::from_str(text)).unwrap();
-    }
+    let served = fetch(&gateway, "/openapi.json").await;
+    let served_spec: Value = serde_json::from_str(&served).unwrap();
+    NoDuplicates.deserialize(&mut serde_json::Deserializer::from_str(&served)).unwrap();
 
     let mut ids = HashSet::new();
     let mut models = Vec::new();
@@ -44,6 +31,7 @@ async fn the_committed_description_is_the_one_served() {
     }
     assert!(ids.len() >= 25, "{}", ids.len());
     assert_eq!(served_spec["components"]["securitySchemes"]["session"]["scheme"], "bearer");
+    references(&served_spec["components"], &mut models);
     for model in models {
         let name = model.strip_prefix("#/components/schemas/").unwrap();
         assert!(served_spec["components"]["schemas"][name].is_object(), "{name} is described");
@@ -51,80 +39,182 @@ async fn the_committed_description_is_the_one_served() {
     gateway.stop().await;
 }
 
-/// What the web application knows of count methods, settings and statutes.
-#[test]
-fn the_forms_have_every_method_setting_and_statute() {
-    let list = |words: &[&str]| format!("[{}]", words.iter().map(|word| format!("'{word}'")).collect::<Vec<_>>().join(", "));
-    let of_each = |facts: &dyn Fn(CountMethodId) -> String| -> String {
-        CountMethodId::ALL.iter().map(|method| format!("  '{method}': {{ {} }},\n", facts(*method))).collect()
-    };
-    let paper: Vec<&str> = Setting::ALL.iter().filter(|setting| setting.is_paper_only()).map(|setting| setting.name()).collect();
-    let statutes: String = STATUTES.iter().map(|statute| format!("  '{}': '{}',\n", statute.name, statute.method)).collect();
-    let text = format!(
-        "/** Made of what the library declares in `voting-core/src/count`. {REGENERATE}=1 with the tests of the API's description writes it. */
-
-/** Every way of counting, in the order of the specification: its place is what is signed. */
-export const METHODS = {} as const;
-
-/** What a voter does, and who can win. */
-export const FACTS = {{
-{}}} as const;
-
-/** The settings that have a meaning for each, with their values: `N` is any number, `NAMES` are names. */
-export const SETTINGS = {{
-{}}} as const;
-
-/** Settings for marks that only paper has. */
-export const PAPER_SETTINGS = {} as const;
-
-/** Statutes, each with the method that carries it out. */
-export const STATUTES = {{
-{statutes}}} as const;
-",
-        list(&CountMethodId::ALL.map(CountMethodId::as_str)),
-        of_each(&facts),
-        of_each(&|method| settings(method, list)),
-        list(&paper)
-    );
-    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("web/src/api/counting.ts");
-    if std::env::var_os(REGENERATE).is_some() {
-        std::fs::write(&file, &text).unwrap();
-    }
-    assert_eq!(std::fs::read_to_string(&file).unwrap(), text, "counting.ts is stale: run this test with {REGENERATE}=1");
-}
-
-fn facts(method: CountMethodId) -> String {
-    let form = match method.form() {
-        BallotForm::Marks => "marks",
-        BallotForm::Scores => "scores",
-        BallotForm::Ranking => "ranking",
-    };
-    let (lists, equal, one) = (method.is_list_method(), method.takes_equal_ranks(), method.fills_one_seat());
-    format!("form: '{form}', lists: {lists}, equalRanks: {equal}, oneSeat: {one}")
-}
-
-fn settings(method: CountMethodId, list: impl Fn(&[&str]) -> String) -> String {
-    let can_be = |setting: Setting, value: &str| {
-        let mut settings = Settings::default();
-        settings.set(setting, value).is_err() || settings.check(method).is_ok()
-    };
-    let settings = method.settings().iter().map(|setting| {
-        let values: Vec<&str> = setting.values().split('|').filter(|value| can_be(*setting, value)).collect();
-        format!("'{}': {}", setting.name(), list(&values))
-    });
-    settings.collect::<Vec<_>>().join(", ")
-}
-
-#[test]
-fn every_code_is_documented() {
-    let document = std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/api.md")).unwrap();
-    let errors = document.split_once("| code | status | meaning |").unwrap().1.split_once("\n\n").unwrap().0;
-    let documented: Vec<&str> = errors.lines().skip(2).collect();
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn every_code_is_documented() {
+    let gateway = Gateway::start().await;
+    let page = fetch(&gateway, "/docs").await;
+    let section = between(&page, "<h2 id=\"errors\">Errors</h2>", "<h2");
+    let table = between(section, "<tbody>", "</tbody>").replace("<code>", "`").replace("</code>", "`");
+    let documented: Vec<&str> = table.split_terminator("</tr>").collect();
     let expected: Vec<String> =
-        voting_gateway::CODES.iter().map(|(code, status, meaning)| format!("| `{code}` | {status} | {meaning} |")).collect();
-    assert_eq!(documented, expected, "docs/api.md, Errors");
-    let distinct: HashSet<&str> = voting_gateway::CODES.iter().map(|(code, ..)| *code).collect();
+        CODES.iter().map(|(code, status, meaning)| format!("<tr><td>`{code}`</td><td>{status}</td><td>{meaning}</td>")).collect();
+    assert_eq!(documented, expected);
+    let distinct: HashSet<&str> = CODES.iter().map(|(code, ..)| *code).collect();
     assert_eq!(distinct.len(), expected.len(), "a code has one meaning");
+    gateway.stop().await;
+}
+
+/// Refusals carry data and cannot be enumerated, so this reads the string literals in their `code` methods.
+#[test]
+fn every_refusal_of_the_ledger_has_a_code() {
+    let core = Path::new(env!("CARGO_MANIFEST_DIR")).join("../voting-core/src");
+    for module in
+        ["entry", "state/refusal", "sealed/ceremony/error", "sealed/decrypt", "sealed/group", "sealed/refusal", "sealed/seal"]
+    {
+        let source = std::fs::read_to_string(core.join(module).with_extension("rs")).unwrap();
+        let codes: Vec<&str> = between(&source, "fn code(", "\n    }").split('"').skip(1).step_by(2).collect();
+        assert!(!codes.is_empty(), "{module} has no codes");
+        for code in codes {
+            assert!(CODES.iter().any(|(known, ..)| *known == code), "`{code}` of {module} is missing in codes.rs");
+        }
+    }
+}
+
+/// Each test compares a committed file with its source in Rust. `make generate` runs them to rewrite the files.
+mod generated {
+    use std::path::Path;
+
+    use serde::de::{DeserializeOwned, DeserializeSeed as _};
+    use serde_json::{Value, json};
+    use voting_core::count::{STATUTES, Setting, Settings, Step};
+    use voting_core::election::{BallotForm, CountMethodId, Phase};
+    use voting_core::sealed::ceremony::CeremonyPhase;
+    use voting_gateway::testing::voter_list_fields;
+
+    use super::{NoDuplicates, fetch};
+    use crate::support::Gateway;
+
+    /// The environment variable that makes the tests rewrite their files.
+    const REGENERATE: &str = "REGENERATE_OPENAPI";
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn the_committed_description_is_the_one_served() {
+        let gateway = Gateway::start().await;
+        let served = fetch(&gateway, "/openapi.json").await;
+        let committed = read_or_rewrite("openapi.json", &served);
+        let parse = |text| serde_json::from_str::<Value>(text).unwrap();
+        assert_eq!(parse(&committed), parse(&served), "openapi.json is stale: run `make generate`");
+        NoDuplicates.deserialize(&mut serde_json::Deserializer::from_str(&committed)).unwrap();
+        gateway.stop().await;
+    }
+
+    #[test]
+    fn the_forms_have_every_method_setting_and_statute() {
+        let by_method =
+            |value: fn(CountMethodId) -> String| object(CountMethodId::ALL.map(|method| (method.as_str(), value(method))));
+        let methods = CountMethodId::ALL.map(CountMethodId::as_str);
+        let paper: Vec<&str> =
+            Setting::ALL.iter().filter(|setting| setting.is_paper_only()).map(|setting| setting.name()).collect();
+        let statutes = STATUTES.iter().map(|statute| (statute.name, quote(statute.method.as_str())));
+        check_typescript(
+            "web/src/api/counting.ts",
+            &[
+                ("METHODS", "All count methods. A method's index is its byte in signed definitions.", list(&methods)),
+                ("TITLES", "The English title of each method.", by_method(|method| quote(method.title()))),
+                (
+                    "DESCRIPTIONS",
+                    "Each method in one English sentence.",
+                    by_method(|method| quote(&format!("{}.", method.about()))),
+                ),
+                ("FACTS", "The ballot form and the properties of each method.", by_method(facts)),
+                ("SETTINGS", "Each method's settings and their values: `N` is any number, `NAMES` are names.", by_method(settings)),
+                ("PAPER_SETTINGS", "Settings that apply only to paper ballots.", list(&paper)),
+                ("STATUTES", "The method of each statute.", object(statutes)),
+            ],
+        );
+    }
+
+    /// The OpenAPI description has these names as plain strings.
+    #[test]
+    fn the_web_application_has_every_phase_step_and_field() {
+        let phases = variants::<Phase>(json!("?"));
+        let mut ceremony = variants::<CeremonyPhase>(json!("?"));
+        assert_eq!(ceremony.pop(), Some(CeremonyPhase::Done.to_string()));
+        let rounds = variants::<Step>(json!({"kind": "?"}));
+        check_typescript(
+            "web/src/api/names.ts",
+            &[
+                (
+                    "PHASES",
+                    "An election's phases in chronological order, which is also their order in canonical bytes.",
+                    list(&phases),
+                ),
+                ("CEREMONY_STEPS", "The steps of a key ceremony, in order.", list(&ceremony)),
+                ("ROUND_STEPS", "The actions that a round of a count can take.", list(&rounds)),
+                ("VOTER_LIST_FIELDS", "The fields that a column of a voter list can hold.", list(&voter_list_fields())),
+            ],
+        );
+    }
+
+    /// Returns a file's content, after replacing it with `current` if [`REGENERATE`] is set.
+    fn read_or_rewrite(path: &str, current: &str) -> String {
+        let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(path);
+        if std::env::var_os(REGENERATE).is_some() {
+            std::fs::write(&file, current).unwrap();
+        }
+        std::fs::read_to_string(file).unwrap()
+    }
+
+    /// Checks that a file exports exactly these constants, each given as name, comment and value.
+    fn check_typescript(path: &str, constants: &[(&str, &str, String)]) {
+        let mut text = "/** Generated by `make generate` (voting-gateway/tests/openapi.rs). Do not edit. */\n".to_owned();
+        for (name, comment, value) in constants {
+            text += &format!("\n/** {comment} */\nexport const {name} = {value} as const;\n");
+        }
+        assert_eq!(read_or_rewrite(path, &text), text, "{path} is stale: run `make generate`");
+    }
+
+    /// Returns the names of an enum's variants in order. Serde lists them when it refuses the `unknown` variant.
+    fn variants<T: DeserializeOwned>(unknown: Value) -> Vec<String> {
+        let error = serde_json::from_value::<T>(unknown).err().unwrap().to_string();
+        let (_, names) = error.split_once("expected one of").expect(&error);
+        names.split('`').skip(1).step_by(2).map(str::to_owned).collect()
+    }
+
+    fn facts(method: CountMethodId) -> String {
+        let form = match method.form() {
+            BallotForm::Marks => "marks",
+            BallotForm::Scores => "scores",
+            BallotForm::Ranking => "ranking",
+        };
+        let (lists, equal, one) = (method.is_list_method(), method.takes_equal_ranks(), method.fills_one_seat());
+        let single = method.is_single_choice();
+        format!("{{ form: '{form}', lists: {lists}, equalRanks: {equal}, oneSeat: {one}, singleChoice: {single} }}")
+    }
+
+    fn settings(method: CountMethodId) -> String {
+        let can_be = |setting: Setting, value: &str| {
+            let mut settings = Settings::default();
+            settings.set(setting, value).is_err() || settings.check(method).is_ok()
+        };
+        let settings = method.settings().iter().map(|setting| {
+            let values: Vec<&str> = setting.values().split('|').filter(|value| can_be(*setting, value)).collect();
+            format!("'{}': {}", setting.name(), list(&values))
+        });
+        format!("{{ {} }}", settings.collect::<Vec<_>>().join(", "))
+    }
+
+    fn quote(text: &str) -> String {
+        format!("'{}'", text.escape_debug())
+    }
+
+    fn list(words: &[impl AsRef<str>]) -> String {
+        format!("[{}]", words.iter().map(|word| quote(word.as_ref())).collect::<Vec<_>>().join(", "))
+    }
+
+    fn object(members: impl IntoIterator<Item = (&'static str, String)>) -> String {
+        let lines: String = members.into_iter().map(|(key, value)| format!("  '{key}': {value},\n")).collect();
+        format!("{{\n{lines}}}")
+    }
+}
+
+async fn fetch(gateway: &Gateway, path: &str) -> String {
+    gateway.http.get(gateway.url(path)).send().await.unwrap().text().await.unwrap()
+}
+
+/// Returns the text from the first `start` to the next `end`.
+fn between<'a>(text: &'a str, start: &str, end: &str) -> &'a str {
+    text.split_once(start).expect(start).1.split_once(end).expect(end).0
 }
 
 fn references(value: &Value, found: &mut Vec<String>) {

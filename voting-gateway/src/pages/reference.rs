@@ -1,8 +1,10 @@
-//! Renders the OpenAPI description as plain HTML, without scripts or external resources.
+//! Renders the OpenAPI description and the error codes as plain HTML, without scripts or external resources.
 
 use std::fmt::Write as _;
 
 use serde_json::{Map, Value};
+
+use crate::codes::CODES;
 
 /// The sections in reading order, by the first segment of the path.
 const SECTIONS: [(&str, &[&str]); 6] = [
@@ -32,15 +34,30 @@ pub(super) fn page(spec: &str) -> String {
     for (name, schema) in object(&spec["components"]["schemas"]) {
         model_html(&mut models, name, schema);
     }
+    let errors = errors_html();
     format!(
         "<!doctype html><html lang=\"en\"><head><meta charset=\"utf-8\"><meta name=\"viewport\" content=\"width=device-width\">\
          <title>API – Voting gateway</title><link rel=\"stylesheet\" href=\"style.css\"></head><body><main>\
          <p><a href=\"./\">Start</a></p><h1>API</h1><p>{}</p>\
          <p>A session is the access token that <code>POST /auth/login</code> gives, sent as \
          <code>Authorization: Bearer …</code>. For programs: <a href=\"openapi.json\">/openapi.json</a>.</p>\
-         <nav aria-label=\"Contents\"><ul>{contents}<li><a href=\"#models\">Models</a></li></ul></nav>\
-         {operations}<h2 id=\"models\">Models</h2>{models}</main></body></html>",
+         <nav aria-label=\"Contents\"><ul>{contents}<li><a href=\"#errors\">Errors</a></li>\
+         <li><a href=\"#models\">Models</a></li></ul></nav>\
+         {operations}<h2 id=\"errors\">Errors</h2>{errors}<h2 id=\"models\">Models</h2>{models}</main></body></html>",
         prose(&spec["info"]["description"])
+    )
+}
+
+/// Renders the table of error codes.
+fn errors_html() -> String {
+    let mut rows = String::new();
+    for (code, status, meaning) in CODES {
+        let _ = write!(rows, "<tr><td><code>{code}</code></td><td>{status}</td><td>{}</td></tr>", prose(&Value::from(*meaning)));
+    }
+    format!(
+        "<p>The <code>code</code> of a <a href=\"#ProblemBody\">ProblemBody</a> is one of these.</p>\
+         <article><table><thead><tr><th>Code</th><th>Status</th><th>Meaning</th></tr></thead>\
+         <tbody>{rows}</tbody></table></article>"
     )
 }
 

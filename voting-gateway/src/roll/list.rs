@@ -24,7 +24,10 @@ impl ParseOptions {
             "" | "-" => Ok(None),
             name => Field::named(name).map(Some).ok_or_else(|| {
                 let name: String = name.chars().take(40).collect();
-                Problem::new(Code::InvalidRequest, format!("`{name}` is no column; there are {}, and `-`", Field::names()))
+                Problem::new(
+                    Code::InvalidRequest,
+                    format!("`{name}` is no column; there are {}, and `-`", Field::names().join(", ")),
+                )
             }),
         };
         let columns = columns.map(|columns| columns.split(',').map(field).collect::<Result<_, _>>()).transpose()?;

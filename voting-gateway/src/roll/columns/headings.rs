@@ -198,9 +198,9 @@ impl Field {
         FIELDS.iter().find(|(_, _, words)| words.contains(&heading.as_str())).map(|(field, ..)| *field)
     }
 
-    /// Lists all names for an error message.
-    pub(crate) fn names() -> String {
-        FIELDS.map(|(_, name, _)| name).join(", ")
+    /// Returns the names of all fields in the API.
+    pub(crate) fn names() -> Vec<&'static str> {
+        FIELDS.map(|(_, name, _)| name).into()
     }
 }
 

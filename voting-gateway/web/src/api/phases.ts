@@ -1,7 +1,6 @@
-/** The phases of an election. The OpenAPI description has them as plain strings, so they are listed here. */
+/** Predicates on the phases of an election. */
+import { PHASES } from './names';
 
-/** In chronological order, which is also their order in canonical bytes. */
-export const PHASES = ['draft', 'ready', 'scheduled', 'open', 'closed', 'tallied', 'published', 'cancelled'] as const;
 export type Phase = (typeof PHASES)[number];
 
 /** Returns a phase's position in `PHASES`, or -1 if it is unknown. */

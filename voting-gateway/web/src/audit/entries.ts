@@ -1,5 +1,6 @@
 /** Codecs for the ledger entries that belong to an election (docs/SPEC.md, section 9). */
-import { type Phase, PHASES } from '../api/phases';
+import { PHASES } from '../api/names';
+import type { Phase } from '../api/phases';
 import { ballotContent, type BallotContent } from '../ballot/ballot';
 import { type Codec, constant, decode, enumeration, fixed, Malformed, names, struct, text, u16, u32, u64, vec } from '../ballot/codec';
 import { type Definition, definition, time } from '../ballot/definition';

@@ -3,7 +3,7 @@
  *
  *   summary ─path─▶ state root ─parent hashes─▶ certified header ◀─ quorum
  */
-import { PHASES } from '../api/phases';
+import { PHASES } from '../api/names';
 import { fromBase64 } from './base64';
 import { type Codec, concat, decode, enumeration, fixed, names, struct, u32, u64, unhex, vec } from './codec';
 import { firstAndLast, type FinalityReason, checkHeaderChain, MAX_PROOF_BYTES, decodeOrRefuse, InvalidProof, verifyTrustRoot, verifyCertificate, type TrustRoot, type TrustRootSource } from './finality';

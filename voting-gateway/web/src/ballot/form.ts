@@ -10,11 +10,13 @@ interface MethodFacts {
   /** Whether options may share a rank. */
   equalRanks: boolean;
   oneSeat: boolean;
+  /** Whether a ballot marks one option by default. */
+  singleChoice: boolean;
 }
 
 const FACTS_BY_NAME: Readonly<Record<string, MethodFacts>> = FACTS;
 /** A method from a later version is shown as marks. No ballot is cast with it, because its definition cannot be encoded. */
-const UNKNOWN: MethodFacts = { form: 'marks', lists: false, equalRanks: false, oneSeat: false };
+const UNKNOWN: MethodFacts = { form: 'marks', lists: false, equalRanks: false, oneSeat: false, singleChoice: false };
 
 export const factsOf = (method: string): MethodFacts => FACTS_BY_NAME[method] ?? UNKNOWN;
 export const formOf = (method: string): Form => factsOf(method).form;

@@ -5,6 +5,7 @@ import { Link, useParams } from 'wouter';
 import '../styles/elections.css';
 import type { Contest, Election as ElectionModel } from '../api/types';
 import { useRefetchOnChange } from '../app/electionUpdates';
+import { useMethodTitle } from '../i18n/methods';
 import { currentContests, electionQuery } from '../services/elections';
 import { Details } from '../ui/Details';
 import { LoadedPage } from '../ui/Loaded';
@@ -73,6 +74,7 @@ function About({ election }: { election: ElectionModel }) {
 /** A collapsed preview of a contest's options and rules. */
 function Question({ contest, isNamed }: { contest: Contest; isNamed: boolean }) {
   const t = useTranslations();
+  const titleOf = useMethodTitle();
   return (
     <Details title={isNamed ? contest.title : t('election.choices')}>
       <ul className="candidates">
@@ -86,7 +88,7 @@ function Question({ contest, isNamed }: { contest: Contest; isNamed: boolean }) 
       </ul>
       <div className="muted small">
         <p>
-          {t(`methods.${contest.method}`)}
+          {titleOf(contest.method)}
           {contest.seats > 1 && <> · {t('election.seats', { count: contest.seats })}</>}
         </p>
         <RuleLines contest={contest} />

@@ -4,7 +4,7 @@ import { draftIssues, publishIssues } from './checklist';
 import { contestOf, draftFrom, isSame, isSealed, moved, newDraft, newOption, toApi, whyOpen } from './draft';
 import type { Draft, QuestionDraft } from './model';
 import { newTrustee, trusteesOf } from './trustees';
-import { METHODS } from '../../api/counting';
+import { FACTS, METHODS } from '../../api/counting';
 import { supportedRules } from './methods';
 import { atWall } from './moment';
 
@@ -121,7 +121,7 @@ describe('a draft', () => {
   });
 
   it.each(METHODS)('is never sealed where rankings are asked for: %s', (method) => {
-    const ranked = /stv|runoff|schulze|pairs|borda/.test(method);
+    const ranked = FACTS[method].form === 'ranking';
     const sent = draft({ method }, sealedBy('Ann'));
     expect(whyOpen(sent)).toBe(ranked ? 'ranking' : null);
     expect(isSealed(sent)).toBe(!ranked);

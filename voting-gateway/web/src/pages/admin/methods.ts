@@ -33,7 +33,7 @@ export function whyUnsealable({ method, min, max, options }: Pick<Contest, 'meth
 
 /** Returns the default maximum of options per ballot. */
 export const defaultMax = (method: Method, options: number): number =>
-  method === 'plurality' || isPartyList(method) ? 1 : Math.max(1, options);
+  factsOf(method).singleChoice ? 1 : Math.max(1, options);
 
 /** Returns the maximum number of options in a contest. */
 export const maxOptions = (method: Method): number => (formOf(method) === 'ranking' ? 200 : 1_000);

@@ -1,4 +1,5 @@
 /** A voter list before it is imported. */
+import { VOTER_LIST_FIELDS } from '../../api/names';
 import type { ListPreview } from '../../api/types';
 
 export interface VoterList {
@@ -14,8 +15,8 @@ export const NO_LIST: VoterList = { text: '', file: null, columns: null };
 
 export const hasContent = ({ text, file }: VoterList): boolean => file !== null || text.trim() !== '';
 
-/** The API's names for the meanings of a column. */
-export const FIELDS = ['-', 'number', 'email', 'name', 'first_name', 'last_name', 'weight', 'language', 'postal', 'street', 'house_number', 'postal_code', 'city', 'country'] as const;
+/** The API's names for the meanings of a column. `-` ignores the column. */
+export const FIELDS = ['-', ...VOTER_LIST_FIELDS] as const;
 
 /** Assigns a field to a column, and unassigns it from any other column. */
 export function withColumn(columns: ListPreview['columns'], at: number, field: string): string[] {

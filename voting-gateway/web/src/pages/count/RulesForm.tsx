@@ -4,13 +4,13 @@ import type { Method } from '../../api/types';
 import { METHODS } from '../../api/counting';
 import { factsOf, formOf, hasThresholds } from '../../ballot/form';
 import type { MessageKey } from '../../i18n/messages';
+import { useMethodHint, useMethodTitle } from '../../i18n/methods';
 import { Button } from '../../ui/Button';
 import { Details } from '../../ui/Details';
 import { Field } from '../../ui/Field';
 import { NumberField, SelectField } from '../admin/fields';
 import { maxSeats } from '../admin/methods';
 import { SettingFields } from '../admin/SettingFields';
-import { useMethodHint } from '../admin/useMethodHint';
 import { CHOICES, defaultMethod, type CountOptions, type FileSummary } from './protocol';
 import { CheckList, namesAt, placesOf } from './CheckList';
 
@@ -24,9 +24,10 @@ interface MethodFieldProps {
 /** Selects a method. Those that fit the ballots come first. */
 export function MethodField({ value, fits, onChange }: MethodFieldProps) {
   const t = useTranslations();
+  const titleOf = useMethodTitle();
   const hintOf = useMethodHint();
   const isFit = (method: Method): boolean => fits === undefined || formOf(method) === formOf(fits);
-  const option = (method: Method) => ({ value: method, label: t(`methods.${method}`) });
+  const option = (method: Method) => ({ value: method, label: titleOf(method) });
   const others = METHODS.filter((method) => !isFit(method)).map(option);
   return (
     <SelectField<Method | ''>

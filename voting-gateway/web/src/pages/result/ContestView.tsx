@@ -1,6 +1,7 @@
 import { useId } from 'react';
 import { useTranslations } from 'use-intl';
 import type { CandidateResult, Contest, ContestResult } from '../../api/types';
+import { useMethodTitle } from '../../i18n/methods';
 import { Bars } from '../../ui/Bars';
 import { formatDecimal, formatNumber, formatShare } from '../../ui/format';
 import { formOf, isPartyList, usesScores } from '../../ballot/form';
@@ -24,6 +25,7 @@ interface ContestViewProps {
 /** One question's result: the table first, then the same as bars, then how it was counted. */
 export function ContestView({ contest, definition, final }: ContestViewProps) {
   const t = useTranslations();
+  const titleOf = useMethodTitle();
   const locale = useRegion();
   const id = useId();
   const score = usesScores(contest.method);
@@ -44,7 +46,7 @@ export function ContestView({ contest, definition, final }: ContestViewProps) {
       <div className="stack-tight">
         <h2 id={id}>{contest.title}</h2>
         <p className="muted small">
-          {t(`methods.${contest.method}`)}
+          {titleOf(contest.method)}
           {contest.seats > 1 && <> · {t('election.seats', { count: contest.seats })}</>}
         </p>
       </div>

@@ -1,4 +1,5 @@
 import { useTranslations } from 'use-intl';
+import { ROUND_STEPS } from '../../api/names';
 import type { Round } from '../../api/types';
 import { formatDecimal } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
@@ -10,8 +11,6 @@ interface RoundsViewProps {
   nameOf: (place: number) => string;
 }
 
-const STEPS = ['first', 'surplus', 'exclude', 'adjust', 'fill', 'seat'] as const;
-
 /** The count step by step: a column per step, a line per option. */
 export function RoundsView({ rounds, options, nameOf }: RoundsViewProps) {
   const t = useTranslations('result');
@@ -19,7 +18,7 @@ export function RoundsView({ rounds, options, nameOf }: RoundsViewProps) {
   const places = Array.from({ length: options }, (_, place) => place);
   const hasExhausted = rounds.some((round) => Number(round.exhausted) > 0);
   const stepOf = (round: Round): string => {
-    const known = STEPS.find((step) => step === round.step);
+    const known = ROUND_STEPS.find((step) => step === round.step);
     return known ? t(`steps.${known}`, { names: round.options.map(nameOf).join(', ') }) : round.step;
   };
   const title = t('rounds', { count: rounds.length });

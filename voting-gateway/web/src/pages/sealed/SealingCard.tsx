@@ -1,8 +1,9 @@
 import { useTranslations } from 'use-intl';
 import { Link } from 'wouter';
+import { CEREMONY_STEPS } from '../../api/names';
 import type { Election, Sealing } from '../../api/types';
 import { Fingerprint } from './Fingerprint';
-import { CEREMONY, awaited, stateOf, stepOf, type TrusteeState } from './sealing';
+import { awaited, stateOf, stepOf, type TrusteeState } from './sealing';
 
 /** Shows the trustees, their states and the threshold. */
 export function SealingCard({ election, sealing }: { election: Election; sealing: Sealing }) {
@@ -62,7 +63,7 @@ function Ceremony({ sealing }: { sealing: Sealing }) {
   return (
     <div className="stack-tight" role="status">
       <p>
-        <strong>{t('step', { step: CEREMONY.indexOf(step) + 1, what: t(`steps.${step}`) })}</strong>
+        <strong>{t('step', { step: CEREMONY_STEPS.indexOf(step) + 1, what: t(`steps.${step}`) })}</strong>
       </p>
       {sealing.waits_for.length > 0 && <p className="small muted">{t('waits', { names: awaited(sealing) })}</p>}
     </div>

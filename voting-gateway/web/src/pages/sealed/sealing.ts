@@ -1,11 +1,11 @@
 /** Derives the state of a sealed election and its trustees. */
+import { CEREMONY_STEPS } from '../../api/names';
 import type { Election, Sealing, Trustee } from '../../api/types';
 
-export const CEREMONY = ['commit', 'reveal', 'deal', 'check', 'open', 'sign'] as const;
-type CeremonyStep = (typeof CEREMONY)[number];
+type CeremonyStep = (typeof CEREMONY_STEPS)[number];
 
 /** The step that the ceremony is at; null before it has begun and once it is done. */
-export const stepOf = ({ ceremony }: Sealing): CeremonyStep | null => CEREMONY.find((step) => step === ceremony) ?? null;
+export const stepOf = ({ ceremony }: Sealing): CeremonyStep | null => CEREMONY_STEPS.find((step) => step === ceremony) ?? null;
 
 export type TrusteeState = 'awaited' | 'done' | 'out' | 'part' | 'decrypted' | 'missing';
 

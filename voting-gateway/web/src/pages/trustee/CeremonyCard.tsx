@@ -1,12 +1,12 @@
 /** Takes part in the key ceremony: the trustee confirms once, and the steps then run automatically. */
 import { useEffect, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
+import { CEREMONY_STEPS } from '../../api/names';
 import { problemFrom } from '../../api/problem';
 import { postTrusteeStep } from '../../services/sealing';
 import { Button } from '../../ui/Button';
 import { ProblemNotice } from '../../ui/problems';
 import { toast } from '../../ui/toasts';
-import { CEREMONY } from '../sealed/sealing';
 import type { CeremonyStatus } from './tasks';
 
 /** Codes for a step that is already recorded: a response was lost, or the key file is also in use elsewhere. */
@@ -23,9 +23,9 @@ export function CeremonyCard({ id, status, onStepSent }: CeremonyCardProps) {
   const [takesPart, setTakesPart] = useState(false);
   const { error, isBusy, retry } = useSteps(id, status, takesPart, onStepSent);
   const { phase, missing, definition, number } = status;
-  const step = CEREMONY.findIndex((one) => one === phase);
+  const step = CEREMONY_STEPS.findIndex((one) => one === phase);
   const names = (definition.sealing?.trustees ?? []).filter((_, at) => missing.includes(at + 1)).map(({ name }) => name);
-  const what = CEREMONY[step];
+  const what = CEREMONY_STEPS[step];
   return (
     <section className="card stack" aria-labelledby="ceremony">
       <h2 id="ceremony" className="h3">
@@ -58,7 +58,7 @@ function useSteps(id: string, { entry, phase }: CeremonyStatus, takesPart: boole
   const [error, setError] = useState<unknown>(null);
   const [isBusy, setIsBusy] = useState(false);
   const lastSent = useRef<string | null>(null);
-  const step = CEREMONY.findIndex((one) => one === phase) + 1;
+  const step = CEREMONY_STEPS.findIndex((one) => one === phase) + 1;
   const send = async (what: string): Promise<void> => {
     lastSent.current = what;
     setIsBusy(true);

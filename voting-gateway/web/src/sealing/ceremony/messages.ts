@@ -1,4 +1,5 @@
 /** Encodes the messages of a key ceremony (docs/SPEC.md, 20.3). `state.ts` validates them. */
+import { CEREMONY_STEPS } from '../../api/names';
 import { type Codec, constant, decode, encode, enumeration, fixed, struct, u16, u32, vec } from '../../ballot/codec';
 import { tagged } from '../../ballot/hash';
 import { point, scalar } from '../../ballot/sealed';
@@ -77,8 +78,6 @@ export const encryptedShares: Codec<EncryptedShare[]> = vec(struct<EncryptedShar
 export const openedShares: Codec<OpenedShare[]> = vec(struct<OpenedShare>({ recipient: u16, share: scalar }));
 export const numbers: Codec<number[]> = vec(u16);
 
-const STEPS = ['commit', 'reveal', 'deal', 'check', 'open', 'sign'] as const;
-
 /** Returns the codec of a step with one field. The variant number encodes its name. */
 function stepCodec<D extends Step['do'], F extends string, T>(does: D, field: F, codec: Codec<T>): Codec<Step> {
   return {
@@ -96,7 +95,7 @@ const step: Codec<Step> = enumeration<Step>(
     stepCodec('open', 'shares', openedShares),
     stepCodec('sign', 'hash', sealedHash),
   ],
-  (value) => STEPS.indexOf(value.do),
+  (value) => CEREMONY_STEPS.indexOf(value.do),
 );
 
 const message: Codec<CeremonyMessage> = struct<CeremonyMessage>({ ceremony: sealedHash, trustee: u16, step });

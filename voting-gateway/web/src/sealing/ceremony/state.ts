@@ -1,4 +1,5 @@
 /** The public state of a ceremony: a state machine over signed messages (docs/SPEC.md, 20.3). */
+import type { CEREMONY_STEPS } from '../../api/names';
 import { type Codec, encode, fixed, struct, u16, unhex, vec } from '../../ballot/codec';
 import { isUsableKey, verify as verifySignature } from '../../ballot/strict';
 import { decodePoint, type Element, encodePoint, isIdentity, Point, timesPublic, toBigInt } from '../group';
@@ -24,7 +25,7 @@ import { verifyPoint } from './proof';
 import { type CeremonyCode, CeremonyRefusal } from './refusal';
 
 /** The kind of message that the ceremony waits for. */
-export type CeremonyPhase = 'commit' | 'reveal' | 'deal' | 'check' | 'open' | 'sign' | 'done';
+export type CeremonyPhase = (typeof CEREMONY_STEPS)[number] | 'done';
 
 const NEXT_PHASE: Record<CeremonyPhase, CeremonyPhase> = {
   commit: 'reveal',

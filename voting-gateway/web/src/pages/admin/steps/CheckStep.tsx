@@ -2,6 +2,7 @@ import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { useLocation } from 'wouter';
+import { useMethodTitle } from '../../../i18n/methods';
 import { Button } from '../../../ui/Button';
 import { Dialog } from '../../../ui/Dialog';
 import { Icon } from '../../../ui/Icon';
@@ -125,6 +126,7 @@ function CheckLine({ step, isOpen, draft, onRoll, onGo }: CheckLineProps) {
 /** Summarizes the input of one step. */
 function Summary({ step, draft, onRoll }: { step: Step; draft: Draft; onRoll: number }) {
   const t = useTranslations();
+  const titleOf = useMethodTitle();
   const [opens, closes] = [utcOf(draft.opens, draft.zone), utcOf(draft.closes, draft.zone)];
   switch (step) {
     case 'basics':
@@ -136,7 +138,7 @@ function Summary({ step, draft, onRoll }: { step: Step; draft: Draft; onRoll: nu
           {draft.questions.map((question) => (
             <div key={question.key}>
               <p>
-                {question.title} · {t(`methods.${question.method}`)} · {question.options.map(({ name }) => name).filter(Boolean).join(', ')}
+                {question.title} · {titleOf(question.method)} · {question.options.map(({ name }) => name).filter(Boolean).join(', ')}
               </p>
               <RuleLines contest={contestOf(question)} />
               {contestOf(question).order === 'drawn' && (

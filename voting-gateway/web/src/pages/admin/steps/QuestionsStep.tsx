@@ -2,6 +2,7 @@ import { useId, useRef } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Method } from '../../../api/types';
 import { METHODS } from '../../../api/counting';
+import { useMethodHint, useMethodTitle } from '../../../i18n/methods';
 import { announce } from '../../../ui/announcer';
 import { Button } from '../../../ui/Button';
 import { Field } from '../../../ui/Field';
@@ -12,7 +13,6 @@ import { useErrorOf } from '../IssueList';
 import { type Kind, KINDS, type QuestionDraft } from '../model';
 import { MoveButtons } from '../MoveButtons';
 import type { DraftState } from '../useDraft';
-import { useMethodHint } from '../useMethodHint';
 import { useRefocus } from '../useRefocus';
 import { LimitFields, WinnerFields } from './LimitFields';
 import { OptionsEditor } from './OptionsEditor';
@@ -136,6 +136,7 @@ function QuestionCard({ question, place, count, issues, onChange, onMove, onRemo
 /** Selects a preset or a count method. */
 function KindFields({ question, onChange }: Pick<QuestionCardProps, 'question' | 'onChange'>) {
   const t = useTranslations();
+  const titleOf = useMethodTitle();
   const hintOf = useMethodHint();
   const { kind, method, seats } = question;
   const choose = (chosen: Kind | Method): void => {
@@ -150,7 +151,7 @@ function KindFields({ question, onChange }: Pick<QuestionCardProps, 'question' |
         hint={kind ? t(`admin.questions.kinds.${kind}.hint`) : hintOf(method)}
         value={kind ?? method}
         options={KINDS.map((value) => ({ value, label: t(`admin.questions.kinds.${value}.name`) }))}
-        more={{ label: t('admin.questions.otherWays'), options: METHODS.map((value) => ({ value, label: t(`methods.${value}`) })) }}
+        more={{ label: t('admin.questions.otherWays'), options: METHODS.map((value) => ({ value, label: titleOf(value) })) }}
         onChange={choose}
       />
       {kind === 'seats' && (

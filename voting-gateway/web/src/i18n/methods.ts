@@ -1,0 +1,22 @@
+/** The texts of count methods. Where a catalogue has none, the English text generated from Rust is used. */
+import { useTranslations } from 'use-intl';
+import { DESCRIPTIONS, TITLES } from '../api/counting';
+import type { Method } from '../api/types';
+import type { MessageKey } from './messages';
+
+type MethodText = (method: Method) => string;
+
+/** Returns a function that gives a method's title. */
+export const useMethodTitle = (): MethodText => useMethodText('methods', TITLES);
+
+/** Returns a function that explains a method in one sentence. The translations are in the `admin` section. */
+export const useMethodHint = (): MethodText => useMethodText('admin.questions.explain', DESCRIPTIONS);
+
+function useMethodText(namespace: string, generated: Partial<Record<Method, string>>): MethodText {
+  const t = useTranslations();
+  return (method) => {
+    const key = `${namespace}.${method}` as MessageKey;
+    // A newer gateway may send a method that this build does not know.
+    return t.has(key) ? t(key) : (generated[method] ?? method);
+  };
+}
