@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use serde::Deserialize;
 use voting_core::BallotHash;
+use voting_gateway::LineError;
 
 use crate::exit::{CliError, Exit};
 
@@ -54,13 +55,6 @@ pub(crate) struct Problem {
     /// From the header `Retry-After`.
     #[serde(skip)]
     pub(crate) retry_after: Option<Duration>,
-}
-
-/// An invalid line of an uploaded list.
-#[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
-pub(crate) struct LineError {
-    pub(crate) line: u64,
-    pub(crate) message: String,
 }
 
 impl Problem {

@@ -7,6 +7,7 @@ use poem::{IntoResponse, Response};
 use poem_openapi::error::ParseRequestPayloadError;
 use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, Object};
+use serde::Deserialize;
 use voting_core::entry::EntryError;
 use voting_core::ids::{Digest, ElectionId};
 use voting_core::seams::{QueueError, StoreError};
@@ -46,7 +47,7 @@ tokio::task_local! {
 }
 
 /// One line of an uploaded list that was refused.
-#[derive(Debug, Clone, PartialEq, Eq, Object)]
+#[derive(Debug, Clone, PartialEq, Eq, Object, Deserialize)]
 pub struct LineError {
     /// Line in the file, from 1; for JSON the place in the list, from 1.
     pub line: u64,

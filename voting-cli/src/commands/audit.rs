@@ -3,10 +3,10 @@
 use std::path::{Path, PathBuf};
 
 use clap::Subcommand;
-use serde::Deserialize;
 use voting_core::Canonical as _;
 use voting_core::board::SignedCheckpoint;
 use voting_core::epoch::Genesis;
+use voting_gateway::api::AuditPage;
 use voting_gateway::audit::{Chain, ChainError, Record, Summary, head_of};
 
 use crate::client::{Auth, Client};
@@ -79,14 +79,6 @@ struct VerifyArgs {
     head: Vec<PathBuf>,
     #[command(flatten)]
     trust: OfflineArgs,
-}
-
-/// A page of the log.
-#[derive(Debug, Deserialize)]
-struct AuditPage {
-    lines: Vec<String>,
-    size: u64,
-    head: String,
 }
 
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {

@@ -11,7 +11,7 @@ use voting_cluster::deploy::read_key;
 use voting_core::ElectionId;
 use voting_core::board::{SignatureKind, SignedCheckpoint, VerifierKey};
 use voting_core::crypto::SigningKey;
-use voting_gateway::api::ParsedListItem;
+use voting_gateway::api::{CosignRequest, ParsedListItem};
 
 use crate::board::{TrustedNetwork, update};
 use crate::client::{Auth, Client};
@@ -176,7 +176,7 @@ impl Witness {
         if size > 0 {
             self.cosign(&mut checkpoint, &dir)?;
             let path = format!("/board/{election}/cosignatures");
-            client.send_json(Method::POST, &path, &json!({ "checkpoint": checkpoint.to_string() }), Auth::None).await?;
+            client.send_json(Method::POST, &path, &CosignRequest { checkpoint: checkpoint.to_string() }, Auth::None).await?;
         }
         Ok(size)
     }

@@ -1,10 +1,11 @@
 //! The route that reads the audit log.
 
 use poem::http::HeaderMap;
+use poem_openapi::OpenApi;
 use poem_openapi::param::Query;
 use poem_openapi::payload::Json;
-use poem_openapi::{Object, OpenApi};
 
+use super::models::AuditPage;
 use crate::accounts::Role;
 use crate::audit::TrailError;
 use crate::codes::Code;
@@ -13,17 +14,6 @@ use crate::problem::Problem;
 use crate::state::GatewayState;
 
 pub(crate) struct AuditApi(pub(super) GatewayState);
-
-/// Lines of a gateway's audit log.
-#[derive(Debug, Object)]
-pub(crate) struct AuditPage {
-    /// The exact lines, without line breaks. Each is a JSON object that contains the SHA-256 of the previous line.
-    pub lines: Vec<String>,
-    /// Number of lines in the log.
-    pub size: u64,
-    /// The number of lines and the hash of the last one, signed by the gateway as a C2SP signed note.
-    pub head: String,
-}
 
 #[OpenApi]
 impl AuditApi {

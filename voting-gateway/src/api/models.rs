@@ -27,6 +27,7 @@ mod results;
 mod roll;
 mod rules;
 mod sealing;
+mod service;
 mod voters;
 mod withdrawals;
 
@@ -44,5 +45,6 @@ pub use results::*;
 pub use roll::*;
 pub use rules::*;
 pub use sealing::*;
+pub use service::*;
 pub use voters::*;
 pub use withdrawals::*;

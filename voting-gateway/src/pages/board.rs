@@ -10,7 +10,6 @@ use std::time::Duration;
 use poem::http::{HeaderMap, StatusCode};
 use poem::web::{Data, Path};
 use poem::{IntoResponse as _, Response, handler};
-use serde::Deserialize;
 use voting_cluster::boards::Board;
 use voting_core::board::{CheckpointError, EntryBundle, LogProof, Origin, SignedCheckpoint, TileId, TileLevel};
 use voting_core::election::Phase;
@@ -19,7 +18,7 @@ use voting_core::ids::{ElectionId, Height};
 use voting_core::seams::{Condition, KeyClass, StoreError, StoreKey};
 use voting_core::state::{ElectionState, Position};
 
-use crate::api::resolve_ballot;
+use crate::api::{CosignRequest, resolve_ballot};
 use crate::auth::viewer::Viewer;
 use crate::codes::Code;
 use crate::ledger::caches::CachedCheckpoint;
@@ -150,13 +149,6 @@ impl GatewayState {
 
 fn witnessed_key(election: ElectionId) -> Result<StoreKey, StoreError> {
     StoreKey::new("boards:0", KeyClass::Ephemeral, format!("witnessed:{election}"))
-}
-
-/// The request body that a witness posts.
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct CosignRequest {
-    checkpoint: String,
 }
 
 fn response(content_type: &'static str, cached: &'static str, body: impl Into<poem::Body>) -> Response {

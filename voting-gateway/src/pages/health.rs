@@ -5,10 +5,11 @@ use std::time::Duration;
 use poem::http::StatusCode;
 use poem::web::Data;
 use poem::{IntoResponse as _, Response, handler};
-use serde_json::{Value, json};
+use serde_json::json;
 use voting_core::seams::{KeyClass, StoreKey};
 
 use super::uncached;
+use crate::api::{Readiness, ReadinessCheck, Version};
 use crate::network::clock;
 use crate::state::GatewayState;
 
@@ -45,21 +46,26 @@ pub(crate) async fn readyz(state: Data<&GatewayState>) -> Response {
     checks.push(("clock", clock::readiness(&backend.network)));
     checks.extend(backend.checks.iter().map(|(name, check)| (*name, check())));
     let ready = checks.iter().all(|(_, result)| result.is_ok());
-    let listed: Vec<Value> = checks
+    let checks = checks
         .into_iter()
-        .map(|(name, result)| json!({"name": name, "ok": result.is_ok(), "detail": result.unwrap_or_else(|reason| reason)}))
+        .map(|(name, result)| ReadinessCheck {
+            name: name.to_owned(),
+            ok: result.is_ok(),
+            detail: result.unwrap_or_else(|reason| reason),
+        })
         .collect();
     let status = if ready { StatusCode::OK } else { StatusCode::SERVICE_UNAVAILABLE };
-    uncached("application/json", json!({"ready": ready, "checks": listed}).to_string()).with_status(status).into_response()
+    uncached("application/json", json!(Readiness { ready, checks }).to_string()).with_status(status).into_response()
 }
 
 #[handler]
 pub(crate) fn version(state: Data<&GatewayState>) -> Response {
-    let mut version = json!({"name": env!("CARGO_PKG_NAME"), "version": env!("CARGO_PKG_VERSION")});
-    if let Some(commit) = state.config.commit {
-        version["commit"] = commit.into();
-    }
-    uncached("application/json", version.to_string())
+    let version = Version {
+        name: env!("CARGO_PKG_NAME").to_owned(),
+        version: env!("CARGO_PKG_VERSION").to_owned(),
+        commit: state.config.commit.map(str::to_owned),
+    };
+    uncached("application/json", json!(version).to_string())
 }
 
 #[handler]

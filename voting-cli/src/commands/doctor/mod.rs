@@ -15,6 +15,7 @@ use time::format_description::FormatItem;
 use time::macros::format_description;
 use voting_core::Canonical as _;
 use voting_gateway::api::{Network, User};
+use voting_gateway::api::{Readiness, Version};
 
 use self::configured::Settings;
 use self::network::Processes;
@@ -239,18 +240,12 @@ async fn check_server(client: &Client, findings: &mut Vec<Finding>) -> bool {
     true
 }
 
-/// The response of `GET /version`.
-#[derive(Debug, Deserialize)]
-struct Version {
-    #[serde(default)]
-    name: String,
-    version: String,
-}
-
 fn check_version(response: &Response) -> Finding {
     let ours = env!("CARGO_PKG_VERSION");
     match response.json::<Version>() {
-        Ok(Version { name, version }) if compatible(ours, &version) => Finding::good("server", format!("{name} {version} answers")),
+        Ok(Version { name, version, .. }) if compatible(ours, &version) => {
+            Finding::good("server", format!("{name} {version} answers"))
+        }
         Ok(Version { version, .. }) => Finding::bad(
             "server",
             format!("the server has version {version}, this command {ours}"),
@@ -281,22 +276,6 @@ fn check_clock(response: &Response) -> Option<Finding> {
             "synchronise the clock, e.g. timedatectl set-ntp true; votes are not affected, times shown and sessions are",
         )
     })
-}
-
-/// The response of `GET /readyz`.
-#[derive(Debug, Deserialize)]
-struct Readiness {
-    ready: bool,
-    #[serde(default)]
-    checks: Vec<ReadinessCheck>,
-}
-
-#[derive(Debug, Deserialize)]
-struct ReadinessCheck {
-    name: String,
-    ok: bool,
-    #[serde(default)]
-    detail: String,
 }
 
 async fn check_readiness(client: &Client) -> Finding {

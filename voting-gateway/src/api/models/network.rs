@@ -129,3 +129,11 @@ impl Network {
         parse("genesis", &self.genesis)
     }
 }
+
+/// The body of `POST /board/{id}/cosignatures`.
+#[derive(Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct CosignRequest {
+    /// A checkpoint as a signed note, with the signatures of a quorum and of the witness.
+    pub checkpoint: String,
+}
