@@ -476,3 +476,21 @@ async fn unknown_addresses_and_methods_are_problems_too() {
     assert_eq!((status, &events["events"]), (200, &json!([])));
     gateway.stop().await;
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn forged_ballots_do_not_use_up_a_voters_rate_limit() {
+    let limits = Limits { ballots_per_voter: 1, ..roomy().limits };
+    let gateway = Gateway::with(Config { limits, ..roomy() }, |_| {}).await;
+    let (admin, alice) = (gateway.login("admin").await, gateway.login("alice").await);
+    let id = gateway.open(&admin, |new| new["revote"] = json!("last-counts")).await;
+    let key = key_of(1);
+    gateway.certify(&id, &alice, &key).await;
+    let ballot = |sequence| gateway.unsigned(&id, &key, sequence, marks(&[0]));
+
+    for _ in 0..3 {
+        assert_eq!(gateway.cast(&id, &ballot(1).sign(&key_of(9))).await.1["code"], "invalid_signature");
+    }
+    assert_eq!(gateway.cast(&id, &ballot(1).sign(&key)).await.0, 201);
+    assert_eq!(gateway.cast(&id, &ballot(2).sign(&key)).await.0, 429, "the voter's own ballots are limited");
+    gateway.stop().await;
+}

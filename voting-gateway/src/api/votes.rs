@@ -61,12 +61,13 @@ impl VotesApi {
             return Ok(CastResponse::AlreadyRecorded(self.receipt_of(hash, position).await?));
         }
         let election = self.0.check_ballot(&signed.ballot).await?;
-        self.0.rate_limiters.check_ballot(&signed.ballot.voter)?;
         // Verify inline: it takes about 40 µs, and a thread handoff would add half of that.
         if !signed.verify() {
             let reason = "the signature is not the one of the key that the ballot names";
             return Err(Problem::new(Code::InvalidSignature, reason));
         }
+        // Voters' keys are public. If forged ballots were charged too, anyone could use up a voter's limit.
+        self.0.rate_limiters.check_ballot(&signed.ballot.voter)?;
         // The proofs take milliseconds to verify. Check them after the signature, so that only the voter can cause that work.
         let signed = if election.sealed().is_some() { check_seal(election, signed).await? } else { signed };
         let entry = Entry::Cast(signed);
