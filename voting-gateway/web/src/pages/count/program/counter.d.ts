@@ -2,23 +2,23 @@
 /* eslint-disable */
 
 /**
- * A file that somebody has opened.
+ * A ballot file that the user has opened.
  */
 export class Opened {
     free(): void;
     [Symbol.dispose](): void;
     /**
-     * The file counted.
+     * Counts the file and returns the reports.
      */
-    count(asked: string): string;
+    count(request: string): string;
     /**
-     * Takes a file, by its name and what is in it.
+     * Opens a file from its name and content.
      */
     constructor(name: string, bytes: Uint8Array | number[]);
     /**
-     * What the file says.
+     * Parses the file and returns a preview.
      */
-    read(asked: string): string;
+    read(request: string): string;
 }
 
 export type InitInput = RequestInfo | URL | Response | BufferSource | WebAssembly.Module;

@@ -1,7 +1,7 @@
 /* @ts-self-types="./counter.d.ts" */
 
 /**
- * A file that somebody has opened.
+ * A ballot file that the user has opened.
  */
 export class Opened {
     __destroy_into_raw() {
@@ -15,15 +15,15 @@ export class Opened {
         wasm.__wbg_opened_free(ptr, 0);
     }
     /**
-     * The file counted.
-     * @param {string} asked
+     * Counts the file and returns the reports.
+     * @param {string} request
      * @returns {string}
      */
-    count(asked) {
+    count(request) {
         let deferred2_0;
         let deferred2_1;
         try {
-            const ptr0 = passStringToWasm0(asked, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+            const ptr0 = passStringToWasm0(request, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
             const len0 = WASM_VECTOR_LEN;
             const ret = wasm.opened_count(this.__wbg_ptr, ptr0, len0);
             deferred2_0 = ret[0];
@@ -34,7 +34,7 @@ export class Opened {
         }
     }
     /**
-     * Takes a file, by its name and what is in it.
+     * Opens a file from its name and content.
      * @param {string} name
      * @param {Uint8Array | number[]} bytes
      */
@@ -56,15 +56,15 @@ export class Opened {
         return this;
     }
     /**
-     * What the file says.
-     * @param {string} asked
+     * Parses the file and returns a preview.
+     * @param {string} request
      * @returns {string}
      */
-    read(asked) {
+    read(request) {
         let deferred2_0;
         let deferred2_1;
         try {
-            const ptr0 = passStringToWasm0(asked, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+            const ptr0 = passStringToWasm0(request, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
             const len0 = WASM_VECTOR_LEN;
             const ret = wasm.opened_read(this.__wbg_ptr, ptr0, len0);
             deferred2_0 = ret[0];

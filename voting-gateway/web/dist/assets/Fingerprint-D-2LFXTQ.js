@@ -1,1 +1,0 @@
-import{F as e,bt as t,wt as n}from"./application-BpGLaunt.js";import{u as r}from"./ballot-D4rA-bB-.js";var i=n();function a(e){return t({queryKey:[`fingerprint`,e],queryFn:()=>r(e),staleTime:1/0}).data}function o({of:t}){let n=a(t);return(0,i.jsx)(`span`,{className:`mono`,children:n===void 0?`…`:e(n)})}export{a as n,o as t};

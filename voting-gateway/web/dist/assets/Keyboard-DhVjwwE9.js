@@ -1,1 +1,0 @@
-import{D as e,lt as t,mt as n,wt as r}from"./application-BpGLaunt.js";var i=r();function a(){let r=n(`keyboard`);return(0,i.jsx)(t,{title:r(`title`),lead:r(`lead`),narrow:!0,children:(0,i.jsx)(e,{})})}export{a as default};

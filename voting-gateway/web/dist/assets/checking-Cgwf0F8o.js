@@ -1,1 +1,0 @@
-import{A as e}from"./index-N3m9_xvi.js";import"./ballot-D4rA-bB-.js";import{t}from"./receipt-BzFkBIfA.js";import{G as n,K as r}from"./application-BpGLaunt.js";async function i(e){let i=await t(e.proof,await n());return{receipt:e,check:i,knownNetwork:r(i.genesis)}}var a=t=>e({queryKey:[`verified`,t.ballot_hash,t.proof.length],queryFn:()=>i(t),staleTime:1/0});export{i as n,a as t};
