@@ -117,7 +117,7 @@ fn votes_that_come_together_lead_where_votes_one_by_one_do() {
         let system = System::new(setup);
         let outcomes = Arc::clone(&system.outcomes);
         explore(what, system, |all| all);
-        let outcomes = outcomes.lock().unwrap();
+        let outcomes = outcomes.lock();
         outcomes.clone()
     };
     let together = outcomes("one view, votes together", setup);

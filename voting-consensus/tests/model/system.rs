@@ -15,8 +15,9 @@
 use std::collections::BTreeSet;
 use std::fmt;
 use std::hash::{Hash, Hasher};
-use std::sync::{Arc, Mutex, OnceLock, PoisonError};
+use std::sync::{Arc, OnceLock};
 
+use parking_lot::Mutex;
 use stateright::{Model, Property};
 
 use super::compact::{BlockName, CompactStatement, Step};
@@ -85,7 +86,7 @@ impl System {
         if let Some((one, other)) = self.alike.filter(|(one, other)| outcome[*one] > outcome[*other]) {
             outcome.swap(one, other);
         }
-        self.outcomes.lock().unwrap_or_else(PoisonError::into_inner).insert(outcome);
+        self.outcomes.lock().insert(outcome);
     }
 
     /// Returns all proposals that can exist in this state.

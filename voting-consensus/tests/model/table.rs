@@ -4,8 +4,9 @@
 //! local states vary between runs, so no fingerprint includes them.
 
 use std::collections::HashMap;
-use std::sync::{Arc, Mutex, PoisonError, RwLock};
+use std::sync::Arc;
 
+use parking_lot::{Mutex, RwLock};
 use voting_consensus::{Engine, EngineConfig, Input, Message, Proposal, TimerId, VerifyVote, first_record};
 use voting_core::ChainId;
 use voting_core::block::{Block, FinalizedBlock, Parent};
@@ -66,17 +67,9 @@ type Signed = (Statement, AuthorityIndex, [u8; 64]);
 
 impl VerifyVote for SignatureCache {
     fn verify(&self, vote: &Vote, chain: ChainId, epoch: &Epoch) -> Result<(), CertificateError> {
-        let mut known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut known = self.0.lock();
         *known.entry((vote.statement, vote.authority, vote.signature.0)).or_insert_with(|| vote.verify(chain, epoch))
     }
-}
-
-fn read<T>(lock: &RwLock<T>) -> std::sync::RwLockReadGuard<'_, T> {
-    lock.read().unwrap_or_else(PoisonError::into_inner)
-}
-
-fn write<T>(lock: &RwLock<T>) -> std::sync::RwLockWriteGuard<'_, T> {
-    lock.write().unwrap_or_else(PoisonError::into_inner)
 }
 
 impl Table {
@@ -108,7 +101,7 @@ impl Table {
 
     /// Returns the numbers of local states and of engine steps.
     pub(crate) fn size(&self) -> (usize, usize) {
-        (read(&self.nodes).count as usize, read(&self.steps).len())
+        (self.nodes.read().count as usize, self.steps.read().len())
     }
 
     /// Returns an honest authority's initial state.
@@ -136,7 +129,7 @@ impl Table {
     /// Returns the steps that change the local state, each with its result.
     pub(crate) fn follow(&self, node: &Arc<Node>, steps: &[Step]) -> Vec<(Step, Arc<Node>)> {
         let known: Vec<_> = {
-            let table = read(&self.steps);
+            let table = self.steps.read();
             steps.iter().map(|step| table.get(&(node.number, *step)).cloned()).collect()
         };
         let next = |(step, known): (&Step, Option<_>)| Some((*step, known.unwrap_or_else(|| self.step(node, *step))?));
@@ -147,19 +140,19 @@ impl Table {
     fn step(&self, node: &Arc<Node>, step: Step) -> Option<Arc<Node>> {
         let next = self.take(node, step).map(|machine| self.intern(machine));
         let next = next.filter(|next| next.number != node.number || step == Step::Restart);
-        write(&self.steps).insert((node.number, step), next.clone());
+        self.steps.write().insert((node.number, step), next.clone());
         next
     }
 
     /// Builds the liar's proposal for a view and parent. Different salts give different proposals.
     pub(crate) fn lie(&self, view: u8, parent: &BlockName, salt: u8) -> (u16, BlockName) {
-        if let Some(known) = read(&self.names).lies.get(&(view, parent.number, salt)) {
+        if let Some(known) = self.names.read().lies.get(&(view, parent.number, salt)) {
             return *known;
         }
         let block = self.block(View(u64::from(view)), self.parent(parent), salt);
         let vote = self.vote(Statement::Notarize { view: block.header.view, block: block.hash() }, self.setup.liar);
         let proposal = Proposal { block: block.clone(), vote, parent: None, skips: Vec::new(), parent_header: None };
-        let mut names = write(&self.names);
+        let mut names = self.names.write();
         let name = names.name(&block);
         let number = names.number(&Message::Proposal(Box::new(proposal)));
         names.lies.insert((view, parent.number, salt), (number, name));
@@ -183,7 +176,7 @@ impl Table {
             Step::Build => {
                 let (view, parent) = machine.wanted.take()?;
                 let block = Arc::new(self.block(view, parent, HONEST + machine.starts));
-                write(&self.names).name(&block);
+                self.names.write().name(&block);
                 machine.give(Input::Built { view, block });
             }
             Step::Restart => {
@@ -194,7 +187,7 @@ impl Table {
                 machine.give(Input::WorkAvailable(true));
             }
             Step::Proposal(number) => {
-                let proposal = read(&self.names).proposals.get(usize::from(number))?.clone();
+                let proposal = self.names.read().proposals.get(usize::from(number))?.clone();
                 let from = if let Message::Proposal(proposal) = &proposal { proposal.vote.authority } else { liar };
                 machine.hear(from, proposal);
             }
@@ -222,11 +215,11 @@ impl Table {
                 machine.hear(liar, Message::Certificate(certificate));
             }
             Step::Block(name) => {
-                let block = read(&self.names).blocks.get(usize::from(name.number).checked_sub(1)?)?.1.clone();
+                let block = self.names.read().blocks.get(usize::from(name.number).checked_sub(1)?)?.1.clone();
                 machine.hear(liar, Message::Block(Box::new(block)));
             }
             Step::Chain(tip) => {
-                let blocks = read(&self.names).chains.get(&tip)?.clone();
+                let blocks = self.names.read().chains.get(&tip)?.clone();
                 machine.hear(liar, Message::Blocks(blocks));
             }
         }
@@ -239,18 +232,18 @@ impl Table {
     }
 
     fn block(&self, view: View, parent: Parent, salt: u8) -> Block {
-        let below = read(&self.names).by_hash.get(&parent.hash).map_or(Height(0), |name| self.height(name));
+        let below = self.names.read().by_hash.get(&parent.hash).map_or(Height(0), |name| self.height(name));
         peer::block(view, parent, below.next(), salt)
     }
 
     fn height(&self, name: &BlockName) -> Height {
         let at = usize::from(name.number).checked_sub(1);
-        at.and_then(|at| Some(read(&self.names).blocks.get(at)?.1.header.height)).unwrap_or(Height(0))
+        at.and_then(|at| Some(self.names.read().blocks.get(at)?.1.header.height)).unwrap_or(Height(0))
     }
 
     fn parent(&self, name: &BlockName) -> Parent {
         let at = usize::from(name.number).checked_sub(1);
-        let hash = at.and_then(|at| Some(read(&self.names).blocks.get(at)?.1.hash())).unwrap_or(BlockHash::GENESIS);
+        let hash = at.and_then(|at| Some(self.names.read().blocks.get(at)?.1.hash())).unwrap_or(BlockHash::GENESIS);
         Parent { view: View(u64::from(name.view)), hash }
     }
 
@@ -268,7 +261,7 @@ impl Table {
 
     fn vote(&self, statement: Statement, author: u16) -> Vote {
         let sign = || Vote::sign(peer::CHAIN, 0, statement, AuthorityIndex(author), &self.keys[usize::from(author)]);
-        let mut votes = self.votes.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut votes = self.votes.lock();
         *votes.entry((statement, author)).or_insert_with(sign)
     }
 
@@ -293,11 +286,11 @@ impl Table {
         };
         let fingerprints = fingerprints(&local, self.alike);
         let key = (machine.me, fingerprints.0);
-        let mut nodes = write(&self.nodes);
+        let mut nodes = self.nodes.write();
         if let Some(known) = nodes.by_print.get(&key).and_then(|same| same.iter().find(|node| node.local == local)) {
             return Arc::clone(known);
         }
-        let node = Arc::new(write(&self.names).describe(nodes.count, machine, local, fingerprints));
+        let node = Arc::new(self.names.write().describe(nodes.count, machine, local, fingerprints));
         nodes.count += 1;
         nodes.by_print.entry(key).or_default().push(Arc::clone(&node));
         node
