@@ -71,7 +71,7 @@ Examples:
 struct Add {
     /// Their e-mail address
     email: String,
-    /// Their name [default: the part of the address before the @]
+    /// Their name [default: the part of the address before the at sign]
     #[arg(long)]
     name: Option<String>,
     /// Their role; may be given several times
