@@ -14,7 +14,7 @@ function ask() {
   return asked;
 }
 
-/** The browser is somewhere else already when it tells. */
+/** The browser has already navigated when it fires the event. */
 function pop(to: string): { told: boolean } {
   history.replaceState(null, '', to);
   const told = { told: false };

@@ -103,12 +103,12 @@ describe('before the close', () => {
     expect((await verified({}, {}, open)).verified.ledger).toMatchObject({ phase: 'closed', parts: 1, totals: null });
     await open.decryptBy(1);
     expect((await verified({}, {}, open)).verified.ledger).toMatchObject({ parts: 2, totals: null });
-    // An older state, validly signed, is no state of an election that is shown as closed.
+    // A validly signed but older state does not prove that the election is closed.
     expect(told(await faultOf({}, { phase: 'tallied' }, open))).toEqual(['ledger', 'older_bundle', []]);
   });
 
   it('shows nothing but hashes to those who may not see ballots', async () => {
-    // That ballots are hidden is believed of an open election alone.
+    // The gateway may claim that ballots are hidden only while voting is open.
     const open = { definition: definitionOf({ secrecy: 'open', sealing: undefined }) };
     expect((await verified({ [tile('entries')]: null }, open)).verified).toMatchObject({ onBoard: 4, ledger: null });
     expect(told(await faultOf({ [tile('entries')]: null }))).toEqual(['board', 'wrong_tile', []]);
@@ -136,7 +136,7 @@ describe('a board that lies', () => {
     const fault = await faultOf({ [tile('entries')]: entriesTile(changed) });
     expect(told(fault)).toEqual(['board', 'wrong_entry', [codes()[1]]]);
     expect(fault.details.detail).toBe('2');
-    // With hashes to match, the root is another.
+    // If the hashes are changed to match, the root differs.
     const hashes = new Uint8Array(changed.map(leafOf).flatMap((hash) => [...hash]));
     expect(told(await faultOf({ [tile('entries')]: entriesTile(changed), [tile('0')]: hashes }))).toEqual(['board', 'wrong_root', [codes()[1]]]);
   });
@@ -173,7 +173,7 @@ describe('a bundle that lies', () => {
   it('by leaving a ballot out is caught, with its code', async () => {
     const dropped = bundleWith((bundle) => castBlocks(bundle)[0]?.items.splice(0, 1));
     expect(told(await faultOf({ [BUNDLE]: dropped }))).toEqual(['ledger', 'other_entries', [codes()[0]]]);
-    // Called one of another election.
+    // The ballot is labelled as belonging to another election.
     const hidden = bundleWith((bundle) => {
       const block = castBlocks(bundle)[0];
       const [first] = block?.items ?? [];
@@ -235,7 +235,7 @@ describe('what is shown beside', () => {
 /** Entries that colluding authorities could record, and that a verifier must refuse. */
 describe('a ledger that breaks the rules', () => {
   const opened = async () => new World().open();
-  /** Everything else is in order: this entry alone is looked at. */
+  /** Everything else is valid, so only this entry can fail. */
   const refusal = async (act: (of: World) => Promise<unknown>, of?: World): Promise<string> => {
     try {
       await act(of ?? (await opened()));
@@ -379,7 +379,7 @@ describe('a test of the seal', () => {
     expect(found.contests).toEqual(of.definition.contests.map((contest) => ({ ...contest, options: contest.options.map(({ name }) => ({ name, description: '' })) })));
     expect((await findChallengedBallot(asked(of, codeOfHash(ballotHash(cast.content))), of.gateway(), quiet)).held).toBe('cast');
     expect((await findChallengedBallot(asked(of, codeOfHash('00'.repeat(32))), of.gateway(), quiet)).held).toBe('unknown');
-    // A gateway that exchanges what opens it shows another ledger than the one certified.
+    // If a gateway replaces the opening, its ledger no longer matches the certified one.
     const bundle = readBundle(writeBundle(of.bundle()));
     const last = bundle.blocks.at(-1)?.items[0];
     if (last && 'own' in last) last.own[last.own.length - 70] = (last.own.at(-70) ?? 0) ^ 1;

@@ -19,7 +19,7 @@ async function replayed(bundle: Bundle) {
   return replayLedger(bundle, { id: bundle.opening.election, chain: chainOf(genesis, bundle.opening.partition), genesis }, quiet);
 }
 
-/** The code of what is found in a bundle in which something is changed. */
+/** Returns the failure code for a modified bundle. */
 async function found(bundle: Bundle, change: (bundle: Bundle) => void): Promise<string> {
   const changed = readBundle(writeBundle(bundle));
   change(changed);

@@ -13,7 +13,7 @@ const ELECTION = '7a'.repeat(16);
 const CONTEXT = { electionId: ELECTION, context: 'c0'.repeat(32), chain: 'c1'.repeat(32), sequence: 1 };
 const message = new TextEncoder().encode('message');
 
-/** A browser as it is on a page that is not secure, or that does not know the algorithm. */
+/** Simulates an insecure page, or a browser that lacks the algorithm. */
 function without(subtle: Partial<SubtleCrypto> | undefined): void {
   const { getRandomValues } = crypto;
   vi.stubGlobal('crypto', { subtle, getRandomValues: getRandomValues.bind(crypto) });

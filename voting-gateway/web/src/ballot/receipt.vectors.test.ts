@@ -15,7 +15,7 @@ const ballotAt = (place: string) =>
   unhex(pinnedBallots.find(({ name }) => name === `ballot at ${place}`)?.hex ?? '').subarray(1);
 const bytesOfGenesis = genesisBytes();
 const genesis = trustRootOf(bytesOfGenesis);
-/** Election and ballot hash: the issuer's word where no ballot is at hand. */
+/** Election and ballot hash cannot be checked without the ballot. */
 const WORD_BYTES = 16 + 32;
 
 describe('the receipts of the vectors', () => {

@@ -59,7 +59,7 @@ function genesisJson({ network, foundedAt, epoch, officers, partitions }: Genesi
 const plain = (value: unknown): unknown =>
   JSON.parse(JSON.stringify(value, (_, one: unknown) => (typeof one === 'bigint' ? Number(one) : one)));
 
-/** Both ways, and the digest. */
+/** Checks encoding, decoding and the digest. */
 async function pinned<T>(codec: Codec<T>, vector: Vector, json: (value: T) => unknown): Promise<T> {
   const value = decode(codec, unhex(vector.hex), 1 << 20);
   expect(plain(json(value))).toEqual(vector.value);

@@ -9,7 +9,7 @@ import { loadTexts, Section, withTexts } from './sections';
 
 vi.stubGlobal('IS_REACT_ACT_ENVIRONMENT', true);
 
-/** Words of the administration come when the test lets them. */
+/** The test controls when the administration's texts load. */
 const gate = vi.hoisted(() => {
   let open = (): void => undefined;
   const opened = new Promise<void>((resolve) => (open = resolve));

@@ -12,13 +12,13 @@ afterEach(() => vi.useRealTimers());
 
 const settle = (ms = 0) => act(() => vi.advanceTimersByTimeAsync(ms));
 
-/** Collects what it hears; data that is no text cannot be read. */
+/** Collects events, and rejects data that is not text. */
 function collect(state: string[] | undefined, message: LiveMessage): string[] {
   if (typeof message.data !== 'string') throw new TypeError('no text');
   return message.kind === 'snapshot' ? [message.data] : [...(state ?? []), `${message.type} ${message.data}`];
 }
 
-/** Components that show channels; what each saw last. */
+/** Renders components that subscribe to channels, and records each one's latest state. */
 function render(options: { provided?: boolean } = {}) {
   const { live, ...gateway } = setUp();
   const seen: Record<string, LiveState<string[]> & { state: string }> = {};

@@ -1,5 +1,5 @@
 // @vitest-environment node
-/** Sealed ballots byte for byte: what this program seals, hashes, verifies and refuses is what the vectors pin. */
+/** Sealing, hashing, verification and refusals match the vectors byte for byte. */
 import { describe, expect, it } from 'vitest';
 
 import { ballotContent, type BallotContent, parseSignedBallot, type Selection, signBallot, signedBytes } from '../ballot/ballot';
@@ -164,7 +164,7 @@ describe('ballots', () => {
     const [form] = invalid;
     const good = ballots.filter(({ contests }) => JSON.stringify(contests) === JSON.stringify(form?.contests));
     if (!form || good.length < 4) throw new Error('there are no vectors');
-    // Few of them are wrong only in their equations: these are found by halves.
+    // A few fail only in their equations. Bisection finds them.
     const batch = [good[0], invalid.find(({ name }) => name === 'v is another'), good[1], good[2], ...invalid, good[3]].flatMap((one) => one ?? []);
     const verdicts = verifyBatch(sealing(form), batch.map(({ hex }) => read(hex)), draws('batch'));
     expect(verdicts.map((verdict) => (verdict instanceof BallotRefusal ? verdict.code : undefined))).toEqual(batch.map(({ refusal }) => refusal));

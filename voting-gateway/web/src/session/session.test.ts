@@ -206,7 +206,7 @@ describe('session', () => {
     expect(await one.refresh('token-1')).toBeNull();
     expect(one.current()).toEqual({ status: 'expired', account: user });
     expect(hinted()).toBe(false);
-    // The answer to a request that was under way tells of it a second time.
+    // The response to a request in flight reports it a second time.
     const asked = gateway.refreshes;
     expect(await one.refresh('token-1')).toBeNull();
     expect(one.current()).toEqual({ status: 'expired', account: user });
@@ -219,7 +219,7 @@ describe('session', () => {
     await one.start();
     await one.login('alice@example.com', 'alicepass');
     gateway.ended = true;
-    // One heard of an older token, the other that this one is not taken any more.
+    // One tab learned of an older token; the other learned that the current token is no longer accepted.
     expect(await Promise.all([one.refresh('token-0'), one.refresh('token-1')])).toEqual(['token-1', null]);
     expect(one.current()).toEqual({ status: 'expired', account: user });
   });

@@ -23,7 +23,7 @@ const keyOf = (place: number): string => String(place % 10).repeat(64);
 const trustees = (...names: string[]) => names.map((name, place) => ({ ...newTrustee(), name, publicKey: keyOf(place) }));
 const sealedBy = (...names: string[]): Partial<Draft> => ({ secrecy: 'sealed', trustees: trustees(...names) });
 
-/** What the API would answer. */
+/** Returns the response that the API would send. */
 function answer(sent: Draft): Election {
   const api = toApi(sent);
   return { ...api, contests: sent.questions.map(contestOf), description: api.description ?? '' } as unknown as Election;

@@ -6,7 +6,7 @@ import { readLog } from './log';
 
 const hashOf = (text: string) => sha256(new TextEncoder().encode(text));
 
-/** A log of so many lines, and its signed end. */
+/** Returns a log of the given length with its signed head. */
 async function written(size: number) {
   const lines: string[] = [];
   let last: Uint8Array = new Uint8Array(32);

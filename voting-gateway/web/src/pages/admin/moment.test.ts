@@ -20,7 +20,7 @@ describe('times of a zone', () => {
   it('do not exist while the clocks go forward, and come twice while they go back', () => {
     expect(momentsAt('2030-03-31T02:30', BERLIN)).toEqual([]);
     expect(momentsAt('2030-10-27T02:30', BERLIN)).toEqual(['2030-10-27T00:30:00.000Z', '2030-10-27T01:30:00.000Z']);
-    // Half an hour comes twice there, and not a whole one.
+    // This zone repeats half an hour, not a whole one.
     expect(momentsAt('2030-04-07T01:45', 'Australia/Lord_Howe')).toEqual(['2030-04-06T14:45:00.000Z', '2030-04-06T15:15:00.000Z']);
     for (const none of ['', '2030-13-01T00:00', '2030-02-31T00:00', 'tomorrow']) expect(momentsAt(none, BERLIN)).toEqual([]);
   });
@@ -31,7 +31,7 @@ describe('a moment in a form', () => {
     for (const zone of ZONES) {
       const stored = exactly(iso);
       expect(utcOf(stored, zone)).toBe(iso);
-      // Typed away from it and back.
+      // The user edits the value, then restores it.
       const away = retyped(stored, '2030-01-01T00:00', zone);
       expect(utcOf(away, zone)).not.toBe(iso);
       expect(utcOf(retyped(away, wallOf(stored, zone), zone), zone)).toBe(iso);

@@ -54,7 +54,7 @@ const stored = (contests: Contest[], more: Partial<Election> = {}): Election =>
     ...more,
   }) as unknown as Election;
 
-/** The same question with what its method can do otherwise than usual, and with an order for ties. */
+/** The same question with non-default settings and a tie order. */
 function unusual(method: (typeof METHODS)[number]): Contest {
   const usual = contest(method);
   const takes = (setting: string, value: string): boolean => settingsOf(method, false).some(([name, values]) => name === setting && values.includes(value));
@@ -67,7 +67,7 @@ function unusual(method: (typeof METHODS)[number]): Contest {
   };
 }
 
-/** The same election in the words of a request. */
+/** The same election as a request. */
 function said({ title, description, start_date, end_date, timing, results, revote, secrecy, sealing, contests }: Election): NewElection {
   const trustees = sealing?.trustees.map(({ name, key }) => ({ name, key })) ?? [];
   return {

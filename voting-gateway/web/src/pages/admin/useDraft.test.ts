@@ -24,7 +24,7 @@ const contest = {
 const election = (title: string, context: string): Election =>
   ({ id: 'e1', title, description: '', context, phase: 'draft', contests: [contest], start_date: at(2), end_date: at(4), timing: 'fixed', results: 'voters', revote: 'first-counts' }) as unknown as Election;
 
-/** A gateway with one draft, which it replaces only for whoever names its context. */
+/** A gateway with one draft. It replaces the draft only if the request has the current context. */
 function startGateway(title: string) {
   const gateway = { draft: election(title, 'c0'), asked: [] as (string | null)[], saves: 0, isDown: false };
   const json = (status: number, body: unknown) => new Response(JSON.stringify(body), { status, headers: { 'content-type': 'application/json' } });

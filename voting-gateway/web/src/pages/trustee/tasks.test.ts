@@ -28,7 +28,7 @@ const keeper = (ask: FetchBytes = never) => {
   return <T>(task: Task): Promise<T> => one.perform(task) as Promise<T>;
 };
 
-/** What the gateway tells of the ceremony of a world. */
+/** Returns the gateway's response for the test election's ceremony. */
 const ceremonyOf = (world: World, id = world.definition.id) => ({
   do: 'attend' as const,
   id,
@@ -87,7 +87,7 @@ describe('a ceremony', () => {
     }
     expect(steps).toBe(10);
     for (const { ask } of keepers) expect(await ask<CeremonyStatus>(ceremonyOf(world))).toMatchObject({ phase: 'done', isProved: true, entry: null, trouble: null });
-    // A backup is proved by its part of the key, and another file is not.
+    // A backup passes if it gives the trustee's key share. Any other file fails.
     const [one] = keepers;
     expect(await one?.ask({ do: 'check', file: fileOf(1) })).toBe(1);
     expect(await one?.ask({ do: 'check', file: fileOf(2) })).toBe(2);
@@ -129,7 +129,7 @@ describe('a ceremony', () => {
       { ...told, trusted: trustRootOf(new Uint8Array(3)) },
     ];
     for (const lie of lies) await expect(ask(lie)).rejects.toThrow(InvalidCeremony);
-    // A message that another has changed on its way.
+    // A message that was modified in transit.
     const attended = await ask<CeremonyStatus>(told);
     await world.append(decodeEntry(fromBase64(attended.entry ?? '', 65_535)));
     const record = fromBase64(ceremonyOf(world).record, 1 << 20);

@@ -62,7 +62,7 @@ describe('the progress of a ballot', () => {
       expect(reduceBallot('aa', before, { kind: 'event', type: 'progress', data })).toBe(before);
       expect(reduceBallot('aa', undefined, { kind: 'snapshot', data })).toBeNull();
     }
-    // Nobody counts who is no authority.
+    // Only authorities are included.
     expect(heard(frame('pending', ['a', 'x']))?.agreed).toEqual(['a']);
   });
 

@@ -55,7 +55,7 @@ const codeOf = (act: () => unknown): string | undefined => {
   }
 };
 
-/** Everyone that is awaited does their part, until nobody is. */
+/** Lets the awaited trustees act until the ceremony waits for nobody. */
 function carryThrough(ceremony: Ceremony, dealers: readonly Dealer[], exchange = (message: SignedMessage) => message): void {
   while (ceremony.phase !== 'done') {
     const [index] = ceremony.missing();
@@ -105,7 +105,7 @@ describe('the vectors', () => {
     const ceremony = new Ceremony(vector.setup);
     carryThrough(ceremony, dealers);
     expect(hex(encodeRecord(ceremony.record))).toBe(vector.record);
-    // Made again from its key, a trustee gets the same share: a break loses nothing.
+    // A trustee restored from its key gets the same share, so an interruption loses nothing.
     const again = Dealer.ofKey(vector.setup, keyOf(vector, 2)).finish(ceremony);
     expect(again).toEqual(dealerOf(dealers, 2).finish(ceremony));
   });
@@ -116,7 +116,7 @@ describe('the vectors', () => {
     const setupBytes = 2 + 2 + 32 + 4 + 4 + 3 * 32;
     for (let at = 0; at < setupBytes + 4; at += 1)
       expect(codeOf(() => Ceremony.replay(decodeRecord(flipped(whole, at)))), `byte ${at}`).toMatch(/^(malformed|ceremony_)/);
-    // What is refused changes nothing, so one state serves for all bytes of the event that follows it: one of each kind.
+    // A refused event changes nothing, so one state can test every byte of the next event. One event of each kind is tested.
     const { events } = record(plain);
     for (const [place, event] of events.entries()) {
       if (event === 'close' || event.message.trustee !== 1) continue;
@@ -236,7 +236,7 @@ describe('keys', () => {
     expect(codeOf(() => Dealer.ofKey(plain.setup, stranger))).toBe('not_a_trustee');
     expect(codeOf(() => dealerOf(dealersOf(plain), 1).nextStep(Ceremony.replay(record(troubled))))).toBe('other_ceremony');
     expect(codeOf(() => dealerOf(dealersOf(plain), 1).finish(after(plain, 12)))).toBe('wrong_time');
-    // The right key with another seed signs, and is found out by its shares.
+    // The right key with the wrong seed can sign, but its shares do not match.
     const forgetful = new Dealer(plain.setup, keyOf(plain, 1), new Uint8Array(32));
     expect(codeOf(() => forgetful.finish(Ceremony.replay(record(plain))))).toBe('wrong_share');
   });

@@ -34,7 +34,7 @@ vi.mock('../../../services/votes', () => ({ certifyKey: async (_: string, key: s
 class Here implements Sealer {
   perform = createTaskHandler();
   forgotten = 0;
-  /** Exchanges what is to be sealed. */
+  /** Replaces the selections before they are sealed. */
   constructor(private readonly cheat = (task: Omit<SealTask, 'do'>) => task) {}
   async seal(task: Omit<SealTask, 'do'>) {
     const answer = this.perform({ do: 'seal', ...this.cheat(task) });
@@ -166,7 +166,7 @@ describe('an open election', () => {
   it('is signed for only if a quorum has certified it', async () => {
     const shown = open();
     expect(await refused(shown, await proofOf(shown.context))).toBe('believed');
-    // The sealed election that it is: what is certified is another context.
+    // The election is sealed, but its certified context differs.
     expect(await refused(shown, gateway.proof)).toBe('wrong_context');
     expect(await refused(shown, await proofOf(shown.context, '7b'.repeat(16)))).toBe('wrong_context');
     expect(await refused({ ...shown, chain: '00'.repeat(32) }, await proofOf(shown.context))).toBe('wrong_context');
@@ -221,7 +221,7 @@ describe('a sealed ballot', () => {
     const { ballot } = await voting.seal(election, CHOICE, trusted);
     gateway.refuse = new Problem({ code: 'network', status: 0 });
     await expect(voting.open(ballot, CHOICE)).rejects.toMatchObject({ code: 'network' });
-    // The answer was lost, and the challenge was not.
+    // The challenge arrived, but the response was lost.
     gateway.refuse = new Problem({ code: 'ballot_voided', status: 409 });
     expect(await voting.open(ballot, CHOICE)).toEqual({ held: CHOICE, holds: true });
     const [first = '', second] = gateway.challenges;
