@@ -231,7 +231,7 @@ fn a_contest_held_here_is_counted_by_its_settings_as_a_file_is() {
                 .collect();
             drawn(numbers, &mut places);
             let mut settings = Settings { tie_order: places.to_vec(), ..Settings::default() };
-            if Setting::Unranked.fits(method) && method != CountMethodId::Borda && numbers.below(2) == 0 {
+            if Setting::Unranked.fits(method) && method.takes_no_opinion() && numbers.below(2) == 0 {
                 settings.unranked = Some(Unranked::NoOpinion);
             }
             if Setting::EarlierStages.fits(method) && numbers.below(2) == 0 {
