@@ -134,3 +134,43 @@ impl EntryCache {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use voting_core::entry::Entry;
+    use voting_core::testing::{ballot, definition, key};
+
+    use super::*;
+
+    /// Returns distinct entries of equal size.
+    fn entries() -> [Arc<VerifiedEntry>; 3] {
+        let (chain, election) = (ChainId([1; 32]), definition(1, &["Ada", "Bob"]));
+        let cast = |voter| Entry::Cast(ballot(chain, &election, &key(voter), &[0])).to_bytes();
+        [0, 1, 2].map(|voter| Arc::new(VerifiedEntry::verify(cast(voter), chain).unwrap()))
+    }
+
+    #[test]
+    fn the_byte_limit_evicts_the_oldest_entry_and_a_repeat_is_free() {
+        let entries = entries();
+        let room_for_two = 2 * entries[0].bytes().as_slice().len();
+        let mut cache = EntryCache { entries: LruCache::unbounded(), bytes: CACHE_BYTES - room_for_two };
+        for index in [0, 1, 0, 2] {
+            cache.insert(&entries[index]);
+        }
+        assert_eq!(entries.map(|entry| cache.entries.contains(&entry.hash())), [false, true, true]);
+        assert_eq!(cache.bytes, CACHE_BYTES);
+    }
+
+    #[test]
+    fn the_entry_limit_evicts_the_oldest_entry() {
+        let [oldest, filler, newest] = entries();
+        let mut cache = EntryCache { entries: LruCache::unbounded(), bytes: 0 };
+        cache.insert(&oldest);
+        for number in 1..CACHE_ENTRIES {
+            cache.entries.put(EntryBytes::new(number.to_le_bytes().to_vec()).hash(), Arc::clone(&filler));
+        }
+        cache.insert(&newest);
+        assert_eq!([oldest, newest].map(|entry| cache.entries.contains(&entry.hash())), [false, true]);
+        assert_eq!(cache.entries.len(), CACHE_ENTRIES);
+    }
+}
