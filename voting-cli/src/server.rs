@@ -1,13 +1,14 @@
 //! Builds a server's parts from its settings, and explains why it does not start.
 
+use std::path::Path;
 use std::time::Duration;
 
-use voting_cluster::deploy::{BackupSettings, DeployError};
+use voting_cluster::deploy::{BackupSettings, DeployError, Overrides, SignInSettings};
 use voting_cluster::node::NodeError;
-use voting_gateway::Proxies;
 use voting_gateway::audit::TrailError;
 use voting_gateway::backup::schedule as backups;
 use voting_gateway::mail::{Post, SmtpSettings};
+use voting_gateway::{Proxies, SignIn};
 
 use crate::exit::{CliError, Result};
 
@@ -20,6 +21,12 @@ pub(crate) fn post(public_url: Option<&String>, mail: Option<&SmtpSettings>) -> 
         (Some(url), Some(mail)) => Post::by_smtp(mail, url.clone()).map_err(|error| invalid_config(format!("mail: {error}"))),
         _ => Ok(Post::new(public_url.cloned(), None, 0)),
     }
+}
+
+/// Reads the section `[sign_in]` of a configuration.
+pub(crate) fn sign_in(config: &Path, overrides: &Overrides, public_url: Option<&str>) -> Result<SignIn> {
+    let settings = SignInSettings::load(config, overrides).map_err(invalid_config)?;
+    SignIn::new(&settings, public_url).map_err(invalid_config)
 }
 
 /// Parses the setting `trusted_proxies`.

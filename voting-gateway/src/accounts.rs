@@ -8,6 +8,7 @@
 mod address;
 mod directory;
 mod dismissal;
+mod factors;
 mod setup;
 
 use std::collections::BTreeSet;
@@ -18,6 +19,7 @@ use poem_openapi::Enum;
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 use tokio::sync::{Semaphore, SemaphorePermit};
+use unicode_normalization::UnicodeNormalization as _;
 use voting_core::crypto::PublicKey;
 use voting_core::ids::{ElectionId, Pseudonym};
 use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
@@ -32,8 +34,9 @@ use crate::store::{from_json, to_json};
 
 pub use self::address::{MAX_EMAIL_BYTES, normalize_email};
 pub(crate) use self::dismissal::UpdateOutcome;
+pub(crate) use self::factors::{Authenticator, Factors, NamedPasskey};
 
-/// Minimum length of a password in characters. There is no second factor.
+/// Minimum length of a password in characters. A second factor is optional.
 pub const MIN_PASSWORD_CHARS: usize = 15;
 const MAX_PASSWORD_BYTES: usize = 1_024;
 const MAX_NAME_BYTES: usize = 200;
@@ -97,6 +100,12 @@ pub struct Account {
     /// The current link for setting a password.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     setup: Option<SetupToken>,
+    /// Recovery codes are dropped with the last factor.
+    #[serde(default, skip_serializing_if = "Factors::is_empty")]
+    pub(crate) factors: Factors,
+    /// Fingerprints of the devices that have signed in, newest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) devices: Vec<String>,
     /// Set if this is no stored account, but represents a voter who signed in with a link or a key.
     #[serde(skip)]
     linked: Option<(ElectionId, VoterIdentity)>,
@@ -179,7 +188,18 @@ impl Account {
     /// Returns an empty account that no password matches.
     fn empty() -> Self {
         let [id, email, name, salt, hash] = [const { String::new() }; 5];
-        Self { id, email, name, roles: BTreeSet::new(), salt, hash, setup: None, linked: None }
+        Self {
+            id,
+            email,
+            name,
+            roles: BTreeSet::new(),
+            salt,
+            hash,
+            setup: None,
+            factors: Factors::default(),
+            devices: Vec::new(),
+            linked: None,
+        }
     }
 }
 
@@ -202,6 +222,9 @@ pub enum AccountError {
     /// The operating system's random number generator failed.
     #[error("no randomness: {0}")]
     Randomness(String),
+    /// The password is among the most common ones.
+    #[error("{}", Code::CommonPassword.detail())]
+    CommonPassword,
 }
 
 impl AccountError {
@@ -210,6 +233,8 @@ impl AccountError {
         match self {
             Self::Store(error) => error.into(),
             Self::Randomness(reason) => Problem::internal(reason),
+            Self::Password => Problem::new(Code::InvalidPassword, self.to_string()),
+            Self::CommonPassword => Code::CommonPassword.into(),
             error => Problem::new(Code::InvalidPerson, error.to_string()),
         }
     }
@@ -287,7 +312,7 @@ impl Accounts {
             return Ok(false);
         }
         let salt = random_bytes::<16>()?;
-        let hash = self.hash_permit().await.hash(password.to_owned(), salt).await;
+        let hash = self.hash_permit().await.hash(normalize(password), salt).await;
         let account = Account {
             id: account_id(&email),
             email,
@@ -295,8 +320,7 @@ impl Accounts {
             roles: roles.iter().copied().collect(),
             salt: HEXLOWER.encode(&salt),
             hash: HEXLOWER.encode(&hash),
-            setup: None,
-            linked: None,
+            ..Account::empty()
         };
         match store.put(key, to_json(&account)?, Condition::Absent, None).await {
             Ok(()) => Ok(true),
@@ -341,8 +365,38 @@ impl Accounts {
         };
         let salt = account.as_ref().and_then(|account| HEXLOWER.decode(account.salt.as_bytes()).ok()?.try_into().ok());
         let password: String = password.chars().take(MAX_PASSWORD_BYTES).collect();
-        let hash = hash_permit.hash(password, salt.unwrap_or([0; 16])).await;
-        Ok(account.filter(|account| constant_time_eq(account.hash.as_bytes(), HEXLOWER.encode(&hash).as_bytes())))
+        // Older versions hashed a password as it was typed.
+        let mut spellings = vec![normalize(&password), password];
+        spellings.dedup();
+        for spelling in spellings {
+            let hash = HEXLOWER.encode(&hash_permit.hash(spelling, salt.unwrap_or([0; 16])).await);
+            if account.as_ref().is_some_and(|account| constant_time_eq(account.hash.as_bytes(), hash.as_bytes())) {
+                return Ok(account);
+            }
+        }
+        Ok(None)
+    }
+
+    /// Sets a password that its owner chose. Returns `None` unless the account exists and `is_allowed` agrees.
+    pub(crate) async fn replace_password(
+        &self,
+        store: &dyn Store,
+        email: &str,
+        password: &str,
+        is_allowed: impl Fn(&Account) -> bool + Send + Sync,
+    ) -> Result<Option<Account>, AccountError> {
+        check_password(password, PasswordRule::Strong)?;
+        if [password, &password.to_lowercase()].iter().any(passwords::analyzer::is_common_password) {
+            return Err(AccountError::CommonPassword);
+        }
+        let salt = random_bytes::<16>()?;
+        let hash = self.hash_permit().await.hash(normalize(password), salt).await;
+        let replaced = self.change(store, email, |account| {
+            let is_allowed = is_allowed(account);
+            (account.setup, account.salt, account.hash) = (None, HEXLOWER.encode(&salt), HEXLOWER.encode(&hash));
+            is_allowed
+        });
+        Ok(replaced.await?)
     }
 }
 
@@ -352,7 +406,7 @@ pub(crate) struct HashPermit<'a> {
 }
 
 impl HashPermit<'_> {
-    async fn hash(self, password: String, salt: [u8; 16]) -> [u8; 32] {
+    async fn hash(&self, password: String, salt: [u8; 16]) -> [u8; 32] {
         let hashing = tokio::task::spawn_blocking(move || {
             let params = Params::new(MEMORY_KIB, PASSES, 1, Some(32)).expect("constant parameters within Argon2's bounds");
             let mut out = [0; 32];
@@ -363,6 +417,17 @@ impl HashPermit<'_> {
         });
         hashing.await.unwrap_or([0xff; 32]) // fails only at shutdown; the fallback matches no stored hash
     }
+}
+
+/// Gives a password one spelling: keyboards send `ä` as one character or as two.
+fn normalize(password: &str) -> String {
+    password.nfc().collect()
+}
+
+/// Trims and checks the name of a passkey or a token.
+pub(crate) fn checked_name(name: &str) -> Result<String, Problem> {
+    check_name(name.trim()).map_err(|error| Problem::with_second_status(Code::InvalidRequest, error.to_string()))?;
+    Ok(name.trim().to_owned())
 }
 
 fn check_name(name: &str) -> Result<(), AccountError> {

@@ -116,6 +116,29 @@ codes! {
     SecondPersonNeeded = "second_person_needed", 403, "a second person who runs the election must approve",
         detail: "you made this request, so another person who runs this election must approve it";
 
+    // Second factors, devices and program tokens
+    SecondFactorRequired = "second_factor_required", 403, "the account has a second factor, so its password is not enough",
+        detail: "this account has a second factor: sign in with it (POST /auth/sign-in), or use a program token";
+    SecondFactorMissing = "second_factor_missing", 403, "the account must first add a passkey or an authenticator app",
+        detail: "this needs a second factor: add a passkey or an authenticator app at /app/account";
+    ConfirmationRequired = "confirmation_required", 403, "the caller must first confirm their identity",
+        detail: "confirm that it is you (POST /account/confirm), then try again";
+    ScopeRequired = "scope_required", 403, "the program token may not do this";
+    NoAccount = "no_account", 403, "the caller is not signed in to an account",
+        detail: "this needs an account; a voting link has none";
+    InvalidTicket = "invalid_ticket", 403, "the ticket was used or has expired",
+        detail: "this took too long, or was finished already: start again";
+    WrongCode = "wrong_code", 403, "the one-time code or recovery code is wrong, or was used";
+    WrongPasskey = "wrong_passkey", 403, "the passkey is unknown here, or its response is invalid";
+    WrongPassword = "wrong_password", 403, "the password is wrong";
+    DeviceDenied = "device_denied", 403, "the request was denied in the browser";
+    UnknownDeviceCode = "unknown_device_code", 404, "the code is wrong, was used, or has expired";
+    NotInAccount = "not_in_account", 404, "the account has no such factor, session or token";
+    AccountFull = "account_full", 409, "the account has too many passkeys or tokens";
+    LastFactor = "last_factor", 409, "the account's roles need a second factor",
+        detail: "your roles need a second factor: add another one before you remove this one";
+    NoPasskeys = "no_passkeys", 409, "passkeys need the setting `public_url` with a host name";
+
     // Accounts
     InvalidSetupLink = "invalid_setup_link", 401, "the link to set a password was used, has expired, or was replaced",
         detail: "this link was used, is older than a day, or was replaced by a newer one: ask for a new link";
@@ -127,6 +150,8 @@ codes! {
         detail: "this service sends no mail: ask an administrator for a new link";
     InvalidPerson = "invalid_person", 422, "the account's address, name or roles are invalid";
     InvalidPassword = "invalid_password", 422, "a password must have at least 15 characters and at most 1024 bytes";
+    CommonPassword = "common_password", 422, "the password is among the most common ones",
+        detail: "many people use this password, so it is easy to guess: choose another";
     NotAnOrganiser = "not_an_organiser", 422, "a helper needs an account with the role `organiser`";
     TooManyHelpers = "too_many_helpers", 422, "the election would have too many helpers";
 

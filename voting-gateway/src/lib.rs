@@ -53,6 +53,7 @@ mod store;
 pub mod testing;
 
 pub use accounts::{Account, AccountError, Accounts, PasswordRule, Role};
+pub use auth::policy::{SignIn, SignInError};
 pub use auth::{office, proofs};
 pub use codes::CODES;
 pub use config::Config;

@@ -30,7 +30,7 @@ pub struct Limits {
     pub ballot_body_bytes: usize,
     /// Bytes of an uploaded list of voters.
     pub list_body_bytes: usize,
-    /// Failed logins per account and minute.
+    /// Failed logins per account and minute. After that, each address has one attempt a minute.
     pub logins_per_account: u32,
     /// Failed logins per address and minute.
     pub logins_per_address: u32,
@@ -103,6 +103,29 @@ pub(crate) const RESETS_PER_ADDRESS: (NonZeroU32, Duration) = (NonZeroU32::new(2
 pub(crate) const RESET_RETRY_AFTER: Duration = Duration::from_secs(600);
 /// A rate limiter drops its expired keys when it holds this many. Callers choose the keys, so they could pile up.
 pub(crate) const MAX_RATE_LIMIT_KEYS: usize = 10_000;
+
+// Accounts
+
+/// Wrong one-time codes in a row before attempts are delayed.
+pub(crate) const FREE_CODE_ATTEMPTS: u32 = 5;
+/// The first delay. It doubles with every further wrong code.
+pub(crate) const FIRST_CODE_DELAY: Duration = Duration::from_secs(30);
+/// The longest delay. Passkeys and recovery codes work meanwhile.
+pub(crate) const MAX_CODE_DELAY: Duration = Duration::from_hours(24);
+/// Requests for a browser's approval, per client address and minute.
+pub(crate) const APPROVALS_PER_ADDRESS: u32 = 60;
+/// Wrong user codes per account and minute.
+pub(crate) const WRONG_USER_CODES: u32 = 10;
+/// Devices that an account recognises. A further one replaces the oldest.
+pub(crate) const MAX_KNOWN_DEVICES: usize = 30;
+/// Passkeys per account.
+pub(crate) const MAX_PASSKEYS: usize = 20;
+/// Program tokens per account.
+pub(crate) const MAX_TOKENS: usize = 50;
+/// The longest lifetime of a program token.
+pub(crate) const MAX_TOKEN_DAYS: u32 = 366;
+/// Voters that one may see without a confirmation: the first page of a roll or of a search. More is an export.
+pub(crate) const MAX_UNCONFIRMED_VOTERS: usize = 200;
 
 // WebSockets
 

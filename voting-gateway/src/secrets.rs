@@ -1,8 +1,11 @@
-//! Helpers for secrets: random bytes, hashing and constant-time comparison.
+//! Helpers for secrets: random bytes, codes that people type, hashing and constant-time comparison.
 
 use data_encoding::HEXLOWER;
 use sha2::{Digest as _, Sha256};
+use subtle::ConstantTimeEq as _;
 use thiserror::Error;
+use unicode_normalization::UnicodeNormalization as _;
+use voting_core::ids::{CROCKFORD, crockford_value};
 
 /// The operating system's random number generator failed.
 #[derive(Debug, Error)]
@@ -15,11 +18,23 @@ pub(crate) fn random_bytes<const N: usize>() -> Result<[u8; N], RandomnessError>
     Ok(bytes)
 }
 
+/// Returns a random code of Crockford's base 32, in groups of four digits.
+pub(crate) fn random_code<const DIGITS: usize>() -> Result<String, RandomnessError> {
+    let digits = random_bytes::<DIGITS>()?.map(|byte| char::from(CROCKFORD[usize::from(byte & 31)]));
+    Ok(digits.chunks(4).map(String::from_iter).collect::<Vec<_>>().join("-"))
+}
+
+/// Returns the digits of a typed code. Ignores case, width and separators, and accepts letters that look like digits.
+pub(crate) fn typed_code(text: &str) -> String {
+    let digit = |typed| crockford_value(typed).map_or('?', |value| char::from(CROCKFORD[usize::from(value)]));
+    text.nfkc().filter(|typed| typed.is_alphanumeric()).map(digit).collect()
+}
+
 /// Returns the SHA-256 of `text` in hexadecimal, for store keys that must not reveal the text.
 pub(crate) fn sha256_hex(text: &str) -> String {
     HEXLOWER.encode(&Sha256::digest(text.as_bytes()))
 }
 
 pub(crate) fn constant_time_eq(a: &[u8], b: &[u8]) -> bool {
-    a.len() == b.len() && a.iter().zip(b).fold(0, |different, (a, b)| different | (a ^ b)) == 0
+    a.ct_eq(b).into()
 }

@@ -15,6 +15,7 @@ use voting_core::state::ElectionState;
 
 use crate::accounts::{AccountError, Accounts, PasswordRule, Role};
 use crate::audit::{Refusals, Trail};
+use crate::auth::policy::SignIn;
 use crate::auth::rate_limits::RateLimiters;
 use crate::auth::teams::Teams;
 use crate::config::Config;
@@ -86,6 +87,7 @@ pub struct Inner {
     pub(crate) backend: Backend,
     pub(crate) config: Config,
     pub(crate) post: Post,
+    pub(crate) sign_in: SignIn,
     pub(crate) accounts: Accounts,
     pub(crate) teams: Arc<Teams>,
     pub(crate) rate_limiters: RateLimiters,
@@ -132,6 +134,12 @@ impl GatewayState {
     /// Creates a gateway that sends mail through `post`.
     #[must_use]
     pub fn with_post(backend: Backend, config: Config, post: Post) -> Self {
+        Self::with_sign_in(backend, config, post, SignIn::default())
+    }
+
+    /// Like [`Self::with_post`], with providers or a required second factor.
+    #[must_use]
+    pub fn with_sign_in(backend: Backend, config: Config, post: Post, sign_in: SignIn) -> Self {
         let limits = config.limits;
         let metrics = metrics_handle();
         metrics::gauge!("mail_server_closed").set(0.0); // until a delivery fails
@@ -141,6 +149,7 @@ impl GatewayState {
             backend,
             config,
             post,
+            sign_in,
             accounts: Accounts::default(),
             teams: Arc::default(),
             rate_limiters: RateLimiters::new(&limits),

@@ -1,6 +1,7 @@
 //! All integration tests in one binary, because separate binaries take longer to link than to run.
 #![allow(clippy::unwrap_used, clippy::print_stdout, reason = "a test may panic, and tells what it saw")]
 
+mod account;
 mod api;
 mod assets;
 mod audit;
@@ -10,6 +11,7 @@ mod bad_input;
 mod board;
 mod cancelled;
 mod clicks;
+mod factors;
 mod fuzz;
 mod invited;
 mod late;
@@ -21,6 +23,7 @@ mod names;
 mod openapi;
 mod organisers;
 mod people;
+mod programs;
 mod proxies;
 mod released;
 mod roles;
@@ -29,6 +32,7 @@ mod sealed;
 mod standards;
 mod standstill;
 mod support;
+mod threats;
 mod together;
 mod viable;
 mod withdrawals;

@@ -17,11 +17,14 @@ const WHO: [&str; 8] = ["nobody", "voter", "voter by link", "organiser", "anothe
 // The expected response for each caller:
 //   +  authorised, although the request itself may be refused
 //   1  not signed in
+//   2  no account
 //   3  role required
 //   4  unknown election
 //   -  results hidden
 const EVERYONE: &str = "++++++++";
 const SIGNED_IN: &str = "1+++++++";
+const ACCOUNTS: &str = "1+2+++++";
+const ALL_BUT_LINKS: &str = "++2+++++";
 const ORGANISERS: &str = "133+++3+";
 const AUDITORS: &str = "133333++";
 const ADMINISTRATORS: &str = "1333333+";
@@ -33,7 +36,7 @@ const NOBODY: &str = "44444444";
 /// An operation, its expected responses for a draft and for a published election, and a harmless request body.
 type Row = (&'static str, &'static str, &'static str, fn() -> Value);
 
-const TABLE: [Row; 80] = [
+const TABLE: &[Row] = &[
     ("getNetwork", EVERYONE, EVERYONE, nothing),
     ("getNetworkStatus", EVERYONE, EVERYONE, nothing),
     ("getGenesis", EVERYONE, EVERYONE, nothing),
@@ -46,6 +49,32 @@ const TABLE: [Row; 80] = [
     ("forgotPassword", EVERYONE, EVERYONE, || json!({"email": "nobody@example.com"})),
     ("refresh", EVERYONE, EVERYONE, || json!({})),
     ("me", SIGNED_IN, SIGNED_IN, nothing),
+    ("getSignInMethods", EVERYONE, EVERYONE, nothing),
+    ("signIn", EVERYONE, EVERYONE, || json!({"email": "nobody@example.com", "password": "wrong"})),
+    ("proveSecondFactor", EVERYONE, EVERYONE, || json!({"ticket": "", "proof": {}})),
+    ("challengePasskey", EVERYONE, EVERYONE, || json!({})),
+    ("signInWithPasskey", EVERYONE, EVERYONE, || json!({"ticket": "", "credential": {}})),
+    ("requestApproval", ALL_BUT_LINKS, ALL_BUT_LINKS, nothing),
+    ("pollApproval", ALL_BUT_LINKS, ALL_BUT_LINKS, || json!({"device_code": ""})),
+    ("getAccount", ACCOUNTS, ACCOUNTS, nothing),
+    ("listSessions", ACCOUNTS, ACCOUNTS, nothing),
+    ("endSession", ACCOUNTS, ACCOUNTS, nothing),
+    ("listTokens", ACCOUNTS, ACCOUNTS, nothing),
+    ("revokeToken", ACCOUNTS, ACCOUNTS, nothing),
+    ("beginPasskey", ACCOUNTS, ACCOUNTS, nothing),
+    ("removePasskey", ACCOUNTS, ACCOUNTS, nothing),
+    ("beginAuthenticator", ACCOUNTS, ACCOUNTS, nothing),
+    ("removeAuthenticator", ACCOUNTS, ACCOUNTS, nothing),
+    ("renewRecoveryCodes", ACCOUNTS, ACCOUNTS, nothing),
+    ("getApproval", ACCOUNTS, ACCOUNTS, nothing),
+    ("decideApproval", ACCOUNTS, ACCOUNTS, || json!({"approve": false})),
+    ("confirm", ACCOUNTS, ACCOUNTS, || json!({})),
+    ("changePassword", ACCOUNTS, ACCOUNTS, || json!({"password": "too short"})),
+    ("createToken", ACCOUNTS, ACCOUNTS, || json!({"name": "", "scopes": [], "days": 0})),
+    ("addPasskey", ACCOUNTS, ACCOUNTS, || json!({"name": "", "response": {"ticket": "", "credential": {}}})),
+    ("renamePasskey", ACCOUNTS, ACCOUNTS, || json!({"name": ""})),
+    ("setAuthenticator", ACCOUNTS, ACCOUNTS, || json!({"ticket": "", "code": ""})),
+    ("resetFactors", ADMINISTRATORS, ADMINISTRATORS, nothing),
     ("listElections", EVERYONE, EVERYONE, nothing),
     ("listVotedElections", SIGNED_IN, SIGNED_IN, nothing),
     ("getElection", DRAFT_OF_ONES_OWN, EVERYONE, nothing),
@@ -144,6 +173,7 @@ fn letter(status: u16, answer: &Value) -> char {
     assert!(status < 500, "{answer}");
     match answer["code"].as_str() {
         Some("not_signed_in") => '1',
+        Some("no_account") => '2',
         Some("role_required") => '3',
         Some("unknown_election") => '4',
         Some("results_hidden") => '-',
@@ -174,7 +204,7 @@ async fn everybody_gets_what_the_table_says_and_nothing_else() {
         || paths.iter().flat_map(|(path, methods)| methods.as_object().unwrap().iter().map(move |(method, of)| (path, method, of)));
     missing.extend(operations().map(|(_, _, operation)| operation["operationId"].as_str().unwrap()));
     let mut wrong = Vec::new();
-    for (name, of_draft, of_announced, body) in TABLE {
+    for &(name, of_draft, of_announced, body) in TABLE {
         assert!(missing.remove(name), "{name} is no operation, or stands here twice");
         let (path, method, operation) = operations().find(|(_, _, operation)| operation["operationId"] == name).unwrap();
         if name.starts_with("logout") {

@@ -64,6 +64,7 @@ struct StartupInfo {
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     let overrides = Overrides::parse(&args.set).map_err(invalid_config)?;
     let mut settings = GatewaySettings::load(&args.config, &overrides).map_err(invalid_config)?;
+    let sign_in = server::sign_in(&args.config, &overrides, settings.public_url.as_deref())?;
     settings.listen = args.listen.unwrap_or(settings.listen);
     let listener = TcpListener::bind(settings.listen).await.map_err(|error| {
         CliError::failure(
@@ -78,7 +79,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     catch_up(&parts, context).await;
     let post = server::post(settings.public_url.as_ref(), settings.mail.as_ref())?;
     let config = Config { proxies, commit: COMMIT, ..config(&settings, &parts) };
-    let state = GatewayState::with_post(backend(&parts, audit_log(&settings, &parts)?), config, post);
+    let state = GatewayState::with_sign_in(backend(&parts, audit_log(&settings, &parts)?), config, post, sign_in);
 
     if settings.demo {
         seed(&parts, &state).await?;

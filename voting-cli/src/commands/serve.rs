@@ -100,6 +100,7 @@ fn init(dir: &std::path::Path, args: Args, context: &Context) -> Result<()> {
 async fn serve(config: &std::path::Path, args: &Args, context: &Context) -> Result<()> {
     let overrides = Overrides::parse(&args.set).map_err(invalid_config)?;
     let settings = ServeSettings::load(config, &overrides).map_err(invalid_config)?;
+    let sign_in = server::sign_in(config, &overrides, Some(&settings.public_url))?;
     let (listener, address) = standalone::listen(args.listen.unwrap_or(settings.listen), "--listen").await?;
     let network =
         EmbeddedConfig { data: Some(settings.data.clone()), network: settings.organisation.clone(), ..EmbeddedConfig::default() };
@@ -107,7 +108,8 @@ async fn serve(config: &std::path::Path, args: &Args, context: &Context) -> Resu
     let backend = standalone::backend(&network, Some(&settings.data))?;
     let post = server::post(Some(&settings.public_url), settings.mail.as_ref())?;
     let proxies = server::proxies(&settings.trusted_proxies, settings.proxy_protocol)?;
-    let gateway = GatewayState::with_post(backend, Config { proxies, commit: COMMIT, ..gateway_config(&settings) }, post);
+    let gateway =
+        GatewayState::with_sign_in(backend, Config { proxies, commit: COMMIT, ..gateway_config(&settings) }, post, sign_in);
     let mut server = Standalone::start(network, gateway, listener);
     if let Some(backup) = &settings.backup {
         let plan = server::backup_plan(backup);

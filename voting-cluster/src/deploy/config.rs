@@ -17,7 +17,7 @@ use voting_core::epoch::Genesis;
 use super::backup::BackupSettings;
 use super::defaults;
 use super::error::ConfigError;
-use super::loader::{Overrides, load, resolve};
+use super::loader::{Overrides, load, load_without, resolve};
 use super::mail::SmtpSettings;
 use super::public_url::check_public_url;
 use crate::clock::ClockConfig;
@@ -326,7 +326,7 @@ impl GatewaySettings {
     /// # Errors
     /// [`ConfigError`] naming the file and the setting.
     pub fn load(path: &Path, overrides: &Overrides) -> Result<Self, ConfigError> {
-        let mut settings: Self = load(path, overrides)?;
+        let mut settings: Self = load_without(path, overrides, &["sign_in"])?;
         check_clock(path, &settings.clock)?;
         let Self { genesis, data, officer_key, registrar_key, pseudonym_secret, links, .. } = &mut settings;
         resolve(path, &mut [genesis, data, officer_key, registrar_key, pseudonym_secret]);

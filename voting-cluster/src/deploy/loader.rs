@@ -4,7 +4,7 @@
 
 use std::path::{Path, PathBuf};
 
-use config::{Config, Environment, File, FileFormat};
+use config::{Config, Environment, File, FileFormat, Source as _, Value};
 use serde::de::DeserializeOwned;
 
 use super::error::ConfigError;
@@ -37,6 +37,11 @@ impl Overrides {
 
 /// Reads a settings file, then applies the environment and the overrides.
 pub(super) fn load<T: DeserializeOwned>(path: &Path, overrides: &Overrides) -> Result<T, ConfigError> {
+    load_without(path, overrides, &[])
+}
+
+/// Like [`load`], but skips `sections` that another type reads.
+pub(super) fn load_without<T: DeserializeOwned>(path: &Path, overrides: &Overrides, sections: &[&str]) -> Result<T, ConfigError> {
     let text = std::fs::read_to_string(path).map_err(|source| ConfigError::File { path: path.to_owned(), source })?;
     let setting = |error: config::ConfigError| ConfigError::Setting { path: path.to_owned(), reason: error.to_string() };
     let mut environment =
@@ -53,7 +58,9 @@ pub(super) fn load<T: DeserializeOwned>(path: &Path, overrides: &Overrides) -> R
             builder.set_override(key, value.as_str()).map_err(setting)?
         };
     }
-    builder.build().and_then(Config::try_deserialize).map_err(setting)
+    let mut table = builder.build().and_then(|config| config.collect()).map_err(setting)?;
+    table.retain(|key, _| !sections.contains(&key.as_str()));
+    Value::from(table).try_deserialize().map_err(setting)
 }
 
 /// Resolves `paths` relative to the folder of `file`.

@@ -23,6 +23,7 @@ mod migration;
 mod plan;
 mod public_url;
 mod serve;
+mod sign_in;
 mod systemd;
 
 pub use authority::Authority;
@@ -41,6 +42,7 @@ pub use mail::{Security, SmtpSettings};
 pub use plan::{Messages, NetworkFiles, Plan};
 pub use public_url::check_public_url;
 pub use serve::{NewServer, ServeSettings, ServerFiles};
+pub use sign_in::{ProviderSettings, SignInSettings};
 
 /// The former name of [`DirectoryEntry`].
 #[deprecated(note = "renamed to `DirectoryEntry`")]

@@ -18,7 +18,7 @@ use super::backup::BackupSettings;
 use super::config::{TrusteesSettings, check_and_resolve};
 use super::defaults;
 use super::error::{ConfigError, PlanError};
-use super::loader::{Overrides, load, resolve};
+use super::loader::{Overrides, load_without, resolve};
 use super::mail::SmtpSettings;
 use super::public_url::check_public_url;
 use super::systemd::Service;
@@ -73,7 +73,7 @@ impl ServeSettings {
     /// # Errors
     /// [`ConfigError`] naming the file and the setting.
     pub fn load(path: &Path, overrides: &Overrides) -> Result<Self, ConfigError> {
-        let mut settings: Self = load(path, overrides)?;
+        let mut settings: Self = load_without(path, overrides, &["sign_in"])?;
         resolve(path, &mut [&mut settings.data]);
         let Self { public_url, trustees, mail, backup, .. } = &mut settings;
         check_and_resolve(path, Some(public_url), trustees.as_ref(), mail.as_mut(), backup.as_mut())?;

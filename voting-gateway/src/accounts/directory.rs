@@ -63,7 +63,7 @@ impl Accounts {
         &self,
         store: &dyn Store,
         email: &str,
-        change: impl Fn(&mut Account) -> bool + Send + Sync,
+        mut change: impl FnMut(&mut Account) -> bool + Send,
     ) -> Result<Option<Account>, StoreError> {
         let key = key_of(email)?;
         let mut attempts = 0;

@@ -77,14 +77,7 @@ impl Accounts {
     ) -> Result<Option<Account>, AccountError> {
         check_password(password, PasswordRule::Strong)?;
         let Some(account) = self.holder_of(store, token, now).await? else { return Ok(None) };
-        let salt = random_bytes::<16>()?;
-        let hash = self.hash_permit().await.hash(password.to_owned(), salt).await;
-        let set = self.change(store, &account.email, |account| {
-            let is_good = account.accepts(token, now);
-            (account.setup, account.salt, account.hash) = (None, HEXLOWER.encode(&salt), HEXLOWER.encode(&hash));
-            is_good
-        });
-        Ok(set.await?)
+        self.replace_password(store, &account.email, password, |account| account.accepts(token, now)).await
     }
 }
 

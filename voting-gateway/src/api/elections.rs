@@ -164,7 +164,7 @@ impl ElectionsApi {
         id: Path<String>,
         #[oai(name = "If-Match")] if_match: Header<Option<String>>,
     ) -> Result<Json<Election>, Problem> {
-        let (caller, election) = self.0.require_manager(headers, &id).await?;
+        let (caller, election) = self.0.require_confirmed_manager(headers, &id).await?;
         let id = election.id();
         let expected = expected_context(if_match.0.as_deref())?;
         let changed = |now: &ElectionState| match expected {
@@ -223,7 +223,7 @@ impl ElectionsApi {
     /// For those who run the election. An election with fixed times opens automatically, and cannot be opened early.
     #[oai(path = "/elections/:id/open", method = "post", operation_id = "openElection")]
     async fn open(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<Election>, Problem> {
-        let (_, election) = self.0.require_manager(headers, &id).await?;
+        let (_, election) = self.0.require_confirmed_manager(headers, &id).await?;
         if election.phase() == Phase::Scheduled {
             preconditions::check_end(&election, self.0.backend.clock.now())?;
         }
@@ -236,7 +236,7 @@ impl ElectionsApi {
     /// to resume after an interruption. A sealed election is counted later, once its trustees have decrypted the tally.
     #[oai(path = "/elections/:id/close", method = "post", operation_id = "closeElection")]
     async fn close(&self, headers: &HeaderMap, id: Path<String>, body: Json<Close>) -> Result<Json<Election>, Problem> {
-        let (caller, election) = self.0.require_manager(headers, &id).await?;
+        let (caller, election) = self.0.require_confirmed_manager(headers, &id).await?;
         let id = election.id();
         let publishes = body.publish.unwrap_or(true);
         let phase = || self.0.backend.replica.state().election(id).map(|election| election.phase());
@@ -269,7 +269,7 @@ impl ElectionsApi {
     /// For those who run the election. The reason is public.
     #[oai(path = "/elections/:id/cancel", method = "post", operation_id = "cancelElection")]
     async fn cancel(&self, headers: &HeaderMap, id: Path<String>, body: Json<Cancel>) -> Result<Json<Election>, Problem> {
-        let (caller, election) = self.0.require_manager(headers, &id).await?;
+        let (caller, election) = self.0.require_confirmed_manager(headers, &id).await?;
         let id = election.id();
         self.0.act(id, Act::Cancel { reason: body.0.reason }).await?;
         self.show(id, Some(&caller)).await
@@ -310,7 +310,7 @@ fn check_context(expected: Option<Digest>, draft: Option<&ElectionState>) -> Res
 
 impl ElectionsApi {
     async fn advance(&self, headers: &HeaderMap, id: &str, to: Phase) -> Result<Json<Election>, Problem> {
-        let (caller, election) = self.0.require_manager(headers, id).await?;
+        let (caller, election) = self.0.require_confirmed_manager(headers, id).await?;
         let id = election.id();
         self.0.advance(id, to).await?;
         self.show(id, Some(&caller)).await
@@ -377,7 +377,7 @@ impl ElectionsApi {
         };
         let counted = status.record.as_ref().and_then(|record| record.counted.as_ref());
         let turnout = Turnout::of(election);
-        let hands_out_links = managed && election.phase() == Phase::Draft;
+        let hands_out_links = managed && election.phase() == Phase::Draft && !caller.is_some_and(Caller::is_program);
         let link = |name: &str| hands_out_links.then(|| self.0.trustee_link(id, name));
         Ok(Json(Election {
             id: id.to_string(),

@@ -43,7 +43,7 @@ impl HelpersApi {
         #[oai(name = "If-Match")] if_match: Header<Option<String>>,
         body: Json<Helpers>,
     ) -> Result<Json<Team>, Problem> {
-        let (_, election) = self.0.require_manager(headers, &id).await?;
+        let (_, election) = self.0.require_confirmed_manager(headers, &id).await?;
         if body.helpers.len() > MAX_HELPERS {
             let detail = format!("at most {MAX_HELPERS} people help with an election, not {}", body.helpers.len());
             return Err(Problem::new(Code::TooManyHelpers, detail));

@@ -73,7 +73,7 @@ impl LateApi {
 
 impl LateApi {
     async fn answer(&self, headers: &HeaderMap, id: &str, number: u32, agrees: bool) -> Result<Json<LateRequest>, Problem> {
-        let (caller, election) = self.0.require_manager(headers, id).await?;
+        let (caller, election) = self.0.require_confirmed_manager(headers, id).await?;
         let request = self.0.answer_late_voters(election.id(), &caller.account, number, agrees).await?;
         Ok(Json(self.show(&election, &caller.account, request)))
     }

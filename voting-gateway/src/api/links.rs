@@ -29,7 +29,7 @@ impl LinksApi {
         after: Query<Option<String>>,
         limit: Query<Option<usize>>,
     ) -> Result<Json<VotingLinkPage>, Problem> {
-        let (_, election) = self.0.require_manager(headers, &id).await?;
+        let (_, election) = self.0.require_confirmed_manager(headers, &id).await?;
         let election = election.id();
         let limit = page_len(limit.0);
         let page = roll::page(self.0.backend.store.as_ref(), election, after.as_deref(), limit).await?;

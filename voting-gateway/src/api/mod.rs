@@ -2,9 +2,12 @@
 //!
 //! The doc comments of handlers and models become the OpenAPI description.
 
+mod account;
+mod approvals;
 mod audit;
 mod auth;
 mod elections;
+mod factors;
 mod helpers;
 mod late;
 mod links;
@@ -15,23 +18,25 @@ mod people;
 mod results;
 mod roll;
 mod sealing;
+mod session;
+mod sign_in;
 pub(crate) mod spec;
 mod trustees;
 mod voters;
 mod votes;
 mod withdrawals;
 
-pub(crate) use auth::user;
 pub use models::*;
 pub(crate) use results::result_model;
+pub(crate) use session::user;
 pub(crate) use votes::resolve_ballot;
 
 use crate::state::GatewayState;
 
-/// Every operation of the API.
+/// Every operation of the API. The framework takes tuples of at most 16 elements.
 pub(crate) type Api = (
     audit::AuditApi,
-    auth::AuthApi,
+    (auth::AuthApi, sign_in::SignInApi, approvals::ApprovalsApi, account::AccountApi, factors::FactorsApi),
     elections::ElectionsApi,
     voters::VotersApi,
     votes::VotesApi,
@@ -51,7 +56,13 @@ pub(crate) type Api = (
 pub(crate) fn all(state: &GatewayState) -> Api {
     (
         audit::AuditApi(state.clone()),
-        auth::AuthApi(state.clone()),
+        (
+            auth::AuthApi(state.clone()),
+            sign_in::SignInApi(state.clone()),
+            approvals::ApprovalsApi(state.clone()),
+            account::AccountApi(state.clone()),
+            factors::FactorsApi(state.clone()),
+        ),
         elections::ElectionsApi(state.clone()),
         voters::VotersApi(state.clone()),
         votes::VotesApi(state.clone()),

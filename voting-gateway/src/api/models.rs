@@ -13,6 +13,7 @@
 //!
 //! Ids, keys and times are strings here. Their conversions to the types of `voting_core` return [`InvalidField`] on bad input.
 
+mod account;
 mod auth;
 mod ballots;
 mod contests;
@@ -28,9 +29,11 @@ mod roll;
 mod rules;
 mod sealing;
 mod service;
+mod sign_in;
 mod voters;
 mod withdrawals;
 
+pub use account::*;
 pub use auth::*;
 pub use ballots::*;
 pub use contests::*;
@@ -46,5 +49,6 @@ pub use roll::*;
 pub use rules::*;
 pub use sealing::*;
 pub use service::*;
+pub use sign_in::*;
 pub use voters::*;
 pub use withdrawals::*;

@@ -87,7 +87,7 @@ impl NetworkApi {
     /// authorities have taken over.
     #[oai(path = "/network/epochs", method = "post", operation_id = "changeAuthorities")]
     async fn change(&self, headers: &HeaderMap, body: Json<Change>) -> Result<ChangeResponse, Problem> {
-        self.0.require(headers, Role::Admin).await?;
+        self.0.require(headers, Role::Admin).await?.check_confirmed()?;
         self.0.change_authorities(&body.change).await?;
         Ok(ChangeResponse::Changed(self.epochs().await?))
     }

@@ -12,7 +12,7 @@ use super::models::{NewPerson, Person, PersonChange, PersonPage, SetupLink};
 use crate::accounts::{Account, AccountError, Role, UpdateOutcome};
 use crate::audit;
 use crate::auth::caller::Caller;
-use crate::auth::sessions;
+use crate::auth::device::Device;
 use crate::codes::Code;
 use crate::limits::page_len;
 use crate::mail::{PersonMail, setup_link};
@@ -82,6 +82,7 @@ impl PeopleApi {
     #[oai(path = "/people", method = "post", operation_id = "addPerson")]
     async fn add(&self, headers: &HeaderMap, body: Json<NewPerson>) -> Result<InviteResponse, Problem> {
         let caller = self.0.require(headers, Role::Admin).await?;
+        caller.check_confirmed()?;
         let name = body.name.as_deref().map_or_else(|| body.email.trim().split('@').next().unwrap_or_default(), str::trim);
         let roles = role_set(&body.roles)?;
         let invited = self
@@ -101,6 +102,7 @@ impl PeopleApi {
     #[oai(path = "/people/:id", method = "put", operation_id = "changePerson")]
     async fn change(&self, headers: &HeaderMap, id: Path<String>, body: Json<PersonChange>) -> Result<Json<Person>, Problem> {
         let caller = self.0.require(headers, Role::Admin).await?;
+        caller.check_confirmed()?;
         let account = self.find(&id).await?;
         let roles = body.roles.as_deref().map(role_set).transpose()?;
         let (store, name) = (self.0.backend.store.as_ref(), body.name.as_deref().map(str::trim));
@@ -114,9 +116,21 @@ impl PeopleApi {
     #[oai(path = "/people/:id/link", method = "post", operation_id = "sendSetupLink")]
     async fn link(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<SetupLink>, Problem> {
         let caller = self.0.require(headers, Role::Admin).await?;
+        caller.check_confirmed()?;
         let account = self.find(&id).await?;
         let mail = if account.has_password() { PersonMail::Reset } else { PersonMail::Invitation };
         self.issue_link(&caller, account, mail).await
+    }
+
+    /// Remove an account's second factors
+    ///
+    /// For administrators, when someone has lost their factors and recovery codes. Check who asks: afterwards the password is
+    /// enough. Ends the account's sessions and program tokens, and tells its owner by mail.
+    #[oai(path = "/people/:id/reset-factors", method = "post", operation_id = "resetFactors")]
+    async fn reset_factors(&self, headers: &HeaderMap, device: Device, id: Path<String>) -> Result<RemoveResponse, Problem> {
+        self.0.require(headers, Role::Admin).await?.check_confirmed()?;
+        self.0.reset_factors(&self.find(&id).await?.email, &device).await?;
+        Ok(RemoveResponse::NoContent)
     }
 
     /// Remove an account
@@ -125,10 +139,11 @@ impl PeopleApi {
     #[oai(path = "/people/:id/remove", method = "post", operation_id = "removePerson")]
     async fn remove(&self, headers: &HeaderMap, id: Path<String>) -> Result<RemoveResponse, Problem> {
         let caller = self.0.require(headers, Role::Admin).await?;
+        caller.check_confirmed()?;
         let account = self.find(&id).await?;
         let store = self.0.backend.store.as_ref();
         let account = updated_account(self.0.accounts.remove(store, &account.email, caller.account.is_office()).await?)?;
-        sessions::end_all(store, &account.email).await?;
+        self.0.revoke_access(&account.email).await?;
         Ok(RemoveResponse::NoContent)
     }
 }

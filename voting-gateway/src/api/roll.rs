@@ -68,7 +68,7 @@ impl RollApi {
         label: Path<String>,
         body: Json<VoterFacts>,
     ) -> Result<Json<VoterItem>, Problem> {
-        let (_, election) = self.0.require_manager(headers, &id).await?;
+        let (_, election) = self.0.require_confirmed_manager(headers, &id).await?;
         note_about(&account_id(&label));
         let VoterFacts { name, weight, email, language, postal, undeliverable } = body.0;
         let correction = Correction { name, weight, email, language, postal, undeliverable, has_new_link: false };
@@ -97,7 +97,7 @@ impl RollApi {
     /// For those who run the election. The voter's earlier links stop working.
     #[oai(path = "/elections/:id/voters/:label/link", method = "post", operation_id = "replaceLink")]
     async fn link(&self, headers: &HeaderMap, id: Path<String>, label: Path<String>) -> Result<Json<VotingLink>, Problem> {
-        let election = self.0.require_manager(headers, &id).await?.1.id();
+        let election = self.0.require_confirmed_manager(headers, &id).await?.1.id();
         note_about(&account_id(&label));
         let correction = Correction { has_new_link: true, ..Correction::default() };
         let voter = self.0.correct_voter(election, &label, &correction).await?;

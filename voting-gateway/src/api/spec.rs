@@ -3,8 +3,14 @@
 use poem_openapi::registry::Registry;
 use serde_json::{Value, json};
 
+use crate::auth::scopes::TokenScope;
+
 /// Operations that ignore the session.
-const WITHOUT_SESSION: [&str; 17] = [
+const WITHOUT_SESSION: &[&str] = &[
+    "getSignInMethods",
+    "signIn",
+    "proveSecondFactor",
+    "signInWithPasskey",
     "login",
     "enterByLink",
     "setPassword",
@@ -24,10 +30,20 @@ const WITHOUT_SESSION: [&str; 17] = [
     "putTrusteeKey",
 ];
 /// Operations that work without a session, and show more with one.
-const SESSION_OPTIONAL: [&str; 7] =
-    ["listElections", "getElection", "getElectionProof", "listCandidates", "getResults", "listEvents", "getBundle"];
+const SESSION_OPTIONAL: &[&str] = &[
+    "challengePasskey",
+    "requestApproval",
+    "pollApproval",
+    "listElections",
+    "getElection",
+    "getElectionProof",
+    "listCandidates",
+    "getResults",
+    "listEvents",
+    "getBundle",
+];
 
-/// Adds the `extra` schemas, security requirements and missing response descriptions.
+/// Adds the `extra` schemas, security requirements, token scopes and missing response descriptions.
 ///
 /// An operation needs a session unless it is listed above.
 pub(crate) fn complete(derived: &str, extra: &Registry) -> String {
@@ -36,10 +52,11 @@ pub(crate) fn complete(derived: &str, extra: &Registry) -> String {
         spec["components"]["schemas"][name] = json!(schema);
     }
     spec["components"]["securitySchemes"] = json!({
-        "session": {"type": "http", "scheme": "bearer", "description": "The access token that POST /auth/login gives."}
+        "session": {"type": "http", "scheme": "bearer", "description": "The access token that POST /auth/login gives, or a program token."}
     });
     for operation in spec["paths"].as_object_mut().into_iter().flat_map(|paths| paths.values_mut()).flat_map(methods) {
         let id = operation["operationId"].as_str().unwrap_or_default();
+        let scope = TokenScope::of(id);
         operation["security"] = if WITHOUT_SESSION.contains(&id) {
             json!([])
         } else if SESSION_OPTIONAL.contains(&id) {
@@ -47,6 +64,9 @@ pub(crate) fn complete(derived: &str, extra: &Registry) -> String {
         } else {
             json!([{"session": []}])
         };
+        if let Some(scope) = scope {
+            operation["x-token-scope"] = scope.as_str().into();
+        }
         for answer in operation["responses"].as_object_mut().into_iter().flat_map(|answers| answers.values_mut()) {
             if answer["description"] == "" {
                 answer["description"] = "Success.".into(); // plain payloads have no text of their own

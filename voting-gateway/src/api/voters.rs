@@ -16,7 +16,7 @@ use super::models::{
     CertifiedKey, CredentialsAdded, FrozenRoll, NewCredentials, NewKey, NewVoters, VoterItem, VoterPage, VotersAdded,
 };
 use crate::codes::Code;
-use crate::limits::page_len;
+use crate::limits::{MAX_UNCONFIRMED_VOTERS, page_len};
 use crate::middleware::body::ORIGINAL_CONTENT_TYPE;
 use crate::problem::{LineError, Problem};
 use crate::roll::columns::{ParsedList, Weight, display_address};
@@ -102,8 +102,11 @@ impl VotersApi {
         /// Words that must all occur in the label, the name or the e-mail address.
         search: Query<Option<String>>,
     ) -> Result<Json<VoterPage>, Problem> {
-        let (_, election) = self.0.require_manager(headers, &id).await?;
+        let (caller, election) = self.0.require_manager(headers, &id).await?;
         let limit = page_len(limit.0);
+        if after.is_some() || limit > MAX_UNCONFIRMED_VOTERS {
+            caller.check_confirmed()?;
+        }
         let store = self.0.backend.store.as_ref();
         let page = self.0.directories.page(store, election.id(), search.0.as_deref(), after.0.as_deref(), limit).await?;
         Ok(Json(VoterPage {
@@ -125,7 +128,7 @@ impl VotersApi {
         id: Path<String>,
         body: Json<NewCredentials>,
     ) -> Result<Json<CredentialsAdded>, Problem> {
-        let (_, election) = self.0.require_manager(headers, &id).await?;
+        let (_, election) = self.0.require_confirmed_manager(headers, &id).await?;
         let voters = check_credentials(body.0)?;
         for voter in &voters {
             let pseudonym = roll::pseudonym(&self.0.backend.pseudonym_secret, election.id(), &voter.label);
@@ -145,7 +148,7 @@ impl VotersApi {
     /// can certify a key in the name of an absent voter.
     #[oai(path = "/elections/:id/roll/freeze", method = "post", operation_id = "freezeRoll")]
     async fn freeze(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<FrozenRoll>, Problem> {
-        let (_, before) = self.0.require_manager(headers, &id).await?;
+        let (_, before) = self.0.require_confirmed_manager(headers, &id).await?;
         let id = before.id();
         match self.0.act(id, Act::FreezeRoll).await {
             // A concurrent request froze it.

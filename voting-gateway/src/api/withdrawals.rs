@@ -64,7 +64,7 @@ impl WithdrawalsApi {
 
 impl WithdrawalsApi {
     async fn answer(&self, headers: &HeaderMap, id: &str, number: u32, agrees: bool) -> Result<Json<WithdrawalRequest>, Problem> {
-        let (caller, election) = self.0.require_manager(headers, id).await?;
+        let (caller, election) = self.0.require_confirmed_manager(headers, id).await?;
         let request = self.0.answer_withdrawal(election.id(), &caller.account, number, agrees).await?;
         Ok(Json(show(&election, &caller.account, request)))
     }

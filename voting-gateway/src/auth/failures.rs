@@ -43,7 +43,7 @@ impl<K: Clone + Eq + Hash> FailureLimiter<K> {
             known.retain(|_, at| *at > now);
         }
         let at = known.entry(name.clone()).or_insert(now);
-        *at = (*at).max(now) + self.each;
+        *at = ((*at).max(now) + self.each).min(now + WINDOW);
     }
 }
 

@@ -37,7 +37,9 @@ const SECRET_DIGITS: usize = 16;
 const DIGITS: usize = LOCATOR_DIGITS + SECRET_DIGITS + 1;
 
 /// Maximum number of elections to search for a typed code, starting with those that end last.
-const MAX_SEARCHED: usize = 500;
+pub(crate) const MAX_SEARCHED: usize = 500;
+/// The same for an address with many failures, whose guesses must stay cheap.
+pub(crate) const MAX_SEARCHED_AFTER_FAILURES: usize = 10;
 
 /// The access code of a voter in an election.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -141,7 +143,12 @@ impl GatewayState {
     }
 
     /// Authenticates a voter by access code. Without `election`, it searches for the election that the code belongs to.
-    pub(crate) async fn authenticate_code(&self, election: Option<ElectionId>, code: AccessCode) -> Result<Caller, Problem> {
+    pub(crate) async fn authenticate_code(
+        &self,
+        election: Option<ElectionId>,
+        code: AccessCode,
+        max_searched: usize,
+    ) -> Result<Caller, Problem> {
         let state = self.backend.replica.state();
         let mut elections: Vec<_> = state
             .elections()
@@ -150,11 +157,11 @@ impl GatewayState {
             .collect();
         elections.sort_unstable_by(|one, other| other.cmp(one));
         let mut is_replaced = false;
-        for (_, election) in elections.into_iter().take(MAX_SEARCHED) {
+        for (_, election) in elections.into_iter().take(max_searched) {
             match code.owner(self.backend.store.as_ref(), &self.backend.pseudonym_secret, election).await? {
                 CodeOwner::Voter(voter) => {
                     let expires_at = self.backend.clock.now().saturating_add(REFRESH_TTL);
-                    return Ok(Caller { account: Account::of_link(election, &voter), session: None, expires_at });
+                    return Ok(Caller::stateless(Account::of_link(election, &voter), expires_at));
                 }
                 CodeOwner::Replaced => is_replaced = true,
                 CodeOwner::Nobody => {}

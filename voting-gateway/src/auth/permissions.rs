@@ -77,6 +77,17 @@ impl GatewayState {
         if self.runs(&caller, election.id()).await? { Ok((caller, election)) } else { Err(unknown_election(id)) }
     }
 
+    /// Like [`Self::require_manager`], for an action that cannot be undone.
+    pub(crate) async fn require_confirmed_manager(
+        &self,
+        headers: &HeaderMap,
+        id: &str,
+    ) -> Result<(Caller, Arc<ElectionState>), Problem> {
+        let (caller, election) = self.require_manager(headers, id).await?;
+        caller.check_confirmed()?;
+        Ok((caller, election))
+    }
+
     /// Returns an election if the caller may see it. Only those who run a draft see it.
     pub(crate) async fn election_for(&self, caller: Option<&Caller>, id: &str) -> Result<Arc<ElectionState>, Problem> {
         let election = self.election(id, true)?;

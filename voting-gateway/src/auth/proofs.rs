@@ -62,7 +62,7 @@ impl GatewayState {
             return Err(Code::UnknownVoterKey.into());
         }
         let expires_at = self.backend.clock.now().saturating_add(REFRESH_TTL);
-        Ok(Caller { account: Account::of_key(*election, key, pseudonym), session: None, expires_at })
+        Ok(Caller::stateless(Account::of_key(*election, key, pseudonym), expires_at))
     }
 }
 

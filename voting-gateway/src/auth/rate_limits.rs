@@ -6,16 +6,25 @@ use std::time::Duration;
 use governor::{DefaultKeyedRateLimiter, Quota, RateLimiter};
 use voting_core::crypto::PublicKey;
 
+use super::device::Device;
 use super::failures::FailureLimiter;
-use crate::limits::{Limits, MAX_RATE_LIMIT_KEYS, RESETS_PER_ACCOUNT, RESETS_PER_ADDRESS};
+use crate::limits::{APPROVALS_PER_ADDRESS, Limits, MAX_RATE_LIMIT_KEYS, RESETS_PER_ACCOUNT, RESETS_PER_ADDRESS, WRONG_USER_CODES};
 use crate::problem::Problem;
 
 /// The rate limiters of one gateway.
 pub(crate) struct RateLimiters {
     /// Failed attempts to sign in, by account.
-    pub(crate) login_account: FailureLimiter<String>,
+    login_account: FailureLimiter<String>,
     /// Failed attempts to sign in, by address.
-    pub(crate) login_address: FailureLimiter<String>,
+    login_address: FailureLimiter<String>,
+    /// The last failed attempt, by account and address.
+    login_pair: FailureLimiter<(String, String)>,
+    /// Failed attempts of trusted devices, by fingerprint.
+    login_device: FailureLimiter<String>,
+    /// Wrong user codes, by account.
+    pub(crate) user_codes: FailureLimiter<String>,
+    /// Requests for a browser's approval, by address.
+    approvals: DefaultKeyedRateLimiter<String>,
     ballots: DefaultKeyedRateLimiter<PublicKey>,
     /// Password reset mails, by account.
     resets: DefaultKeyedRateLimiter<String>,
@@ -28,10 +37,60 @@ impl RateLimiters {
         Self {
             login_account: FailureLimiter::new(limits.logins_per_account),
             login_address: FailureLimiter::new(limits.logins_per_address),
+            login_pair: FailureLimiter::new(1),
+            login_device: FailureLimiter::new(limits.logins_per_account),
+            user_codes: FailureLimiter::new(WRONG_USER_CODES),
+            approvals: RateLimiter::keyed(per_minute(APPROVALS_PER_ADDRESS)),
             ballots: RateLimiter::keyed(per_minute(limits.ballots_per_voter)),
             resets: RateLimiter::keyed(burst_quota(RESETS_PER_ACCOUNT)),
             resets_address: RateLimiter::keyed(burst_quota(RESETS_PER_ADDRESS)),
         }
+    }
+
+    /// Checks that a device may try a password.
+    ///
+    /// A stranger's failures must not lock the owner out. So an account's limit binds only the addresses that failed on it, and a
+    /// device that has signed in before (`is_trusted`) answers only for its own failures.
+    pub(crate) fn check_login(&self, email: &String, device: &Device, is_trusted: bool) -> Result<(), Problem> {
+        if is_trusted {
+            return self.login_device.check(&device.fingerprint(email)).map_err(|wait| too_many_failures("device", wait));
+        }
+        self.check_address(&device.address)?;
+        match (self.login_account.check(email), self.login_pair.check(&(email.clone(), device.address.clone()))) {
+            (Err(account), Err(pair)) => Err(too_many_failures("account", account.min(pair))),
+            _ => Ok(()),
+        }
+    }
+
+    pub(crate) fn record_failed_login(&self, email: &String, device: &Device, is_trusted: bool) {
+        if is_trusted {
+            return self.login_device.record(&device.fingerprint(email));
+        }
+        self.login_address.record(&device.address);
+        self.login_account.record(email);
+        self.login_pair.record(&(email.clone(), device.address.clone()));
+    }
+
+    /// Checks that an address has failures left.
+    pub(crate) fn check_address(&self, address: &String) -> Result<(), Problem> {
+        self.login_address.check(address).map_err(|wait| too_many_failures("address", wait))
+    }
+
+    /// Records a wrong link or access code, and returns the response: `problem`, or 429 after too many.
+    ///
+    /// Right ones are not limited. They are too long to guess, and a stranger in the same hall must not block them.
+    pub(crate) fn refuse_link(&self, address: &String, problem: Problem) -> Problem {
+        self.check_address(address).err().unwrap_or_else(|| {
+            self.login_address.record(address);
+            problem
+        })
+    }
+
+    pub(crate) fn check_approval_request(&self, address: &String) -> Result<(), Problem> {
+        if take_one(&self.approvals, address) {
+            return Ok(());
+        }
+        Err(Problem::too_many("too many requests for approval from this address", Duration::from_secs(5)))
     }
 
     /// Checks the rate of ballots and challenges that name `voter`.
@@ -46,6 +105,10 @@ impl RateLimiters {
     pub(crate) fn allows_reset(&self, address: &String, email: &String) -> bool {
         take_one(&self.resets_address, address) && take_one(&self.resets, email)
     }
+}
+
+fn too_many_failures(source: &str, wait: Duration) -> Problem {
+    Problem::too_many(format!("too many failed attempts to sign in from this {source}; wait a minute"), wait)
 }
 
 /// Takes one token from the bucket of `key`. Returns whether there was one.

@@ -7,6 +7,8 @@
 //! A browser that leaves a page during a refresh misses the response and keeps its old cookie. A spent cookie is therefore
 //! accepted for [`BROWSER_GRACE`]. A thief gains no lasting access: the tokens fork, and the next refresh on the older branch
 //! ends the family.
+//!
+//! A *confirmation* belongs to one access token, and no refresh passes it on. A copied cookie therefore never has one.
 
 use std::time::Duration;
 
@@ -15,11 +17,13 @@ use serde::{Deserialize, Serialize};
 use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
 use voting_core::time::Timestamp;
 
+use super::device::Device;
+use super::grant::Grant;
 use crate::accounts::Account;
 use crate::codes::Code;
 use crate::problem::Problem;
 use crate::secrets::{random_bytes, sha256_hex};
-use crate::store::{from_json, to_json};
+use crate::store::{Pager, from_json, to_json};
 
 /// Lifetime of an access token.
 pub(crate) const ACCESS_TTL: Duration = Duration::from_secs(600);
@@ -31,8 +35,10 @@ pub(crate) const BROWSER_GRACE: Duration = Duration::from_secs(10);
 const MAX_SPENT: usize = 16;
 /// Attempts to rotate a token during concurrent refreshes.
 const MAX_ATTEMPTS: usize = 8;
-/// Maximum number of sessions that "sign out everywhere" ends: more than anyone has.
-const MAX_FAMILIES: usize = 1_000;
+/// Lifetime of a confirmation.
+const CONFIRMATION_TTL: Duration = Duration::from_secs(300);
+/// The prefix of a family's path in the store.
+const FAMILY_PREFIX: &str = "family:";
 
 /// The account and the password that a session belongs to.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -44,7 +50,7 @@ pub(crate) struct Holder {
 }
 
 impl Holder {
-    fn new(account: &Account) -> Self {
+    pub(crate) fn new(account: &Account) -> Self {
         Self { email: account.email.clone(), password: Some(account.password_id().to_owned()) }
     }
 
@@ -63,22 +69,38 @@ struct Family {
     /// Recently spent tokens, oldest first.
     #[serde(default)]
     spent: Vec<SpentToken>,
+    #[serde(default)]
+    details: Details,
+}
+
+/// The origin of a session. Older versions stored none of it.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Details {
+    pub(crate) grant: Grant,
+    pub(crate) device: Option<String>,
+    pub(crate) address: Option<String>,
+    pub(crate) created_at: Option<Timestamp>,
+    pub(crate) refreshed_at: Option<Timestamp>,
 }
 
 impl Family {
+    /// Returns a family that has no token yet.
+    const fn new(holder: Holder, details: Details) -> Self {
+        Self { holder, refresh_hash: String::new(), spent: Vec::new(), details }
+    }
+
     /// Whether a token may be rotated.
     fn accepts(&self, hash: &str, grace: Duration, now: Timestamp) -> bool {
         let is_graced = |spent: &SpentToken| spent.hash == hash && now < spent.at.saturating_add(grace);
         self.refresh_hash == hash || self.spent.iter().any(is_graced)
     }
 
-    /// The tokens to remember once the current one is spent.
-    fn spend(self, now: Timestamp) -> Vec<SpentToken> {
-        let mut spent = self.spent;
-        spent.retain(|spent| now < spent.at.saturating_add(BROWSER_GRACE));
-        spent.push(SpentToken { hash: self.refresh_hash, at: now });
-        spent.drain(..spent.len().saturating_sub(MAX_SPENT));
-        spent
+    /// Marks the current token as spent.
+    fn spend(mut self, now: Timestamp) -> Self {
+        self.spent.retain(|spent| now < spent.at.saturating_add(BROWSER_GRACE));
+        self.spent.push(SpentToken { hash: std::mem::take(&mut self.refresh_hash), at: now });
+        self.spent.drain(..self.spent.len().saturating_sub(MAX_SPENT));
+        self
     }
 }
 
@@ -95,6 +117,8 @@ struct Access {
     holder: Holder,
     family: String,
     expires_at: Timestamp,
+    #[serde(default)]
+    confirmed_at: Option<Timestamp>,
 }
 
 /// New tokens for the client. They are never stored in clear.
@@ -108,8 +132,35 @@ pub(crate) struct Tokens {
 /// The session that a valid access token belongs to.
 pub(crate) struct ActiveSession {
     pub(crate) holder: Holder,
-    pub(crate) family: String,
+    family: String,
+    access_key: StoreKey,
     pub(crate) expires_at: Timestamp,
+    pub(crate) grant: Grant,
+    /// Whether the person has just proved their identity.
+    pub(crate) is_confirmed: bool,
+}
+
+impl ActiveSession {
+    pub(crate) fn id(&self) -> String {
+        public_id(&self.family)
+    }
+
+    /// Whether the session still meets the account's demands: the same password, and a second factor if it has one.
+    pub(crate) fn is_valid_for(&self, account: &Account) -> bool {
+        self.holder.is(account) && (self.grant.has_factor || account.factors.is_empty())
+    }
+}
+
+/// A session in an account's list.
+pub(crate) struct ListedSession {
+    pub(crate) id: String,
+    pub(crate) details: Details,
+    key: StoreKey,
+}
+
+/// Returns an id that may appear in URLs and logs. The family's name may not: a wrong token with that name ends the session.
+fn public_id(family: &str) -> String {
+    sha256_hex(family)[..12].to_owned()
 }
 
 fn tag(email: &str) -> String {
@@ -117,7 +168,7 @@ fn tag(email: &str) -> String {
 }
 
 fn family_key(email: &str, family: &str) -> Result<StoreKey, StoreError> {
-    StoreKey::new(tag(email), KeyClass::Account, format!("family:{family}"))
+    StoreKey::new(tag(email), KeyClass::Account, format!("{FAMILY_PREFIX}{family}"))
 }
 
 fn access_key(token: &str) -> Result<StoreKey, StoreError> {
@@ -141,37 +192,42 @@ fn split_refresh(refresh: &str) -> Option<(String, String, String)> {
 }
 
 /// Starts a session.
-pub(crate) async fn start(store: &dyn Store, account: &Account, now: Timestamp) -> Result<Tokens, Problem> {
-    let family = token()?;
-    issue(store, &Holder::new(account), &family, Vec::new(), Condition::Absent, now).await
+pub(crate) async fn start(
+    store: &dyn Store,
+    account: &Account,
+    grant: Grant,
+    device: &Device,
+    is_confirmed: bool,
+    now: Timestamp,
+) -> Result<Tokens, Problem> {
+    let (device, address) = (Some(device.name.clone()), Some(device.address.clone()));
+    let details = Details { grant, device, address, created_at: Some(now), refreshed_at: None };
+    issue(store, &token()?, Family::new(Holder::new(account), details), Condition::Absent, is_confirmed, now).await
 }
 
+/// Stores a family with a new refresh token, and a new access token for it.
 async fn issue(
     store: &dyn Store,
-    holder: &Holder,
     family: &str,
-    spent: Vec<SpentToken>,
+    mut record: Family,
     condition: Condition,
+    is_confirmed: bool,
     now: Timestamp,
 ) -> Result<Tokens, Problem> {
     let (access, secret) = (token()?, token()?);
-    let email = &holder.email;
-    let record = Family { holder: holder.clone(), refresh_hash: sha256_hex(&secret), spent };
+    record.refresh_hash = sha256_hex(&secret);
+    record.details.refreshed_at = Some(now);
+    let email = &record.holder.email;
     store.put(family_key(email, family)?, to_json(&record)?, condition, Some(REFRESH_TTL)).await?;
-    let expires_at = now.saturating_add(ACCESS_TTL);
-    let entry = Access { holder: holder.clone(), family: family.to_owned(), expires_at };
+    let (expires_at, confirmed_at) = (now.saturating_add(ACCESS_TTL), is_confirmed.then_some(now));
+    let entry = Access { holder: record.holder.clone(), family: family.to_owned(), expires_at, confirmed_at };
     store.put(access_key(&access)?, to_json(&entry)?, Condition::Any, Some(ACCESS_TTL)).await?;
     let refresh = BASE64URL_NOPAD.encode(format!("{email}\n{family}\n{secret}").as_bytes());
     Ok(Tokens { access, refresh, expires_at })
 }
 
 /// Rotates a refresh token. A token that was spent more than `grace` ago ends the session.
-pub(crate) async fn refresh(
-    store: &dyn Store,
-    refresh: &str,
-    grace: Duration,
-    now: Timestamp,
-) -> Result<(Holder, Tokens), Problem> {
+pub(crate) async fn refresh(store: &dyn Store, refresh: &str, grace: Duration, now: Timestamp) -> Result<Tokens, Problem> {
     let (email, family, secret) = split_refresh(refresh).ok_or(Code::InvalidRefreshToken)?;
     let (key, hash) = (family_key(&email, &family).map_err(|_| Code::InvalidRefreshToken)?, sha256_hex(&secret));
     for _ in 0..MAX_ATTEMPTS {
@@ -180,9 +236,8 @@ pub(crate) async fn refresh(
         if !record.accepts(&hash, grace, now) {
             break;
         }
-        let holder = record.holder.clone();
-        match issue(store, &holder, &family, record.spend(now), Condition::Version(found.version), now).await {
-            Ok(tokens) => return Ok((holder, tokens)),
+        match issue(store, &family, record.spend(now), Condition::Version(found.version), false, now).await {
+            Ok(tokens) => return Ok(tokens),
             // A concurrent refresh came first. The next attempt checks whether the grace period covers this one.
             Err(Problem::Conflict(_)) => {}
             Err(problem) => return Err(problem),
@@ -193,12 +248,49 @@ pub(crate) async fn refresh(
 }
 
 /// Returns the session of an access token, unless it has ended.
-pub(crate) async fn signed_in(store: &dyn Store, access: &str) -> Result<Option<ActiveSession>, Problem> {
-    let Ok(key) = access_key(access) else { return Ok(None) };
-    let Some(found) = store.get(&key).await? else { return Ok(None) };
-    let Access { holder, family, expires_at } = from_json(&found.value)?;
-    let lives = store.get(&family_key(&holder.email, &family)?).await?.is_some();
-    Ok(lives.then_some(ActiveSession { holder, family, expires_at }))
+pub(crate) async fn signed_in(store: &dyn Store, access: &str, now: Timestamp) -> Result<Option<ActiveSession>, Problem> {
+    let Ok(access_key) = access_key(access) else { return Ok(None) };
+    let Some(found) = store.get(&access_key).await? else { return Ok(None) };
+    let Access { holder, family, expires_at, confirmed_at } = from_json(&found.value)?;
+    let Some(found) = store.get(&family_key(&holder.email, &family)?).await? else { return Ok(None) };
+    let grant = from_json::<Family>(&found.value)?.details.grant;
+    let is_confirmed = confirmed_at.is_some_and(|at| now.since(at) < CONFIRMATION_TTL);
+    Ok(Some(ActiveSession { holder, family, access_key, expires_at, grant, is_confirmed }))
+}
+
+/// Notes that the sender of this access token has just proved their identity.
+pub(crate) async fn confirm(store: &dyn Store, session: &ActiveSession, now: Timestamp) -> Result<(), Problem> {
+    let ActiveSession { holder, family, access_key, expires_at, .. } = session;
+    let entry = Access { holder: holder.clone(), family: family.clone(), expires_at: *expires_at, confirmed_at: Some(now) };
+    let lifetime = expires_at.since(now).max(Duration::from_millis(1));
+    Ok(store.put(access_key.clone(), to_json(&entry)?, Condition::Any, Some(lifetime)).await?)
+}
+
+/// Notes that a session has proved a second factor by adding it.
+pub(crate) async fn note_factor(store: &dyn Store, session: &ActiveSession) -> Result<(), Problem> {
+    let key = family_key(&session.holder.email, &session.family)?;
+    for _ in 0..MAX_ATTEMPTS {
+        let found = store.get(&key).await?.ok_or(Code::SessionEnded)?;
+        let mut record: Family = from_json(&found.value)?;
+        record.details.grant.has_factor = true;
+        match store.put(key.clone(), to_json(&record)?, Condition::Version(found.version), Some(REFRESH_TTL)).await {
+            Err(StoreError::Conflict { .. }) => {} // refreshed at the same time
+            stored => return Ok(stored?),
+        }
+    }
+    Err(Code::ChangedMeanwhile.into())
+}
+
+/// Returns all sessions of an account.
+pub(crate) async fn list(store: &dyn Store, email: &str) -> Result<Vec<ListedSession>, Problem> {
+    let (mut sessions, mut pager) = (Vec::new(), Pager::new(store, tag(email), FAMILY_PREFIX));
+    while let Some(page) = pager.page().await? {
+        for (key, found) in page {
+            let id = public_id(key.path().trim_start_matches(FAMILY_PREFIX));
+            sessions.push(ListedSession { id, details: from_json::<Family>(&found.value)?.details, key });
+        }
+    }
+    Ok(sessions)
 }
 
 /// Ends one session.
@@ -208,10 +300,21 @@ pub(crate) async fn end(store: &dyn Store, signed_in: &ActiveSession) -> Result<
 
 /// Ends every session of an account.
 pub(crate) async fn end_all(store: &dyn Store, email: &str) -> Result<(), Problem> {
-    for (key, _) in store.list(&tag(email), KeyClass::Account, "family:", None, MAX_FAMILIES).await? {
-        store.delete(key, Condition::Any).await?;
+    end_where(store, email, |_| true).await.map(drop)
+}
+
+/// Ends the sessions of an account that `ends` selects. Returns their number.
+pub(crate) async fn end_where(
+    store: &dyn Store,
+    email: &str,
+    ends: impl Fn(&ListedSession) -> bool + Send,
+) -> Result<usize, Problem> {
+    let mut sessions = list(store, email).await?;
+    sessions.retain(ends);
+    for session in &sessions {
+        store.delete(session.key.clone(), Condition::Any).await?;
     }
-    Ok(())
+    Ok(sessions.len())
 }
 
 #[cfg(test)]
@@ -235,13 +338,14 @@ mod tests {
         let store = MemoryStore::new(Arc::new(ManualClock::default()));
         let family = token().unwrap();
         let holder = Holder { email: EMAIL.to_owned(), password: None };
-        let tokens = issue(&store, &holder, &family, Vec::new(), Condition::Absent, at(0)).await.unwrap();
+        let tokens =
+            issue(&store, &family, Family::new(holder, Details::default()), Condition::Absent, false, at(0)).await.unwrap();
         (store, tokens.refresh)
     }
 
     async fn rotate(store: &MemoryStore, token: &str, grace: Duration, now: Timestamp) -> Result<String, String> {
         match refresh(store, token, grace, now).await {
-            Ok((_, tokens)) => Ok(tokens.refresh),
+            Ok(tokens) => Ok(tokens.refresh),
             Err(Problem::Unauthorized(body)) => Err(body.0.code),
             Err(problem) => panic!("{problem:?}"),
         }

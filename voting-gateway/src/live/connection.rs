@@ -208,7 +208,7 @@ impl Connection {
 
     async fn sign_in(&mut self, token: String) -> Result<(), End> {
         let unavailable = |_| End::Close(code::GOING_AWAY, "sessions cannot be looked up now".to_owned());
-        let found = self.state.authenticate_token(&token).await.map_err(unavailable)?;
+        let found = self.state.authenticate_reader(&token).await.map_err(unavailable)?;
         let Caller { account, expires_at, .. } = found.ok_or_else(|| End::session("the token is not valid or has ended"))?;
         if self.session.as_ref().is_some_and(|session| session.account != account.id) {
             return Err(End::session("this is another account's token; connect anew"));
@@ -245,7 +245,7 @@ impl Connection {
     /// Ends the connection if its session has ended. While the store is down, only the token's expiry applies.
     async fn check_session(&mut self) -> Result<(), End> {
         let Some(session) = &self.session else { return Ok(()) };
-        let account = match self.state.authenticate_token(&session.token).await {
+        let account = match self.state.authenticate_reader(&session.token).await {
             Ok(None) => return Err(End::session("the session was ended")),
             Ok(Some(Caller { account, .. })) => account,
             Err(_) => return Ok(()),

@@ -56,7 +56,7 @@ pub(crate) fn sample(
     with_link(state, election, voter, kind, Some(words), language, link)
 }
 
-fn page(state: &GatewayState, path: &str) -> String {
+pub(super) fn page(state: &GatewayState, path: &str) -> String {
     format!("{}{path}", state.post.public_url.as_deref().unwrap_or_default())
 }
 

@@ -6,6 +6,7 @@
 //!  accounts ───────────────┘
 //! ```
 
+mod alerts;
 pub(crate) mod backup;
 mod bounce;
 mod compose;
@@ -32,6 +33,7 @@ use crate::codes::Code;
 use crate::problem::Problem;
 use template::Language;
 
+pub(crate) use alerts::SecurityEvent;
 pub(crate) use compose::{Templates, sample};
 pub(crate) use notices::MailSettings;
 pub use outbox::Outbox;

@@ -15,11 +15,13 @@ use voting_core::seams::{Condition, KeyClass, Op, StoreError, StoreKey};
 use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
 
+use super::alerts::{Alert, SecurityEvent};
 use super::person::{self, PersonMail};
 use super::queue::{GLOBAL_TAG, sortable_time, tag, truncate_reason};
 use super::sender::{CLAIM_TIMEOUT, MAX_ATTEMPTS, Sender};
 use super::template::{Kind, Language};
 use super::{Letter, PostError, compose};
+use crate::auth::device::Device;
 use crate::problem::Problem;
 use crate::roll;
 use crate::secrets::{random_bytes, sha256_hex};
@@ -58,6 +60,7 @@ struct CertifiedVoter {
 #[serde(rename_all = "kebab-case")]
 enum Notice {
     Person { email: String, mail: PersonMail },
+    Alert(Alert),
     Recorded { election: ElectionId, label: String, language: Language },
 }
 
@@ -88,11 +91,21 @@ impl GatewayState {
     /// # Errors
     /// The store fails.
     pub async fn send_to_person(&self, email: &str, mail: PersonMail) -> Result<(), Problem> {
+        self.queue_notice(Notice::Person { email: email.to_owned(), mail }).await
+    }
+
+    /// Tells an account's owner what `device` has just done.
+    pub(crate) async fn send_alert(&self, email: &str, event: SecurityEvent, device: &Device) -> Result<(), Problem> {
+        let device = format!("{} ({})", device.name, device.address);
+        self.queue_notice(Notice::Alert(Alert { email: email.to_owned(), event, device, at: self.backend.clock.now() })).await
+    }
+
+    async fn queue_notice(&self, notice: Notice) -> Result<(), Problem> {
         if !self.post.can_send() {
             return Ok(());
         }
         let id = random_bytes::<12>().map_err(Problem::internal)?;
-        let waiting = QueuedNotice { notice: Notice::Person { email: email.to_owned(), mail }, tries: 0, claim: None };
+        let waiting = QueuedNotice { notice, tries: 0, claim: None };
         let op = single(GLOBAL_TAG, self.backend.clock.now(), &data_encoding::HEXLOWER.encode(&id), &waiting)?;
         Ok(self.backend.store.batch(vec![op]).await?)
     }
@@ -242,6 +255,7 @@ impl Sender {
     async fn compose(&self, notice: &Notice) -> Result<Option<Letter>, StoreError> {
         match notice {
             Notice::Person { email, mail } => person::compose(&self.state, email, *mail).await,
+            Notice::Alert(alert) => alert.compose(&self.state).await,
             Notice::Recorded { election, label, language } => {
                 let Some(voter) = roll::find(self.state.backend.store.as_ref(), *election, label).await? else { return Ok(None) };
                 let state = self.state.backend.replica.state();

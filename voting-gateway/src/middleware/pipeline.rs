@@ -16,6 +16,9 @@ use super::prefix::Prefix;
 use super::schemas::Schemas;
 use super::{body, headers};
 use crate::audit;
+use crate::auth::authenticate::bearer_token;
+use crate::auth::scopes::{REQUIRED_SCOPE, TokenScope};
+use crate::auth::tokens;
 use crate::codes::Code;
 use crate::limits::Limits;
 use crate::meter::Meter;
@@ -93,7 +96,9 @@ async fn dispatch(endpoint: Arc<impl Endpoint>, request: Request, limits: Limits
             Ok(request) => request,
             Err(problem) => return problem.into_response(),
         };
-        match endpoint.call(request).await {
+        let program_token = bearer_token(request.headers()).filter(|token| token.starts_with(tokens::PREFIX));
+        let scope = program_token.and_then(|_| schemas.operation_id(method.as_str(), &path)).and_then(TokenScope::of);
+        match REQUIRED_SCOPE.scope(scope, endpoint.call(request)).await {
             Ok(response) => response.into_response(),
             Err(error) => match schemas.fault(method.as_str(), &path, &body).filter(|_| problem::is_schema_mismatch(&error)) {
                 Some(fault) => Problem::new(Code::InvalidRequest, fault).into_response(),

@@ -5,9 +5,14 @@ use serde_json::{Map, Value};
 /// The API's operations and the schemas of their request bodies.
 pub(crate) struct Schemas {
     bodies: Vec<Body>,
-    /// Path and method of every operation.
-    operations: Vec<(String, String)>,
+    operations: Vec<Operation>,
     schemas: Map<String, Value>,
+}
+
+struct Operation {
+    id: String,
+    method: String,
+    path: String,
 }
 
 struct Body {
@@ -28,7 +33,8 @@ impl Schemas {
         let (mut bodies, mut operations) = (Vec::new(), Vec::new());
         for (path, methods) in spec["paths"].as_object().into_iter().flatten() {
             for (method, operation) in methods.as_object().into_iter().flatten() {
-                operations.push((path.clone(), method.to_uppercase()));
+                let id = operation["operationId"].as_str().unwrap_or_default().to_owned();
+                operations.push(Operation { id, method: method.to_uppercase(), path: path.clone() });
                 let kinds = operation["requestBody"]["content"].as_object().into_iter().flatten();
                 let json = kinds.filter(|(kind, _)| kind.starts_with("application/json")).map(|(_, body)| body["schema"].clone());
                 bodies.extend(json.map(|schema| Body { method: method.to_uppercase(), path: path.clone(), schema }));
@@ -39,11 +45,21 @@ impl Schemas {
 
     /// Returns the `Allow` header for a path.
     pub(crate) fn methods(&self, path: &str) -> String {
-        let fitting = self.operations.iter().filter(|(described, _)| matches_template(path, described));
+        let methods = self.operations_at(path).map(|Operation { method, .. }| if method == "GET" { "GET, HEAD" } else { method });
+        methods.collect::<Vec<_>>().join(", ")
+    }
+
+    /// Returns the id of the operation that a request calls.
+    pub(crate) fn operation_id(&self, method: &str, path: &str) -> Option<&str> {
+        let method = if method == "HEAD" { "GET" } else { method };
+        self.operations_at(path).find(|operation| operation.method == method).map(|operation| operation.id.as_str())
+    }
+
+    fn operations_at(&self, path: &str) -> impl Iterator<Item = &Operation> {
+        let fitting = self.operations.iter().filter(move |operation| matches_template(path, &operation.path));
         // As in the router, a literal segment takes precedence over a parameter.
-        let best = fitting.clone().map(|(described, _)| described).min_by_key(|described| described.matches('{').count());
-        let methods = fitting.filter(|(described, _)| Some(described) == best);
-        methods.map(|(_, method)| if method == "GET" { "GET, HEAD" } else { method }).collect::<Vec<_>>().join(", ")
+        let best = fitting.clone().map(|operation| &operation.path).min_by_key(|described| described.matches('{').count());
+        fitting.filter(move |operation| Some(&operation.path) == best)
     }
 
     /// Describes the first field of `body` that does not match the schema, if any.

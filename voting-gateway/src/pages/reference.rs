@@ -7,8 +7,9 @@ use serde_json::{Map, Value};
 use crate::codes::CODES;
 
 /// The sections in reading order, by the first segment of the path.
-const SECTIONS: [(&str, &[&str]); 6] = [
+const SECTIONS: [(&str, &[&str]); 7] = [
     ("Sessions", &["auth"]),
+    ("Your account", &["account"]),
     ("Elections", &["elections"]),
     ("Ballots and receipts", &["votes", "ballots", "user"]),
     ("People", &["people"]),

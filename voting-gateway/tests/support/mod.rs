@@ -4,6 +4,8 @@ pub(crate) mod held;
 pub(crate) mod intercepted;
 pub(crate) mod lagging;
 pub(crate) mod live;
+pub(crate) mod passkey;
+pub(crate) mod site;
 
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -108,9 +110,19 @@ impl Gateway {
         change: impl FnOnce(&mut Backend),
         post: impl FnOnce(&Backend) -> Post,
     ) -> Self {
+        Self::with_state(|mut backend| {
+            change(&mut backend);
+            let post = post(&backend);
+            GatewayState::with_post(backend, config, post)
+        })
+        .await
+    }
+
+    /// Starts the gateway that `state` builds on a new network.
+    pub(crate) async fn with_state(state: impl FnOnce(Backend) -> GatewayState) -> Self {
         let network = Embedded::start(EmbeddedConfig::default()).await.unwrap();
         let identity = network.identity();
-        let mut backend = Backend {
+        let backend = Backend {
             genesis: Arc::new(identity.genesis.clone()),
             partition: PartitionId(0),
             replica: Arc::clone(network.replica()),
@@ -125,9 +137,7 @@ impl Gateway {
             audit: Trail::in_memory(identity.genesis.digest(), "gateway", identity.officer.clone()),
             checks: vec![("authorities", network.health())],
         };
-        change(&mut backend);
-        let post = post(&backend);
-        let state = GatewayState::with_post(backend, config, post);
+        let state = state(backend);
         for (email, password, role) in PEOPLE {
             assert!(state.create_account(email, "Someone", password, &[role], PasswordRule::Demo).await.unwrap());
         }

@@ -162,5 +162,29 @@ jemand, vermutlich Sie selbst, hat ein neues Passwort für {address} verlangt. W
 {link}
 
 Der Link gilt einmal. Wenn Sie es nicht waren, brauchen Sie nichts zu tun: Ihr Passwort bleibt, wie es ist."),
+        (Kind::AccountAlert, Language::En) => ("{event}", "
+Hello {name},
+
+this concerns your account {address}:
+
+{event}.
+Device: {device}
+Time: {time}
+
+If you expected this, there is nothing to do. If not, end the sessions that you do not know, change your password, and tell an administrator:
+
+{link}"),
+        (Kind::AccountAlert, Language::De) => ("{event}", "
+Guten Tag {name},
+
+dies betrifft Ihr Konto {address}:
+
+{event}.
+Gerät: {device}
+Zeit: {time}
+
+Wenn Sie das erwartet haben, brauchen Sie nichts zu tun. Sonst beenden Sie unbekannte Sitzungen, ändern Sie Ihr Passwort und verständigen Sie die Verwaltung:
+
+{link}"),
     }
 }

@@ -41,6 +41,8 @@ pub(crate) enum Kind {
     AccountInvitation,
     /// You have forgotten your password.
     AccountReset,
+    /// Something has happened to your account.
+    AccountAlert,
 }
 
 /// A language that mails are written in.
@@ -107,6 +109,7 @@ impl Kind {
             Self::Recorded => &["name", "title", "link", "code", "organiser"],
             Self::Result => &["name", "title", "link", "organiser"],
             Self::AccountInvitation | Self::AccountReset => &["name", "link", "address"],
+            Self::AccountAlert => &["name", "link", "address", "event", "device", "time"],
         }
     }
 
@@ -151,7 +154,7 @@ impl Template {
 mod tests {
     use super::*;
 
-    const KINDS: [Kind; 7] = [
+    const KINDS: [Kind; 8] = [
         Kind::Invitation,
         Kind::Reminder,
         Kind::Correction,
@@ -159,6 +162,7 @@ mod tests {
         Kind::Result,
         Kind::AccountInvitation,
         Kind::AccountReset,
+        Kind::AccountAlert,
     ];
 
     #[test]

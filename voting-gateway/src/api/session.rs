@@ -1,0 +1,122 @@
+//! The parts that all routes for signing in share: proofs in requests, and sessions and cookies in responses.
+
+use std::time::Duration;
+
+use poem::web::cookie::{Cookie, CookieJar, SameSite};
+use poem_openapi::ApiResponse;
+
+use super::models::{FactorRequest, IdentityProof, ProofMethod, Session, SignInStep, User};
+use crate::accounts::Account;
+use crate::audit;
+use crate::auth::device::Device;
+use crate::auth::sessions::{REFRESH_TTL, Tokens};
+use crate::auth::sign_in::Admission;
+use crate::codes::Code;
+use crate::problem::Problem;
+use crate::state::GatewayState;
+
+/// An empty response.
+#[derive(ApiResponse)]
+pub(super) enum EmptyResponse {
+    /// Done.
+    #[oai(status = 204)]
+    NoContent,
+}
+
+/// The place where a client receives its refresh token.
+#[derive(Clone, Copy)]
+pub(super) enum Delivery<'a> {
+    Body,
+    Cookie(&'a CookieJar),
+}
+
+impl<'a> Delivery<'a> {
+    /// Follows a request's field `client`.
+    pub(super) fn to(client: Option<&str>, cookies: &'a CookieJar) -> Self {
+        if client == Some("cli") { Self::Body } else { Self::Cookie(cookies) }
+    }
+}
+
+/// Describes an account to its owner.
+pub(crate) fn user(account: &Account) -> User {
+    User {
+        id: account.id.clone(),
+        email: account.email.clone(),
+        name: account.name.clone(),
+        roles: account.roles.iter().map(|role| role.as_str().to_owned()).collect(),
+        election_id: account.only_election().map(|election| election.to_string()),
+    }
+}
+
+/// Returns the proofs that [`GatewayState::verify_proof`] accepts for an account, strongest first.
+pub(super) fn proof_methods(account: &Account) -> Vec<ProofMethod> {
+    let factors = &account.factors;
+    let methods = [
+        (ProofMethod::Passkey, !factors.passkeys.is_empty()),
+        (ProofMethod::Authenticator, factors.authenticator.is_some()),
+        (ProofMethod::RecoveryCode, !factors.recovery_codes.is_empty()),
+        (ProofMethod::Password, factors.is_empty() && account.has_password()),
+    ];
+    methods.into_iter().filter_map(|(method, is_available)| is_available.then_some(method)).collect()
+}
+
+impl GatewayState {
+    /// Checks a second factor, or the password of an account that has none.
+    pub(super) async fn verify_proof(&self, account: &Account, proof: &IdentityProof, device: &Device) -> Result<(), Problem> {
+        audit::note_about(&account.id);
+        match (&proof.code, &proof.passkey, &proof.password) {
+            (Some(code), None, None) => self.verify_code(account, code, device).await,
+            (None, Some(passkey), None) => self.verify_passkey(Some(account), &passkey.ticket, &passkey.credential).await.map(drop),
+            (None, None, Some(_)) if !account.factors.is_empty() => Err(Code::SecondFactorRequired.into()),
+            (None, None, Some(password)) => {
+                self.verify_password(&account.email, password, device).await?.map(drop).ok_or_else(|| Code::WrongPassword.into())
+            }
+            _ => Err(Problem::new(Code::InvalidRequest, "send exactly one of code, passkey and password")),
+        }
+    }
+
+    pub(super) fn session_model(&self, account: &Account, tokens: Tokens, delivery: Delivery<'_>) -> Session {
+        let refresh_token = match delivery {
+            Delivery::Body => Some(tokens.refresh),
+            Delivery::Cookie(cookies) => {
+                cookies.add(self.refresh_cookie(tokens.refresh, REFRESH_TTL));
+                None
+            }
+        };
+        Session { access_token: tokens.access, expires_at: tokens.expires_at.to_string(), refresh_token, user: user(account) }
+    }
+
+    pub(super) fn step_model(&self, account: &Account, admission: Admission, delivery: Delivery<'_>) -> SignInStep {
+        match admission {
+            Admission::Session(tokens) => {
+                SignInStep { session: Some(self.session_model(account, tokens, delivery)), second_factor: None }
+            }
+            Admission::FactorNeeded(ticket) => {
+                SignInStep { session: None, second_factor: Some(FactorRequest { ticket, methods: proof_methods(account) }) }
+            }
+        }
+    }
+
+    /// Returns the cookie's name, which includes the path prefix so that gateways on one host do not share a cookie.
+    ///
+    /// The `Path` attribute cannot do this: `__Host-` requires `/`, and requests that bypass the proxy would lose the cookie.
+    pub(super) fn cookie_name(&self) -> String {
+        let name = if self.config.secure_cookies { "__Host-refresh" } else { "refresh" };
+        format!("{name}{}", self.post.path().replace('/', "+"))
+    }
+
+    /// Deletes the refresh cookie. Browsers do so only if all attributes but the lifetime are the same.
+    pub(super) fn clear_cookie(&self, cookies: &CookieJar) {
+        cookies.add(self.refresh_cookie(String::new(), Duration::ZERO));
+    }
+
+    fn refresh_cookie(&self, token: String, lifetime: Duration) -> Cookie {
+        let mut cookie = Cookie::new_with_str(self.cookie_name(), token);
+        cookie.set_http_only(true);
+        cookie.set_same_site(SameSite::Strict);
+        cookie.set_secure(self.config.secure_cookies);
+        cookie.set_path("/");
+        cookie.set_max_age(lifetime);
+        cookie
+    }
+}

@@ -1,0 +1,108 @@
+//! The steps that all ways of signing in share.
+//!
+//! ```text
+//!  password, provider ─▶ admit ─▶ ticket ─▶ second factor ─┐
+//!                          └───── no factor ───────────────┼─▶ open_session ─▶ mail, if the device is new
+//!  passkey, approval ──────────────────────────────────────┘
+//! ```
+
+use serde::{Deserialize, Serialize};
+
+use super::device::Device;
+use super::grant::{Grant, SignInMethod};
+use super::sessions::{self, Holder, Tokens};
+use super::tickets::Ticket;
+use crate::accounts::{Account, account_id, normalize_email};
+use crate::audit;
+use crate::codes::Code;
+use crate::limits::MAX_KNOWN_DEVICES;
+use crate::mail::SecurityEvent;
+use crate::problem::Problem;
+use crate::state::GatewayState;
+
+/// The outcome of the first step.
+pub(crate) enum Admission {
+    Session(Tokens),
+    /// The account has a second factor. This ticket continues the sign-in.
+    FactorNeeded(String),
+}
+
+/// A sign-in that waits for its second factor.
+#[derive(Serialize, Deserialize)]
+struct PendingSignIn {
+    holder: Holder,
+    grant: Grant,
+}
+
+impl Ticket for PendingSignIn {
+    const PURPOSE: &str = "second factor";
+}
+
+impl GatewayState {
+    /// Returns the account if the password is correct. Slows down after failures.
+    pub(crate) async fn verify_password(&self, email: &str, password: &str, device: &Device) -> Result<Option<Account>, Problem> {
+        let store = self.backend.store.as_ref();
+        let name = normalize_email(email).unwrap_or_else(|_| "unusable".to_owned());
+        let is_trusted = device.has_secret()
+            && self.accounts.find(store, &name).await?.is_some_and(|account| account.devices.contains(&device.fingerprint(&name)));
+        // Check the limits after waiting for the permit: other attempts may have failed in the meantime.
+        let hash_permit = self.accounts.hash_permit().await;
+        self.rate_limiters.check_login(&name, device, is_trusted)?;
+        let account = self.accounts.authenticate_in(hash_permit, store, email, password).await?;
+        if account.is_none() {
+            self.rate_limiters.record_failed_login(&name, device, is_trusted);
+            audit::note_about(&account_id(&name));
+        }
+        Ok(account)
+    }
+
+    /// Continues a sign-in whose first step has succeeded.
+    pub(crate) async fn admit(&self, account: &Account, grant: Grant, device: &Device) -> Result<Admission, Problem> {
+        if account.factors.is_empty() {
+            return self.open_session(account, grant, device).await.map(Admission::Session);
+        }
+        audit::note_about(&account.id);
+        self.issue_ticket(&PendingSignIn { holder: Holder::new(account), grant }).map(Admission::FactorNeeded)
+    }
+
+    /// Returns the account and the grant of a sign-in that waits for its second factor.
+    pub(crate) async fn pending_sign_in(&self, ticket: &str) -> Result<(Account, Grant), Problem> {
+        let PendingSignIn { holder, grant } = self.read_ticket(ticket)?;
+        let account = self.account_of(&holder).await?.filter(|account| !account.factors.is_empty());
+        Ok((account.ok_or(Code::InvalidTicket)?, grant))
+    }
+
+    /// Starts the session of a person who has proved all that their account asks for.
+    pub(crate) async fn open_session(&self, account: &Account, grant: Grant, device: &Device) -> Result<Tokens, Problem> {
+        audit::note_caller(account.audit_id());
+        self.remember_device(account, device).await?;
+        let is_confirmed = grant.method != SignInMethod::Approval;
+        sessions::start(self.backend.store.as_ref(), account, grant, device, is_confirmed, self.backend.clock.now()).await
+    }
+
+    /// Remembers a device, and reports it by mail unless it is the account's first.
+    async fn remember_device(&self, account: &Account, device: &Device) -> Result<(), Problem> {
+        let fingerprint = device.fingerprint(&account.email);
+        if account.devices.contains(&fingerprint) {
+            return Ok(());
+        }
+        // Queue the mail first: after a failure, a second mail is better than none.
+        if !account.devices.is_empty() {
+            self.send_alert(&account.email, SecurityEvent::NewDevice, device).await?;
+        }
+        let remember = |account: &mut Account| {
+            let is_new = !account.devices.contains(&fingerprint);
+            account.devices.insert(0, fingerprint.clone());
+            account.devices.truncate(MAX_KNOWN_DEVICES);
+            is_new
+        };
+        self.accounts.change(self.backend.store.as_ref(), &account.email, remember).await?;
+        Ok(())
+    }
+
+    /// Ends all sessions and program tokens of an account.
+    pub(crate) async fn revoke_access(&self, email: &str) -> Result<(), Problem> {
+        sessions::end_all(self.backend.store.as_ref(), email).await?;
+        self.revoke_all_tokens(email).await
+    }
+}
