@@ -116,6 +116,8 @@ pub(crate) const MAX_CODE_DELAY: Duration = Duration::from_hours(24);
 pub(crate) const APPROVALS_PER_ADDRESS: u32 = 60;
 /// Wrong user codes per account and minute.
 pub(crate) const WRONG_USER_CODES: u32 = 10;
+/// Mails about one account's sign-ins and changes: the burst, and the period after which one more is allowed.
+pub(crate) const ALERTS_PER_ACCOUNT: (NonZeroU32, Duration) = (NonZeroU32::new(20).expect("not zero"), Duration::from_secs(600));
 /// Devices that an account recognises. A further one replaces the oldest.
 pub(crate) const MAX_KNOWN_DEVICES: usize = 30;
 /// Passkeys per account.

@@ -125,3 +125,21 @@ async fn a_stranger_is_slowed_down_and_locks_nobody_out() {
     assert_eq!([status(LAPTOP, HOME, "wrong").await, status(LAPTOP, HOME, "alicepass").await], [401, 429], "it has its own limit");
     gateway.stop().await;
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn one_account_fills_neither_the_store_nor_the_mail_queue() {
+    let site = Site::start().await;
+    let create = async |token: &str| site.call("POST /account/tokens", token, json!({"name": "x", "scopes": [], "days": 1})).await;
+    let alice = site.login("alice").await;
+    for _ in 0..50 {
+        create(&alice).await.unwrap();
+    }
+    assert_eq!(create(&alice).await.unwrap_err(), "account_full");
+    site.clock.advance(Duration::from_secs(1));
+    create(&site.login("bob").await).await.unwrap();
+    for _ in 0..20 {
+        assert_eq!(site.next_mail().await.address, "alice@example.com");
+    }
+    assert_eq!(site.next_mail().await.address, "bob@example.com");
+    site.stop().await;
+}

@@ -123,7 +123,8 @@ async fn a_mistake_is_told_apart_and_only_guesses_are_slowed_down() {
     for _ in 0..3 {
         assert_eq!(enter("0000-0000-0000-0000-0000", &id).await.1["code"], "unknown_access_code");
     }
-    assert_eq!(enter(&codes[0].1, &id).await.1["code"], "too_many_requests");
+    assert_eq!(enter("0000-0000-0000-0000-0000", &id).await.1["code"], "too_many_requests");
+    assert_eq!(enter(&codes[0].1, &id).await.0, 200, "a stranger in the hall locks nobody out");
     gateway.stop().await;
 }
 

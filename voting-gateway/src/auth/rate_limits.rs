@@ -8,7 +8,10 @@ use voting_core::crypto::PublicKey;
 
 use super::device::Device;
 use super::failures::FailureLimiter;
-use crate::limits::{APPROVALS_PER_ADDRESS, Limits, MAX_RATE_LIMIT_KEYS, RESETS_PER_ACCOUNT, RESETS_PER_ADDRESS, WRONG_USER_CODES};
+use crate::limits::{
+    ALERTS_PER_ACCOUNT, APPROVALS_PER_ADDRESS, Limits, MAX_RATE_LIMIT_KEYS, RESETS_PER_ACCOUNT, RESETS_PER_ADDRESS,
+    WRONG_USER_CODES,
+};
 use crate::problem::Problem;
 
 /// The rate limiters of one gateway.
@@ -25,6 +28,8 @@ pub(crate) struct RateLimiters {
     pub(crate) user_codes: FailureLimiter<String>,
     /// Requests for a browser's approval, by address.
     approvals: DefaultKeyedRateLimiter<String>,
+    /// Mails about sign-ins and changes, by account.
+    alerts: DefaultKeyedRateLimiter<String>,
     ballots: DefaultKeyedRateLimiter<PublicKey>,
     /// Password reset mails, by account.
     resets: DefaultKeyedRateLimiter<String>,
@@ -41,6 +46,7 @@ impl RateLimiters {
             login_device: FailureLimiter::new(limits.logins_per_account),
             user_codes: FailureLimiter::new(WRONG_USER_CODES),
             approvals: RateLimiter::keyed(per_minute(APPROVALS_PER_ADDRESS)),
+            alerts: RateLimiter::keyed(burst_quota(ALERTS_PER_ACCOUNT)),
             ballots: RateLimiter::keyed(per_minute(limits.ballots_per_voter)),
             resets: RateLimiter::keyed(burst_quota(RESETS_PER_ACCOUNT)),
             resets_address: RateLimiter::keyed(burst_quota(RESETS_PER_ADDRESS)),
@@ -91,6 +97,11 @@ impl RateLimiters {
             return Ok(());
         }
         Err(Problem::too_many("too many requests for approval from this address", Duration::from_secs(5)))
+    }
+
+    /// Whether an account may get another alert. One account must not fill the queue that everyone's mail waits in.
+    pub(crate) fn allows_alert(&self, email: &str) -> bool {
+        take_one(&self.alerts, &email.to_owned())
     }
 
     /// Checks the rate of ballots and challenges that name `voter`.

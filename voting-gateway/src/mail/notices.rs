@@ -96,6 +96,9 @@ impl GatewayState {
 
     /// Tells an account's owner what `device` has just done.
     pub(crate) async fn send_alert(&self, email: &str, event: SecurityEvent, device: &Device) -> Result<(), Problem> {
+        if !self.rate_limiters.allows_alert(email) {
+            return Ok(());
+        }
         let device = format!("{} ({})", device.name, device.address);
         self.queue_notice(Notice::Alert(Alert { email: email.to_owned(), event, device, at: self.backend.clock.now() })).await
     }
