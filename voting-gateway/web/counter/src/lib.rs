@@ -6,7 +6,7 @@
 //! ```
 //!
 //! Requests and responses are JSON. Unknown fields are ignored and missing ones take their defaults, so either side can be
-//! upgraded first.
+//! upgraded first. `Tsify` writes their TypeScript types into `counter.d.ts`, which the page imports.
 
 mod request;
 mod response;
@@ -21,8 +21,16 @@ use voting_core::formats::ballots::{self, BallotFile, Ballots, Format, ReadOptio
 use voting_core::report::{FileCount, Rules, Source};
 use wasm_bindgen::prelude::wasm_bindgen;
 
-use request::Request;
-use response::{Preview, Refusal, Report, Result};
+use request::CountOptions;
+use response::{Answer, FileSummary, Refusal, Report, Result};
+
+/// The types of `voting_core` that the messages contain. The API has the same values under other names.
+#[wasm_bindgen(typescript_custom_section)]
+const CORE_TYPES: &str = "
+import type { Majority, Method as CountMethodId, QuorumBase as QuorumOf, TieRule as Ties } from '../../../api/types';
+
+type Format = string;
+";
 
 /// A ballot file that the user has opened.
 #[wasm_bindgen]
@@ -45,15 +53,15 @@ impl Opened {
 
     /// Parses the file and returns a preview.
     pub fn read(&mut self, request: &str) -> String {
-        respond(Request::parse(request).and_then(|request| {
+        respond(CountOptions::parse(request).and_then(|request| {
             let (method, file) = self.read_for(&request)?;
-            Ok(Preview::of(method, file))
+            Ok(FileSummary::of(method, file))
         }))
     }
 
     /// Counts the file and returns the reports.
     pub fn count(&mut self, request: &str) -> String {
-        respond(Request::parse(request).and_then(|request| self.report(request)))
+        respond(CountOptions::parse(request).and_then(|request| self.report(request)))
     }
 }
 
@@ -63,7 +71,7 @@ impl Opened {
     }
 
     /// Parses the file for the requested method, or guesses one.
-    fn read_for(&mut self, request: &Request) -> Result<(CountMethodId, &BallotFile)> {
+    fn read_for(&mut self, request: &CountOptions) -> Result<(CountMethodId, &BallotFile)> {
         let options = request.read_options();
         let last = self.last.take().filter(|(last, _)| *last == options);
         let (method, file) = match (options.method, last) {
@@ -95,7 +103,7 @@ impl Opened {
         Ok((method, if is_sure { file } else { self.read_as(&by(method))? }))
     }
 
-    fn report(&mut self, request: Request) -> Result<Report> {
+    fn report(&mut self, request: CountOptions) -> Result<Report> {
         let (method, file) = self.read_for(&request)?;
         let file = file.clone();
         let rules = request.rules(method)?;
@@ -140,16 +148,7 @@ fn has_several(file: &BallotFile) -> bool {
 
 /// Serializes a response: `{"ok": …}` or `{"refused": …}`.
 fn respond<T: Serialize>(result: Result<T>) -> String {
-    #[derive(Serialize)]
-    #[serde(rename_all = "lowercase")]
-    enum Response<T> {
-        Ok(T),
-        Refused(Refusal),
-    }
-    let response = match result {
-        Ok(value) => Response::Ok(value),
-        Err(refusal) => Response::Refused(refusal),
-    };
+    let response = result.map_or_else(Answer::Refused, Answer::Ok);
     // Serializing strings and numbers cannot fail.
     serde_json::to_string(&response).unwrap_or_default()
 }

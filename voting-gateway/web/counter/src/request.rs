@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use serde::Deserialize;
+use tsify::Tsify;
 use voting_core::count::{Majority, QuorumOf, Setting, Settings, Statute, Thresholds, Ties};
 use voting_core::election::CountMethodId;
 use voting_core::formats::ballots::ReadOptions;
@@ -11,37 +12,51 @@ use voting_core::report::{Rules, Seed};
 use crate::response::{Refusal, Result};
 
 /// Options for reading and counting a file. Missing fields take their defaults.
-#[derive(Debug, Default, Deserialize)]
+#[derive(Debug, Default, Deserialize, Tsify)]
 #[serde(default)]
-pub(crate) struct Request {
+pub(crate) struct CountOptions {
+    #[tsify(optional)]
     method: Option<CountMethodId>,
     candidates: Vec<String>,
     candidate_columns: Vec<String>,
     rank_columns: Vec<String>,
+    #[tsify(optional)]
     weight_column: Option<String>,
+    #[tsify(optional)]
     sheet: Option<String>,
+    #[tsify(optional)]
     contest: Option<String>,
+    #[tsify(optional)]
     pub(crate) seats: Option<u16>,
     withdrawn: Vec<String>,
     majority: Majority,
     quorum_percent: u8,
     quorum_of: QuorumOf,
+    #[tsify(optional)]
     ties: Option<Ties>,
+    #[tsify(optional)]
     roll: Option<u64>,
     is_weighted: bool,
+    #[tsify(optional)]
     roll_weight: Option<u64>,
+    #[tsify(optional)]
     max_score: Option<u16>,
+    #[tsify(optional)]
     seed: Option<String>,
+    #[tsify(optional)]
     title: Option<String>,
     /// The name of a [`Statute`].
+    #[tsify(optional)]
     rules: Option<String>,
     /// Values by the name of their [`Setting`].
+    #[tsify(type = "Partial<Record<string, string>>")]
     settings: BTreeMap<String, String>,
     /// Comma-separated names.
+    #[tsify(optional)]
     tie_order: Option<String>,
 }
 
-impl Request {
+impl CountOptions {
     pub(crate) fn parse(json: &str) -> Result<Self> {
         serde_json::from_str(json).map_err(|error| Refusal::wrong(format!("the page asks for something unknown: {error}")))
     }

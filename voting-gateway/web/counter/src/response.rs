@@ -1,6 +1,7 @@
 //! The JSON responses that the page receives.
 
 use serde::Serialize;
+use tsify::Tsify;
 use voting_core::election::CountMethodId;
 use voting_core::formats::ballots::{BallotFile, BallotFileError, Ballots, Format, Reason, Setting};
 use voting_core::ranking::Tier;
@@ -11,9 +12,17 @@ pub(crate) type Result<T, E = Refusal> = std::result::Result<T, E>;
 /// Number of ballots in a preview, with which the user checks how the file was parsed.
 const PREVIEW_BALLOTS: usize = 5;
 
+/// The response to any request.
+#[derive(Debug, Serialize, Tsify)]
+#[serde(rename_all = "lowercase")]
+pub(crate) enum Answer<T> {
+    Ok(T),
+    Refused(Refusal),
+}
+
 /// A summary of a parsed file.
-#[derive(Debug, Serialize)]
-pub(crate) struct Preview {
+#[derive(Debug, Serialize, Tsify)]
+pub(crate) struct FileSummary {
     /// The requested or guessed count method.
     method: CountMethodId,
     taken_for: String,
@@ -27,18 +36,18 @@ pub(crate) struct Preview {
     /// Numbers are strings because they can exceed JavaScript's safe integers.
     ballots: String,
     lines: String,
-    first: Vec<Ballot>,
+    first: Vec<SampleBallot>,
     notes: Vec<String>,
 }
 
 /// A group of identical ballots.
-#[derive(Debug, Serialize)]
-struct Ballot {
+#[derive(Debug, Serialize, Tsify)]
+struct SampleBallot {
     count: String,
     says: Choices,
 }
 
-#[derive(Debug, Serialize)]
+#[derive(Debug, Serialize, Tsify)]
 #[serde(rename_all = "lowercase")]
 enum Choices {
     /// Names by rank: empty for a skipped rank, `null` for an overvote between unknown candidates.
@@ -47,7 +56,7 @@ enum Choices {
 }
 
 /// The reports of a count. The page reads the winners from `json`.
-#[derive(Debug, Serialize)]
+#[derive(Debug, Serialize, Tsify)]
 pub(crate) struct Report {
     pub(crate) notes: Vec<String>,
     pub(crate) text: String,
@@ -56,10 +65,13 @@ pub(crate) struct Report {
 }
 
 /// Why a file was not read or counted.
-#[derive(Debug, Serialize)]
+#[derive(Debug, Serialize, Tsify)]
 pub(crate) struct Refusal {
-    reason: &'static str,
+    reason: RefusalReason,
     /// The option that resolves an ambiguity.
+    #[tsify(
+        type = "'method' | 'candidates' | 'candidate-columns' | 'rank-columns' | 'weight-column' | 'sheet' | 'contest' | null"
+    )]
     setting: Option<&'static str>,
     /// Its possible values.
     choices: Vec<String>,
@@ -71,7 +83,22 @@ pub(crate) struct Refusal {
     next: String,
 }
 
-impl Preview {
+#[derive(Debug, Serialize, Tsify)]
+#[serde(rename_all = "lowercase")]
+enum RefusalReason {
+    /// The file or the request has an error.
+    Wrong,
+    /// The user must say how to read the file.
+    Ambiguous,
+    /// The format is unknown.
+    Unknown,
+    /// The file exceeds a limit.
+    Large,
+    /// The rules do not fit the ballots.
+    Rules,
+}
+
+impl FileSummary {
     pub(crate) fn of(method: CountMethodId, file: &BallotFile) -> Self {
         let name = |option: u16| file.candidates.get(usize::from(option)).cloned().unwrap_or_default();
         let tier = |tier: Tier<'_>| (!tier.is_overvoted()).then(|| tier.options().map(name).collect());
@@ -109,7 +136,7 @@ impl Preview {
             withdrawn: file.withdrawn.iter().map(|option| name(*option)).collect(),
             ballots: total.to_string(),
             lines: file.lines.to_string(),
-            first: first.into_iter().map(|(count, says)| Ballot { count: count.to_string(), says }).collect(),
+            first: first.into_iter().map(|(count, says)| SampleBallot { count: count.to_string(), says }).collect(),
             notes: file.notes.iter().map(ToString::to_string).collect(),
         }
     }
@@ -118,7 +145,7 @@ impl Preview {
 impl Refusal {
     pub(crate) fn wrong(what: String) -> Self {
         Self {
-            reason: "wrong",
+            reason: RefusalReason::Wrong,
             setting: None,
             choices: Vec::new(),
             usual: Vec::new(),
@@ -134,7 +161,7 @@ impl Refusal {
         let is_sure = |place: usize| file.doubts.iter().all(|doubt| usize::from(doubt.option) != place);
         let sure = file.candidates.iter().enumerate().filter(|(place, _)| is_sure(*place)).map(|(_, name)| name.clone());
         Self {
-            reason: "ambiguous",
+            reason: RefusalReason::Ambiguous,
             setting: Some(Setting::Candidates.name()),
             choices: file.candidates.clone(),
             usual: sure.collect(),
@@ -146,7 +173,7 @@ impl Refusal {
 
 impl From<CountError> for Refusal {
     fn from(CountError { what, next }: CountError) -> Self {
-        Self { reason: "rules", next, ..Self::wrong(what) }
+        Self { reason: RefusalReason::Rules, next, ..Self::wrong(what) }
     }
 }
 
@@ -154,10 +181,10 @@ impl From<BallotFileError> for Refusal {
     fn from(error: BallotFileError) -> Self {
         let BallotFileError { reason, format, line, what, next, choices } = error;
         let (reason, setting) = match reason {
-            Reason::Ambiguous(setting) => ("ambiguous", Some(setting.name())),
-            Reason::Unknown => ("unknown", None),
-            Reason::TooLarge => ("large", None),
-            _ => ("wrong", None),
+            Reason::Ambiguous(setting) => (RefusalReason::Ambiguous, Some(setting.name())),
+            Reason::Unknown => (RefusalReason::Unknown, None),
+            Reason::TooLarge => (RefusalReason::Large, None),
+            _ => (RefusalReason::Wrong, None),
         };
         Self { reason, setting, choices, format, line, next, ..Self::wrong(what) }
     }

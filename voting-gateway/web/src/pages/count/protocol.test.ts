@@ -1,11 +1,11 @@
-import { expect, it } from 'vitest';
+import { expect, expectTypeOf, it } from 'vitest';
 import { METHODS, STATUTES } from '../../api/counting';
 import adminDe from '../../i18n/admin.de';
 import adminEn from '../../i18n/admin.en';
 import countDe from '../../i18n/count.de';
 import countEn from '../../i18n/count.en';
 import { settingsOf } from '../admin/settings';
-import { columnName, optionsToSend, rewriteMessage, stemOf, defaultMethod, type FileSummary } from './protocol';
+import { columnName, optionsToSend, rewriteMessage, stemOf, defaultMethod, type CountOptions, type FileSummary } from './protocol';
 
 const told = (method: FileSummary['method']): FileSummary => ({ method }) as FileSummary;
 
@@ -16,7 +16,7 @@ it('rankings for several seats are counted in proportion, and other ballots as t
 });
 
 it('asks for no rule that a method does not have, and for none that is as usual', () => {
-  const asked = { majority: 'absolute', ties: 'usual', quorum_percent: 50, roll: 240, title: '', seats: 2 };
+  const asked: CountOptions = { majority: 'absolute', ties: 'usual', quorum_percent: 50, roll: 240, title: '', seats: 2 };
   expect(optionsToSend(asked, 'plurality')).toEqual({ method: 'plurality', majority: 'absolute', quorum_percent: 50, roll: 240, seats: 2 });
   expect(optionsToSend(asked, 'meek-stv')).toEqual({ method: 'meek-stv', seats: 2 });
   expect(optionsToSend({ ties: 'fail' }, 'dhondt')).toEqual({ method: 'dhondt' });
@@ -52,4 +52,10 @@ it('speaks of the fields of the page, not of options on a command line', () => {
 
 it('saves reports under the name of the file', () => {
   expect(['ward.1.csv', 'ballots', '.csv'].map(stemOf)).toEqual(['ward.1', 'ballots', 'ballots']);
+});
+
+// The compiler does not check `.d.ts` files, so a name that `counter.d.ts` fails to import would silently become `any`.
+it('has a type for every field that the counter declares', () => {
+  expectTypeOf<CountOptions[keyof CountOptions]>().not.toBeAny();
+  expectTypeOf<FileSummary[keyof FileSummary]>().not.toBeAny();
 });

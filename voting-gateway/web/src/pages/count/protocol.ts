@@ -1,78 +1,15 @@
-/** The JSON messages between the page and the WebAssembly counter, with helpers to build them. */
+/** Helpers for the messages between the page and the WebAssembly counter. The `counter/` crate declares their types. */
 import { MAJORITIES, TIE_RULES } from '../../api/enums';
 import type { Decision, Method } from '../../api/types';
 import { STATUTES } from '../../api/counting';
 import { formOf, hasThresholds, isPartyList } from '../../ballot/form';
-import { applicableSettings, type SettingValues } from '../admin/settings';
+import { applicableSettings } from '../admin/settings';
+import type { CountOptions as CounterOptions, FileSummary } from './program/counter';
 
-/** Options for parsing and counting a file; omitted ones have defaults. The `counter/` crate reads the same fields. */
-export interface CountOptions {
-  method?: Method;
-  candidates?: string[];
-  candidate_columns?: string[];
-  rank_columns?: string[];
-  weight_column?: string;
-  sheet?: string;
-  contest?: string;
-  seats?: number;
-  withdrawn?: string[];
-  quorum_percent?: number;
-  roll?: number;
-  seed?: string;
-  title?: string;
-  settings?: SettingValues;
-  /** Names, with commas between them. */
-  tie_order?: string;
-  /** The rules in `CHOICES`. */
-  [choice: string]: unknown;
-}
+export type { Answer, FileSummary, Refusal, Report, SampleBallot } from './program/counter';
 
-/** A group of identical ballots: names by rank, or scores. A null rank is an overvote among unknown candidates. */
-export interface SampleBallot {
-  count: string;
-  says: { ranks: (string[] | null)[] } | { scores: [string, number][] };
-}
-
-/** The summary of a parsed file. */
-export interface FileSummary {
-  /** The detected method. */
-  method: Method;
-  taken_for: string;
-  format: string;
-  is_workbook: boolean;
-  title: string;
-  seats: number | null;
-  candidates: string[];
-  withdrawn: string[];
-  ballots: string;
-  lines: string;
-  first: SampleBallot[];
-  notes: string[];
-}
-
-export interface Report {
-  notes: string[];
-  text: string;
-  page: string;
-  json: string;
-}
-
-/** An option that resolves an ambiguity in a file. */
-type Setting = 'method' | 'candidates' | 'candidate-columns' | 'rank-columns' | 'weight-column' | 'sheet' | 'contest';
-
-/** Why a file was not read or counted. */
-export interface Refusal {
-  reason: 'wrong' | 'ambiguous' | 'unknown' | 'large' | 'rules';
-  setting: Setting | null;
-  choices: string[];
-  usual: string[];
-  format: string | null;
-  line: number | null;
-  what: string;
-  next: string;
-}
-
-export type Answer<T> = { ok: T } | { refused: Refusal };
+/** The counter's options as the form holds them. `optionsToSend` removes `usual`. */
+export type CountOptions = Omit<CounterOptions, 'ties'> & { ties?: CounterOptions['ties'] | 'usual' };
 
 /** The fields of the JSON report that the page uses (docs/formats.md). */
 export interface JsonReport {
@@ -90,7 +27,7 @@ export interface JsonReport {
 /** A rule with a fixed set of values. */
 interface Choice {
   /** The option's name. Its texts are in `count.choices`. */
-  name: string;
+  name: keyof CountOptions;
   /** The default comes first and is not sent. A rule with only that value is hidden. */
   values: (method: Method) => readonly string[];
 }
@@ -120,7 +57,7 @@ export function optionsToSend(options: CountOptions, method: Method): CountOptio
     delete result.quorum_percent;
     delete result.roll;
   }
-  for (const name of Object.keys(result)) if (result[name] === '' || result[name] === undefined) delete result[name];
+  for (const name of Object.keys(result) as (keyof CountOptions)[]) if (result[name] === '' || result[name] === undefined) delete result[name];
   return result;
 }
 

@@ -1,6 +1,126 @@
 /* tslint:disable */
 /* eslint-disable */
 
+import type { Majority, Method as CountMethodId, QuorumBase as QuorumOf, TieRule as Ties } from '../../../api/types';
+
+type Format = string;
+
+
+/**
+ * A group of identical ballots.
+ */
+export interface SampleBallot {
+    count: string;
+    says: Choices;
+}
+
+/**
+ * A summary of a parsed file.
+ */
+export interface FileSummary {
+    /**
+     * The requested or guessed count method.
+     */
+    method: CountMethodId;
+    taken_for: string;
+    format: Format;
+    is_workbook: boolean;
+    title: string;
+    seats: number | null;
+    candidates: string[];
+    /**
+     * Names of the candidates that the file marks as withdrawn.
+     */
+    withdrawn: string[];
+    /**
+     * Numbers are strings because they can exceed JavaScript's safe integers.
+     */
+    ballots: string;
+    lines: string;
+    first: SampleBallot[];
+    notes: string[];
+}
+
+/**
+ * Options for reading and counting a file. Missing fields take their defaults.
+ */
+export interface CountOptions {
+    method?: CountMethodId;
+    candidates?: string[];
+    candidate_columns?: string[];
+    rank_columns?: string[];
+    weight_column?: string;
+    sheet?: string;
+    contest?: string;
+    seats?: number;
+    withdrawn?: string[];
+    majority?: Majority;
+    quorum_percent?: number;
+    quorum_of?: QuorumOf;
+    ties?: Ties;
+    roll?: number;
+    is_weighted?: boolean;
+    roll_weight?: number;
+    max_score?: number;
+    seed?: string;
+    title?: string;
+    /**
+     * The name of a [`Statute`].
+     */
+    rules?: string;
+    /**
+     * Values by the name of their [`Setting`].
+     */
+    settings?: Partial<Record<string, string>>;
+    /**
+     * Comma-separated names.
+     */
+    tie_order?: string;
+}
+
+/**
+ * The reports of a count. The page reads the winners from `json`.
+ */
+export interface Report {
+    notes: string[];
+    text: string;
+    page: string;
+    json: string;
+}
+
+/**
+ * The response to any request.
+ */
+export type Answer<T> = { ok: T } | { refused: Refusal };
+
+/**
+ * Why a file was not read or counted.
+ */
+export interface Refusal {
+    reason: RefusalReason;
+    /**
+     * The option that resolves an ambiguity.
+     */
+    setting: 'method' | 'candidates' | 'candidate-columns' | 'rank-columns' | 'weight-column' | 'sheet' | 'contest' | null;
+    /**
+     * Its possible values.
+     */
+    choices: string[];
+    /**
+     * The values to preselect.
+     */
+    usual: string[];
+    format: Format | null;
+    line: number | null;
+    what: string;
+    next: string;
+}
+
+export type Choices = { ranks: (string[] | null)[] } | { scores: [string, number][] };
+
+export type RefusalReason = "wrong" | "ambiguous" | "unknown" | "large" | "rules";
+
+
 /**
  * A ballot file that the user has opened.
  */
