@@ -2,7 +2,7 @@
 
 use voting_core::ElectionId;
 use voting_core::election::BallotForm;
-use voting_gateway::api::ParsedElection;
+use voting_gateway::api::{CannotVoteReason, ParsedElection};
 
 use crate::client::{Auth, Client};
 use crate::exit::Result;
@@ -14,15 +14,7 @@ pub(crate) async fn fetch(client: &Client, id: ElectionId) -> Result<ParsedElect
 
 /// Explains the server's code for why the caller cannot vote.
 pub(crate) fn explain_reason(reason: &str) -> &str {
-    match reason {
-        "not_signed_in" => "you are not signed in",
-        "not_on_roll" => "you are not on the roll",
-        "not_open_yet" => "it is not open yet",
-        "closed" => "it is closed",
-        "already_voted" => "you have voted already",
-        "cancelled" => "it was cancelled",
-        other => other,
-    }
+    CannotVoteReason::named(reason).map_or(reason, |known| known.explanation())
 }
 
 /// Returns the option of `voting vote` for a ballot form.
@@ -31,5 +23,16 @@ pub(crate) const fn vote_option(form: BallotForm) -> &'static str {
         BallotForm::Marks => "--choice NAME",
         BallotForm::Ranking => "--rank NAME --rank NAME, the best first",
         BallotForm::Scores => "--score NAME=SCORE",
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_reason_of_a_newer_gateway_is_shown_by_its_name() {
+        assert_eq!(explain_reason("not_on_roll"), "you are not on the roll");
+        assert_eq!(explain_reason("dues_unpaid"), "dues_unpaid");
     }
 }

@@ -79,6 +79,7 @@ mod generated {
     use voting_core::count::{STATUTES, Setting, Settings, Step};
     use voting_core::election::{BallotForm, CountMethodId, Phase};
     use voting_core::sealed::ceremony::CeremonyPhase;
+    use voting_gateway::api::CannotVoteReason;
     use voting_gateway::testing::voter_list_fields;
 
     use super::{NoDuplicates, fetch};
@@ -130,6 +131,7 @@ mod generated {
         let phases = variants::<Phase>(json!("?"));
         let mut ceremony = variants::<CeremonyPhase>(json!("?"));
         assert_eq!(ceremony.pop(), Some(CeremonyPhase::Done.to_string()));
+        let reasons = variants::<CannotVoteReason>(json!("?"));
         let rounds = variants::<Step>(json!({"kind": "?"}));
         check_typescript(
             "web/src/api/names.ts",
@@ -139,6 +141,7 @@ mod generated {
                     "An election's phases in chronological order, which is also their order in canonical bytes.",
                     list(&phases),
                 ),
+                ("CANNOT_VOTE_REASONS", "The reasons why someone cannot vote.", list(&reasons)),
                 ("CEREMONY_STEPS", "The steps of a key ceremony, in order.", list(&ceremony)),
                 ("ROUND_STEPS", "The actions that a round of a count can take.", list(&rounds)),
                 ("VOTER_LIST_FIELDS", "The fields that a column of a voter list can hold.", list(&voter_list_fields())),

@@ -18,8 +18,8 @@ use voting_core::state::{ElectionState, VoterRecord};
 use voting_core::time::Timestamp;
 
 use super::models::{
-    Cancel, Candidate, Close, ContestModel, DisclosureModel, Election, ElectionListItem, ElectionProofModel, NewContest,
-    NewElection, OptionModel, Prolong, RollExtensionModel, ThresholdsModel, TimingRule, WithdrawalModel, word,
+    Cancel, Candidate, CannotVoteReason, Close, ContestModel, DisclosureModel, Election, ElectionListItem, ElectionProofModel,
+    NewContest, NewElection, OptionModel, Prolong, RollExtensionModel, ThresholdsModel, TimingRule, WithdrawalModel, word,
 };
 use super::sealing::{Keys, default_secrecy, requested_secrecy, sealing_model, secrecy_word};
 use crate::accounts::Role;
@@ -417,7 +417,7 @@ impl ElectionsApi {
             my_weight: status.weight,
             my_key: status.record.as_ref().map(|record| record.key.to_string()),
             my_sequence: counted.map(|ballot| ballot.sequence),
-            reason: reason(caller, &status, election).map(str::to_owned),
+            reason: reason(caller, &status, election).map(word),
         }))
     }
 
@@ -464,16 +464,16 @@ impl ElectionsApi {
     }
 }
 
-/// Returns the code of the reason why the caller cannot vote now.
-fn reason(caller: Option<&Caller>, status: &VoterStatus, election: &ElectionState) -> Option<&'static str> {
+/// Returns the reason why the caller cannot vote now.
+fn reason(caller: Option<&Caller>, status: &VoterStatus, election: &ElectionState) -> Option<CannotVoteReason> {
     let voted = status.has_voted() && election.definition().revote == RevoteRule::FirstCounts;
     match election.phase() {
-        Phase::Cancelled => Some("cancelled"),
-        Phase::Closed | Phase::Tallied | Phase::Published => Some("closed"),
-        _ if caller.is_none() => Some("not_signed_in"),
-        _ if !status.is_eligible() => Some("not_on_roll"),
-        Phase::Draft | Phase::Ready | Phase::Scheduled => Some("not_open_yet"),
-        Phase::Open if voted => Some("already_voted"),
+        Phase::Cancelled => Some(CannotVoteReason::Cancelled),
+        Phase::Closed | Phase::Tallied | Phase::Published => Some(CannotVoteReason::Closed),
+        _ if caller.is_none() => Some(CannotVoteReason::NotSignedIn),
+        _ if !status.is_eligible() => Some(CannotVoteReason::NotOnRoll),
+        Phase::Draft | Phase::Ready | Phase::Scheduled => Some(CannotVoteReason::NotOpenYet),
+        Phase::Open if voted => Some(CannotVoteReason::AlreadyVoted),
         Phase::Open => None,
     }
 }

@@ -19,7 +19,7 @@ use voting_core::epoch::Genesis;
 use voting_core::receipt::VerifiedReceipt;
 use voting_core::sealed::PreparedBallot;
 use voting_core::{BallotHash, Digest, ElectionId, Height, PartitionId, Timestamp};
-use voting_gateway::api::{AccessCodeModel, CertifiedKey, NewKey, ParsedElection, Session, SignedEntry};
+use voting_gateway::api::{AccessCodeModel, CannotVoteReason, CertifiedKey, NewKey, ParsedElection, Session, SignedEntry};
 use voting_gateway::proofs::proof;
 
 use self::choices::{choices, no_choice, parse_contest_choice, read_back};
@@ -286,8 +286,11 @@ impl Voting<'_> {
 
     /// Signs and stores a new ballot, which is then safe to send.
     async fn sign(&self, args: &Args, selections: Vec<Selection>, sequence: u32) -> Result<SignedBallot> {
-        let about_account = ["already_voted", "not_signed_in", "not_on_roll"];
-        let passes = |reason: &str| reason == "already_voted" || (self.credential.is_some() && about_account.contains(&reason));
+        let passes = |reason: &str| match CannotVoteReason::named(reason) {
+            Some(CannotVoteReason::AlreadyVoted) => true,
+            Some(CannotVoteReason::NotSignedIn | CannotVoteReason::NotOnRoll) => self.credential.is_some(),
+            _ => false,
+        };
         if let Some(reason) = self.election.model.reason.as_deref().filter(|reason| !passes(reason)) {
             return Err(cannot_vote(&self.election, reason));
         }
@@ -469,14 +472,14 @@ impl Voting<'_> {
 fn cannot_vote(election: &ParsedElection, reason: &str) -> CliError {
     let ParsedElection { id, opens_at, model, .. } = election;
     let mut what = format!("you cannot vote in `{}`: {}", model.title, explain_reason(reason));
-    let next = match reason {
-        "not_open_yet" if *opens_at > now() => {
+    let next = match CannotVoteReason::named(reason) {
+        Some(CannotVoteReason::NotOpenYet) if *opens_at > now() => {
             what.push_str(&format!("; it is to open at {opens_at}"));
             "run the command again then".to_owned()
         }
-        "not_open_yet" => "wait until whoever runs the election opens it".to_owned(),
-        "closed" => format!("see the result: voting elections results {id}"),
-        "not_on_roll" => "ask whoever runs the election: they keep the roll".to_owned(),
+        Some(CannotVoteReason::NotOpenYet) => "wait until whoever runs the election opens it".to_owned(),
+        Some(CannotVoteReason::Closed) => format!("see the result: voting elections results {id}"),
+        Some(CannotVoteReason::NotOnRoll) => "ask whoever runs the election: they keep the roll".to_owned(),
         _ => format!("see what it says: voting elections show {id}"),
     };
     CliError::new(Exit::Refused, what, next).with_code(reason)

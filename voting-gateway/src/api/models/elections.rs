@@ -159,6 +159,46 @@ pub struct Election {
     pub reason: Option<String>,
 }
 
+/// The reason why the caller cannot vote now. [`Election::reason`] has its name.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum CannotVoteReason {
+    /// The caller has no session.
+    NotSignedIn,
+    /// The caller is not a voter of this election.
+    NotOnRoll,
+    /// Voting has not begun.
+    NotOpenYet,
+    /// Voting has ended.
+    Closed,
+    /// The caller has voted, and only the first ballot counts.
+    AlreadyVoted,
+    /// The election was cancelled.
+    Cancelled,
+}
+
+impl CannotVoteReason {
+    /// Returns the reason with this name. A newer gateway may send names that this version does not know.
+    #[must_use]
+    pub fn named(name: &str) -> Option<Self> {
+        parse("reason", &name).ok()
+    }
+
+    /// Explains the reason to the caller, in English.
+    #[must_use]
+    pub const fn explanation(self) -> &'static str {
+        match self {
+            Self::NotSignedIn => "you are not signed in",
+            Self::NotOnRoll => "you are not on the roll",
+            Self::NotOpenYet => "it is not open yet",
+            Self::Closed => "it is closed",
+            Self::AlreadyVoted => "you have voted already",
+            Self::Cancelled => "it was cancelled",
+        }
+    }
+}
+
 impl Election {
     /// Rebuilds the definition that the authorities and the ballots refer to.
     pub fn definition(&self) -> Result<ElectionDefinition, InvalidField> {

@@ -3,6 +3,9 @@
 /** An election's phases in chronological order, which is also their order in canonical bytes. */
 export const PHASES = ['draft', 'ready', 'scheduled', 'open', 'closed', 'tallied', 'published', 'cancelled'] as const;
 
+/** The reasons why someone cannot vote. */
+export const CANNOT_VOTE_REASONS = ['not_signed_in', 'not_on_roll', 'not_open_yet', 'closed', 'already_voted', 'cancelled'] as const;
+
 /** The steps of a key ceremony, in order. */
 export const CEREMONY_STEPS = ['commit', 'reveal', 'deal', 'check', 'open', 'sign'] as const;
 

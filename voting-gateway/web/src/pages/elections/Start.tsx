@@ -1,5 +1,6 @@
 import { useEffect, useRef } from 'react';
 import { useTranslations } from 'use-intl';
+import { CANNOT_VOTE_REASONS } from '../../api/names';
 import { isCancelled, isOver } from '../../api/phases';
 import type { Election } from '../../api/types';
 import { loginPath } from '../../app/Guard';
@@ -10,7 +11,7 @@ import { RelativeTime, TimeText } from '../../ui/TimeText';
 import { isHidden } from '../sealed/sealing';
 import { OwnWeight } from './OwnWeight';
 
-const REASONS = ['not_on_roll', 'not_open_yet', 'closed', 'already_voted', 'cancelled'] as const;
+type Reason = (typeof CANNOT_VOTE_REASONS)[number];
 
 interface StartProps {
   election: Election;
@@ -22,7 +23,7 @@ export function Start({ election, path }: StartProps) {
   const t = useTranslations('election');
   const { reason, hasVoted, phase } = election;
   useAnnounceOpening(reason);
-  const known = REASONS.find((one) => one === reason);
+  const known = CANNOT_VOTE_REASONS.find((one) => one === reason);
   const links = <ResultLinks election={election} path={path} />;
 
   if (reason === undefined && hasVoted) {
@@ -37,7 +38,7 @@ export function Start({ election, path }: StartProps) {
       </Notice>
     );
   }
-  if (reason === undefined || reason === 'not_signed_in') {
+  if (reason === undefined || known === 'not_signed_in') {
     return (
       <div className="stack">
         <VotingPeriod election={election} />
@@ -53,8 +54,8 @@ export function Start({ election, path }: StartProps) {
     );
   }
   return (
-    <Notice tone={reason === 'already_voted' ? 'success' : 'info'} title={known ? t(`reasons.${known}.title`) : t('cannot')}>
-      {reason === 'not_open_yet' && <VotingPeriod election={election} />}
+    <Notice tone={known === 'already_voted' ? 'success' : 'info'} title={known ? t(`reasons.${known}.title`) : t('cannot')}>
+      {known === 'not_open_yet' && <VotingPeriod election={election} />}
       <p>{known ? t(`reasons.${known}.body`) : reason}</p>
       {election.cancel_reason && <p>{t('cancelReason', { reason: election.cancel_reason })}</p>}
       {!isOver(phase) && <OwnWeight election={election} />}
@@ -68,7 +69,7 @@ function useAnnounceOpening(reason: string | undefined): void {
   const t = useTranslations('election');
   const before = useRef(reason);
   useEffect(() => {
-    if (before.current === 'not_open_yet' && reason === undefined) announce(t('startTitle'));
+    if (before.current === ('not_open_yet' satisfies Reason) && reason === undefined) announce(t('startTitle'));
     before.current = reason;
   }, [reason, t]);
 }
