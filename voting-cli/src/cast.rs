@@ -21,6 +21,7 @@ use tokio::time::{Instant, sleep};
 use voting_core::BallotHash;
 use voting_core::ballot::SignedBallot;
 use voting_core::receipt::{Receipt, VerifiedReceipt};
+use voting_gateway::ProblemBody;
 use voting_gateway::api::{BallotStage, BallotStatus, CastBallot, ReceiptModel};
 
 use crate::client::{Auth, Body, CallError, Client, Response, json_body};
@@ -120,7 +121,7 @@ impl Caster<'_> {
 
     /// A copy sent earlier may have been recorded although this one is refused.
     async fn confirm_refusal(&self, hash: BallotHash, problem: Box<Problem>, deadline: Instant) -> Result<Attempt, CliError> {
-        let same = problem.ballot_hash.is_some_and(|first| first == hash);
+        let same = problem.ballot_hash.as_ref().and_then(|first| first.parse().ok()) == Some(hash);
         match self.fetch_status(hash).await? {
             Ok((BallotStage::Final, _)) => self.fetch_receipt(hash).await,
             Ok((BallotStage::Pending, _)) => self.await_final(hash, deadline).await,
@@ -144,12 +145,12 @@ impl Caster<'_> {
                     });
                 }
                 Ok((BallotStage::Refused, BallotStatus { reason_code, reason, .. })) => {
-                    return Ok(Attempt::Refused(Box::new(Problem {
+                    return Ok(Attempt::Refused(Box::new(Problem::from(ProblemBody {
                         status: 422,
                         code: reason_code.unwrap_or_else(|| "refused".to_owned()),
                         detail: reason.unwrap_or_else(|| "the ledger's rules are against this ballot".to_owned()),
-                        ..Problem::default()
-                    })));
+                        ..ProblemBody::default()
+                    }))));
                 }
                 Err(reason) => return Ok(Attempt::Retry { reason, wait: None, sent: true }),
             }

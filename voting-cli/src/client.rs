@@ -16,6 +16,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 use tokio::sync::Mutex;
+use voting_gateway::ProblemBody;
 use voting_gateway::api::{InvalidField, Refresh};
 
 use crate::address;
@@ -459,16 +460,15 @@ async fn refusal(response: reqwest::Response) -> CallError {
         Ok(bytes) => bytes,
         Err(error) => return error,
     };
-    let mut problem: Problem = serde_json::from_slice(&bytes).unwrap_or_default();
+    let mut problem: ProblemBody = serde_json::from_slice(&bytes).unwrap_or_default();
     if problem.code.is_empty() && matches!(status, StatusCode::BAD_GATEWAY | StatusCode::GATEWAY_TIMEOUT) {
         return CallError::Lost(format!("its proxy says {status}"));
     }
     problem.status = status.as_u16();
-    problem.retry_after = seconds.map(Duration::from_secs);
     if problem.title.is_empty() {
         status.canonical_reason().unwrap_or("refused").clone_into(&mut problem.title);
     }
-    CallError::Refused(Box::new(problem))
+    CallError::Refused(Box::new(Problem { body: problem, retry_after: seconds.map(Duration::from_secs) }))
 }
 
 async fn read_body(mut response: reqwest::Response) -> Result<Vec<u8>, CallError> {

@@ -1,10 +1,9 @@
 //! Error responses of the gateway, and the advice for each.
 
+use std::ops::Deref;
 use std::time::Duration;
 
-use serde::Deserialize;
-use voting_core::BallotHash;
-use voting_gateway::LineError;
+use voting_gateway::ProblemBody;
 
 use crate::exit::{CliError, Exit};
 
@@ -39,22 +38,26 @@ const ADVICE: &[(&str, &str)] = &[
     ("wrong_phase", "see where it stands: voting elections show ELECTION"),
 ];
 
-/// An error response. Every field of [`voting_gateway::ProblemBody`] may be missing, because proxies send errors too.
-#[derive(Debug, Clone, Default, PartialEq, Deserialize)]
-#[serde(default)]
+/// An error response of the gateway or of a proxy.
+#[derive(Debug, Clone, PartialEq)]
 pub(crate) struct Problem {
-    pub(crate) status: u16,
-    pub(crate) code: String,
-    pub(crate) title: String,
-    pub(crate) detail: String,
-    pub(crate) request_id: String,
-    /// With `already_voted`: the ballot that counts.
-    pub(crate) ballot_hash: Option<BallotHash>,
-    /// With `invalid_voters`: the invalid lines.
-    pub(crate) errors: Vec<LineError>,
+    pub(crate) body: ProblemBody,
     /// From the header `Retry-After`.
-    #[serde(skip)]
     pub(crate) retry_after: Option<Duration>,
+}
+
+impl From<ProblemBody> for Problem {
+    fn from(body: ProblemBody) -> Self {
+        Self { body, retry_after: None }
+    }
+}
+
+impl Deref for Problem {
+    type Target = ProblemBody;
+
+    fn deref(&self) -> &ProblemBody {
+        &self.body
+    }
 }
 
 impl Problem {
@@ -65,7 +68,7 @@ impl Problem {
 
     /// Whether the server is rate-limiting or overloaded, so that a retry may succeed.
     pub(crate) const fn is_busy(&self) -> bool {
-        matches!(self.status, 429 | 503)
+        matches!(self.body.status, 429 | 503)
     }
 
     /// Whether the server stopped waiting for an operation that may still complete.
@@ -78,12 +81,14 @@ impl Problem {
 pub(crate) fn explain_refusal(problem: &Problem) -> CliError {
     let label = if problem.code.is_empty() { problem.status.to_string() } else { problem.code.clone() };
     let mut what = format!("the server refuses ({label}): {}", problem.message());
-    for line in &problem.errors {
+    for line in problem.errors.iter().flatten() {
         what.push_str(&format!("\n  line {}: {}", line.line, line.message));
     }
     let mut next = next_step(problem);
-    if problem.status >= 500 && !problem.request_id.is_empty() {
-        next.push_str(&format!(" (the operator finds it as request {})", problem.request_id));
+    if problem.status >= 500
+        && let Some(id) = problem.request_id.as_ref().filter(|id| !id.is_empty())
+    {
+        next.push_str(&format!(" (the operator finds it as request {id})"));
     }
     let code = Some(problem.code.clone()).filter(|code| !code.is_empty());
     CliError { exit: Exit::Refused, code, what, next }
@@ -122,18 +127,19 @@ mod tests {
 
     #[test]
     fn a_refusal_names_the_code_the_lines_and_the_next_step() {
-        let problem: Problem = serde_json::from_str(
+        let body: ProblemBody = serde_json::from_str(
             r#"{"type":"about:blank","status":422,"code":"invalid_voters","detail":"2 lines are wrong",
                 "errors":[{"line":3,"message":"`x` is not an e-mail address"}]}"#,
         )
         .unwrap();
-        let error = explain_refusal(&problem);
+        let error = explain_refusal(&body.into());
         assert_eq!((error.exit, error.code.as_deref()), (Exit::Refused, Some("invalid_voters")));
         assert_eq!(error.what, "the server refuses (invalid_voters): 2 lines are wrong\n  line 3: `x` is not an e-mail address");
         assert!(error.next.contains("nothing was imported"));
-        let early = Problem { status: 409, code: "too_early".to_owned(), ..Problem::default() };
+        let early = Problem::from(ProblemBody { status: 409, code: "too_early".to_owned(), ..ProblemBody::default() });
         assert!(explain_refusal(&early).next.contains("closes by itself"));
-        let busy = Problem { status: 429, retry_after: Some(Duration::from_secs(40)), ..Problem::default() };
+        let busy =
+            Problem { body: ProblemBody { status: 429, ..ProblemBody::default() }, retry_after: Some(Duration::from_secs(40)) };
         assert!(explain_refusal(&busy).next.contains("wait 40 seconds"));
     }
 }

@@ -17,11 +17,13 @@ use crate::audit;
 use crate::codes::Code;
 
 /// The body of an error response.
-#[derive(Debug, Clone, Object)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Object, Deserialize)]
 #[oai(skip_serializing_if_is_none)]
+#[serde(default)] // any field may be missing, because proxies send errors too
 pub struct ProblemBody {
     /// Always `about:blank`. Use `code` to tell errors apart.
     #[oai(rename = "type")]
+    #[serde(skip)]
     pub kind: String,
     /// A short description of the HTTP status.
     pub title: String,

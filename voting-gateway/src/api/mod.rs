@@ -12,7 +12,7 @@ mod helpers;
 mod late;
 mod links;
 mod mail;
-mod models;
+pub(crate) mod models;
 mod network;
 mod people;
 mod results;

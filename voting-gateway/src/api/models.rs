@@ -30,6 +30,7 @@ mod rules;
 mod sealing;
 mod service;
 mod sign_in;
+mod status;
 mod voters;
 mod withdrawals;
 
@@ -50,5 +51,6 @@ pub use rules::*;
 pub use sealing::*;
 pub use service::*;
 pub use sign_in::*;
+pub use status::*;
 pub use voters::*;
 pub use withdrawals::*;

@@ -9,10 +9,9 @@ use voting_core::codec::Canonical;
 use voting_core::election::{Trustee, Trustees};
 use voting_core::epoch::Authority;
 
-use super::models::{AuthorityModel, Change, DemoAccount, EpochModel, Epochs, Network, NewSealing, NewTrustee};
+use super::models::{AuthorityModel, Change, DemoAccount, EpochModel, Epochs, Network, NetworkStatus, NewSealing, NewTrustee};
 use crate::accounts::Role;
 use crate::demo::ACCOUNTS;
-use crate::network::status::NetworkStatus;
 use crate::problem::Problem;
 use crate::state::GatewayState;
 

@@ -1,62 +1,14 @@
 //! Reports the state of the clocks in the API, the readiness check and the metrics.
 
-use poem_openapi::{Enum, Object};
 use voting_cluster::NetworkView;
 use voting_cluster::clock::{ClockReport, ClockState, ClockSummary};
 use voting_cluster::membership::Health;
 use voting_core::epoch::Epoch;
 use voting_core::ids::AuthorityIndex;
 
+use crate::api::models::ClockModel;
+
 const STATES: [ClockState; 4] = [ClockState::Unsynced, ClockState::Synced, ClockState::Holdover, ClockState::Faulty];
-
-/// The synchronisation state of a clock.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
-#[oai(rename_all = "kebab-case")]
-pub(crate) enum ClockStateModel {
-    /// The authorities have not agreed on a time yet. The clock shows its machine's time.
-    Unsynced,
-    /// The clock follows the master, within the interval that a quorum agrees on.
-    Synced,
-    /// There is no master. The clock keeps running, in step with the authorities that it can reach.
-    Holdover,
-    /// The clock is outside the interval that a quorum agrees on, and is being corrected.
-    Faulty,
-}
-
-impl From<ClockState> for ClockStateModel {
-    fn from(state: ClockState) -> Self {
-        match state {
-            ClockState::Unsynced => Self::Unsynced,
-            ClockState::Synced => Self::Synced,
-            ClockState::Holdover => Self::Holdover,
-            ClockState::Faulty => Self::Faulty,
-        }
-    }
-}
-
-/// The status of a clock. Times are in microseconds; a positive offset means ahead.
-#[derive(Debug, Clone, Object)]
-#[oai(skip_serializing_if_is_none)]
-pub(crate) struct ClockModel {
-    /// The synchronisation state.
-    pub state: ClockStateModel,
-    /// The authority whose clock is followed, as long as the others agree with it.
-    pub master: Option<String>,
-    /// Offset of the followed time from the corrected time. Absent if the clock follows nothing.
-    pub offset_us: Option<i64>,
-    /// Maximum distance between the corrected time and the true time.
-    pub bound_us: i64,
-    /// Round-trip time to the master.
-    pub delay_us: Option<i64>,
-    /// The correction of the machine's rate, in parts per million.
-    pub ppm: f64,
-    /// Offset of the machine's own time from the corrected time.
-    pub machine_us: Option<i64>,
-    /// Authorities whose machine clocks are outside the interval that a quorum agrees on.
-    pub outliers: Vec<String>,
-    /// Warnings for the operator.
-    pub alarms: Vec<String>,
-}
 
 impl From<&ClockReport> for ClockModel {
     fn from(report: &ClockReport) -> Self {

@@ -11,8 +11,8 @@ use voting_core::ids::AuthorityIndex;
 use voting_core::state::{Equivocation, LedgerState};
 use voting_core::time::Timestamp;
 
-use super::clock::ClockModel;
-use super::status::{AccusedModel, AuthorityStatus, NetworkStatus, RedisModel, RedisServerModel, RedisShardModel, block_model};
+use super::status::block_model;
+use crate::api::models::{AccusedModel, AuthorityStatus, ClockModel, NetworkStatus, RedisModel, RedisServerModel, RedisShardModel};
 use crate::state::GatewayState;
 
 /// How long a status is cached. Many clients ask at once.

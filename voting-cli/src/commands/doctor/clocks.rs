@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use serde::Deserialize;
 use voting_cluster::clock::ClockState;
+use voting_gateway::api::ClockModel;
 
 use super::Finding;
 
@@ -11,11 +11,17 @@ use super::Finding;
 const TOLERANCE_US: u64 = 1_000_000;
 
 /// A machine's report about its clock.
-#[derive(Debug, Clone, Copy, Deserialize)]
+#[derive(Debug, Clone, Copy)]
 pub(super) struct Clock {
     pub(super) state: ClockState,
     /// How far the machine is ahead of the agreed time, once there is one.
     pub(super) machine_us: Option<i64>,
+}
+
+impl From<ClockModel> for Clock {
+    fn from(clock: ClockModel) -> Self {
+        Self { state: clock.state.into(), machine_us: clock.machine_us }
+    }
 }
 
 /// Checks the clocks, keyed by machine name. Returns `None` if no machine knows the time yet.

@@ -9,13 +9,12 @@ mod versions;
 use std::path::{Path, PathBuf};
 
 use reqwest::Method;
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 use time::OffsetDateTime;
 use time::format_description::FormatItem;
 use time::macros::format_description;
 use voting_core::Canonical as _;
-use voting_gateway::api::{Network, User};
-use voting_gateway::api::{Readiness, Version};
+use voting_gateway::api::{Network, NetworkStatus, Readiness, User, Version};
 
 use self::configured::Settings;
 use self::network::Processes;
@@ -297,21 +296,13 @@ async fn check_readiness(client: &Client) -> Finding {
     }
 }
 
-/// The part of `GET /network/status` that shows progress.
-#[derive(Debug, Deserialize)]
-struct Progress {
-    height: u64,
-    /// Omitted by healthy servers and by older versions.
-    undecided_since: Option<String>,
-}
-
 /// Checks that pending entries become final. Consensus can stall even if all servers are healthy and connected.
 async fn check_progress(client: &Client) -> Finding {
-    match client.get::<Progress>("/network/status", Auth::None).await {
-        Ok(Progress { height, undecided_since: None }) => {
+    match client.get::<NetworkStatus>("/network/status", Auth::None).await {
+        Ok(NetworkStatus { height, undecided_since: None, .. }) => {
             Finding::good("deciding", format!("nothing waits for long; block {height} is the last"))
         }
-        Ok(Progress { height, undecided_since: Some(since) }) => Finding::bad(
+        Ok(NetworkStatus { height, undecided_since: Some(since), .. }) => Finding::bad(
             "deciding",
             format!("ballots or other entries wait, and nothing has been decided since {since}; block {height} is the last"),
             "tell the operator to look whether a quorum of the authorities runs and reaches each other; ballots are not lost, they wait",

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use serde::Deserialize;
 use voting_cluster::membership::{Build, Heartbeat};
+use voting_gateway::api::{HealthModel, NetworkStatus};
 
 use super::Finding;
 use super::clocks::{self, Clock};
@@ -20,21 +20,6 @@ pub(super) struct Processes {
     pub(super) versions: Versions,
     pub(super) heartbeats: BTreeMap<String, Heartbeat>,
     clocks: BTreeMap<String, Clock>,
-}
-
-/// The part of `GET /network/status` that describes clocks.
-#[derive(Deserialize)]
-struct Status {
-    gateway: String,
-    clock: Clock,
-    authorities: Vec<Authority>,
-}
-
-#[derive(Deserialize)]
-struct Authority {
-    name: String,
-    health: String,
-    clock: Option<Clock>,
 }
 
 impl Processes {
@@ -68,7 +53,10 @@ impl Processes {
 
     /// Adds a gateway's view. Ignores errors, which other checks report.
     pub(super) async fn ask_gateway(&mut self, client: &Client, settings: Option<&Settings>) {
-        let Ok(status) = client.get::<Status>("/network/status", Auth::None).await else { return };
+        let Ok(status) = client.get::<NetworkStatus>("/network/status", Auth::None).await else { return };
+        if status.gateway.is_empty() {
+            return;
+        }
         if matches!(settings, Some(Settings::Serve(_))) {
             if let Ok(build) = client.get::<Build>("/version", Auth::None).await {
                 self.versions.note("the server", Some(build));
@@ -77,9 +65,9 @@ impl Processes {
             // The gateway and Redis both run, so Redis already has its version unless it is too old to announce one.
             self.versions.note(&status.gateway, None);
         }
-        self.clocks.insert(status.gateway, status.clock);
-        let alive = status.authorities.into_iter().filter(|authority| authority.health == "alive");
-        self.clocks.extend(alive.filter_map(|authority| Some((authority.name, authority.clock?))));
+        self.clocks.insert(status.gateway, status.clock.into());
+        let alive = status.authorities.into_iter().filter(|authority| authority.health == HealthModel::Alive);
+        self.clocks.extend(alive.filter_map(|authority| Some((authority.name, authority.clock?.into()))));
     }
 
     pub(super) fn findings(&self) -> impl Iterator<Item = Finding> {

@@ -55,6 +55,11 @@ pub(super) fn null_as_default<'de, T: Deserialize<'de> + Default, D: Deserialize
     Ok(Option::deserialize(deserializer)?.unwrap_or_default())
 }
 
+/// Deserializes a value, or returns the default if this version does not understand it.
+pub(super) fn invalid_as_default<'de, T: DeserializeOwned + Default, D: Deserializer<'de>>(deserializer: D) -> Result<T, D::Error> {
+    Ok(serde_json::from_value(Deserialize::deserialize(deserializer)?).unwrap_or_default())
+}
+
 /// Serializes objects with their keys in alphabetical order, as the gateway sends them.
 pub(super) fn sorted_keys<S: Serializer>(value: &impl Serialize, serializer: S) -> Result<S::Ok, S::Error> {
     serde_json::to_value(value).map_err(S::Error::custom)?.serialize(serializer)
