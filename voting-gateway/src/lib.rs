@@ -58,6 +58,7 @@ pub use auth::{office, proofs};
 pub use codes::CODES;
 pub use config::Config;
 pub use limits::Limits;
+pub use live::hello_frame;
 pub use problem::{LineError, Problem, ProblemBody};
 pub use router::build;
 pub use server::listener::serve;

@@ -16,7 +16,7 @@ use voting_core::time::Timestamp;
 
 use super::channel::{Aspect, Channel, ChannelError};
 use super::command::{ClientId, Command, DisconnectReason, Outbox, Subscription};
-use super::frame::{self, ClientFrame, LiveError};
+use super::frame::{self, AuthFrame, ClientFrame, HelloFrame, LiveError, SubscribeFrame, UnsubscribeFrame};
 use super::{payload, progress};
 use crate::accounts::{Account, Role};
 use crate::api::user;
@@ -195,7 +195,7 @@ impl Connection {
             match self.socket.next().await {
                 Some(Ok(Message::Text(text))) => {
                     return match ClientFrame::parse(&text) {
-                        Ok(ClientFrame::Hello { token, resume }) => Ok((token, resume)),
+                        Ok(ClientFrame::Hello(HelloFrame { token, resume })) => Ok((token, resume.unwrap_or_default())),
                         Ok(_) => Err(End::bad_frame("the first frame is hello")),
                         Err(reason) => Err(End::bad_frame(reason)),
                     };
@@ -220,7 +220,7 @@ impl Connection {
     }
 
     async fn welcome(&mut self) -> Result<(), End> {
-        let user = self.viewer.account().and_then(|account| user(account).to_json());
+        let user = self.viewer.account().map(user);
         let expires_at = self.session.as_ref().map(|session| session.expires_at.to_string());
         let height = self.state.backend.replica.state().height();
         let welcome = frame::welcome(&self.state.config.name, height.0, user, expires_at);
@@ -279,17 +279,17 @@ impl Connection {
             return Err(End::bad_frame(format!("more than {MAX_FRAMES_PER_SECOND} frames in a second")));
         }
         match ClientFrame::parse(&text).map_err(End::bad_frame)? {
-            ClientFrame::Hello { .. } => Err(End::bad_frame("hello comes once")),
-            ClientFrame::Subscribe { id, ch, after } => self.subscribe(Some(&id), &ch, after.as_deref()).await,
-            ClientFrame::Unsubscribe { ch } => {
+            ClientFrame::Hello(_) => Err(End::bad_frame("hello comes once")),
+            ClientFrame::Subscribe(SubscribeFrame { id, ch, after }) => self.subscribe(Some(&id), &ch, after.as_deref()).await,
+            ClientFrame::Unsubscribe(UnsubscribeFrame { ch }) => {
                 if let Ok(channel) = self.channel(&ch) {
                     self.ask_hub(Command::Unsubscribe { client: self.client, channel }).await?;
                 }
                 Ok(())
             }
-            ClientFrame::Auth { token } if self.session.is_some() => self.sign_in(token).await,
-            ClientFrame::Auth { .. } => Err(End::session("this connection began without a session; connect anew")),
-            ClientFrame::Ping {} => self.send(&frame::pong()).await,
+            ClientFrame::Auth(AuthFrame { token }) if self.session.is_some() => self.sign_in(token).await,
+            ClientFrame::Auth(_) => Err(End::session("this connection began without a session; connect anew")),
+            ClientFrame::Ping(_) => self.send(&frame::pong()).await,
         }
     }
 

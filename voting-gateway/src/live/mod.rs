@@ -20,6 +20,7 @@ mod progress;
 mod sockets;
 mod topic;
 
+pub use frame::hello_frame;
 pub(crate) use handle::Live;
 pub(crate) use models::schemas;
 pub(crate) use sockets::upgrade;
@@ -29,13 +30,13 @@ pub(crate) use sockets::upgrade;
 pub(crate) fn fuzz(text: &str) {
     use frame::ClientFrame::{Auth, Hello, Ping, Subscribe, Unsubscribe};
     let named: Vec<String> = match frame::ClientFrame::parse(text) {
-        Ok(Hello { resume, .. }) => resume.into_keys().collect(),
-        Ok(Subscribe { id, ch, .. }) => {
+        Ok(Hello(hello)) => hello.resume.unwrap_or_default().into_keys().collect(),
+        Ok(Subscribe(frame::SubscribeFrame { id, ch, .. })) => {
             assert!(id.len() <= crate::limits::MAX_FRAME_ID_BYTES);
             vec![ch]
         }
-        Ok(Unsubscribe { ch }) => vec![ch],
-        Ok(Auth { .. } | Ping {}) => Vec::new(),
+        Ok(Unsubscribe(frame::UnsubscribeFrame { ch })) => vec![ch],
+        Ok(Auth(_) | Ping(_)) => Vec::new(),
         Err(reason) => {
             let reply = frame::error(None, None, &frame::LiveError::new("invalid_frame", reason));
             assert!(crate::middleware::strict_json::check(reply.as_bytes()).is_ok(), "{reply}");

@@ -6,11 +6,12 @@ use poem_openapi::registry::Registry;
 use poem_openapi::types::Type as _;
 use poem_openapi::{Enum, Object};
 
+use super::frame;
 use crate::ledger::events::BallotEvent;
 
-/// Returns the schemas of all payloads. No HTTP operation refers to them, so the framework does not find them.
+/// Returns the schemas of all frames and payloads. No HTTP operation refers to them, so the framework does not find them.
 pub(crate) fn schemas() -> Registry {
-    let mut registry = Registry::new();
+    let mut registry = frame::schemas();
     LiveElections::register(&mut registry);
     LiveStatus::register(&mut registry);
     LivePhase::register(&mut registry);

@@ -17,6 +17,7 @@ use tokio_tungstenite::tungstenite::Message;
 use tokio_tungstenite::{WebSocketStream, client_async};
 use voting_core::ids::ElectionId;
 use voting_core::time::Timestamp;
+use voting_gateway::hello_frame;
 
 use super::deployed::{Network, failed};
 use super::load::{Endpoint, put_all};
@@ -168,11 +169,8 @@ fn cores(after: Duration, before: Duration, took: Duration) -> f64 {
 async fn open(address: &str, id: ElectionId) -> Result<WebSocketStream<TcpStream>, String> {
     let stream = TcpStream::connect(address).await.map_err(|error| format!("{address}: {error}"))?;
     let (mut socket, _) = client_async(format!("ws://{address}/ws"), stream).await.map_err(|error| error.to_string())?;
-    let hello = serde_json::json!({
-        "v": 1, "t": "hello",
-        "resume": {format!("election:{id}:turnout"): "0.0", format!("election:{id}:results"): "0.0"},
-    });
-    socket.send(Message::text(hello.to_string())).await.map_err(|error| error.to_string())?;
+    let resume = ["turnout", "results"].map(|aspect| (format!("election:{id}:{aspect}"), "0.0".to_owned()));
+    socket.send(Message::text(hello_frame(None, resume.into()))).await.map_err(|error| error.to_string())?;
     for expected in ["welcome", "snapshot", "snapshot"] {
         let frame = text(&mut socket).await?;
         if !frame.contains(&format!("\"t\":\"{expected}\"")) {

@@ -1947,6 +1947,19 @@ export interface components {
             size: number;
         };
         /**
+         * AuthFrame
+         * @description A fresh token of the same account.
+         */
+        AuthFrame: {
+            /** @description The token. */
+            token: string;
+            /**
+             * @description Version of the protocol.
+             * @enum {integer}
+             */
+            v: 1;
+        };
+        /**
          * AuthenticatorSetup
          * @description The secret for an authenticator app.
          */
@@ -2261,6 +2274,78 @@ export interface components {
         Change: {
             /** @description Base64 of the canonical bytes of the approved entry. */
             change: string;
+        };
+        /** @description A WebSocket frame from a client. */
+        ClientFrame: components["schemas"]["ClientFrame_HelloFrame"] | components["schemas"]["ClientFrame_SubscribeFrame"] | components["schemas"]["ClientFrame_UnsubscribeFrame"] | components["schemas"]["ClientFrame_AuthFrame"] | components["schemas"]["ClientFrame_PingFrame"];
+        /** @description A WebSocket frame from a client. */
+        ClientFrame_AuthFrame: {
+            /**
+             * @example auth
+             * @enum {string}
+             */
+            t: "auth";
+        } & components["schemas"]["AuthFrame"] & {
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            t: "auth";
+        };
+        /** @description A WebSocket frame from a client. */
+        ClientFrame_HelloFrame: {
+            /**
+             * @example hello
+             * @enum {string}
+             */
+            t: "hello";
+        } & components["schemas"]["HelloFrame"] & {
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            t: "hello";
+        };
+        /** @description A WebSocket frame from a client. */
+        ClientFrame_PingFrame: {
+            /**
+             * @example ping
+             * @enum {string}
+             */
+            t: "ping";
+        } & components["schemas"]["PingFrame"] & {
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            t: "ping";
+        };
+        /** @description A WebSocket frame from a client. */
+        ClientFrame_SubscribeFrame: {
+            /**
+             * @example subscribe
+             * @enum {string}
+             */
+            t: "subscribe";
+        } & components["schemas"]["SubscribeFrame"] & {
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            t: "subscribe";
+        };
+        /** @description A WebSocket frame from a client. */
+        ClientFrame_UnsubscribeFrame: {
+            /**
+             * @example unsubscribe
+             * @enum {string}
+             */
+            t: "unsubscribe";
+        } & components["schemas"]["UnsubscribeFrame"] & {
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            t: "unsubscribe";
         };
         /**
          * ClockModel
@@ -2769,8 +2854,50 @@ export interface components {
             /** @description All epochs, oldest first. The last one is current. */
             epochs: components["schemas"]["EpochModel"][];
         };
+        /**
+         * ErrorFrame
+         * @description Refuses one frame. The connection stays open.
+         */
+        ErrorFrame: {
+            /** @description The channel. */
+            ch?: string;
+            /** @description Stable code for programs. */
+            code: string;
+            /** @description An explanation for people. */
+            detail: string;
+            /** @description The id of the refused frame. */
+            id?: string;
+            /** @description Whether a retry may succeed. */
+            retry: boolean;
+            /**
+             * @description Version of the protocol.
+             * @enum {integer}
+             */
+            v: 1;
+        };
         /** @description An event in an election. */
         Event: components["schemas"]["Event_PhaseEvent"] | components["schemas"]["Event_CertifiedEvent"] | components["schemas"]["Event_BallotEvent"];
+        /**
+         * EventFrame
+         * @description A change in a channel.
+         */
+        EventFrame: {
+            /** @description The channel. */
+            ch: string;
+            /** @description The change. Its model depends on the kind. */
+            data: unknown;
+            /** @description The last position that the change includes. */
+            pos: string;
+            /** @description The position after which the change begins. */
+            prev: string;
+            /** @description The kind of event. */
+            type: string;
+            /**
+             * @description Version of the protocol.
+             * @enum {integer}
+             */
+            v: 1;
+        };
         /** @description An event in an election. */
         Event_BallotEvent: {
             /**
@@ -2871,6 +2998,23 @@ export interface components {
          * @enum {string}
          */
         HealthModel: "unknown" | "alive" | "suspect" | "down";
+        /**
+         * HelloFrame
+         * @description The first frame.
+         */
+        HelloFrame: {
+            /** @description The channels to resume, each with the last position received. */
+            resume?: {
+                [key: string]: string;
+            };
+            /** @description An access token. */
+            token?: string;
+            /**
+             * @description Version of the protocol.
+             * @enum {integer}
+             */
+            v: 1;
+        };
         /**
          * Helpers
          * @description A request to set the helpers of an election.
@@ -4086,6 +4230,28 @@ export interface components {
             position: string;
         };
         /**
+         * PingFrame
+         * @description Asks for a pong.
+         */
+        PingFrame: {
+            /**
+             * @description Version of the protocol.
+             * @enum {integer}
+             */
+            v: 1;
+        };
+        /**
+         * PongFrame
+         * @description The answer to `ping`.
+         */
+        PongFrame: {
+            /**
+             * @description Version of the protocol.
+             * @enum {integer}
+             */
+            v: 1;
+        };
+        /**
          * ProblemBody
          * @description The body of an error response.
          */
@@ -4223,6 +4389,19 @@ export interface components {
         Refresh: {
             /** @description The refresh token. Omit it if the cookie carries it. */
             refresh_token?: string;
+        };
+        /**
+         * ResetFrame
+         * @description A channel cannot resume. A snapshot follows.
+         */
+        ResetFrame: {
+            /** @description The channel. */
+            ch: string;
+            /**
+             * @description Version of the protocol.
+             * @enum {integer}
+             */
+            v: 1;
         };
         /**
          * @description The rule for voters who cast more than one ballot.
@@ -4366,6 +4545,106 @@ export interface components {
              */
             refused: boolean;
         };
+        /** @description A WebSocket frame from the gateway. */
+        ServerFrame: components["schemas"]["ServerFrame_WelcomeFrame"] | components["schemas"]["ServerFrame_SnapshotFrame"] | components["schemas"]["ServerFrame_EventFrame"] | components["schemas"]["ServerFrame_ResetFrame"] | components["schemas"]["ServerFrame_ErrorFrame"] | components["schemas"]["ServerFrame_TokenExpiringFrame"] | components["schemas"]["ServerFrame_PongFrame"];
+        /** @description A WebSocket frame from the gateway. */
+        ServerFrame_ErrorFrame: {
+            /**
+             * @example error
+             * @enum {string}
+             */
+            t: "error";
+        } & components["schemas"]["ErrorFrame"] & {
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            t: "error";
+        };
+        /** @description A WebSocket frame from the gateway. */
+        ServerFrame_EventFrame: {
+            /**
+             * @example event
+             * @enum {string}
+             */
+            t: "event";
+        } & components["schemas"]["EventFrame"] & {
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            t: "event";
+        };
+        /** @description A WebSocket frame from the gateway. */
+        ServerFrame_PongFrame: {
+            /**
+             * @example pong
+             * @enum {string}
+             */
+            t: "pong";
+        } & components["schemas"]["PongFrame"] & {
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            t: "pong";
+        };
+        /** @description A WebSocket frame from the gateway. */
+        ServerFrame_ResetFrame: {
+            /**
+             * @example reset
+             * @enum {string}
+             */
+            t: "reset";
+        } & components["schemas"]["ResetFrame"] & {
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            t: "reset";
+        };
+        /** @description A WebSocket frame from the gateway. */
+        ServerFrame_SnapshotFrame: {
+            /**
+             * @example snapshot
+             * @enum {string}
+             */
+            t: "snapshot";
+        } & components["schemas"]["SnapshotFrame"] & {
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            t: "snapshot";
+        };
+        /** @description A WebSocket frame from the gateway. */
+        ServerFrame_TokenExpiringFrame: {
+            /**
+             * @example token_expiring
+             * @enum {string}
+             */
+            t: "token_expiring";
+        } & components["schemas"]["TokenExpiringFrame"] & {
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            t: "token_expiring";
+        };
+        /** @description A WebSocket frame from the gateway. */
+        ServerFrame_WelcomeFrame: {
+            /**
+             * @example welcome
+             * @enum {string}
+             */
+            t: "welcome";
+        } & components["schemas"]["WelcomeFrame"] & {
+            /**
+             * @description discriminator enum property added by openapi-typescript
+             * @enum {string}
+             */
+            t: "welcome";
+        };
         /**
          * Session
          * @description A session.
@@ -4451,6 +4730,40 @@ export interface components {
             entry: string;
         };
         /**
+         * SnapshotFrame
+         * @description Replaces a channel's state.
+         */
+        SnapshotFrame: {
+            /** @description The channel. */
+            ch: string;
+            /** @description The state. Its model depends on the channel. */
+            data: unknown;
+            /** @description Position in the ledger: `height.index`. */
+            pos: string;
+            /**
+             * @description Version of the protocol.
+             * @enum {integer}
+             */
+            v: 1;
+        };
+        /**
+         * SubscribeFrame
+         * @description Subscribes to a channel.
+         */
+        SubscribeFrame: {
+            /** @description The last position received. */
+            after?: string;
+            /** @description The channel. */
+            ch: string;
+            /** @description An id that an error frame echoes. */
+            id: string;
+            /**
+             * @description Version of the protocol.
+             * @enum {integer}
+             */
+            v: 1;
+        };
+        /**
          * Team
          * @description The people who run an election, apart from administrators.
          */
@@ -4523,6 +4836,22 @@ export interface components {
          * @enum {string}
          */
         TimingRule: "fixed" | "officer";
+        /**
+         * TokenExpiringFrame
+         * @description Asks for an `auth` frame.
+         */
+        TokenExpiringFrame: {
+            /**
+             * Format: uint64
+             * @description Seconds until the access token expires.
+             */
+            expires_in: number;
+            /**
+             * @description Version of the protocol.
+             * @enum {integer}
+             */
+            v: 1;
+        };
         /**
          * TokenInfo
          * @description A program token.
@@ -4633,6 +4962,19 @@ export interface components {
             name: string;
             /** @description The reason why delivery fails. */
             reason?: string;
+        };
+        /**
+         * UnsubscribeFrame
+         * @description Ends a subscription.
+         */
+        UnsubscribeFrame: {
+            /** @description The channel. */
+            ch: string;
+            /**
+             * @description Version of the protocol.
+             * @enum {integer}
+             */
+            v: 1;
         };
         /**
          * User
@@ -4873,6 +5215,28 @@ export interface components {
             links: components["schemas"]["VotingLink"][];
             /** @description Cursor for the next page. Omitted on the last page. */
             next?: string;
+        };
+        /**
+         * WelcomeFrame
+         * @description The answer to `hello`.
+         */
+        WelcomeFrame: {
+            /** @description When the access token expires. */
+            expires_at?: string;
+            /** @description Name of this gateway. */
+            gateway: string;
+            /**
+             * Format: uint64
+             * @description Height of the last final block.
+             */
+            height: number;
+            /** @description The signed-in user. */
+            user?: components["schemas"]["User"] & unknown;
+            /**
+             * @description Version of the protocol.
+             * @enum {integer}
+             */
+            v: 1;
         };
         /**
          * WithdrawalModel

@@ -1,26 +1,23 @@
 /** Frames of the live protocol (docs/websocket.md). Unknown and incomplete frames are ignored. */
+import type { Schemas } from '../api/types';
 import { parsePosition, type Position } from './position';
 
-export type ClientFrame =
-  | { t: 'hello'; token?: string; resume?: Record<string, string> }
-  | { t: 'subscribe'; id: string; ch: string; after?: string }
-  | { t: 'unsubscribe'; ch: string }
-  | { t: 'auth'; token: string }
-  | { t: 'ping' };
+type WithoutVersion<Frame> = Frame extends unknown ? Omit<Frame, 'v'> : never;
 
-type ServerFrame =
-  | { t: 'welcome' }
-  | { t: 'snapshot'; ch: string; pos: Position; data: unknown }
-  | { t: 'event'; ch: string; prev: Position; pos: Position; type: string; data: unknown }
-  | { t: 'reset'; ch: string }
-  | { t: 'error'; id?: string; ch?: string; code: string; detail: string; retry: boolean }
-  | { t: 'token_expiring' }
-  | { t: 'pong' };
+/** A frame after `parseFrame`. Positions are parsed, and a frame that concerns no channel keeps only its kind. */
+type Parsed<Frame> = Frame extends { t: infer Kind }
+  ? 'ch' extends keyof Frame
+    ? { [Field in keyof Frame]: Field extends 'pos' | 'prev' ? Position : Frame[Field] }
+    : { t: Kind }
+  : never;
+
+export type ClientFrame = WithoutVersion<Schemas['ClientFrame']>;
+type ServerFrame = Parsed<WithoutVersion<Schemas['ServerFrame']>>;
 
 /** The frames that concern a channel. */
 export type ChannelFrame = Extract<ServerFrame, { ch?: string }>;
 
-const VERSION = 1;
+const VERSION: Schemas['ClientFrame']['v'] = 1;
 /** Far above any real frame. Longer messages are not parsed. */
 const MAX_CHARACTERS = 16 << 20;
 
