@@ -1,11 +1,13 @@
-/** The root component: providers, the sign-in dialog and the router. */
+/** The root component: providers, the dialogs for signing in and confirming, and the router. */
 import { QueryClientProvider } from '@tanstack/react-query';
 import { Suspense, useEffect, useRef } from 'react';
 import { Redirect, Route, Router, Switch, useLocation } from 'wouter';
+import { ConfirmDialog } from './app/ConfirmDialog';
 import { ErrorBoundary } from './app/ErrorBoundary';
 import { Guard } from './app/Guard';
 import { aroundNav } from './app/leavePrompt';
 import { LiveProvider } from './app/live';
+import { usePreloadedPrompts } from './app/Prompt';
 import { queries } from './app/queries';
 import { ReLogin } from './app/ReLogin';
 import { Shell } from './app/Shell';
@@ -40,6 +42,7 @@ function Pages() {
   const [location] = useLocation();
   const { status } = useSession();
   useQueriesFollowSession();
+  usePreloadedPrompts();
   if (status === 'starting') return <Skeleton />;
   return (
     <ErrorBoundary key={location}>
@@ -77,6 +80,7 @@ export function App() {
               <Pages />
             </Shell>
             <ReLogin />
+            <ConfirmDialog />
           </Router>
         </LiveProvider>
       </QueryClientProvider>

@@ -25,7 +25,10 @@ interface AppRoute {
 export const routes: readonly AppRoute[] = [
   { path: '/vote', access: 'public', page: lazy(preloadedOr('Enter', () => import('./pages/Enter'))) },
   { path: '/vote/:id', access: 'public', page: lazy(preloadedOr('Enter', () => import('./pages/Enter'))) },
-  { path: '/app/login', access: 'public', page: lazy(() => import('./pages/Login')) },
+  { path: '/app/login', access: 'public', page: lazy(() => withTexts('signIn', () => import('./pages/Login'))) },
+  { path: '/app/signed-in', access: 'public', page: lazy(() => withTexts('signIn', () => import('./pages/signIn/SignedIn'))) },
+  { path: '/app/account', access: 'member', page: lazy(() => withTexts('signIn', () => withTexts('security', () => withTexts('people', () => import('./pages/account/Account'))))) },
+  { path: '/app/device', access: 'member', page: lazy(() => withTexts('signIn', () => withTexts('security', () => import('./pages/account/Device')))) },
   { path: '/app/password', access: 'public', page: lazy(() => withTexts('people', () => import('./pages/people/SetPassword'))) },
   { path: '/app/forgotten', access: 'public', page: lazy(() => withTexts('people', () => import('./pages/people/Forgotten'))) },
   { path: '/app/elections', access: 'public', page: lazy(preloadedOr('Elections', () => import('./pages/Elections'))), nav: 'nav.elections' },

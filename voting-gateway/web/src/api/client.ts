@@ -1,6 +1,8 @@
-/** The authenticated API client. It sends the access token, and refreshes it once if it has expired. */
+/** The authenticated API client. It sends the access token, refreshes it once if it has expired, and asks for confirmations. */
+import type { QueryFunctionContext } from '@tanstack/react-query';
 import { HOME } from '../basePath';
 import { session } from '../session';
+import { Confirmation } from './confirmation';
 import { createApi, send } from './http';
 import { problemFrom, problemOf } from './problem';
 
@@ -12,11 +14,9 @@ const withToken = (request: Request, token: string | null): Request => {
   return copy;
 };
 
-async function isTokenExpired(response: Response): Promise<boolean> {
-  if (response.status !== 401) return false;
-  const body: unknown = await response.clone().json().catch(() => null);
-  return typeof body === 'object' && body !== null && 'code' in body && EXPIRED_CODES.has(String(body.code));
-}
+const problemIn = async (response: Response) => problemOf(response, await response.clone().json().catch(() => null));
+
+const isTokenExpired = async (response: Response): Promise<boolean> => response.status === 401 && EXPIRED_CODES.has((await problemIn(response)).code);
 
 async function sendAuthenticated(request: Request): Promise<Response> {
   const token = await session.token();
@@ -26,14 +26,42 @@ async function sendAuthenticated(request: Request): Promise<Response> {
   return fresh === null ? response : send(withToken(request, fresh));
 }
 
-export const api = createApi(sendAuthenticated);
+export const confirmation = new Confirmation();
+
+// A request that waits must never be repeated in another person's name.
+let signedInAs: string | null = null;
+session.subscribe(() => {
+  const state = session.current();
+  const id = state.status === 'signedIn' ? state.account.id : null;
+  if (id !== signedInAs) confirmation.answer(false);
+  signedInAs = id;
+});
+
+const sendConfirmed = (request: Request): Promise<Response> =>
+  confirmation.around(async () => {
+    const response = await sendAuthenticated(request);
+    const problem = response.status === 403 ? await problemIn(response) : null;
+    if (problem?.code === 'confirmation_required') throw problem;
+    return response;
+  });
+
+/** Asks for a confirmation only before a change, because a read may happen in the background. */
+export const api = createApi((request) => (request.method === 'GET' ? sendAuthenticated : sendConfirmed)(request));
+
+/** Lets a query ask for a confirmation when the user opens it, but never when it is refetched. */
+export const confirmedAtFirst =
+  <T>(read: () => Promise<T>) =>
+  ({ client, queryKey }: QueryFunctionContext): Promise<T> => {
+    const state = client.getQueryState(queryKey);
+    return state?.dataUpdateCount || state?.errorUpdateCount ? read() : confirmation.around(read);
+  };
 
 /** Fetches raw bytes. Returns null on 403, and throws `Problem` on other errors. */
 export async function fetchBytes(path: string): Promise<Uint8Array<ArrayBuffer> | null> {
   try {
     const response = await sendAuthenticated(new Request(HOME + path));
     if (response.status === 403) return null;
-    if (!response.ok) throw problemOf(response, await response.json().catch(() => null));
+    if (!response.ok) throw await problemIn(response);
     return new Uint8Array(await response.arrayBuffer());
   } catch (error) {
     throw problemFrom(error);

@@ -1,5 +1,6 @@
 /** The unauthenticated API client, and helpers that turn a response into a value or a `Problem`. */
 import createClient, { type Client } from 'openapi-fetch';
+import { deviceSecret, namesDevice } from './device';
 import { problemFrom, problemOf } from './problem';
 import type { paths } from './schema';
 import { HOME } from '../basePath';
@@ -16,6 +17,7 @@ export function createApi(fetcher: Fetch): Api {
 
 /** Sends a request with a timeout. */
 export function send(request: Request): Promise<Response> {
+  if (namesDevice(request.url.slice(HOME.length))) request.headers.set('x-device', deviceSecret());
   return fetch(request, { signal: AbortSignal.any([request.signal, AbortSignal.timeout(TIMEOUT_MS)]) });
 }
 

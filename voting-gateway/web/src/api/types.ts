@@ -5,6 +5,7 @@ export type Schemas = components['schemas'];
 
 export type Account = Schemas['User'];
 export type Session = Schemas['Session'];
+export type FactorRequest = Schemas['FactorRequest'];
 export type Election = Schemas['Election'];
 export type ElectionListItem = Schemas['ElectionListItem'];
 export type NewElection = Schemas['NewElection'];

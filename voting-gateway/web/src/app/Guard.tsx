@@ -3,9 +3,10 @@ import { Redirect, useLocation } from 'wouter';
 import { Forbidden } from '../pages/Forbidden';
 import type { Access } from '../routes';
 import { useAccount } from '../session';
+import { detour } from './detour';
 
 /** Returns the path of the sign-in page, which redirects to `back` afterwards. */
-export const loginPath = (back: string): string => `/app/login?back=${encodeURIComponent(back)}`;
+export const loginPath = (back: string): string => detour('/app/login', back);
 
 export function mayOpen(access: Access, roles: readonly string[] | null): boolean {
   if (access === 'public') return true;
@@ -21,6 +22,6 @@ export function Guard({ access, children }: { access: Access; children: ReactNod
   const account = useAccount();
   const [location] = useLocation();
   if (mayOpen(access, account?.roles ?? null)) return <>{children}</>;
-  if (account === null) return <Redirect to={loginPath(location + window.location.search)} replace />;
+  if (account === null) return <Redirect to={loginPath(location + window.location.search + window.location.hash)} replace />;
   return <Forbidden />;
 }

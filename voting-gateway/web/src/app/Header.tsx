@@ -1,17 +1,16 @@
 import { useEffect, useRef } from 'react';
 import { useTranslations } from 'use-intl';
 import { Link, useLocation } from 'wouter';
-import { problemFrom } from '../api/problem';
 import { routes } from '../routes';
-import { session, useAccount } from '../session';
+import { useAccount } from '../session';
+import { isOwnAccount, realAddress } from '../session/person';
 import { Button, ButtonLink } from '../ui/Button';
 import { Icon } from '../ui/Icon';
-import { useProblemText } from '../ui/problems';
 import { Ring } from '../ui/Ring';
-import { toast } from '../ui/toasts';
 import { isInNavigation, loginPath } from './Guard';
 import { leave } from './leavePrompt';
 import { Preferences } from './Preferences';
+import { useSignOut } from './useSignOut';
 
 function Nav({ className, label }: { className: string; label: string }) {
   const t = useTranslations();
@@ -36,17 +35,7 @@ function Nav({ className, label }: { className: string; label: string }) {
 
 function SignOut() {
   const t = useTranslations('account');
-  const problemText = useProblemText();
-  const [, navigate] = useLocation();
-  const signOut = async (everywhere: boolean): Promise<void> => {
-    try {
-      await session.logout(everywhere);
-      navigate('/app/login');
-      toast(t(everywhere ? 'signedOutEverywhere' : 'signedOut'));
-    } catch (error) {
-      toast(problemText(problemFrom(error)));
-    }
-  };
+  const signOut = useSignOut();
   return (
     <div className="stack-tight">
       <Button onClick={() => leave(() => void signOut(false))}>{t('signOut')}</Button>
@@ -97,7 +86,7 @@ export function Header() {
         </Link>
         <Nav className="nav-inline" label={t('nav.label')} />
         <div className="header-end">
-          {account === null && location !== '/app/login' && (
+          {account === null && location !== '/app/login' && location !== '/app/signed-in' && (
             <ButtonLink to={loginPath(location)}>
               {t('account.signIn')}
             </ButtonLink>
@@ -113,9 +102,10 @@ export function Header() {
                 <p>
                   <strong>{account.name}</strong>
                   <br />
-                  <span className="muted small">{account.email}</span>
+                  <span className="muted small">{realAddress(account.email)}</span>
                 </p>
               )}
+              {isOwnAccount(account) && <ButtonLink to="/app/account">{t('account.own')}</ButtonLink>}
               <Preferences />
               {account && (
                 <>

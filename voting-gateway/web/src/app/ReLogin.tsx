@@ -2,7 +2,7 @@ import { useTranslations } from 'use-intl';
 import { session, useSession } from '../session';
 import { Button } from '../ui/Button';
 import { Dialog } from '../ui/Dialog';
-import { LoginForm } from './LoginForm';
+import { Prompt } from './Prompt';
 
 /** A sign-in dialog for an expired session. The page behind it keeps its state. */
 export function ReLogin() {
@@ -26,12 +26,10 @@ export function ReLogin() {
       {account && (
         <>
           <p>{t('againLead')}</p>
-          <LoginForm email={account.email} onDone={() => undefined} />
-          <div>
-            <Button variant="quiet" onClick={session.abandon}>
-              {t('leave')}
-            </Button>
-          </div>
+          <Prompt purpose="resume" account={account} />
+          <Button variant="quiet" onClick={session.abandon}>
+            {t('leave')}
+          </Button>
         </>
       )}
     </Dialog>

@@ -6,6 +6,7 @@ import { useOnline } from '../ui/hooks';
 import { Toasts } from '../ui/toasts';
 import { Footer } from './Footer';
 import { Header } from './Header';
+import { PasskeyAdvice } from './PasskeyAdvice';
 import { Shortcuts } from './Shortcuts';
 
 function Offline() {
@@ -30,6 +31,7 @@ export function Shell({ children }: { children: ReactNode }) {
       <Header />
       <Offline />
       <main id="main" tabIndex={-1} className="main bar">
+        <PasskeyAdvice />
         {children}
       </main>
       <Footer />

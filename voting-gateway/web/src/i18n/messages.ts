@@ -12,6 +12,8 @@ export const SECTIONS = {
   network: { en: () => import('./network.en'), de: () => import('./network.de') },
   people: { en: () => import('./people.en'), de: () => import('./people.de') },
   sealed: { en: () => import('./sealed.en'), de: () => import('./sealed.de') },
+  security: { en: () => import('./security.en'), de: () => import('./security.de') },
+  signIn: { en: () => import('./signIn.en'), de: () => import('./signIn.de') },
   trustee: { en: () => import('./trustee.en'), de: () => import('./trustee.de') },
   verify: { en: () => import('./verify.en'), de: () => import('./verify.de') },
 };

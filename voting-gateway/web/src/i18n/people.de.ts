@@ -37,6 +37,13 @@ export default {
   copyLink: 'Link kopieren',
   saved: 'Gespeichert',
   removed: '{name} hat kein Konto mehr.',
+  noAddress: 'Keine E-Mail-Adresse',
+  factors: {
+    remove: 'Zweite Faktoren entfernen',
+    removeOf: 'Zweite Faktoren von {name} entfernen',
+    removeBody: 'Vergewissern Sie sich zuerst, wer darum bittet: persönlich oder per Rückruf. {email} verliert alle Passkeys, die Authenticator-App, Wiederherstellungscodes, Sitzungen und Tokens und kann sich dann ohne zweiten Faktor anmelden.',
+    removed: '{name} hat keinen zweiten Faktor mehr.',
+  },
   password: {
     title: 'Passwort setzen',
     lead: 'Der Link ist verbraucht, sobald das Passwort gesetzt ist.',
@@ -47,6 +54,9 @@ export default {
     submit: 'Passwort setzen und anmelden',
     noToken: 'Öffnen Sie diese Seite mit dem Link, den Sie erhalten haben. Nach dem Neuladen der Seite öffnen Sie ihn noch einmal aus der E-Mail.',
     done: 'Ihr Passwort ist gesetzt, und Sie sind angemeldet.',
+    setTitle: 'Ihr Passwort ist gesetzt',
+    setBody: 'Melden Sie sich jetzt damit und mit Ihrem zweiten Faktor an.',
+    signIn: 'Anmelden',
     another: 'Einen neuen Link anfordern',
   },
   forgotten: {

@@ -35,6 +35,13 @@ export default {
   copyLink: 'Copy the link',
   saved: 'Saved',
   removed: '{name} has no account any more.',
+  noAddress: 'No e-mail address',
+  factors: {
+    remove: 'Remove second factors',
+    removeOf: 'Remove the second factors of {name}',
+    removeBody: 'First make sure who is asking, in person or by calling back. {email} loses all passkeys, the authenticator app, recovery codes, sessions and tokens, and can then sign in without a second factor.',
+    removed: '{name} has no second factor any more.',
+  },
   password: {
     title: 'Set your password',
     lead: 'The link is used up once the password is set.',
@@ -45,6 +52,9 @@ export default {
     submit: 'Set password and sign in',
     noToken: 'Open this page with the link that you were given. A link is good once: after you load the page anew, open it again from the mail.',
     done: 'Your password is set, and you are signed in.',
+    setTitle: 'Your password is set',
+    setBody: 'Now sign in with it and your second factor.',
+    signIn: 'Sign in',
     another: 'Ask for a new link',
   },
   forgotten: {

@@ -1,14 +1,17 @@
 import { useQuery } from '@tanstack/react-query';
+import { lazy } from 'react';
 import { useTranslations } from 'use-intl';
 import { Link } from 'wouter';
 import '../styles/elections.css';
-import { isCancelled } from '../api/phases';
-import type { ElectionListItem } from '../api/types';
+import { isCancelled, isOver } from '../api/phases';
+import type { Account, ElectionListItem } from '../api/types';
 import { useLive } from '../app/live';
 import { loginPath } from '../app/Guard';
+import { withTexts } from '../i18n/sections';
 import { electionsQuery, groupOf, type Group } from '../services/elections';
 import { reduceElections, withLive } from '../services/live';
 import { useAccount } from '../session';
+import { isOwnAccount } from '../session/person';
 import { ButtonLink } from '../ui/Button';
 import { formatNumber } from '../ui/format';
 import { useRegion } from '../ui/hooks';
@@ -18,6 +21,8 @@ import { Page } from '../ui/Page';
 import { Grouped } from './elections/Grouped';
 import { PhaseChip } from './elections/PhaseChip';
 import { RelativeTime, TimeText } from '../ui/TimeText';
+
+const NotOnRoll = lazy(() => withTexts('signIn', () => import('./signIn/NotOnRoll')));
 
 const ORDER: readonly Group[] = ['toVote', 'upcoming', 'voted', 'others', 'closed'];
 
@@ -39,8 +44,22 @@ export default function Elections() {
           </div>
         </Notice>
       )}
+      {isOwnAccount(account) && query.data && <OnNoRoll account={account} list={withLive(query.data, live.data)} />}
       <Loaded query={query}>{(list) => <Groups list={withLive(list, live.data)} />}</Loaded>
     </Page>
+  );
+}
+
+/** Explains to a voter why none of the current elections is theirs. People with other roles may not have come to vote. */
+function OnNoRoll({ account, list }: { account: Account; list: ElectionListItem[] }) {
+  const t = useTranslations('elections');
+  const current = list.filter(({ phase }) => !isOver(phase));
+  const [first] = current;
+  if (!first || current.some((election) => groupOf(election) !== 'others') || account.roles.some((role) => role !== 'voter')) return null;
+  return (
+    <Notice title={t('onNoRoll')}>
+      <NotOnRoll account={account} electionId={first.id} />
+    </Notice>
   );
 }
 

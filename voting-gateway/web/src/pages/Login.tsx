@@ -1,23 +1,22 @@
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
-import { Link, Redirect, useLocation, useSearch } from 'wouter';
+import { Link } from 'wouter';
 import '../styles/elections.css';
 import type { DemoAccount } from '../api/types';
-import { LoginForm } from '../app/LoginForm';
+import { wayBack } from '../app/detour';
 import { networkQuery } from '../services/network';
 import { useAccount } from '../session';
 import { Button } from '../ui/Button';
 import { Page } from '../ui/Page';
-
-/** Returns the path to open after signing in. Only paths below `/app/` are accepted, to prevent open redirects. */
-function backPath(search: string): string {
-  const back = new URLSearchParams(search).get('back') ?? '';
-  return /^\/app\/[\w/?=&.-]*$/.test(back) ? back : '/app/elections';
-}
+import { Skeleton } from '../ui/Skeleton';
+import { Contact } from './signIn/Contact';
+import { LoginForm } from './signIn/LoginForm';
+import { Onward } from './signIn/Onward';
+import { methodsQuery } from './signIn/service';
 
 function Demo({ accounts, onChoose }: { accounts: DemoAccount[]; onChoose: (account: DemoAccount) => void }) {
-  const t = useTranslations('login');
+  const t = useTranslations('signIn');
   return (
     <section className="card stack" aria-labelledby="demo">
       <div className="stack-tight">
@@ -41,23 +40,32 @@ function Demo({ accounts, onChoose }: { accounts: DemoAccount[]; onChoose: (acco
 }
 
 export default function Login() {
-  const t = useTranslations('login');
   const account = useAccount();
-  const search = useSearch();
-  const [, navigate] = useLocation();
+  const back = wayBack(location);
+  return account ? <Onward account={account} back={back} /> : <Ways back={back} />;
+}
+
+function Ways({ back }: { back: string }) {
+  const t = useTranslations();
   const { data: network } = useQuery(networkQuery);
+  const { data: methods, isFetched } = useQuery(methodsQuery);
   const [filled, setFilled] = useState<DemoAccount | null>(null);
-  if (account) return <Redirect to={backPath(search)} replace />;
   return (
-    <Page title={t('title')} lead={t('lead')}>
-      <div className="login">
-        <section className="card stack">
-          <LoginForm filled={filled} onDone={() => navigate(backPath(search), { replace: true })} />
-          <Link href="/app/forgotten">{t('forgotten')}</Link>
-          <Link href="/vote">{t('code')}</Link>
-        </section>
-        {network?.demo && network.demo.length > 0 && <Demo accounts={network.demo} onChoose={(one) => setFilled({ ...one })} />}
-      </div>
+    <Page title={t('signIn.title')} lead={t('login.lead')}>
+      {/* The providers come first, and would shift everything else. */}
+      {isFetched ? (
+        <div className="login">
+          <section className="card stack sign-in">
+            <LoginForm filled={filled} back={back} />
+            <Link href="/app/forgotten">{t('signIn.forgotten')}</Link>
+            <Link href="/vote">{t('login.code')}</Link>
+            {methods?.contact && <Contact name={methods.contact} />}
+          </section>
+          {network?.demo && network.demo.length > 0 && <Demo accounts={network.demo} onChoose={(one) => setFilled({ ...one })} />}
+        </div>
+      ) : (
+        <Skeleton />
+      )}
     </Page>
   );
 }

@@ -8,7 +8,7 @@ import type { Contest, Election, ElectionListItem, NewElection, Withdrawal } fro
 /** Returns the elections that the caller may see. `eligible` marks those that the caller may vote in. */
 const getElections = (): Promise<ElectionListItem[]> => responseBody(api.GET('/elections'));
 
-/** Returns the elections that the caller may vote in. No page calls it, but R8.2 of docs/requirements.md requires it. */
+/** Returns the elections that the caller may vote in. */
 export const getEligibleElections = async (): Promise<ElectionListItem[]> =>
   (await getElections()).filter((election) => election.eligible);
 

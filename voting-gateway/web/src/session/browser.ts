@@ -1,22 +1,23 @@
 /** The browser's implementation of the session's seams. */
-import { responseBody, expectSuccess, publicApi } from '../api/http';
+import { responseBody, publicApi } from '../api/http';
 import { scopedName } from '../basePath';
 import { browserStorage, tabStorage } from '../storage';
 import type { AuthApi, SessionSeams, TabMessage, VotingLink } from './session';
+import { sessionOf } from './step';
 
 const LOCK = scopedName('voting-session');
 const HINT = scopedName('voting.signed-in');
 const LINK = scopedName('voting.link');
 
 const api: AuthApi = {
-  login: (email, password) => responseBody(publicApi.POST('/auth/login', { body: { email, password } })),
+  login: (email, password) => responseBody(publicApi.POST('/auth/sign-in', { body: { email, password } })).then(sessionOf),
   // `keepalive` ensures that the new cookie is stored even if the user leaves the page.
   refresh: () => responseBody(publicApi.POST('/auth/refresh', { body: {}, keepalive: true })),
   enter: ({ code, electionId }) => responseBody(publicApi.POST('/auth/link', { body: { code, election_id: electionId } })),
-  logout: (token, everywhere) =>
-    expectSuccess(
-      publicApi.POST(everywhere ? '/auth/logout-everywhere' : '/auth/logout', { headers: { authorization: `Bearer ${token}` } }),
-    ),
+  logout: async (token, everywhere) => {
+    const headers = { authorization: `Bearer ${token}` };
+    return (await responseBody(publicApi.POST('/auth/sign-out', { headers, body: { everywhere } }))).provider_url;
+  },
 };
 
 /** Runs a task under a cross-tab lock. Insecure origins have no locks, so a single tab is assumed there. */

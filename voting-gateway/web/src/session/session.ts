@@ -23,7 +23,8 @@ export interface AuthApi {
   login(email: string, password: string): Promise<Session>;
   refresh(): Promise<Session>;
   enter(link: VotingLink): Promise<Session>;
-  logout(token: string, everywhere: boolean): Promise<void>;
+  /** Returns the address that signs out at the session's provider, if there is one. */
+  logout(token: string, everywhere: boolean): Promise<string | void>;
 }
 
 /** The contents of a voting link. */
@@ -47,7 +48,7 @@ export interface SessionSeams {
   now(): number;
 }
 
-export type TabMessage = { kind: 'session'; session: Session } | { kind: 'ended' };
+export type TabMessage = { kind: 'session'; session: Session; isSignIn?: boolean } | { kind: 'ended' };
 
 /** A token with less time left than this is refreshed before it is used. */
 const FRESH_MS = 30_000;
@@ -64,12 +65,15 @@ export class SessionService {
   /** The sign-in that `enterAhead` started. */
   private ahead: { code: string; account: Promise<Account> } | null = null;
   private readonly listeners = new Set<() => void>();
+  private readonly signInListeners = new Set<() => void>();
 
   constructor(private readonly seams: SessionSeams) {
     seams.channel.onmessage = ({ data }) => {
       if (this.seams.link.get()) return;
-      if (data.kind === 'session') this.adopt(data.session);
-      else this.end({ status: 'anonymous' });
+      if (data.kind === 'ended') return this.end({ status: 'anonymous' });
+      const isSamePerson = this.state.status === 'signedIn' && this.state.account.id === data.session.user.id;
+      this.adopt(data.session);
+      if (data.isSignIn && isSamePerson) for (const listener of this.signInListeners) listener();
     };
   }
 
@@ -79,6 +83,12 @@ export class SessionService {
     this.listeners.add(listener);
     return () => this.listeners.delete(listener);
   };
+
+  /** Reports when the same person signs in again in another tab. Unlike a refresh, that brings a confirmed token. */
+  onSignInElsewhere(listener: () => void): () => void {
+    this.signInListeners.add(listener);
+    return () => this.signInListeners.delete(listener);
+  }
 
   /** Restores the previous session, if any. `isCutOff` means that there may be one, but the gateway is unreachable. */
   async start(): Promise<{ isCutOff: boolean }> {
@@ -93,6 +103,7 @@ export class SessionService {
     return { isCutOff };
   }
 
+  /** Signs in with a password. Throws `FactorNeeded` or `Problem`. */
   login(email: string, password: string): Promise<Account> {
     return this.begin(() => this.seams.api.login(email, password));
   }
@@ -102,7 +113,7 @@ export class SessionService {
     const session = await this.seams.exclusive(ask);
     this.seams.link.set(null);
     this.adopt(session);
-    this.seams.channel.postMessage({ kind: 'session', session });
+    this.seams.channel.postMessage({ kind: 'session', session, isSignIn: true });
     return session.user;
   }
 
@@ -124,17 +135,17 @@ export class SessionService {
     return account;
   }
 
-  /** Signs out here, or on every device. Throws `Problem` if the request fails. */
-  async logout(everywhere: boolean): Promise<void> {
+  /** Signs out here, or on every device, and returns the provider's address for signing out. Throws `Problem` if the request fails. */
+  async logout(everywhere: boolean): Promise<string | void> {
     if (this.seams.link.get()) return this.end({ status: 'anonymous' });
     const token = await this.token();
-    if (token !== null) {
-      await this.seams.api.logout(token, everywhere).catch((error: unknown) => {
-        if (problemFrom(error).status !== 401) throw error;
-      });
-    }
+    const ignoreEnded = (error: unknown): void => {
+      if (problemFrom(error).status !== 401) throw error;
+    };
+    const providerUrl = token === null ? undefined : await this.seams.api.logout(token, everywhere).catch(ignoreEnded);
     this.end({ status: 'anonymous' });
     this.seams.channel.postMessage({ kind: 'ended' });
+    return providerUrl;
   }
 
   /** Discards an expired session. */

@@ -4,7 +4,7 @@ import { problemFrom } from '../api/problem';
 import { Forbidden } from '../pages/Forbidden';
 import { NotFound } from '../pages/NotFound';
 import { Page } from './Page';
-import { ProblemNotice } from './problems';
+import { isCurable, ProblemNotice } from './problems';
 import { Skeleton } from './Skeleton';
 
 interface LoadedProps<T> {
@@ -30,7 +30,7 @@ export function LoadedPage<T>({ query, title, blocks, children }: LoadedPageProp
   if (query.data !== undefined) return <>{children(query.data)}</>;
   const status = query.error ? problemFrom(query.error).status : 0;
   if (status === 404 || status === 400) return <NotFound />;
-  if (status === 403) return <Forbidden error={query.error ?? undefined} />;
+  if (status === 403 && !isCurable(problemFrom(query.error))) return <Forbidden error={query.error ?? undefined} />;
   return (
     <Page title={title}>
       <Loaded query={query} blocks={blocks}>

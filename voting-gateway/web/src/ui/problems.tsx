@@ -1,19 +1,24 @@
 /** Displays a problem: the translation of its code, or else the gateway's text. */
 import { useTranslations } from 'use-intl';
+import { confirmation } from '../api/client';
 import { problemFrom, type Problem } from '../api/problem';
+import { currentPath, detour } from '../app/detour';
 import type { MessageKey } from '../i18n/messages';
-import { Button } from './Button';
+import { Button, ButtonLink } from './Button';
 import { useOnline } from './hooks';
 import { Notice } from './Notice';
 
 export function useProblemText(): (problem: Problem) => string {
   const t = useTranslations();
   return (problem) => {
-    const key = `problems.common.${problem.code}` as MessageKey;
-    if (t.has(key)) return t(key, { seconds: problem.retryAfter ?? 60 });
+    const key = ['problems.common', 'signIn.problems'].map((table) => `${table}.${problem.code}` as MessageKey).find((one) => t.has(one));
+    if (key) return t(key, { seconds: problem.retryAfter ?? 60 });
     return problem.detail || problem.title || t('problems.common.not_understood');
   };
 }
+
+/** Whether a refusal only asks for a step that the user can take. */
+export const isCurable = ({ code }: Problem): boolean => code === 'confirmation_required' || code === 'second_factor_missing';
 
 interface ProblemNoticeProps {
   error: unknown;
@@ -26,6 +31,18 @@ export function ProblemNotice({ error, onRetry, urgent = false }: ProblemNoticeP
   const text = useProblemText();
   const online = useOnline();
   const problem = problemFrom(error);
+  if (isCurable(problem)) {
+    return (
+      <Notice urgent={urgent}>
+        <p>{text(problem)}</p>
+        {problem.code === 'second_factor_missing' ? (
+          <ButtonLink to={detour('/app/account', currentPath())}>{t('account.addFactor')}</ButtonLink>
+        ) : (
+          onRetry && <Button onClick={() => void confirmation.ask().then((isConfirmed) => isConfirmed && onRetry())}>{t('account.confirm')}</Button>
+        )}
+      </Notice>
+    );
+  }
   const offline = problem.isUnanswered && !online;
   return (
     <Notice tone={problem.isUnanswered ? 'warning' : 'danger'} title={t(offline ? 'offline.title' : 'common.failed')} urgent={urgent}>

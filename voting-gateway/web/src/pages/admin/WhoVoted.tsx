@@ -1,6 +1,7 @@
 /** Exports who has voted as CSV. The file contains no selections. */
 import { useMutation } from '@tanstack/react-query';
 import { useTranslations } from 'use-intl';
+import { confirmation } from '../../api/client';
 import type { Election } from '../../api/types';
 import { Button } from '../../ui/Button';
 import { decimalSign } from '../../ui/format';
@@ -15,7 +16,7 @@ export function WhoVoted({ election: { id, title } }: { election: Pick<Election,
   const t = useTranslations('admin.voters');
   const region = useRegion();
   const saving = useMutation({
-    mutationFn: () => getAllVoters(id),
+    mutationFn: () => confirmation.around(() => getAllVoters(id)),
     onSuccess: (voters) => {
       const rows = voters.map(({ name, label, has_voted: hasVoted }) => [name, label, t(hasVoted ? 'yes' : 'no')]);
       const text = csvOf([[t('columns.name'), t('columns.email'), t('columns.voted')], ...rows], decimalSign(region));

@@ -1,6 +1,6 @@
 /** API calls for organisers. */
 import { queryOptions } from '@tanstack/react-query';
-import { api } from '../../api/client';
+import { api, confirmedAtFirst } from '../../api/client';
 import { responseBody, expectSuccess } from '../../api/http';
 import type { Election, LateRequest, ListPreview, NewElection, Schemas, VoterFacts, VoterItem, VotersAdded, WithdrawalRequest } from '../../api/types';
 import { getElectionDetails } from '../../services/elections';
@@ -88,12 +88,13 @@ export const VOTERS_PAGE = 200;
 export const votersQuery = (id: string, after: string | null, search = '') =>
   queryOptions({
     queryKey: ['voters', id, after, search],
-    queryFn: () =>
+    queryFn: confirmedAtFirst(() =>
       responseBody(
         api.GET('/elections/{id}/voters', {
           params: { path: { id }, query: { limit: VOTERS_PAGE, ...(after === null ? {} : { after }), ...(search === '' ? {} : { search }) } },
         }),
       ),
+    ),
   });
 
 /** The API's largest page size. */

@@ -1,9 +1,12 @@
-import { useEffect, useRef } from 'react';
+import { lazy, useEffect, useRef } from 'react';
 import { useTranslations } from 'use-intl';
 import { CANNOT_VOTE_REASONS } from '../../api/names';
 import { isCancelled, isOver } from '../../api/phases';
 import type { Election } from '../../api/types';
 import { loginPath } from '../../app/Guard';
+import { withTexts } from '../../i18n/sections';
+import { useAccount } from '../../session';
+import { isOwnAccount } from '../../session/person';
 import { announce } from '../../ui/announcer';
 import { ButtonLink } from '../../ui/Button';
 import { Notice } from '../../ui/Notice';
@@ -12,6 +15,8 @@ import { isHidden } from '../sealed/sealing';
 import { OwnWeight } from './OwnWeight';
 
 type Reason = (typeof CANNOT_VOTE_REASONS)[number];
+
+const NotOnRoll = lazy(() => withTexts('signIn', () => import('../signIn/NotOnRoll')));
 
 interface StartProps {
   election: Election;
@@ -22,6 +27,7 @@ interface StartProps {
 export function Start({ election, path }: StartProps) {
   const t = useTranslations('election');
   const { reason, hasVoted, phase } = election;
+  const account = useAccount();
   useAnnounceOpening(reason);
   const known = CANNOT_VOTE_REASONS.find((one) => one === reason);
   const links = <ResultLinks election={election} path={path} />;
@@ -57,6 +63,7 @@ export function Start({ election, path }: StartProps) {
     <Notice tone={known === 'already_voted' ? 'success' : 'info'} title={known ? t(`reasons.${known}.title`) : t('cannot')}>
       {known === 'not_open_yet' && <VotingPeriod election={election} />}
       <p>{known ? t(`reasons.${known}.body`) : reason}</p>
+      {reason === 'not_on_roll' && isOwnAccount(account) && <NotOnRoll account={account} electionId={election.id} />}
       {election.cancel_reason && <p>{t('cancelReason', { reason: election.cancel_reason })}</p>}
       {!isOver(phase) && <OwnWeight election={election} />}
       <div className="row">{links}</div>

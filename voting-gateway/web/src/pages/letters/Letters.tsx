@@ -5,6 +5,7 @@ import { useTranslations } from 'use-intl';
 import { useParams } from 'wouter';
 import '../../styles/admin.css';
 import '../../styles/receipt.css';
+import { confirmedAtFirst } from '../../api/client';
 import type { Election, VotingLink } from '../../api/types';
 import { HOME } from '../../basePath';
 import { electionQuery } from '../../services/elections';
@@ -19,7 +20,7 @@ export default function Letters() {
   const { id = '' } = useParams();
   const t = useTranslations('admin.letters');
   const election = useQuery(electionQuery(id));
-  const links = useQuery({ queryKey: ['links', id], queryFn: () => getLinks(id), gcTime: 0 });
+  const links = useQuery({ queryKey: ['links', id], queryFn: confirmedAtFirst(() => getLinks(id)), gcTime: 0 });
   return (
     <LoadedPage query={election} title={t('title')}>
       {(election) => (

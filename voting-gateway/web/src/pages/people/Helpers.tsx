@@ -2,6 +2,7 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
+import { realAddress } from '../../session/person';
 import { Button } from '../../ui/Button';
 import { Field } from '../../ui/Field';
 import { Loaded } from '../../ui/Loaded';
@@ -49,7 +50,7 @@ function Members({ id, team }: { id: string; team: Team }) {
         {helpers.map((helper) => (
           <li key={helper.email} className="row">
             <span>
-              {helper.name} <span className="muted small">{helper.email}</span>
+              {helper.name} <span className="muted small">{realAddress(helper.email)}</span>
             </span>
             <Button
               variant="quiet"

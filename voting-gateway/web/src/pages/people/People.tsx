@@ -5,6 +5,7 @@ import { useTranslations } from 'use-intl';
 import '../../styles/elections.css';
 import '../../styles/admin.css';
 import { absoluteUrl } from '../../basePath';
+import { realAddress } from '../../session/person';
 import { Button } from '../../ui/Button';
 import { CopyButton } from '../../ui/CopyButton';
 import { Dialog } from '../../ui/Dialog';
@@ -14,9 +15,9 @@ import { Page } from '../../ui/Page';
 import { ProblemNotice } from '../../ui/problems';
 import { toast } from '../../ui/toasts';
 import { PersonDialog } from './PersonDialog';
-import { PEOPLE_PAGE, peopleQuery, removePerson, type Person, type SetupLink } from './service';
+import { PEOPLE_PAGE, peopleQuery, removePerson, resetFactors, type Person, type SetupLink } from './service';
 
-type OpenDialog = { kind: 'invite' } | { kind: 'change' | 'remove'; person: Person } | { kind: 'link'; link: SetupLink } | null;
+type OpenDialog = { kind: 'invite' } | { kind: 'change' | 'remove' | 'factors'; person: Person } | { kind: 'link'; link: SetupLink } | null;
 
 export default function People() {
   const t = useTranslations('people');
@@ -65,10 +66,13 @@ export default function People() {
           person={dialog.kind === 'change' ? dialog.person : null}
           onDone={reportChange}
           onRemove={(person) => setDialog({ kind: 'remove', person })}
+          onResetFactors={(person) => setDialog({ kind: 'factors', person })}
           onLeave={() => setDialog(null)}
         />
       )}
-      {dialog?.kind === 'remove' && <RemoveDialog person={dialog.person} onDone={changed} onLeave={() => setDialog(null)} />}
+      {(dialog?.kind === 'remove' || dialog?.kind === 'factors') && (
+        <RemoveDialog person={dialog.person} onlyFactors={dialog.kind === 'factors'} onDone={changed} onLeave={() => setDialog(null)} />
+      )}
       {dialog?.kind === 'link' && <LinkDialog link={dialog.link} onLeave={() => setDialog(null)} />}
     </Page>
   );
@@ -80,7 +84,7 @@ function Item({ person: { name, email, roles, invited }, onChange }: { person: P
     <li className="card election">
       <div className="election-main">
         <h2 className="h3">{name}</h2>
-        <p>{email}</p>
+        <p>{realAddress(email) ?? t('noAddress')}</p>
         <p className="small muted">
           {roles.map((role) => t(`roles.${role}.name`)).join(', ')}
           {invited && ` · ${t('invited')}`}
@@ -95,32 +99,34 @@ function Item({ person: { name, email, roles, invited }, onChange }: { person: P
   );
 }
 
-function RemoveDialog({ person, onDone, onLeave }: { person: Person; onDone: () => void; onLeave: () => void }) {
+/** Removes an account, or only its second factors. */
+function RemoveDialog({ person, onlyFactors, onDone, onLeave }: { person: Person; onlyFactors: boolean; onDone: () => void; onLeave: () => void }) {
   const t = useTranslations('people');
+  const prefix = onlyFactors ? 'factors.' : '';
   const common = useTranslations('common');
   const { name, email } = person;
   const removing = useMutation({
-    mutationFn: () => removePerson(person.id),
+    mutationFn: () => (onlyFactors ? resetFactors : removePerson)(person.id),
     onSuccess: () => {
       onDone();
-      toast(t('removed', { name }));
+      toast(t(`${prefix}removed`, { name }));
     },
   });
   return (
     <Dialog
       open
-      title={`${t('removeOf', { name })}?`}
+      title={`${t(`${prefix}removeOf`, { name })}?`}
       onDismiss={onLeave}
       actions={
         <>
           <Button variant="primary" busy={removing.isPending} onClick={() => removing.mutate()}>
-            {t(removing.isPending ? 'working' : 'remove')}
+            {t(removing.isPending ? 'working' : `${prefix}remove`)}
           </Button>
           <Button onClick={onLeave}>{common('cancel')}</Button>
         </>
       }
     >
-      <p>{t('removeBody', { email })}</p>
+      <p>{t(`${prefix}removeBody`, { email: realAddress(email) ?? name })}</p>
       {removing.error && <ProblemNotice error={removing.error} urgent />}
     </Dialog>
   );

@@ -1,12 +1,13 @@
 import { useMutation } from '@tanstack/react-query';
 import { useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
-import '../../styles/vote.css';
 import type { Role } from '../../api/types';
+import { realAddress } from '../../session/person';
 import { Button } from '../../ui/Button';
 import { Dialog } from '../../ui/Dialog';
 import { Field, FieldError } from '../../ui/Field';
 import { ProblemNotice } from '../../ui/problems';
+import { CheckOptions } from './CheckOptions';
 import { addPerson, changePerson, newLink, type Person, type SetupLink } from './service';
 
 /** The roles that can be granted here. A person's other roles are preserved. */
@@ -17,11 +18,12 @@ interface PersonDialogProps {
   person: Person | null;
   onDone: (link: SetupLink | null) => void;
   onRemove: (person: Person) => void;
+  onResetFactors: (person: Person) => void;
   onLeave: () => void;
 }
 
 /** Invites a person, or edits their name and roles. */
-export function PersonDialog({ person, onDone, onRemove, onLeave }: PersonDialogProps) {
+export function PersonDialog({ person, onDone, onRemove, onResetFactors, onLeave }: PersonDialogProps) {
   const t = useTranslations('people');
   const common = useTranslations('common');
   const [email, setEmail] = useState(person?.email ?? '');
@@ -53,21 +55,7 @@ export function PersonDialog({ person, onDone, onRemove, onLeave }: PersonDialog
         <Field label={t('name')} autoComplete="off" required value={name} onChange={(event) => setName(event.target.value)} />
         <fieldset className="choice">
           <legend className="choice-legend">{t('rolesLegend')}</legend>
-          <div className="options">
-            {offered.map((role) => (
-              <label key={role} className="option">
-                <input
-                  type="checkbox"
-                  checked={roles.includes(role)}
-                  onChange={({ target }) => setRoles(target.checked ? [...roles, role] : roles.filter((other) => other !== role))}
-                />
-                <span className="option-words">
-                  <span className="option-name">{t(`roles.${role}.name`)}</span>
-                  <span className="option-note">{t(`roles.${role}.hint`)}</span>
-                </span>
-              </label>
-            ))}
-          </div>
+          <CheckOptions options={offered.map((value) => ({ value, name: t(`roles.${value}.name`), note: t(`roles.${value}.hint`) }))} chosen={roles} onChange={setRoles} />
           {isTried && roles.length === 0 && <FieldError id="no-role" text={t('noRole')} />}
         </fieldset>
         {(saving.error ?? linking.error) && <ProblemNotice error={saving.error ?? linking.error} urgent />}
@@ -80,9 +68,12 @@ export function PersonDialog({ person, onDone, onRemove, onLeave }: PersonDialog
       </form>
       {person && (
         <div className="dialog-actions">
-          <Button busy={linking.isPending} onClick={() => linking.mutate(person.id)}>
-            {t('newLink')}
-          </Button>
+          {realAddress(person.email) && (
+            <Button busy={linking.isPending} onClick={() => linking.mutate(person.id)}>
+              {t('newLink')}
+            </Button>
+          )}
+          <Button onClick={() => onResetFactors(person)}>{t('factors.remove')}</Button>
           <Button onClick={() => onRemove(person)}>{t('remove')}</Button>
         </div>
       )}

@@ -2,16 +2,16 @@
 import { useMutation } from '@tanstack/react-query';
 import { useEffect, useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
-import { useLocation } from 'wouter';
-import '../../styles/admin.css';
 import { problemFrom } from '../../api/problem';
 import { session } from '../../session';
+import { runsElections } from '../../session/person';
 import { Button, ButtonLink } from '../../ui/Button';
-import { Field } from '../../ui/Field';
 import { Notice } from '../../ui/Notice';
 import { Page } from '../../ui/Page';
 import { ProblemNotice } from '../../ui/problems';
 import { toast } from '../../ui/toasts';
+import { Onward } from '../signIn/Onward';
+import { NewPasswordField } from './NewPasswordField';
 import { missing } from './password';
 import { setPassword } from './service';
 import { forgetToken, takeToken } from './token';
@@ -39,19 +39,31 @@ export default function SetPassword() {
   );
 }
 
+/** Whether the password was set, but a link from a mailbox is not enough to sign in. */
+const needsFactor = (error: unknown): boolean => problemFrom(error).code === 'second_factor_required';
+
 function Form({ token }: { token: string }) {
   const t = useTranslations('people.password');
-  const [, navigate] = useLocation();
   const [password, change] = useState('');
-  const [isShown, show] = useState(false);
   const setting = useMutation({
     mutationFn: () => session.begin(() => setPassword(token, password)),
-    onSuccess: ({ roles }) => {
+    onSuccess: () => {
       forgetToken();
-      navigate(roles.some((role) => role === 'admin' || role === 'organiser') ? '/app/admin' : '/app/elections', { replace: true });
       toast(t('done'));
     },
+    onError: (error) => needsFactor(error) && forgetToken(),
   });
+  if (setting.data) return <Onward account={setting.data} back={runsElections(setting.data) ? '/app/admin' : '/app/elections'} />;
+  if (needsFactor(setting.error)) {
+    return (
+      <Notice tone="success" title={t('setTitle')} urgent>
+        <p>{t('setBody')}</p>
+        <ButtonLink to="/app/login" variant="primary">
+          {t('signIn')}
+        </ButtonLink>
+      </Notice>
+    );
+  }
   const lacks = missing(password);
   const submit = (event: FormEvent): void => {
     event.preventDefault();
@@ -65,25 +77,7 @@ function Form({ token }: { token: string }) {
           {problemFrom(setting.error).code === 'invalid_setup_link' && <ButtonLink to="/app/forgotten">{t('another')}</ButtonLink>}
         </>
       )}
-      <div className="stack-tight">
-        <Field
-          label={t('label')}
-          type={isShown ? 'text' : 'password'}
-          autoComplete="new-password"
-          autoCapitalize="none"
-          spellCheck={false}
-          required
-          value={password}
-          onChange={(event) => change(event.target.value)}
-        />
-        <p className="small muted" role="status">
-          {lacks > 0 ? t('missing', { count: lacks }) : t('enough')}
-        </p>
-        <label className="check">
-          <input type="checkbox" checked={isShown} onChange={(event) => show(event.target.checked)} />
-          {t('show')}
-        </label>
-      </div>
+      <NewPasswordField value={password} onChange={change} />
       <Button type="submit" variant="primary" large busy={setting.isPending} aria-disabled={lacks > 0 || undefined}>
         {t('submit')}
       </Button>

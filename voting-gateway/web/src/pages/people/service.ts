@@ -25,6 +25,7 @@ export const addPerson = (email: string, name: string, roles: Role[]): Promise<S
 export const changePerson = (id: string, change: Schemas['PersonChange']): Promise<Person> =>
   responseBody(api.PUT('/people/{id}', { ...path(id), body: change }));
 export const newLink = (id: string): Promise<SetupLink> => responseBody(api.POST('/people/{id}/link', path(id)));
+export const resetFactors = (id: string): Promise<void> => expectSuccess(api.POST('/people/{id}/reset-factors', path(id)));
 export const removePerson = (id: string): Promise<void> => expectSuccess(api.POST('/people/{id}/remove', path(id)));
 
 export const askForLink = (email: string): Promise<void> => expectSuccess(publicApi.POST('/auth/forgotten', { body: { email } }));

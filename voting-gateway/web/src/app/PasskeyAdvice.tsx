@@ -1,0 +1,40 @@
+import { useTranslations } from 'use-intl';
+import { Link } from 'wouter';
+import { useHistoryState } from 'wouter/use-browser-location';
+import { useAccount } from '../session';
+import { Button } from '../ui/Button';
+import { Notice } from '../ui/Notice';
+
+/** The history state of the first page after signing in. */
+export interface Arrival {
+  /** The id of the account that should add a passkey. */
+  advise?: string;
+}
+
+function dismiss(): void {
+  history.replaceState(null, '');
+  document.querySelector('h1')?.focus();
+}
+
+/** Recommends a passkey, once for each sign-in. */
+export function PasskeyAdvice() {
+  const t = useTranslations('account.advice');
+  const account = useAccount();
+  const arrival = useHistoryState<Arrival | null>();
+  if (account === null || arrival?.advise !== account.id) return null;
+  return (
+    <div className="advice no-print">
+      <Notice title={t('title')}>
+        <p>{t('body')}</p>
+        <div className="row">
+          <Link className="button" href="/app/account" onClick={dismiss}>
+            {t('add')}
+          </Link>
+          <Button variant="quiet" onClick={dismiss}>
+            {t('later')}
+          </Button>
+        </div>
+      </Notice>
+    </div>
+  );
+}

@@ -1,0 +1,15 @@
+import { useEffect, useState } from 'react';
+import { Redirect } from 'wouter';
+import type { Account } from '../../api/types';
+import { Skeleton } from '../../ui/Skeleton';
+import { landingOf, type Landing } from './landing';
+
+/** Leads someone who has signed in to their first page. */
+export function Onward({ account, back, toBallot = false }: { account: Account; back: string; toBallot?: boolean }) {
+  const [landing, setLanding] = useState<Landing | null>(null);
+  useEffect(() => {
+    // If the gateway fails now, the next page says so.
+    landingOf(account, back, toBallot).then(setLanding, () => setLanding({ to: back }));
+  }, [account, back, toBallot]);
+  return landing ? <Redirect {...landing} replace /> : <Skeleton />;
+}
