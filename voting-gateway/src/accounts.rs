@@ -9,9 +9,10 @@ mod address;
 mod directory;
 mod dismissal;
 mod factors;
+mod identity;
 mod setup;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use argon2::{Algorithm, Argon2, Params, Version};
 use data_encoding::HEXLOWER;
@@ -35,6 +36,7 @@ use crate::store::{from_json, to_json};
 pub use self::address::{MAX_EMAIL_BYTES, normalize_email};
 pub(crate) use self::dismissal::UpdateOutcome;
 pub(crate) use self::factors::{Authenticator, Factors, NamedPasskey};
+pub(crate) use self::identity::{Identity, is_placeholder, restore_identities};
 
 /// Minimum length of a password in characters. A second factor is optional.
 pub const MIN_PASSWORD_CHARS: usize = 15;
@@ -94,7 +96,7 @@ pub struct Account {
     pub name: String,
     /// The account's roles.
     pub roles: BTreeSet<Role>,
-    /// New for every password. Salt and hash are empty until a password is set.
+    /// New for every password. The hash is empty without a password, and the salt until the person can sign in.
     salt: String,
     hash: String,
     /// The current link for setting a password.
@@ -106,6 +108,15 @@ pub struct Account {
     /// Fingerprints of the devices that have signed in, newest first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) devices: Vec<String>,
+    /// The person at OpenID Connect providers, at most one for each issuer.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) identities: Vec<Identity>,
+    /// The voters for whom a provider's person has asked for a key.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(crate) bound_labels: BTreeMap<ElectionId, String>,
+    /// The labels of a provider's person, on the rolls that `GatewayState::identify` has searched.
+    #[serde(skip)]
+    pub(crate) found_labels: BTreeMap<ElectionId, Option<String>>,
     /// Set if this is no stored account, but represents a voter who signed in with a link or a key.
     #[serde(skip)]
     linked: Option<(ElectionId, VoterIdentity)>,
@@ -121,9 +132,14 @@ enum VoterIdentity {
 }
 
 impl Account {
-    /// Whether a password was set, so that the person can sign in.
+    /// Whether a password was set.
     pub(crate) const fn has_password(&self) -> bool {
         !self.hash.is_empty()
+    }
+
+    /// Whether the person has set a password or signed in at a provider.
+    pub(crate) const fn can_sign_in(&self) -> bool {
+        self.has_password() || !self.identities.is_empty()
     }
 
     /// Identifies the current password. A session ends when this value changes.
@@ -132,9 +148,12 @@ impl Account {
     }
 
     /// Returns this person's label on the roll of an election. A voting link gives no label in other elections.
+    ///
+    /// A provider's person has none until `GatewayState::identify` has searched that roll.
     pub(crate) fn label_in(&self, election: ElectionId) -> Option<&str> {
         match &self.linked {
-            None => Some(&self.email),
+            None if self.identities.is_empty() => Some(&self.email),
+            None => self.found_labels.get(&election)?.as_deref(),
             Some((only, VoterIdentity::Label(label))) => (*only == election).then_some(label),
             Some((_, VoterIdentity::Pseudonym(_))) => None,
         }
@@ -198,6 +217,9 @@ impl Account {
             setup: None,
             factors: Factors::default(),
             devices: Vec::new(),
+            identities: Vec::new(),
+            bound_labels: BTreeMap::new(),
+            found_labels: BTreeMap::new(),
             linked: None,
         }
     }

@@ -139,6 +139,16 @@ codes! {
         detail: "your roles need a second factor: add another one before you remove this one";
     NoPasskeys = "no_passkeys", 409, "passkeys need the setting `public_url` with a host name";
 
+    // OpenID Connect providers
+    InvalidLogoutToken = "invalid_logout_token", 400, "the provider's logout token is invalid, or was used";
+    ProviderRefused = "provider_refused", 403, "the provider refused the sign-in";
+    InvalidProviderResponse = "invalid_provider_response", 403, "the provider's response is invalid";
+    ProviderIdentityMissing = "provider_identity_missing", 403, "the provider stated neither a verified address nor a member number";
+    UnknownProvider = "unknown_provider", 404, "no provider has this id";
+    ProviderAccountConflict = "provider_account_conflict", 409, "the address's account belongs to another person at this provider",
+        detail: "the account with your address belongs to another person at this provider: ask an administrator to remove it";
+    ProviderUnavailable = "provider_unavailable", 503, "the provider is not available", retry_seconds: 5;
+
     // Accounts
     InvalidSetupLink = "invalid_setup_link", 401, "the link to set a password was used, has expired, or was replaced",
         detail: "this link was used, is older than a day, or was replaced by a newer one: ask for a new link";

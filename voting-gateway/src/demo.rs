@@ -4,6 +4,8 @@
 //!
 //! Seeding is idempotent, and resumes after an interruption.
 
+mod provider;
+
 use std::time::Duration;
 
 use tokio::sync::watch;
@@ -24,6 +26,8 @@ use crate::problem::Problem;
 use crate::roll::{self, Voter};
 use crate::secrets::random_bytes;
 use crate::state::GatewayState;
+
+pub use self::provider::DemoProvider;
 
 /// Accounts of the demonstration: address, name, password, role.
 pub const ACCOUNTS: [(&str, &str, &str, Role); 4] = [

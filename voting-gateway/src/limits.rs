@@ -129,6 +129,13 @@ pub(crate) const MAX_TOKEN_DAYS: u32 = 366;
 /// Voters that one may see without a confirmation: the first page of a roll or of a search. More is an export.
 pub(crate) const MAX_UNCONFIRMED_VOTERS: usize = 200;
 
+// OpenID Connect providers
+
+/// Time for one request to a provider, including its body.
+pub(crate) const PROVIDER_TIMEOUT: Duration = Duration::from_secs(8);
+/// Largest response of a provider.
+pub(crate) const MAX_PROVIDER_RESPONSE_BYTES: usize = 512 * 1024;
+
 // WebSockets
 
 /// Timeout for a client's first frame.

@@ -6,6 +6,7 @@
 //! This file defines how a roll is stored. [`change`] coordinates concurrent changes with each other and with publication. Code
 //! that writes voters without it needs exclusive access to the roll.
 
+mod addresses;
 mod change;
 pub(crate) mod columns;
 mod compare;
@@ -13,6 +14,7 @@ mod contact;
 mod correct;
 mod correction;
 mod directory;
+mod identify;
 mod issue;
 mod late;
 mod letters;
@@ -38,6 +40,7 @@ use crate::store::{BUCKETS, Pager, from_json, to_json};
 use columns::Weight;
 use voter::is_default;
 
+pub(crate) use addresses::Addresses;
 pub(crate) use change::check_changeable;
 pub(crate) use compare::{Difference, compare};
 pub(crate) use correct::set_undeliverable;

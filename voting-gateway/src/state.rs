@@ -27,7 +27,7 @@ use crate::meter::metrics_handle;
 use crate::network::standstill::Standstill;
 use crate::network::status::StatusCache;
 use crate::problem::Problem;
-use crate::roll::{Directories, Imports};
+use crate::roll::{Addresses, Directories, Imports};
 
 /// A readiness check: its name, and a function that returns a description or the reason for failure.
 pub type Check = (&'static str, Arc<dyn Fn() -> Result<String, String> + Send + Sync>);
@@ -100,6 +100,7 @@ pub struct Inner {
     /// Serialises changes to rolls, for the same reason.
     pub(crate) roll_lock: tokio::sync::Mutex<()>,
     pub(crate) directories: Directories,
+    pub(crate) addresses: Addresses,
     pub(crate) imports: Imports,
     pub(crate) metrics: PrometheusHandle,
     pub(crate) network_status: StatusCache,
@@ -158,6 +159,7 @@ impl GatewayState {
             act_lock: tokio::sync::Mutex::new(()),
             roll_lock: tokio::sync::Mutex::new(()),
             directories: Directories::default(),
+            addresses: Addresses::default(),
             imports,
             metrics,
             network_status: StatusCache::default(),

@@ -54,6 +54,9 @@ const TABLE: &[Row] = &[
     ("proveSecondFactor", EVERYONE, EVERYONE, || json!({"ticket": "", "proof": {}})),
     ("challengePasskey", EVERYONE, EVERYONE, || json!({})),
     ("signInWithPasskey", EVERYONE, EVERYONE, || json!({"ticket": "", "credential": {}})),
+    ("startProviderSignIn", EVERYONE, EVERYONE, || json!({})),
+    ("finishProviderSignIn", EVERYONE, EVERYONE, || json!({"ticket": "", "query": ""})),
+    ("acceptProviderLogout", EVERYONE, EVERYONE, nothing),
     ("requestApproval", ALL_BUT_LINKS, ALL_BUT_LINKS, nothing),
     ("pollApproval", ALL_BUT_LINKS, ALL_BUT_LINKS, || json!({"device_code": ""})),
     ("getAccount", ACCOUNTS, ACCOUNTS, nothing),
@@ -143,6 +146,7 @@ const TABLE: &[Row] = &[
     ("removePerson", ADMINISTRATORS, ADMINISTRATORS, || json!({})),
     // The organiser deletes the draft, so later callers do not find it.
     ("deleteDraft", "133+4434", WHO_RUNS_IT, nothing),
+    ("signOut", SIGNED_IN, SIGNED_IN, || json!({})),
     ("logout", SIGNED_IN, SIGNED_IN, || json!({})),
     ("logoutEverywhere", SIGNED_IN, SIGNED_IN, || json!({})),
 ];
@@ -207,14 +211,15 @@ async fn everybody_gets_what_the_table_says_and_nothing_else() {
     for &(name, of_draft, of_announced, body) in TABLE {
         assert!(missing.remove(name), "{name} is no operation, or stands here twice");
         let (path, method, operation) = operations().find(|(_, _, operation)| operation["operationId"] == name).unwrap();
-        if name.starts_with("logout") {
+        let ends_sessions = name.starts_with("logout") || name == "signOut";
+        if ends_sessions {
             tokens = everybody(&gateway, Some(code)).await;
         }
         for (id, expected) in elections.iter().zip([of_draft, of_announced]) {
             let hash = "0".repeat(64);
             let path = path.replace("{election_id}", id).replace("{hash}", &hash).replace("{number}", "1");
             let path = path.replace("{id}", if path.starts_with("/people") { "0000000000000000" } else { id });
-            if name.starts_with("logout") && expected == of_draft && id == &elections[0] {
+            if ends_sessions && expected == of_draft && id == &elections[0] {
                 continue; // test logout only once, because it ends the sessions
             }
             let mut got = String::new();

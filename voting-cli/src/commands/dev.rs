@@ -33,7 +33,9 @@ Three elections are open in the demonstration; the ballots of one are sealed, an
 of elections that you create and that name no trustees.
 
 Accounts of the demonstration: alice@example.com (alicepass), bob@example.com (bobpass),
-carol@example.com (carolpass), and the administrator admin@example.com (adminpass).")]
+carol@example.com (carolpass), and the administrator admin@example.com (adminpass).
+
+The sign-in page also offers Demo University, an OpenID Connect provider that only this machine can reach.")]
 pub(crate) struct Args {
     /// Port to listen on; 0 takes any free one
     #[arg(long, default_value_t = defaults::PORT, value_name = "PORT")]
@@ -93,7 +95,10 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     let url = standalone::url_of(address);
     let backend = standalone::backend(&network, data.as_deref())?;
     let post = Post::to_outbox(url.clone(), Arc::clone(&backend.store), Arc::clone(&backend.clock));
-    let gateway = GatewayState::with_post(backend, demo_config(&network, args.witness.clone()), post);
+    let (provider, sign_in) = demo::DemoProvider::bind(&url, Arc::clone(&backend.clock))
+        .await
+        .map_err(|error| CliError::failure(format!("the demonstration's provider cannot start: {error}"), "start again"))?;
+    let gateway = GatewayState::with_sign_in(backend, demo_config(&network, args.witness.clone()), post, sign_in);
     demo::seed(&gateway).await.map_err(|problem| {
         CliError::failure(
             format!("the demonstration cannot be set up: {problem:?}"),
@@ -102,6 +107,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     })?;
     let mut server = Standalone::start(network, gateway, listener);
     server.spawn(demo::run_trustees);
+    server.spawn(|_, stop| provider.run(stop));
     announce(context, server.network(), &url, data.clone())?;
     server.run(data.as_deref(), context).await
 }
@@ -135,6 +141,7 @@ fn announce(context: &Context, network: &Embedded, url: &str, data: Option<PathB
             ("kept in", kept),
             ("voters", "alice@example.com (alicepass), bob@example.com (bobpass), carol@example.com (carolpass)".to_owned()),
             ("admin", "admin@example.com (adminpass)".to_owned()),
+("provider", "Demo University, on the sign-in page; it needs no password".to_owned()),
             ("sign in", format!("voting login --email alice@example.com{}", address::option(url))),
         ];
         format!(

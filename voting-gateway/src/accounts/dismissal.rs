@@ -72,14 +72,15 @@ impl Accounts {
     }
 }
 
-/// Returns another administrator who can sign in, and the version of their record.
+/// Returns another administrator who can sign in, and the version of their record. A role from a group can lapse, so
+/// it does not count.
 async fn another_administrator(store: &dyn Store, account: &Account) -> Result<Option<(Account, u64)>, StoreError> {
     for digit in BUCKETS.chars() {
         let mut pager = Pager::new(store, tag(digit), PATH_PREFIX);
         while let Some(page) = pager.page().await? {
             for (_, found) in &page {
                 let other: Account = from_json(&found.value)?;
-                if other.id != account.id && other.roles.contains(&Role::Admin) && other.has_password() {
+                if other.id != account.id && other.roles.contains(&Role::Admin) && other.can_sign_in() {
                     return Ok(Some((other, found.version)));
                 }
             }

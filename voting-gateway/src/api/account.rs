@@ -7,7 +7,7 @@ use poem_openapi::param::Path;
 use poem_openapi::payload::Json;
 
 use super::models::{AccountSecurity, IdentityProof, NewToken, PasskeyInfo, PasswordChange, Session, SessionInfo, TokenInfo};
-use super::session::{Delivery, EmptyResponse, proof_methods};
+use super::session::{Delivery, EmptyResponse, proof_methods, provider_name};
 use crate::accounts::{AccountError, NamedPasskey, checked_name};
 use crate::auth::caller::Owner;
 use crate::auth::device::Device;
@@ -25,7 +25,8 @@ impl AccountApi {
     /// Get your account's protection
     #[oai(path = "/account", method = "get", operation_id = "getAccount")]
     async fn get(&self, headers: &HeaderMap) -> Result<Json<AccountSecurity>, Problem> {
-        let Owner { account, .. } = self.0.owner(headers).await?;
+        let Owner { account, session } = self.0.owner(headers).await?;
+        let mut identities = self.0.sign_in.current_identities(&account, self.0.backend.clock.now());
         Ok(Json(AccountSecurity {
             has_password: account.has_password(),
             has_authenticator: account.factors.authenticator.is_some(),
@@ -33,8 +34,8 @@ impl AccountApi {
             recovery_codes: account.factors.recovery_codes.len() as u32,
             factor_required: self.0.sign_in.requires_factor(&account),
             confirm_with: proof_methods(&account),
-            provider: None,
-            member_number: None,
+            provider: session.grant.provider.and_then(|session| self.0.sign_in.provider_of(&session.identity)).map(provider_name),
+            member_number: identities.find_map(|identity| identity.member_number.clone()),
         }))
     }
 

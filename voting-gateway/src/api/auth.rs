@@ -98,7 +98,8 @@ impl AuthApi {
 
     /// Request a password reset
     ///
-    /// Mails a link to the address if it has an account. The response is the same if it has none.
+    /// Mails a link to the address if it has an account. The response is the same if it has none. A person who signs in only
+    /// at a provider gets no link.
     #[oai(path = "/auth/forgotten", method = "post", operation_id = "forgotPassword")]
     async fn forgotten(&self, device: Device, body: Json<Forgotten>) -> Result<EmptyResponse, Problem> {
         let state = self.0.clone();
@@ -113,7 +114,13 @@ impl AuthApi {
         }
         // Run in the background, so that the response time does not reveal whether the account exists.
         tokio::spawn(async move {
-            if let Err(problem) = state.send_to_person(&email, PersonMail::Reset).await {
+            let send = async {
+                match state.accounts.find(state.backend.store.as_ref(), &email).await? {
+                    Some(account) if account.allows_reset() => state.send_to_person(&email, PersonMail::Reset).await,
+                    _ => Ok(()),
+                }
+            };
+            if let Err(problem) = send.await {
                 tracing::warn!(code = problem.code(), "a mail for a forgotten password was not sent");
             }
         });
@@ -142,22 +149,14 @@ impl AuthApi {
     /// Sign out of this session
     #[oai(path = "/auth/logout", method = "post", operation_id = "logout")]
     async fn logout(&self, headers: &HeaderMap, cookies: &CookieJar) -> Result<EmptyResponse, Problem> {
-        let caller = self.0.signed_in(headers).await?;
-        if let Some(session) = caller.session() {
-            sessions::end(self.0.backend.store.as_ref(), session).await?;
-        }
-        self.0.clear_cookie(cookies);
+        self.0.sign_out(headers, cookies, false).await?;
         Ok(EmptyResponse::NoContent)
     }
 
     /// Sign out everywhere
     #[oai(path = "/auth/logout-everywhere", method = "post", operation_id = "logoutEverywhere")]
     async fn logout_everywhere(&self, headers: &HeaderMap, cookies: &CookieJar) -> Result<EmptyResponse, Problem> {
-        let caller = self.0.signed_in(headers).await?;
-        if let Some(session) = caller.session() {
-            sessions::end_all(self.0.backend.store.as_ref(), &session.holder.email).await?;
-        }
-        self.0.clear_cookie(cookies);
+        self.0.sign_out(headers, cookies, true).await?;
         Ok(EmptyResponse::NoContent)
     }
 

@@ -317,7 +317,8 @@ impl ElectionsApi {
     }
 
     async fn status(&self, caller: Option<&Caller>, election: &ElectionState) -> Result<VoterStatus, Problem> {
-        let account = caller.map(|caller| &caller.account);
+        let account = self.0.identified(caller.map(|caller| caller.account.clone()), election).await?;
+        let account = account.as_ref();
         let pseudonym = account.and_then(|account| account.pseudonym_in(&self.0.backend.pseudonym_secret, election.id()));
         let record = pseudonym.and_then(|pseudonym| election.voter(&pseudonym));
         let weighs = record.as_ref().map(|record| record.weight);

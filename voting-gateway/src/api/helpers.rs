@@ -64,7 +64,7 @@ impl HelpersApi {
             Ok(email) => self.0.accounts.find(self.0.backend.store.as_ref(), &email).await?,
             Err(_) => None,
         };
-        let account = account.filter(|account| account.roles.contains(&Role::Organiser));
+        let account = account.filter(|account| account.is_known_as(Role::Organiser));
         account.map(|account| account.email).ok_or_else(|| {
             let email: String = email.chars().take(80).collect();
             let detail = format!("`{email}` has no account with the role `organiser`: ask an administrator for one");

@@ -16,7 +16,7 @@ use super::models::{
     MailedVoter, MailingModel, MailingPage, Mailings, NewMailing, OutboxItem, OutboxList, OutboxMail, SendAgain, Unreached,
     UsualWords,
 };
-use crate::accounts::{Role, normalize_email};
+use crate::accounts::{Role, is_placeholder, normalize_email};
 use crate::auth::caller::Caller;
 use crate::codes::Code;
 use crate::limits::{MAX_PAGE_LEN, page_len};
@@ -364,7 +364,7 @@ impl MailApi {
 }
 
 fn address_of(caller: &Caller) -> Option<String> {
-    normalize_email(&caller.account.email).ok()
+    normalize_email(&caller.account.email).ok().filter(|email| !is_placeholder(email))
 }
 
 /// Checks that this kind of mail suits the election's phase.

@@ -15,6 +15,7 @@ mod mail;
 pub(crate) mod models;
 mod network;
 mod people;
+mod providers;
 mod results;
 mod roll;
 mod sealing;
@@ -36,7 +37,7 @@ use crate::state::GatewayState;
 /// Every operation of the API. The framework takes tuples of at most 16 elements.
 pub(crate) type Api = (
     audit::AuditApi,
-    (auth::AuthApi, sign_in::SignInApi, approvals::ApprovalsApi, account::AccountApi, factors::FactorsApi),
+    (auth::AuthApi, sign_in::SignInApi, approvals::ApprovalsApi, account::AccountApi, factors::FactorsApi, providers::ProvidersApi),
     elections::ElectionsApi,
     voters::VotersApi,
     votes::VotesApi,
@@ -62,6 +63,7 @@ pub(crate) fn all(state: &GatewayState) -> Api {
             approvals::ApprovalsApi(state.clone()),
             account::AccountApi(state.clone()),
             factors::FactorsApi(state.clone()),
+            providers::ProvidersApi(state.clone()),
         ),
         elections::ElectionsApi(state.clone()),
         voters::VotersApi(state.clone()),

@@ -9,7 +9,7 @@ use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
 
 use super::models::{NewPerson, Person, PersonChange, PersonPage, SetupLink};
-use crate::accounts::{Account, AccountError, Role, UpdateOutcome};
+use crate::accounts::{Account, AccountError, Role, UpdateOutcome, is_placeholder};
 use crate::audit;
 use crate::auth::caller::Caller;
 use crate::auth::device::Device;
@@ -39,7 +39,7 @@ enum RemoveResponse {
 }
 
 fn person(account: Account) -> Person {
-    let invited = !account.has_password();
+    let invited = !account.can_sign_in();
     Person { id: account.id, email: account.email, name: account.name, roles: account.roles.into_iter().collect(), invited }
 }
 
@@ -158,6 +158,9 @@ impl PeopleApi {
     /// The office always gets the link. Administrators get it only if there is no mail, so that they cannot secretly take over an
     /// account.
     async fn issue_link(&self, caller: &Caller, account: Account, mail: PersonMail) -> Result<Json<SetupLink>, Problem> {
+        if is_placeholder(&account.email) {
+            return Err(Problem::new(Code::InvalidPerson, "this person has no address, and signs in at their provider"));
+        }
         let mailed = self.0.post.can_send() && !caller.account.is_office();
         let link = if mailed {
             self.0.send_to_person(&account.email, mail).await?;

@@ -114,7 +114,8 @@ impl ResultsApi {
     ) -> Result<Arc<ElectionState>, Problem> {
         let caller = self.0.caller(headers).await?;
         let election = self.0.election(id, false)?;
-        let viewer = Viewer::new(caller.map(|caller| caller.account), Arc::clone(&self.0.teams));
+        let account = self.0.identified(caller.map(|caller| caller.account), &election).await?;
+        let viewer = Viewer::new(account, Arc::clone(&self.0.teams));
         if sees(&viewer, &self.0.backend.pseudonym_secret, &election) {
             return Ok(election);
         }

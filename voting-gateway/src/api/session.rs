@@ -2,14 +2,17 @@
 
 use std::time::Duration;
 
+use poem::http::HeaderMap;
 use poem::web::cookie::{Cookie, CookieJar, SameSite};
 use poem_openapi::ApiResponse;
 
-use super::models::{FactorRequest, IdentityProof, ProofMethod, Session, SignInStep, User};
+use super::models::{FactorRequest, IdentityProof, ProofMethod, ProviderName, Session, SignInStep, User};
 use crate::accounts::Account;
 use crate::audit;
 use crate::auth::device::Device;
-use crate::auth::sessions::{REFRESH_TTL, Tokens};
+use crate::auth::grant::Grant;
+use crate::auth::providers::provider::Provider;
+use crate::auth::sessions::{self, REFRESH_TTL, Tokens};
 use crate::auth::sign_in::Admission;
 use crate::codes::Code;
 use crate::problem::Problem;
@@ -48,6 +51,10 @@ pub(crate) fn user(account: &Account) -> User {
     }
 }
 
+pub(super) fn provider_name(provider: &Provider) -> ProviderName {
+    ProviderName { id: provider.id.clone(), name: provider.settings.name.clone() }
+}
+
 /// Returns the proofs that [`GatewayState::verify_proof`] accepts for an account, strongest first.
 pub(super) fn proof_methods(account: &Account) -> Vec<ProofMethod> {
     let factors = &account.factors;
@@ -83,7 +90,12 @@ impl GatewayState {
                 None
             }
         };
-        Session { access_token: tokens.access, expires_at: tokens.expires_at.to_string(), refresh_token, user: user(account) }
+        Session {
+            access_token: tokens.access,
+            expires_at: tokens.expires_at.to_string(),
+            refresh_token,
+            user: user(&self.with_group_roles(account.clone())),
+        }
     }
 
     pub(super) fn step_model(&self, account: &Account, admission: Admission, delivery: Delivery<'_>) -> SignInStep {
@@ -97,6 +109,23 @@ impl GatewayState {
         }
     }
 
+    /// Ends the caller's session, or all of the account's. Returns the grant of the caller's session.
+    pub(super) async fn sign_out(
+        &self,
+        headers: &HeaderMap,
+        cookies: &CookieJar,
+        everywhere: bool,
+    ) -> Result<Option<Grant>, Problem> {
+        let (caller, store) = (self.signed_in(headers).await?, self.backend.store.as_ref());
+        match caller.session() {
+            Some(session) if everywhere => sessions::end_all(store, &session.holder.email).await?,
+            Some(session) => sessions::end(store, session).await?,
+            None => {}
+        }
+        self.clear_cookie(cookies);
+        Ok(caller.session().map(|session| session.grant.clone()))
+    }
+
     /// Returns the cookie's name, which includes the path prefix so that gateways on one host do not share a cookie.
     ///
     /// The `Path` attribute cannot do this: `__Host-` requires `/`, and requests that bypass the proxy would lose the cookie.
@@ -106,7 +135,7 @@ impl GatewayState {
     }
 
     /// Deletes the refresh cookie. Browsers do so only if all attributes but the lifetime are the same.
-    pub(super) fn clear_cookie(&self, cookies: &CookieJar) {
+    fn clear_cookie(&self, cookies: &CookieJar) {
         cookies.add(self.refresh_cookie(String::new(), Duration::ZERO));
     }
 

@@ -8,7 +8,7 @@ use poem_openapi::payload::Json;
 use super::models::{
     Login, PasskeyOptions, PasskeyOptionsRequest, PasskeyResponse, SecondFactor, Session, SignInMethods, SignInStep,
 };
-use super::session::Delivery;
+use super::session::{Delivery, provider_name};
 use crate::auth::device::Device;
 use crate::auth::grant::{Grant, SignInMethod};
 use crate::auth::passkeys::Challenge;
@@ -25,7 +25,7 @@ impl SignInApi {
     async fn methods(&self) -> Json<SignInMethods> {
         Json(SignInMethods {
             passkey_origin: self.0.passkey_origin(),
-            providers: Vec::new(),
+            providers: self.0.sign_in.providers.iter().map(provider_name).collect(),
             contact: self.0.sign_in.contact.clone(),
         })
     }
@@ -49,6 +49,7 @@ impl SignInApi {
         let (account, grant) = self.0.pending_sign_in(&body.ticket).await?;
         self.0.verify_proof(&account, &body.proof, &device).await?;
         self.0.spend_ticket(&body.ticket).await?;
+        let account = self.0.link_provider(account, &grant, &device).await?;
         let tokens = self.0.open_session(&account, Grant { has_factor: true, ..grant }, &device).await?;
         Ok(Json(self.0.session_model(&account, tokens, Delivery::to(body.client.as_deref(), cookies))))
     }

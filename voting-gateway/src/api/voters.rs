@@ -166,12 +166,14 @@ impl VotersApi {
     /// new key. It replaces the old one if no ballot is recorded yet, or if the election lets voters vote again.
     #[oai(path = "/elections/:id/key", method = "post", operation_id = "certifyKey")]
     async fn key(&self, headers: &HeaderMap, id: Path<String>, body: Json<NewKey>) -> Result<KeyResponse, Problem> {
-        let caller = self.0.signed_in(headers).await?;
+        let mut caller = self.0.signed_in(headers).await?;
         let election = self.0.election(&id, false)?;
         let key = parse_key(&body.key)?;
+        self.0.identify(&mut caller.account, &election).await?;
         let label = caller.account.label_in(election.id()).ok_or(Code::NotOnRoll)?;
         let entitled = roll::find(self.0.backend.store.as_ref(), election.id(), label).await?.ok_or(Code::NotOnRoll)?;
         let pseudonym = roll::pseudonym(&self.0.backend.pseudonym_secret, election.id(), label);
+        self.0.bind_label(&caller.account, election.id(), label).await?;
         let certified = self.0.certify_voter_key(election.id(), pseudonym, key, entitled.weight).await?;
         let answer = Json(CertifiedKey { pseudonym: pseudonym.to_string(), key: key.to_string(), weight: certified.weight });
         if !certified.is_new {

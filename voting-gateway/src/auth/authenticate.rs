@@ -57,6 +57,9 @@ impl GatewayState {
             return Ok(Some(self.account_caller(account, token.has_factor, token.expires_at, Credential::ProgramToken)));
         }
         let Some(session) = sessions::signed_in(self.backend.store.as_ref(), token, now).await? else { return Ok(None) };
+        if !self.sign_in.honours(&session.grant, now) {
+            return Ok(None);
+        }
         let Some(account) = self.account_of(&session.holder).await?.filter(|account| session.is_valid_for(account)) else {
             return Ok(None);
         };
@@ -73,8 +76,16 @@ impl GatewayState {
         Ok(self.accounts.find(self.backend.store.as_ref(), &holder.email).await?.filter(|account| holder.is(account)))
     }
 
+    /// Adds the roles that the person's groups at providers give now. Never store the result.
+    pub(crate) fn with_group_roles(&self, mut account: Account) -> Account {
+        let identities = self.sign_in.current_identities(&account, self.backend.clock.now());
+        account.roles = identities.flat_map(|identity| &identity.roles).chain(&account.roles).copied().collect();
+        account
+    }
+
     /// Withholds the roles that lack their required second factor. No later check can then forget the rule.
-    fn account_caller(&self, mut account: Account, has_factor: bool, expires_at: Timestamp, credential: Credential) -> Caller {
+    fn account_caller(&self, account: Account, has_factor: bool, expires_at: Timestamp, credential: Credential) -> Caller {
+        let mut account = self.with_group_roles(account);
         let mut withheld_roles = BTreeSet::new();
         if self.sign_in.requires_factor(&account) && (!has_factor || account.factors.is_empty()) {
             withheld_roles.extend(PROTECTED_ROLES.iter().filter_map(|role| account.roles.take(role)));

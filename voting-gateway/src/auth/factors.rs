@@ -25,7 +25,7 @@ impl GatewayState {
             }
             let had_none = account.factors.is_empty();
             change(&mut account.factors)?;
-            if account.factors.is_empty() && self.sign_in.requires_factor(account) {
+            if account.factors.is_empty() && self.sign_in.requires_factor(&owner.account) {
                 return Err(Code::LastFactor.into());
             }
             had_none.then(|| renew_recovery_codes(account)).transpose()

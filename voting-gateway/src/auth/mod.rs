@@ -1,7 +1,8 @@
 //! Authentication and authorisation.
 //!
-//! [`sign_in`] starts a session from a password, [`passkeys`], [`one_time_codes`] or [`approvals`]. [`authenticate`] accepts five
-//! kinds of bearer token: [`sessions`], program [`tokens`], voting [`links`], key [`proofs`] and [`office`] tokens.
+//! [`sign_in`] starts a session from a password, [`providers`], [`passkeys`], [`one_time_codes`] or [`approvals`].
+//! [`authenticate`] accepts five kinds of bearer token: [`sessions`], program [`tokens`], voting [`links`], key [`proofs`] and
+//! [`office`] tokens.
 //! [`permissions`] decides who may manage an election, and [`viewer`] decides who may read its ballots and result.
 
 pub(crate) mod approvals;
@@ -18,6 +19,7 @@ pub(crate) mod passkeys;
 mod permissions;
 pub(crate) mod policy;
 pub mod proofs;
+pub(crate) mod providers;
 pub(crate) mod rate_limits;
 pub(crate) mod scopes;
 pub(crate) mod sessions;

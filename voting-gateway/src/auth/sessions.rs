@@ -214,11 +214,15 @@ async fn issue(
     is_confirmed: bool,
     now: Timestamp,
 ) -> Result<Tokens, Problem> {
+    let lifetime = REFRESH_TTL.min(record.details.grant.time_left(now));
+    if lifetime.is_zero() {
+        return Err(Code::SessionEnded.into());
+    }
     let (access, secret) = (token()?, token()?);
     record.refresh_hash = sha256_hex(&secret);
     record.details.refreshed_at = Some(now);
     let email = &record.holder.email;
-    store.put(family_key(email, family)?, to_json(&record)?, condition, Some(REFRESH_TTL)).await?;
+    store.put(family_key(email, family)?, to_json(&record)?, condition, Some(lifetime)).await?;
     let (expires_at, confirmed_at) = (now.saturating_add(ACCESS_TTL), is_confirmed.then_some(now));
     let entry = Access { holder: record.holder.clone(), family: family.to_owned(), expires_at, confirmed_at };
     store.put(access_key(&access)?, to_json(&entry)?, Condition::Any, Some(ACCESS_TTL)).await?;

@@ -9,7 +9,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::device::Device;
-use super::grant::{Grant, SignInMethod};
+use super::grant::Grant;
 use super::sessions::{self, Holder, Tokens};
 use super::tickets::Ticket;
 use crate::accounts::{Account, account_id, normalize_email};
@@ -74,9 +74,9 @@ impl GatewayState {
 
     /// Starts the session of a person who has proved all that their account asks for.
     pub(crate) async fn open_session(&self, account: &Account, grant: Grant, device: &Device) -> Result<Tokens, Problem> {
-        audit::note_caller(account.audit_id());
+        audit::note_caller(self.with_group_roles(account.clone()).audit_id());
         self.remember_device(account, device).await?;
-        let is_confirmed = grant.method != SignInMethod::Approval;
+        let is_confirmed = grant.confirms();
         sessions::start(self.backend.store.as_ref(), account, grant, device, is_confirmed, self.backend.clock.now()).await
     }
 

@@ -10,7 +10,8 @@
 //!
 //! | key of the class `account` | in a backup |
 //! |---|---|
-//! | `accounts:H` `user:…` | yes, with second factors |
+//! | `accounts:H` `user:…` | yes, with second factors and identities at providers |
+//! | `identity:H` | no: derived from the accounts |
 //! | `roll:E:H` `voter:…` | yes, including drafts |
 //! | `roll:E:H` `letters` | yes: the letters that were sent |
 //! | `roll:E:H` `count` | no: recomputed from the voters |
@@ -18,7 +19,7 @@
 //! | `teams` `election:E` | yes |
 //! | `mail:E` `mailing:…`, `voter:…`, `settings`, `mail` `told:E` | yes, so that nobody gets a mail twice |
 //! | other keys of `mail:E` and `mail` | no: queued mails may have been sent since |
-//! | `session:…`, `access:…`, `tokens:…`, `ticket:…`, `approval:…` | no: people sign in again, and a stolen backup opens no session |
+//! | `session:…`, `access:…`, `tokens:…`, `ticket:…`, `approval:…`, `provider:…` | no: people sign in again, and a stolen backup opens no session |
 //!
 //! A backup is not a snapshot: it may miss concurrent writes, although each value is complete. Its checksum detects accidents,
 //! not tampering, so protect backups like keys.

@@ -13,6 +13,7 @@ use voting_core::time::Timestamp;
 
 use super::file::Reader;
 use super::{BackupError, RecordKind, blocking, classify, verify};
+use crate::accounts::restore_identities;
 use crate::mail::backup as mail;
 use crate::roll;
 use crate::store::BUCKETS;
@@ -149,6 +150,9 @@ impl Restorer<'_> {
     async fn write(&mut self) -> Result<(), BackupError> {
         let group = std::mem::take(&mut self.group);
         let Some((first, _)) = group.first() else { return Ok(()) };
+        if !self.options.dry_run && classify(first.tag(), first.path()) == Some(RecordKind::Account) {
+            try_join_all(group.iter().map(|(_, account)| restore_identities(self.store, &account.value))).await?;
+        }
         for _ in 0..MAX_ATTEMPTS {
             let present = try_join_all(group.iter().map(|(key, _)| self.store.get(key))).await?;
             let (ops, done) = decide(&group, &present, self.options.overwrite);

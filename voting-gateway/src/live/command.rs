@@ -39,6 +39,11 @@ pub(super) enum Command {
     Relist {
         client: ClientId,
     },
+    /// The client's person was found on other rolls than before.
+    Identify {
+        client: ClientId,
+        viewer: Viewer,
+    },
     /// A new network status.
     Network(Value),
     /// The progress of pending ballots.

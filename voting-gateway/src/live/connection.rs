@@ -9,6 +9,7 @@ use poem::web::websocket::{CloseCode, Message, WebSocketStream};
 use poem_openapi::types::ToJSON as _;
 use tokio::sync::{mpsc, oneshot};
 use tokio::time::{Instant, MissedTickBehavior, interval, timeout};
+use voting_core::election::Phase;
 use voting_core::entry::Entry;
 use voting_core::ids::ElectionId;
 use voting_core::state::Position;
@@ -215,7 +216,31 @@ impl Connection {
         }
         self.session = Some(Session { token, account: account.id.clone(), expires_at, is_warned: false });
         self.own = run_by(&self.state, &account).await.map_err(unavailable)?;
+        self.view_as(account, true).await
+    }
+
+    /// Adopts an account. The hub cannot read rolls, so this looks up a provider's person for it: in new elections, and
+    /// with `rereads` again in the open ones.
+    async fn view_as(&mut self, mut account: Account, rereads: bool) -> Result<(), End> {
+        let known = self.viewer.account().map(|before| before.found_labels.clone()).unwrap_or_default();
+        if !account.identities.is_empty() {
+            account.found_labels.clone_from(&known);
+            let ledger = self.state.backend.replica.state();
+            for election in ledger.elections() {
+                if (rereads && election.phase() == Phase::Open) || (election.was_announced() && !known.contains_key(&election.id()))
+                {
+                    // While the store is down, the known labels stay.
+                    if self.state.identify(&mut account, election).await.is_err() {
+                        break;
+                    }
+                }
+            }
+        }
+        let has_changed = account.found_labels != known;
         self.viewer = Viewer::new(Some(account), Arc::clone(&self.state.teams));
+        if has_changed && self.client != 0 {
+            self.ask_hub(Command::Identify { client: self.client, viewer: self.viewer.clone() }).await?;
+        }
         Ok(())
     }
 
@@ -258,7 +283,9 @@ impl Connection {
         {
             self.ask_hub(Command::Relist { client: self.client }).await?;
         }
-        Ok(())
+        let is_same = |before: &Account| before.identities == account.identities && before.bound_labels == account.bound_labels;
+        let rereads = !self.viewer.account().is_some_and(is_same);
+        self.view_as(account, rereads).await
     }
 
     async fn message(&mut self, message: Option<std::io::Result<Message>>) -> Result<(), End> {
@@ -322,6 +349,9 @@ impl Connection {
             Ok(after) => after,
             Err(_) => return Ok(Err(LiveError::new("invalid_cursor", "`after` is not a position: HEIGHT.INDEX"))),
         };
+        if let (Channel::Me(_) | Channel::Election(_, Aspect::Results), Some(account)) = (&channel, self.viewer.account()) {
+            self.view_as(account.clone(), true).await?;
+        }
         let polled = match channel {
             Channel::Network => self.state.network_status().await.to_json(),
             Channel::Ballot(hash) => Some(progress::local(&self.state, hash)),

@@ -156,6 +156,7 @@ impl Hub {
             Command::Unsubscribe { client, channel } => self.unsubscribe(client, &channel),
             Command::Leave { client } => self.leave(client),
             Command::Relist { client } => self.relist(client),
+            Command::Identify { client, viewer } => self.identify(client, viewer),
             Command::Network(status) => self.emit_unplaced(&Channel::Network, "network", &status),
             Command::Ballots(ballots) => ballots.into_iter().for_each(|(hash, progress)| self.progress(hash, progress)),
         }
@@ -214,6 +215,26 @@ impl Hub {
         });
         topic.subscribers.insert(id);
         Ok(Subscription { position, snapshot })
+    }
+
+    /// Replaces a client's pseudonyms. Its `me` starts anew if it has missed a ballot under them.
+    fn identify(&mut self, id: ClientId, viewer: Viewer) {
+        let (Some(client), Some(account)) = (self.clients.get_mut(&id), viewer.account().cloned()) else { return };
+        let before = std::mem::replace(&mut client.viewer, viewer);
+        let channel = Channel::Me(account.id.clone());
+        if !client.channels.contains(&channel) {
+            return;
+        }
+        for election in self.state.elections() {
+            if let Some(pseudonym) = before.account().and_then(|before| before.pseudonym_in(&self.secret, election.id())) {
+                self.accounts.remove(&pseudonym);
+            }
+        }
+        self.listen_for(&account.id, &account);
+        let votes = |account| payload::own_votes(&self.state, &self.secret, account);
+        if before.account().map(votes) != Some(votes(&account)) {
+            self.reset_subscription(id, &channel);
+        }
     }
 
     /// Notes an account's pseudonyms, one for each election.

@@ -23,6 +23,7 @@ pub(crate) enum SecurityEvent {
     WrongCodes,
     FactorsReset,
     TokenCreated,
+    ProviderLinked,
 }
 
 impl SecurityEvent {
@@ -40,6 +41,10 @@ impl SecurityEvent {
             Self::FactorsReset => {
                 ("An administrator removed your second factors", "Die Verwaltung hat Ihre zweiten Faktoren entfernt")
             }
+            Self::ProviderLinked => (
+                "An organisation's sign-in was linked to your account",
+                "Die Anmeldung einer Organisation wurde mit Ihrem Konto verknüpft",
+            ),
             Self::TokenCreated => ("A token for a program was created", "Ein Token für ein Programm wurde erstellt"),
         };
         match language {

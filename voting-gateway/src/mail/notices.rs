@@ -21,6 +21,7 @@ use super::queue::{GLOBAL_TAG, sortable_time, tag, truncate_reason};
 use super::sender::{CLAIM_TIMEOUT, MAX_ATTEMPTS, Sender};
 use super::template::{Kind, Language};
 use super::{Letter, PostError, compose};
+use crate::accounts::is_placeholder;
 use crate::auth::device::Device;
 use crate::problem::Problem;
 use crate::roll;
@@ -104,7 +105,9 @@ impl GatewayState {
     }
 
     async fn queue_notice(&self, notice: Notice) -> Result<(), Problem> {
-        if !self.post.can_send() {
+        let lacks_address =
+            matches!(&notice, Notice::Person { email, .. } | Notice::Alert(Alert { email, .. }) if is_placeholder(email));
+        if !self.post.can_send() || lacks_address {
             return Ok(());
         }
         let id = random_bytes::<12>().map_err(Problem::internal)?;

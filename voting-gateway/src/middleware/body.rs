@@ -63,6 +63,8 @@ pub(crate) async fn read(mut request: Request, limits: Limits) -> Result<(Reques
             request.headers_mut().remove(ORIGINAL_CONTENT_TYPE);
             original.and_then(|original| request.headers_mut().insert(ORIGINAL_CONTENT_TYPE, original));
         }
+        // Any site can make a browser post a form, so only the route that needs one accepts it.
+        Some("application/x-www-form-urlencoded") if is_back_channel(request.uri().path()) => {}
         Some("text/csv") => {
             std::str::from_utf8(&bytes).map_err(|error| Problem::new(Code::InvalidText, format!("not UTF-8: {error}")))?;
         }
@@ -81,6 +83,11 @@ pub(crate) async fn read(mut request: Request, limits: Limits) -> Result<(Reques
 fn accepts_voter_list(path: &str) -> bool {
     let path = path.strip_suffix("/preview").unwrap_or(path);
     path.starts_with("/elections/") && (path.ends_with("/voters") || path.ends_with("/late-voters"))
+}
+
+/// Whether providers send logout tokens to this path.
+fn is_back_channel(path: &str) -> bool {
+    path.starts_with("/auth/providers/") && path.ends_with("/logout")
 }
 
 fn max_body(path: &str, limits: Limits) -> usize {

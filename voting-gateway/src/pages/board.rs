@@ -126,7 +126,7 @@ impl GatewayState {
     }
 
     async fn entries_tile(&self, headers: &HeaderMap, election: &ElectionState, id: TileId) -> Result<Option<Vec<u8>>, Problem> {
-        let caller = self.caller(headers).await?.map(|caller| caller.account);
+        let caller = self.identified(self.caller(headers).await?.map(|caller| caller.account), election).await?;
         if !Viewer::new(caller, Arc::clone(&self.teams)).sees_ballots(&self.backend.pseudonym_secret, election) {
             if election.phase() == Phase::Cancelled {
                 return Err(Problem::cancelled(election.cancel_reason()));

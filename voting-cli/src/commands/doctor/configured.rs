@@ -1,4 +1,4 @@
-//! Checks that need a server's configuration: disk, keys, Redis, public URL, mail and backups.
+//! Checks that need a server's configuration: disk, keys, Redis, public URL, mail, backups and providers.
 
 use std::path::{Path, PathBuf};
 use std::time::{Duration, SystemTime};
@@ -108,6 +108,22 @@ impl Settings {
             findings.push(check_backups(settings));
         }
         findings
+    }
+
+    /// Checks the section `[sign_in]` of the file at `path`, and contacts its providers.
+    pub(super) async fn check_providers(&self, path: &Path) -> Vec<Finding> {
+        let sign_in = match crate::server::sign_in(path, &Overrides::default(), self.web_settings().0) {
+            Ok(sign_in) => sign_in,
+            Err(error) => return vec![Finding::bad("sign_in", error.what, error.next)],
+        };
+        let fix = "correct its issuer or ca_file, or ask whoever runs it; the other ways of signing in still work";
+        let outcomes = sign_in.check_providers().await.into_iter();
+        outcomes
+            .map(|outcome| match outcome {
+                Ok(found) => Finding::good("provider", found),
+                Err(error) => Finding::bad("provider", error.to_string(), fix),
+            })
+            .collect()
     }
 }
 

@@ -33,8 +33,8 @@ const HTTP_DATE: &[FormatItem<'_>] =
 
 /// Check this machine and the server, and suggest a fix for each problem
 ///
-/// With --config, also check disk space, keys, Redis, the public address and its certificate, the mail server, backups, and the
-/// versions of all authorities and gateways.
+/// With --config, also check disk space, keys, Redis, the public address and its certificate, the mail server, backups, sign-in
+/// providers, and the versions of all authorities and gateways.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -118,6 +118,7 @@ impl Diagnosis {
         };
         self.findings.push(Finding::good("settings", format!("{} can be used", path.display())));
         self.findings.extend(settings.check_all().await);
+        self.findings.extend(settings.check_providers(path).await);
         if settings.redis().is_some() {
             let is_reported = self.findings.iter().any(|finding| finding.check == "redis" && !finding.ok);
             match self.processes.ask_redis(path).await {

@@ -34,9 +34,9 @@ pub struct Person {
     pub email: String,
     /// Name.
     pub name: String,
-    /// The person's roles.
+    /// The person's roles, without those from a provider's groups.
     pub roles: Vec<Role>,
-    /// True until the person sets a password. They cannot sign in before that.
+    /// True until the person sets a password or signs in at a provider.
     pub invited: bool,
 }
 

@@ -1,0 +1,127 @@
+//! Links accounts to people at OpenID Connect providers.
+
+use std::collections::BTreeSet;
+
+use serde::{Deserialize, Serialize};
+use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
+use voting_core::time::Timestamp;
+
+use super::{Account, AccountError, Accounts, Role};
+use crate::secrets::{random_bytes, sha256_hex};
+use crate::store::{from_json, to_json};
+
+/// Ends the address of an account that has no real one. RFC 2606 reserves `.invalid`.
+const PLACEHOLDER_SUFFIX: &str = "@provider.invalid";
+
+/// A person at a provider. Issuer and subject identify them; each sign-in renews the rest.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Identity {
+    pub(crate) issuer: String,
+    pub(crate) subject: String,
+    /// The verified address. The account keeps its first one, because its id, passkeys and teams depend on that.
+    pub(crate) address: Option<String>,
+    pub(crate) member_number: Option<String>,
+    /// The roles from groups. They are never stored in [`Account::roles`].
+    pub(crate) roles: BTreeSet<Role>,
+    pub(crate) stated_at: Timestamp,
+}
+
+/// Whether an address only stands in for a missing one.
+pub(crate) fn is_placeholder(email: &str) -> bool {
+    email.ends_with(PLACEHOLDER_SUFFIX)
+}
+
+fn hash(issuer: &str, subject: &str) -> String {
+    sha256_hex(&format!("{issuer}\n{subject}"))
+}
+
+/// Returns the key that holds the address of an identity's account. The entry counts only if that account agrees.
+fn index_key(issuer: &str, subject: &str) -> Result<StoreKey, StoreError> {
+    let hash = hash(issuer, subject);
+    StoreKey::new(format!("identity:{}", &hash[..1]), KeyClass::Account, hash)
+}
+
+/// Adds the missing index entries of an account's record from a backup.
+pub(crate) async fn restore_identities(store: &dyn Store, record: &[u8]) -> Result<(), StoreError> {
+    let Ok(Account { email, identities, .. }) = from_json(record) else { return Ok(()) };
+    for Identity { issuer, subject, .. } in identities {
+        match store.put(index_key(&issuer, &subject)?, to_json(&email)?, Condition::Absent, None).await {
+            Err(StoreError::Conflict { .. }) => {} // the store's entry is at least as new
+            written => written?,
+        }
+    }
+    Ok(())
+}
+
+impl Account {
+    pub(crate) fn is_linked_to(&self, issuer: &str, subject: &str) -> bool {
+        self.identities.iter().any(|own| own.issuer == issuer && own.subject == subject)
+    }
+
+    /// Whether the account belongs to another person at the same provider, as when an address is given away again.
+    pub(crate) fn conflicts_with(&self, identity: &Identity) -> bool {
+        self.identities.iter().any(|own| own.issuer == identity.issuer && own.subject != identity.subject)
+    }
+
+    /// Whether the providers now state other addresses. Somebody else may then have the account's address.
+    pub(crate) fn has_moved(&self) -> bool {
+        let mut stated = self.identities.iter().filter_map(|own| own.address.as_ref()).peekable();
+        stated.peek().is_some() && stated.all(|address| *address != self.email)
+    }
+
+    /// Whether the mailbox alone may set a password. It must not lead around a provider's own checks.
+    pub(crate) fn allows_reset(&self) -> bool {
+        self.identities.is_empty() || (self.has_password() && !self.has_moved())
+    }
+
+    /// Whether an administrator gave this role, or a provider did at the last sign-in, however long ago.
+    pub(crate) fn is_known_as(&self, role: Role) -> bool {
+        self.roles.contains(&role) || self.identities.iter().any(|own| own.roles.contains(&role))
+    }
+}
+
+impl Accounts {
+    pub(crate) async fn find_linked(&self, store: &dyn Store, issuer: &str, subject: &str) -> Result<Option<Account>, StoreError> {
+        let Some(found) = store.get(&index_key(issuer, subject)?).await? else { return Ok(None) };
+        Ok(self.find(store, &from_json::<String>(&found.value)?).await?.filter(|account| account.is_linked_to(issuer, subject)))
+    }
+
+    /// Returns the linked account, else the one with that address, else a new one. `None` means a concurrent removal.
+    pub(crate) async fn find_or_create(
+        &self,
+        store: &dyn Store,
+        identity: &Identity,
+        name: &str,
+    ) -> Result<Option<Account>, AccountError> {
+        let Identity { issuer, subject, address, .. } = identity;
+        if let Some(account) = self.find_linked(store, issuer, subject).await? {
+            return Ok(Some(account));
+        }
+        let email = address.clone().unwrap_or_else(|| format!("{}{PLACEHOLDER_SUFFIX}", &hash(issuer, subject)[..32]));
+        self.invite(store, &email, name, BTreeSet::from([Role::Voter])).await?;
+        Ok(self.find(store, &email).await?)
+    }
+
+    /// Adds or renews an identity. Returns `None` if the account is gone or conflicts with it.
+    pub(crate) async fn link(&self, store: &dyn Store, email: &str, identity: &Identity) -> Result<Option<Account>, AccountError> {
+        let salt = data_encoding::HEXLOWER.encode(&random_bytes::<16>()?);
+        store.put(index_key(&identity.issuer, &identity.subject)?, to_json(&email)?, Condition::Any, None).await?;
+        let link = |account: &mut Account| {
+            if account.conflicts_with(identity) {
+                return false;
+            }
+            match account.identities.iter_mut().find(|own| own.issuer == identity.issuer) {
+                // A sign-in that waited for its second factor must not bring back an older statement.
+                Some(own) if own.stated_at > identity.stated_at => {}
+                Some(own) => own.clone_from(identity),
+                None => account.identities.push(identity.clone()),
+            }
+            // Sessions are bound to the salt, so none survives into a later account with this address.
+            if account.salt.is_empty() {
+                account.salt.clone_from(&salt);
+            }
+            true
+        };
+        Ok(self.change(store, email, link).await?)
+    }
+}

@@ -1,0 +1,83 @@
+//! Decides which voter of a roll a provider's person is.
+//!
+//! Member number and addresses can match different voters, and can change during an election. One account still acts as one
+//! voter: the first for whom it asks for a key. Until then, a voter who has voted comes first, then one who has a key, then the
+//! match by member number, and then that by address.
+
+use std::cmp::Reverse;
+
+use voting_core::ids::ElectionId;
+use voting_core::seams::StoreError;
+use voting_core::state::ElectionState;
+
+use super::{find, pseudonym};
+use crate::accounts::Account;
+use crate::codes::Code;
+use crate::problem::Problem;
+use crate::state::GatewayState;
+
+impl GatewayState {
+    /// Looks for a person on a roll, so that [`Account::label_in`] and [`Account::pseudonym_in`] know the answer.
+    pub(crate) async fn identify(&self, account: &mut Account, election: &ElectionState) -> Result<(), StoreError> {
+        if account.identities.is_empty() {
+            return Ok(());
+        }
+        let mut labels = self.matching_labels(account, election).await?;
+        if let Some(bound) = account.bound_labels.get(&election.id()) {
+            labels.retain(|label| label == bound);
+        }
+        labels.sort_by_key(|label| {
+            let record = election.voter(&pseudonym(&self.backend.pseudonym_secret, election.id(), label));
+            Reverse(record.map(|record| record.counted.is_some()))
+        });
+        account.found_labels.insert(election.id(), labels.into_iter().next());
+        Ok(())
+    }
+
+    /// Like [`Self::identify`], for a caller who may be anonymous.
+    pub(crate) async fn identified(
+        &self,
+        account: Option<Account>,
+        election: &ElectionState,
+    ) -> Result<Option<Account>, StoreError> {
+        let Some(mut account) = account else { return Ok(None) };
+        self.identify(&mut account, election).await?;
+        Ok(Some(account))
+    }
+
+    /// Binds a provider's person to one voter for the rest of an election.
+    pub(crate) async fn bind_label(&self, account: &Account, election: ElectionId, label: &str) -> Result<(), Problem> {
+        if account.identities.is_empty() {
+            return Ok(());
+        }
+        let bind = |account: &mut Account| {
+            let bound = account.bound_labels.entry(election).or_insert_with(|| label.to_owned());
+            if bound == label { Ok(()) } else { Err(Code::ChangedMeanwhile.into()) }
+        };
+        self.update_account(&account.email, bind).await
+    }
+
+    async fn matching_labels(&self, account: &Account, election: &ElectionState) -> Result<Vec<String>, StoreError> {
+        let (store, id, now) = (self.backend.store.as_ref(), election.id(), self.backend.clock.now());
+        let identities: Vec<_> = self.sign_in.current_identities(account, now).collect();
+        let mut voters = Vec::new();
+        for identity in &identities {
+            let Some(number) = &identity.member_number else { continue };
+            voters.extend(find(store, id, number).await?);
+        }
+        for identity in &identities {
+            let Some(address) = &identity.address else { continue };
+            voters.extend(match find(store, id, address).await? {
+                None => self.addresses.only_voter(store, election, address, now).await?.filter(|voter| !voter.label.contains('@')),
+                labelled => labelled,
+            });
+        }
+        // A credential belongs to the holder of its key, even if its name looks like a member number.
+        voters.retain(|voter| voter.key.is_none());
+        let keeps_address = !account.has_moved() || account.bound_labels.get(&id) == Some(&account.email);
+        if keeps_address && voters.iter().all(|voter| voter.label != account.email) {
+            voters.extend(find(store, id, &account.email).await?);
+        }
+        Ok(voters.into_iter().map(|voter| voter.label).collect())
+    }
+}
