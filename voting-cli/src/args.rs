@@ -3,8 +3,9 @@
 use clap::{CommandFactory as _, Parser, Subcommand};
 
 use crate::commands::{
-    audit, backup, bench, board, cluster, completions, count, dev, doctor, elections, export, gateway, generate, import, keys,
-    login, logout, mail, man, node, people, receipt, serve, simulate, trust, trustee, verify, vote, voters, whoami, witness,
+    account, audit, backup, bench, board, cluster, completions, count, dev, doctor, elections, export, gateway, generate, import,
+    keys, login, logout, mail, man, node, people, receipt, serve, simulate, tokens, trust, trustee, verify, vote, voters, whoami,
+    witness,
 };
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
@@ -14,7 +15,7 @@ use crate::output::Format;
 const EXAMPLES: &str = "\
 Examples:
   voting dev                                        a whole network here, with a demo election
-  voting login --email alice@example.com            sign in; the password is asked for
+  voting login                                      sign in through the browser
   voting elections list                             what there is to vote on
   voting vote \"Board 2026\" --choice Ada             vote, and keep a receipt that proves it
   voting receipt verify                             check that receipt, offline
@@ -65,6 +66,8 @@ pub(crate) enum Command {
     Login(login::Args),
     Logout(logout::Args),
     Whoami(whoami::Args),
+    Account(account::Args),
+    Tokens(tokens::Args),
     People(people::Args),
     Mail(mail::Args),
     Elections(elections::Args),
@@ -108,6 +111,8 @@ impl Command {
             Self::Login(args) => login::run(args, context).await,
             Self::Logout(args) => logout::run(args, context).await,
             Self::Whoami(args) => whoami::run(args, context).await,
+            Self::Account(args) => account::run(args, context).await,
+            Self::Tokens(args) => tokens::run(args, context).await,
             Self::People(args) => people::run(args, context).await,
             Self::Mail(args) => mail::run(args, context).await,
             Self::Elections(args) => elections::run(args, context).await,

@@ -1,4 +1,4 @@
-//! The HTTP client: timeouts, size limits and automatic session refresh. Errors distinguish whether the server may have acted.
+//! The HTTP client: timeouts, size limits, session refresh and confirmation. Errors distinguish whether the server may have acted.
 //!
 //! ```text
 //!  connection refused ── Unreachable   the server has seen nothing
@@ -8,8 +8,10 @@
 //!  anything else      ── Malformed     the response does not match the API
 //! ```
 
+use std::sync::Arc;
 use std::time::Duration;
 
+use futures_util::future::BoxFuture;
 use reqwest::header::{CONTENT_TYPE, LOCATION, RETRY_AFTER};
 use reqwest::{Method, StatusCode, Url};
 use serde::Serialize;
@@ -17,14 +19,14 @@ use serde::de::DeserializeOwned;
 use serde_json::Value;
 use tokio::sync::Mutex;
 use voting_gateway::ProblemBody;
-use voting_gateway::api::{InvalidField, Refresh};
+use voting_gateway::api::{self, InvalidField, Refresh, User};
 
-use crate::address;
 use crate::exit::{CliError, Exit, Result};
 use crate::output::Output;
 use crate::problem::{Problem, explain_refusal};
 use crate::session::{self, Session, now};
 use crate::state::{self, ServerDir};
+use crate::{address, device};
 
 /// A server that accepts no connection within this time is unreachable.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
@@ -38,6 +40,8 @@ const MAX_RESPONSE_BYTES: usize = 32 * 1024 * 1024;
 const BUSY_RETRIES: u32 = 3;
 /// A longer `Retry-After` is reported as an error instead of keeping the user waiting.
 const BUSY_WAIT_MAX: Duration = Duration::from_secs(10);
+/// The time for which a gateway honours a confirmation.
+const CONFIRMATION_TTL: Duration = Duration::from_secs(300);
 
 /// The reason why a request failed.
 #[derive(Debug)]
@@ -63,6 +67,8 @@ pub(crate) enum Auth {
     IfSignedIn,
     /// Always. The request fails without a session.
     Required,
+    /// Always, and the token must outlive the confirmation that this request earns: a refresh would lose it.
+    Confirming,
 }
 
 /// A request body.
@@ -86,14 +92,22 @@ pub(crate) struct Response {
     pub(crate) date: Option<String>,
 }
 
-/// A client for one server, with its session.
+/// Asks the user to confirm the client's session.
+pub(crate) type Confirmer = fn(Client, Output) -> BoxFuture<'static, Result<()>>;
+
+/// A client for one server. Its clones share the session.
+#[derive(Clone)]
 pub(crate) struct Client {
     http: reqwest::Client,
     url: Url,
     dir: ServerDir,
-    session: Mutex<Option<Session>>,
-    /// A token that replaces the session, for callers without an account.
+    session: Arc<Mutex<Option<Session>>>,
+    /// A token that replaces the session.
     own_token: Option<String>,
+    /// Whether that token comes from `VOTING_TOKEN`.
+    is_program: bool,
+    /// Locked while the user is asked.
+    confirmer: Option<Arc<Mutex<Confirmer>>>,
     out: Output,
 }
 
@@ -113,8 +127,20 @@ impl Client {
         Self::from_parts(url, dir, None, Some(token), out)
     }
 
+    /// Creates a client that authenticates with a program token, and leaves the stored session alone.
+    pub(crate) fn for_program(url: &str, token: String, out: Output) -> Result<Self> {
+        let url = parse_url(url)?;
+        let dir = ServerDir::of(&state::root()?, &url);
+        Ok(Self { is_program: true, ..Self::from_parts(url, dir, None, Some(token), out)? })
+    }
+
+    /// Lets the client ask for a confirmation when a request needs one.
+    pub(crate) fn with_confirmer(self, confirmer: Confirmer) -> Self {
+        Self { confirmer: Some(Arc::new(Mutex::new(confirmer))), ..self }
+    }
+
     fn from_parts(url: Url, dir: ServerDir, session: Option<Session>, own_token: Option<String>, out: Output) -> Result<Self> {
-        let session = Mutex::new(session);
+        let session = Arc::new(Mutex::new(session));
         let http = with_tls(reqwest::Client::builder(), &url)
             .connect_timeout(CONNECT_TIMEOUT)
             .read_timeout(READ_TIMEOUT)
@@ -129,13 +155,12 @@ impl Client {
                     "for https this machine needs certificates of certification authorities, e.g. the package ca-certificates",
                 )
             })?;
-        Ok(Self { http, url, dir, session, own_token, out })
+        Ok(Self { http, url, dir, session, own_token, is_program: false, confirmer: None, out })
     }
 
     /// Returns a client for the same server that authenticates with `token` instead of the session.
     pub(crate) fn with_own_token(&self, token: String) -> Self {
-        let (http, url, dir) = (self.http.clone(), self.url.clone(), self.dir.clone());
-        Self { http, url, dir, session: Mutex::new(None), own_token: Some(token), out: self.out }
+        Self { session: Arc::default(), own_token: Some(token), is_program: false, confirmer: None, ..self.clone() }
     }
 
     /// Returns the server's address without a trailing slash.
@@ -156,18 +181,34 @@ impl Client {
         self.session.lock().await.clone()
     }
 
-    /// Returns the session, or an error that asks the user to sign in.
-    pub(crate) async fn signed_in(&self) -> Result<Session> {
-        self.session().await.ok_or_else(|| self.not_signed_in())
+    /// Fails early if there is neither a session nor a token.
+    pub(crate) async fn signed_in(&self) -> Result<()> {
+        if self.own_token.is_some() { Ok(()) } else { self.user().await.map(drop) }
+    }
+
+    /// Returns the person who is signed in, for commands that no program may run.
+    pub(crate) async fn user(&self) -> Result<User> {
+        if self.is_program {
+            let next = "unset VOTING_TOKEN, and sign in with `voting login`";
+            return Err(CliError::new(Exit::Refused, "no program token may do this", next).with_code("scope_required"));
+        }
+        self.session().await.map(|session| session.user).ok_or_else(|| self.not_signed_in())
+    }
+
+    /// Parses a response whose body is a session.
+    pub(crate) fn session_in(&self, response: &Response) -> Result<Session> {
+        Ok(response.session(response.json().map_err(|error| self.explain(error))?)?)
     }
 
     /// Replaces the session in memory and on disk.
     pub(crate) async fn set_session(&self, session: Option<Session>) -> Result<()> {
+        let mut current = self.session.lock().await;
+        let _lock = session::lock(&self.dir).await?;
         match &session {
             Some(session) => session.save(&self.dir)?,
             None => Session::remove(&self.dir)?,
         }
-        *self.session.lock().await = session;
+        *current = session;
         Ok(())
     }
 
@@ -189,6 +230,14 @@ impl Client {
     pub(crate) async fn post<T: DeserializeOwned>(&self, path: &str, body: &impl Serialize) -> Result<T> {
         let response = self.send_json(Method::POST, path, body, Auth::Required).await?;
         response.json().map_err(|error| self.explain(error))
+    }
+
+    /// Sends an authenticated DELETE request.
+    pub(crate) async fn delete(&self, path: &str) -> Result<()> {
+        self.call_with_retries(Method::DELETE, path, Body::Empty, Auth::Required)
+            .await
+            .map(drop)
+            .map_err(|error| self.explain(error))
     }
 
     /// Sends a JSON body and returns the raw response.
@@ -224,8 +273,24 @@ impl Client {
         self.call(method, path, body, auth).await
     }
 
-    /// Sends a request. Repeats it only after refreshing a rejected token.
+    /// Sends a request. Repeats it only after refreshing a rejected token, or after the user has confirmed.
     pub(crate) async fn call(&self, method: Method, path: &str, body: Body<'_>, auth: Auth) -> Result<Response, CallError> {
+        match (self.send_refreshing(method.clone(), path, body, auth).await, &self.confirmer) {
+            (Err(CallError::Refused(problem)), Some(confirmer))
+                if problem.code == "confirmation_required" && auth != Auth::None =>
+            {
+                if let Ok(confirm) = confirmer.try_lock() {
+                    confirm(Self { confirmer: None, ..self.clone() }, self.out).await.map_err(CallError::Local)?;
+                } else {
+                    drop(confirmer.lock().await); // one answer serves all concurrent requests
+                }
+                self.send_refreshing(method, path, body, auth).await
+            }
+            (outcome, _) => outcome,
+        }
+    }
+
+    async fn send_refreshing(&self, method: Method, path: &str, body: Body<'_>, auth: Auth) -> Result<Response, CallError> {
         let token = self.token(auth).await?;
         match self.send_once(method.clone(), path, body, token.as_deref()).await {
             Err(CallError::Refused(problem)) if problem.status == 401 && token.is_some() && self.own_token.is_none() => {
@@ -261,15 +326,25 @@ impl Client {
                 "it is not known whether the request took effect: look with `voting elections list`, then run the command again",
             ),
             CallError::Malformed(reason) => malformed(url, reason),
+            CallError::Refused(problem) if self.is_program && problem.code == "session_ended" => CliError::new(
+                Exit::Refused,
+                format!("{url} does not accept VOTING_TOKEN: it is wrong, has expired, or was revoked"),
+                "unset VOTING_TOKEN, sign in, and make a new one with `voting tokens create`",
+            )
+            .with_code(&problem.code),
             CallError::Refused(problem) => explain_refusal(&problem),
         }
+    }
+
+    fn login_commands(&self) -> String {
+        format!("voting login{0}, or without a browser: voting login --email EMAIL{0}", address::option(self.address()))
     }
 
     fn not_signed_in(&self) -> CliError {
         CliError::new(
             Exit::Refused,
             format!("nobody is signed in at {}", self.address()),
-            format!("sign in first: voting login --email EMAIL{}", address::option(self.address())),
+            format!("sign in first: {}", self.login_commands()),
         )
     }
 
@@ -282,9 +357,11 @@ impl Client {
             return Ok(Some(token.clone()));
         }
         let Some(session) = self.session().await else {
-            return if auth == Auth::Required { Err(CallError::Local(self.not_signed_in())) } else { Ok(None) };
+            return if auth == Auth::IfSignedIn { Ok(None) } else { Err(CallError::Local(self.not_signed_in())) };
         };
-        if session.is_stale(now()) {
+        let needed_for =
+            if auth == Auth::Confirming && session.refresh_token.is_some() { CONFIRMATION_TTL } else { Duration::ZERO };
+        if session.is_stale(now().saturating_add(needed_for)) {
             self.refresh(&session.access_token).await?;
         }
         Ok(self.session.lock().await.as_ref().map(|session| session.access_token.clone()))
@@ -308,7 +385,7 @@ impl Client {
         let body = json_body(&Refresh { refresh_token: Some(refresh_token) }).map_err(CallError::Local)?;
         match self.send_once(Method::POST, "/auth/refresh", Body::Json(&body), None).await {
             Ok(response) => {
-                let session = Session::new(response.json()?)?;
+                let session = response.session(response.json()?)?;
                 session.save(&self.dir).map_err(CallError::Local)?;
                 *current = Some(session);
                 Ok(())
@@ -326,7 +403,7 @@ impl Client {
         CliError::new(
             Exit::Refused,
             format!("the session at {} has ended", self.address()),
-            format!("sign in again: voting login --email EMAIL{}", address::option(self.address())),
+            format!("sign in again: {}", self.login_commands()),
         )
     }
 
@@ -340,7 +417,10 @@ impl Client {
     }
 
     async fn send_once(&self, method: Method, path: &str, body: Body<'_>, token: Option<&str>) -> Result<Response, CallError> {
-        let request = self.request(method, path, token).timeout(REQUEST_TIMEOUT);
+        let mut request = self.request(method, path, token).timeout(REQUEST_TIMEOUT);
+        if let Some(secret) = device::secret_for(path, &self.dir).map_err(CallError::Local)? {
+            request = request.header(device::HEADER, secret);
+        }
         let request = match body {
             Body::Empty => request,
             Body::Json(value) => request.json(value),
@@ -356,6 +436,11 @@ impl Client {
 }
 
 impl Response {
+    /// Converts a session that came with this response.
+    pub(crate) fn session(&self, session: api::Session) -> Result<Session, InvalidField> {
+        Ok(Session::new(session)?.by_local_clock(self.date.as_deref()))
+    }
+
     /// Parses the body as JSON.
     pub(crate) fn json<T: DeserializeOwned>(&self) -> Result<T, CallError> {
         serde_json::from_slice(&self.bytes).map_err(|error| CallError::Malformed(error.to_string()))

@@ -75,6 +75,10 @@ impl CliError {
         Self { code: Some(code.to_owned()), ..self }
     }
 
+    pub(crate) fn has_code(&self, code: &str) -> bool {
+        self.code.as_deref() == Some(code)
+    }
+
     /// Returns the error in the form for `--output json`.
     pub(crate) fn to_json(&self) -> serde_json::Value {
         serde_json::json!({ "error": {

@@ -21,6 +21,11 @@ pub(crate) fn format_compact(moment: Timestamp) -> String {
     in_zone(moment, &Local).map_or_else(|| moment.to_string(), |moment| moment.format("%Y-%m-%d %H:%M").to_string())
 }
 
+/// Formats an optional time of the API for a table.
+pub(crate) fn format_field(moment: Option<&str>) -> String {
+    moment.and_then(|moment| moment.parse().ok()).map_or_else(|| "–".to_owned(), format_compact)
+}
+
 /// Replaces every timestamp in a text with its local time.
 pub(crate) fn localize_times(text: &str) -> String {
     let phrase = |word: &str| {

@@ -20,6 +20,7 @@ mod commands;
 mod consent;
 mod context;
 mod decision;
+mod device;
 mod election;
 mod exit;
 mod files;
@@ -33,10 +34,12 @@ mod office;
 mod output;
 mod pinned;
 mod problem;
+mod program_token;
 mod rules;
 mod sealing;
 mod server;
 mod session;
+mod sign_in;
 mod signals;
 mod standalone;
 mod state;
@@ -86,5 +89,5 @@ fn run(global: args::Global, command: args::Command, out: Output) -> Result<()> 
     let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build().map_err(|error| {
         CliError::failure(format!("the runtime cannot start: {error}"), "check the limits on threads (ulimit -u)")
     })?;
-    runtime.block_on(command.run(&Context { url: address::choose(global.url), out }))
+    runtime.block_on(command.run(&Context { is_url_given: global.url.is_some(), url: address::choose(global.url), out }))
 }

@@ -9,7 +9,8 @@ use std::time::Duration;
 
 use clap::ValueEnum;
 use comfy_table::{CellAlignment, ContentArrangement, LineStyle, Table, TableStyle};
-use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
+use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle, WeakProgressBar};
+use parking_lot::Mutex;
 use serde::Serialize;
 
 use crate::exit::{CliError, Exit, Result};
@@ -23,6 +24,18 @@ const MIN_TABLE_WIDTH: u16 = 40;
 
 /// Only a line under the headings, which suits both people and `grep`.
 const TABLE_STYLE: TableStyle = TableStyle::new().header_separator(LineStyle::none().fill('─').junction('─'));
+
+/// The latest progress bar. Like the terminal that it draws on, it belongs to the whole process.
+static PROGRESS: Mutex<Option<WeakProgressBar>> = Mutex::new(None);
+
+/// Shows a progress bar again when dropped.
+pub(crate) struct PausedProgress(ProgressBar);
+
+impl Drop for PausedProgress {
+    fn drop(&mut self) {
+        self.0.set_draw_target(ProgressDrawTarget::stderr());
+    }
+}
 
 /// How results are printed.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, ValueEnum)]
@@ -100,6 +113,11 @@ impl Output {
         }
     }
 
+    /// Prints what the user must know to go on, even with `--quiet`.
+    pub(crate) fn instruct(&self, text: impl AsRef<str>) {
+        write_stderr(&sanitize(text.as_ref()));
+    }
+
     /// Prints a warning, even with `--quiet`.
     pub(crate) fn warn(&self, text: impl AsRef<str>) {
         write_stderr(&format!("warning: {}", sanitize(text.as_ref())));
@@ -126,7 +144,16 @@ impl Output {
             bar.set_style(style.progress_chars("━╸ "));
         }
         bar.enable_steady_tick(Duration::from_millis(200));
+        *PROGRESS.lock() = Some(bar.downgrade());
         bar
+    }
+
+    /// Stops a running progress bar from drawing over a prompt.
+    pub(crate) fn pause_progress(&self) -> Option<PausedProgress> {
+        let bar = PROGRESS.lock().as_ref()?.upgrade().filter(|bar| !bar.is_hidden() && !bar.is_finished())?;
+        bar.set_draw_target(ProgressDrawTarget::hidden());
+        write_stderr("");
+        Some(PausedProgress(bar))
     }
 
     /// Whether prompting is possible: stdin and stderr are both terminals.

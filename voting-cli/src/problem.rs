@@ -9,9 +9,17 @@ use crate::exit::{CliError, Exit};
 
 /// The next step for each error code. Other codes get general advice by HTTP status.
 const ADVICE: &[(&str, &str)] = &[
+    ("account_full", "see `voting tokens list`, and make room with `voting tokens revoke ID`"),
     ("already_voted", "nothing to do: the first ballot counts; `voting receipt show` lists what this machine holds"),
     ("cancelled", "nothing to do: no ballot of it counts"),
     ("changed_meanwhile", "look at what it is now, voting elections show ELECTION, and run the command again"),
+    ("common_password", "choose another one, such as four unrelated words"),
+    (
+        "confirmation_required",
+        "run `voting account confirm`, then this command within five minutes; a script that runs alone needs a token: `voting tokens --help`",
+    ),
+    ("device_denied", "if that was a mistake, run the command again and approve the new code"),
+    ("invalid_ticket", "run the command again, and give the second factor within ten minutes"),
     ("invalid_voters", "correct these lines and import the file again; nothing was imported"),
     ("key_already_certified", "vote with the key that was made for you before voting opened, from where it is kept"),
     (
@@ -23,8 +31,14 @@ const ADVICE: &[(&str, &str)] = &[
         "not_a_witness",
         "give the key that `voting witness key` prints to the operator of the gateway: `witnesses` in its configuration",
     ),
+    ("no_account", "sign in to an account with `voting login`"),
+    ("no_such_route", "the gateway may be older than this program: `voting doctor` compares the versions"),
+    ("not_in_account", "see `voting account sessions` or `voting tokens list`"),
     ("not_witnessed", "ask for the copy without --witness, or wait until a witness has looked"),
     ("results_hidden", "run the command again when the result is published"),
+    ("scope_required", "unset VOTING_TOKEN and sign in, or use another token: `voting tokens create --help` lists the scopes"),
+    ("second_factor_missing", "add one on the page that `voting account` names, then sign in again with `voting login`"),
+    ("second_factor_required", "give a code with --code, or use --browser"),
     ("second_person_needed", "ask somebody else who runs the election to agree"),
     (
         "secrecy_unsaid",
@@ -35,6 +49,11 @@ const ADVICE: &[(&str, &str)] = &[
         "nothing to do: with fixed times an election opens and closes by itself; `voting elections cancel` ends it without a result",
     ),
     ("unknown_election", "find the election with `voting elections list`"),
+    (
+        "wrong_code",
+        "each code works once: wait for your app's next one, or use a recovery code; if both are lost, ask an administrator",
+    ),
+    ("wrong_password", "run the command again with your current password"),
     ("wrong_phase", "see where it stands: voting elections show ELECTION"),
 ];
 
@@ -69,6 +88,11 @@ impl Problem {
     /// Whether the server is rate-limiting or overloaded, so that a retry may succeed.
     pub(crate) const fn is_busy(&self) -> bool {
         matches!(self.body.status, 429 | 503)
+    }
+
+    /// Whether the server lacks the route, as an older gateway does.
+    pub(crate) fn is_unknown_route(&self) -> bool {
+        matches!(self.status, 404 | 405)
     }
 
     /// Whether the server stopped waiting for an operation that may still complete.

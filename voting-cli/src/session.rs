@@ -23,7 +23,7 @@ pub(crate) struct Session {
     pub(crate) user: User,
     /// Sent with every request.
     pub(crate) access_token: String,
-    /// When the access token expires, by the server's clock. Clock skew only causes an early refresh, or one after a 401.
+    /// When the access token expires. A wrong time causes an early refresh, or one after a 401.
     pub(crate) expires_at: Timestamp,
     /// Exchanged for the next pair of tokens.
     pub(crate) refresh_token: Option<String>,
@@ -35,6 +35,14 @@ impl Session {
         let expires_at = response.expires_at()?;
         let api::Session { access_token, refresh_token, user, .. } = response;
         Ok(Self { user, access_token, expires_at, refresh_token })
+    }
+
+    /// Converts the expiry to this machine's clock, given the response's header `Date`. Otherwise a fast clock would refresh
+    /// before every request, and so lose every confirmation.
+    pub(crate) fn by_local_clock(self, date: Option<&str>) -> Self {
+        let millis = date.and_then(|date| chrono::DateTime::parse_from_rfc2822(date).ok()?.timestamp_millis().try_into().ok());
+        let Some(sent_at) = millis.and_then(Timestamp::from_millis) else { return self };
+        Self { expires_at: now().saturating_add(self.expires_at.since(sent_at)), ..self }
     }
 
     /// Whether the access token is about to expire.
@@ -60,6 +68,16 @@ impl Session {
     pub(crate) fn remove(dir: &ServerDir) -> Result<()> {
         state::remove(&dir.join("session.json"))
     }
+}
+
+/// Returns an account's address, unless it is the placeholder of a person whose provider verified none.
+pub(crate) fn real_address(email: &str) -> Option<&str> {
+    (!email.ends_with(".invalid")).then_some(email)
+}
+
+/// Names an account in a message.
+pub(crate) fn account_name(user: &User) -> String {
+    real_address(&user.email).unwrap_or(&user.name).to_owned()
 }
 
 /// Takes the lock that guards changes to the session.
@@ -115,6 +133,13 @@ mod tests {
         state::write(&dir.join("session.json"), b"{").unwrap();
         let Err(error) = Session::load(&dir) else { panic!("damaged, but loaded") };
         assert!(error.what.contains("session.json is damaged"));
+    }
+
+    #[test]
+    fn a_wrong_clock_does_not_shorten_a_token() {
+        let session = Session::new(api::Session { expires_at: "1994-11-06T08:10:00Z".into(), ..response() }).unwrap();
+        let session = session.by_local_clock(Some("Sun, 06 Nov 1994 08:00:00 GMT"));
+        assert!(!session.is_stale(now()) && session.is_stale(now().saturating_add(Duration::from_secs(600))));
     }
 
     #[test]

@@ -5,6 +5,7 @@
 //!  ├── server                                    address of the last login
 //!  └── servers/<host>-<port>-<hash of the address>/
 //!      ├── session.json  session.lock            who is signed in
+//!      ├── device                                the secret by which the server knows this machine
 //!      ├── genesis.bin                           the network pinned at first contact
 //!      ├── elections/<election>/<account>/       voter key, signed ballots, receipts
 //!      └── imports/<hash of the file>/           seed, progress, receipts of an import

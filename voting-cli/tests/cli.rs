@@ -6,10 +6,19 @@ use voting_core::Canonical as _;
 use crate::support;
 use crate::support::{Person, Stub, bundle, nobody};
 
-const COMMANDS: [&[&str]; 38] = [
+const COMMANDS: [&[&str]; 47] = [
     &["login"],
     &["logout"],
     &["whoami"],
+    &["account"],
+    &["account", "confirm"],
+    &["account", "password"],
+    &["account", "sessions"],
+    &["account", "end-session"],
+    &["tokens", "create"],
+    &["tokens", "list"],
+    &["tokens", "revoke"],
+    &["people", "reset-factors"],
     &["people", "list"],
     &["people", "add"],
     &["people", "change"],

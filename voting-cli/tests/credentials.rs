@@ -158,6 +158,22 @@ fn everybody_gets_the_link_with_their_key_once_and_votes_with_it() {
 }
 
 #[test]
+fn a_program_registers_and_sends_keys_with_a_token() {
+    let (network, server) = (Network::start(), MailServer::start());
+    let created =
+        network.person("admin@example.com", "adminpass").json(&["tokens", "create", "Keys", "--scope", "drafts,rolls,run"]);
+    let program = Person::at(&network.url).with_env("VOTING_TOKEN", created["token"].as_str().unwrap());
+    let authority = Authority::new(&network, &server, "17;Eve;eve@example.org\n");
+    let id = authority.open(&program);
+    assert_eq!(program.run(&authority.args(&id, &[])).exits(0).json()["sent"], 1);
+
+    // The server would refuse this token, but the addresses in a file and in a link never get it.
+    let elsewhere = Person::at(&nobody()).with_env("VOTING_TOKEN", "voting_a_b");
+    elsewhere.run(&authority.args(&id, &[])).exits(0);
+    elsewhere.run(&["vote", &link_in(&server.taken()[0]), "--choice", "Ada"]).exits(0);
+}
+
+#[test]
 fn killed_at_any_moment_only_the_mail_under_way_comes_twice() {
     const VOTERS: usize = 120;
     const KILLS: usize = 3;

@@ -1,6 +1,7 @@
 //! All integration tests of this crate in one binary. Separate binaries would take longer to link than to run.
 #![allow(clippy::unwrap_used, clippy::print_stdout, reason = "a test may panic, and tells what it saw")]
 
+mod account;
 mod address;
 mod archives;
 mod assembly;
@@ -21,6 +22,7 @@ mod generate;
 mod kill;
 mod late;
 mod live;
+mod login;
 mod mail;
 mod methods;
 mod order;
@@ -34,6 +36,7 @@ mod serve;
 mod standstill;
 mod stored;
 mod support;
+mod tokens;
 mod upgrade;
 mod votes;
 mod withdrawals;

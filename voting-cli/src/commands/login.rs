@@ -1,23 +1,25 @@
 //! `voting login`: signs in and stores the session.
 
-use std::io::{self, IsTerminal as _, Read as _};
-use std::path::{Path, PathBuf};
+use std::io::{self, IsTerminal as _};
+use std::path::PathBuf;
 
 use reqwest::Method;
-use voting_gateway::api::{AccessCodeModel, Login, User};
-use zeroize::Zeroizing;
+use voting_gateway::api::{AccessCodeModel, FactorRequest, Login, SecondFactor, SignInStep, User};
 
-use crate::client::{Auth, Client, Response};
+use crate::client::{Auth, Body, CallError, Client, json_body};
 use crate::context::Context;
-use crate::exit::{CliError, Result};
+use crate::exit::{CliError, Exit, Result};
 use crate::links::is_key;
-use crate::session::{self, Session};
-use crate::{address, state};
+use crate::output::Output;
+use crate::session::{Session, account_name};
+use crate::sign_in::browser::Browser;
+use crate::sign_in::{approval, password, proof};
+use crate::{address, program_token};
 
-/// More than any gateway accepts. It guards against endless input.
-const MAX_PASSWORD_BYTES: u64 = 4_096;
-
-/// Sign in with e-mail and password, or with a voting link
+/// Sign in through the browser, with e-mail and password, or with a voting link
+///
+/// Without --email or --link, this opens the browser, where passkeys and your organisation's account work too. It also shows a
+/// page and a code, so that you can use the browser of another device.
 ///
 /// Later commands use this server, unless --url or VOTING_URL names another.
 ///
@@ -28,45 +30,91 @@ const MAX_PASSWORD_BYTES: u64 = 4_096;
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
+  voting login --url https://vote.example.com
+  voting login --no-browser
   voting login --email alice@example.com
-  voting login --email alice@example.com --url https://vote.example.com
+  voting login --email alice@example.com --code 123456
   voting login --email alice@example.com --password-file ~/.alice
   pass show voting | voting login --email alice@example.com
   voting login --link 'https://vote.example.org/vote/0c1f…#7K2QM-…'
   voting login --link 7K2QM-9XT4C-0W3GE-1R7ZB --url https://vote.example.org")]
 pub(crate) struct Args {
     /// Your e-mail address
-    #[arg(long, required_unless_present = "link")]
+    #[arg(long, conflicts_with = "in_browser")]
     email: Option<String>,
     /// A voting link, or the access code from a letter
-    #[arg(long, value_name = "LINK", conflicts_with_all = ["email", "password_file"])]
+    #[arg(long, value_name = "LINK", conflicts_with_all = ["email", "password_file", "code", "in_browser"])]
     link: Option<String>,
     /// Read the password from the first line of this file
-    #[arg(long, value_name = "FILE")]
+    #[arg(long, value_name = "FILE", requires = "email", conflicts_with = "in_browser")]
     password_file: Option<PathBuf>,
+    /// Your second factor: a code from your authenticator app, or a recovery code [default: ask if needed]
+    #[arg(long, requires = "email", conflicts_with = "in_browser")]
+    code: Option<String>,
+    #[command(flatten)]
+    browser: Browser,
 }
 
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
+    let out = &context.out;
+    program_token::warn_if_set(out);
     if let Some(link) = &args.link {
         return sign_in_with_link(&Link::parse(link)?, context).await;
     }
-    let client = context.client()?;
-    if !is_secure(&client) {
-        context.out.warn(format!("{} is not encrypted: others on the way can read the password", client.address()));
-    }
-    let email = args.email.as_deref().unwrap_or_default().trim();
-    let password = password(email, args.password_file.as_deref(), context)?;
-    let body = Login { email: email.to_owned(), password: password.to_string(), client: Some("cli".to_owned()) };
-    let response = client.send_json(Method::POST, "/auth/login", &body, Auth::None).await?;
-    let user = store_session(&client, &response).await?;
-    context.out.result(&user, || format!("signed in at {} as {} ({})", client.address(), user.email, user.roles.join(", ")))
+    let client = Client::new(&context.url, *out)?;
+    password::warn_if_unencrypted(&client, out);
+    let session = match &args.email {
+        Some(email) => sign_in_with_password(email.trim(), &args, &client, out).await?,
+        None if args.browser.is_chosen() || out.can_ask() => approval::sign_in(&client, args.browser, out).await?,
+        // A script must not wait for a person unless it says so.
+        None => {
+            let next = "give --email, --link, --browser or --no-browser; for scripts, see `voting tokens --help`";
+            return Err(CliError::usage("without a terminal, you must choose a way of signing in", next));
+        }
+    };
+    let user = store_session(&client, session).await?;
+    out.result(&user, || format!("signed in at {} as {} ({})", client.address(), account_name(&user), user.roles.join(", ")))
 }
 
-/// Stores the session from a login response.
-async fn store_session(client: &Client, response: &Response) -> Result<User> {
-    let session = Session::new(response.json().map_err(|error| client.explain(error))?)?;
+async fn sign_in_with_password(email: &str, args: &Args, client: &Client, out: &Output) -> Result<Session> {
+    let password = password::read(&format!("Password of {email} at {}: ", client.address()), args.password_file.as_deref())?;
+    let body = json_body(&Login { email: email.to_owned(), password: password.to_string(), client: Some("cli".to_owned()) })?;
+    let response = match client.call_with_retries(Method::POST, "/auth/sign-in", Body::Json(&body), Auth::None).await {
+        // An older gateway has no second factors.
+        Err(CallError::Refused(problem)) if problem.is_unknown_route() => {
+            return client.session_in(&client.send_json(Method::POST, "/auth/login", &body, Auth::None).await?);
+        }
+        response => response.map_err(|error| client.explain(error))?,
+    };
+    match response.json().map_err(|error| client.explain(error))? {
+        SignInStep { session: Some(session), .. } => Ok(response.session(session)?),
+        SignInStep { second_factor: Some(request), .. } => prove_factor(&request, args.code.as_deref(), client, out).await,
+        _ => Err(client.explain(CallError::Malformed("it has neither a session nor a next step".to_owned()))),
+    }
+}
+
+async fn prove_factor(request: &FactorRequest, code: Option<&str>, client: &Client, out: &Output) -> Result<Session> {
+    let send = |proof| async move {
+        let body = SecondFactor { ticket: request.ticket.clone(), proof, client: Some("cli".to_owned()) };
+        client.session_in(&client.send_json(Method::POST, "/auth/second-factor", &body, Auth::None).await?)
+    };
+    if let Some(code) = code {
+        return send(proof::of_code(code)).await;
+    }
+    // Standard input may be a password manager's pipe. The prompt reads from the terminal itself.
+    if !io::stderr().is_terminal() {
+        let next = "add --code CODE, or use `voting login --browser`; for scripts, see `voting tokens --help`";
+        return Err(CliError::new(Exit::Refused, "this account has a second factor", next).with_code("second_factor_required"));
+    }
+    match proof::ask_and_send(&request.methods, out, send).await? {
+        Some(session) => Ok(session),
+        None => approval::sign_in(client, Browser::default(), out).await,
+    }
+}
+
+/// Stores the session, and makes its server the default.
+async fn store_session(client: &Client, session: Session) -> Result<User> {
     let user = session.user.clone();
-    let _lock = session::lock(client.dir()).await?;
     client.set_session(Some(session)).await?;
     address::remember(client.address())?;
     Ok(user)
@@ -78,13 +126,10 @@ async fn sign_in_with_link(link: &Link, context: &Context) -> Result<()> {
         let next = "vote with it, without signing in: voting vote 'LINK' --choice NAME";
         return Err(CliError::usage("this link has a voter's own key in it, which no server is told", next));
     }
-    let client = match &link.server {
-        Some(server) => Client::new(server, context.out)?,
-        None => context.client()?,
-    };
+    let client = Client::new(link.server.as_ref().unwrap_or(&context.url), context.out)?;
     let body = AccessCodeModel { code: link.code.clone(), election_id: link.election.clone() };
     let response = client.send_json(Method::POST, "/auth/link", &body, Auth::None).await?;
-    let user = store_session(&client, &response).await?;
+    let user = store_session(&client, client.session_in(&response)?).await?;
     let election = user.election_id.clone().unwrap_or_default();
     context.out.result(&user, || {
         let voter = if user.name.is_empty() { "a voter".to_owned() } else { user.name.clone() };
@@ -116,37 +161,6 @@ impl Link {
     }
 }
 
-fn is_secure(client: &Client) -> bool {
-    let host = client.url().host_str().unwrap_or_default().trim_matches(['[', ']']);
-    let loopback = host == "localhost" || host.parse::<std::net::IpAddr>().is_ok_and(|address| address.is_loopback());
-    client.url().scheme() == "https" || loopback
-}
-
-fn password(email: &str, file: Option<&Path>, context: &Context) -> Result<Zeroizing<String>> {
-    let password = if let Some(path) = file {
-        first_line(std::fs::File::open(path).map_err(|error| state::io_error("read", path, &error))?, path)?
-    } else if io::stdin().is_terminal() {
-        rpassword::prompt_password(format!("Password of {email} at {}: ", context.url)).map(Zeroizing::new).map_err(|error| {
-            CliError::failure(format!("the password cannot be read: {error}"), "give it in a file with --password-file")
-        })?
-    } else {
-        first_line(io::stdin(), Path::new("standard input"))?
-    };
-    if password.is_empty() {
-        return Err(CliError::usage(
-            "the password is empty",
-            "type it when asked, or give it with --password-file or on standard input",
-        ));
-    }
-    Ok(password)
-}
-
-fn first_line(input: impl io::Read, path: &Path) -> Result<Zeroizing<String>> {
-    let mut text = Zeroizing::new(String::new());
-    input.take(MAX_PASSWORD_BYTES).read_to_string(&mut text).map_err(|error| state::io_error("read", path, &error))?;
-    Ok(Zeroizing::new(text.lines().next().unwrap_or_default().to_owned()))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -163,14 +177,5 @@ mod tests {
         for cut_off in ["https://vote.example.org/vote/0c1f", "https://vote.example.org/app#7K2QM"] {
             assert!(link(cut_off).is_err(), "{cut_off}");
         }
-    }
-
-    #[test]
-    fn a_password_is_the_first_line_without_its_end() {
-        let read = |text: &str| first_line(text.as_bytes(), Path::new("x")).unwrap().to_string();
-        assert_eq!(read("s3 cret\n"), "s3 cret");
-        assert_eq!(read("s3cret\r\nmore"), "s3cret");
-        assert_eq!(read(" s\u{e9}cret "), " s\u{e9}cret ", "spaces may belong to it");
-        assert_eq!(read(""), "");
     }
 }

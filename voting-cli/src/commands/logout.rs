@@ -3,14 +3,16 @@
 use reqwest::Method;
 use serde_json::json;
 
-use crate::client::{Auth, CallError};
+use crate::client::{Auth, CallError, Client};
 use crate::context::Context;
 use crate::exit::Result;
-use crate::session;
+use crate::program_token;
+use crate::session::account_name;
 
 /// Sign out.
 ///
-/// Voter keys, signed ballots and receipts stay: they belong to you, not to the session.
+/// Voter keys, signed ballots and receipts stay: they belong to you, not to the session. Your browser stays signed in, also at
+/// your organisation's provider.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
@@ -23,7 +25,8 @@ pub(crate) struct Args {
 }
 
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
-    let client = context.client()?;
+    program_token::warn_if_set(&context.out);
+    let client = Client::new(&context.url, context.out)?;
     let Some(session) = client.session().await else {
         return context.out.result(&json!({ "signed_out": false }), || format!("nobody is signed in at {}", client.address()));
     };
@@ -38,10 +41,9 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
             false
         }
     };
-    let _lock = session::lock(client.dir()).await?;
     client.set_session(None).await?;
-    let email = session.user.email;
+    let email = &session.user.email;
     context.out.result(&json!({ "signed_out": true, "revoked": revoked, "email": email }), || {
-        format!("{email} is signed out at {}", client.address())
+        format!("{} is signed out at {}", account_name(&session.user), client.address())
     })
 }

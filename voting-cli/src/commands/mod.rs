@@ -1,5 +1,6 @@
 //! One module per command, each with an `Args` and a `run`. Commands never import each other.
 
+pub(crate) mod account;
 pub(crate) mod audit;
 pub(crate) mod backup;
 pub(crate) mod bench;
@@ -24,6 +25,7 @@ pub(crate) mod people;
 pub(crate) mod receipt;
 pub(crate) mod serve;
 pub(crate) mod simulate;
+pub(crate) mod tokens;
 pub(crate) mod trust;
 pub(crate) mod trustee;
 pub(crate) mod verify;

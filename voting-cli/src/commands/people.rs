@@ -15,6 +15,7 @@ use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
 use crate::office::Office;
 use crate::output::{fields, table};
+use crate::session::real_address;
 
 /// Number of accounts per request.
 const PAGE_SIZE: usize = 1_000;
@@ -44,6 +45,7 @@ enum Command {
     List(List),
     Add(Add),
     Change(Change),
+    ResetFactors(ResetFactors),
     Remove(Remove),
 }
 
@@ -89,7 +91,7 @@ Examples:
   voting people change ada@example.org --role organiser --role auditor
   voting people change ada@example.org --name \"Ada King\"")]
 struct Change {
-    /// Their e-mail address
+    /// Their e-mail address, or their id if they have none
     email: String,
     /// Their name
     #[arg(long, required_unless_present = "role")]
@@ -99,13 +101,28 @@ struct Change {
     role: Vec<Role>,
 }
 
+/// Remove somebody's passkeys, authenticator app and recovery codes, after they have lost them (administrators).
+///
+/// Check who asks for it: afterwards their password is enough to sign in. Their sessions and tokens end.
+#[derive(Debug, clap::Args)]
+#[command(after_long_help = "\
+Examples:
+  voting people reset-factors ada@example.org
+  voting people reset-factors secretary@example.org --config /srv/voting/voting.toml     the only administrator")]
+struct ResetFactors {
+    /// Their e-mail address, or their id if they have none
+    email: String,
+    #[command(flatten)]
+    consent: Consent,
+}
+
 /// Remove somebody's account: they are signed out at once (administrators).
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
   voting people remove ada@example.org --yes")]
 struct Remove {
-    /// Their e-mail address
+    /// Their e-mail address, or their id if they have none
     email: String,
     #[command(flatten)]
     consent: Consent,
@@ -127,6 +144,7 @@ async fn dispatch(command: Command, client: &Client, context: &Context) -> Resul
         Command::List(args) => list(&args, client, context).await,
         Command::Add(args) => add(args, client, context).await,
         Command::Change(args) => change(&args, client, context).await,
+        Command::ResetFactors(args) => reset_factors(&args, client, context).await,
         Command::Remove(args) => remove(&args, client, context).await,
     }
 }
@@ -139,7 +157,7 @@ async fn list(args: &List, client: &Client, context: &Context) -> Result<()> {
         }
         let rows = people.iter().map(|person| {
             let state = if person.invited { "invited" } else { "" };
-            [person.name.clone(), person.email.clone(), role_names(&person.roles), state.to_owned()]
+            [person.name.clone(), handle(person).to_owned(), role_names(&person.roles), state.to_owned()]
         });
         table(["name", "email", "roles", ""], rows)
     })
@@ -165,7 +183,7 @@ async fn add(args: Add, client: &Client, context: &Context) -> Result<()> {
 
 /// Adds the new roles to an existing account, and creates a new link for it.
 async fn reinvite(args: &Add, client: &Client) -> Result<SetupLink> {
-    let person = find_by_email(client, &args.email).await?;
+    let person = find_person(client, &args.email).await?;
     let mut roles = person.roles.clone();
     roles.extend(args.role.iter().filter(|role| !person.roles.contains(role)).cloned());
     if roles != person.roles || args.name.is_some() {
@@ -175,20 +193,28 @@ async fn reinvite(args: &Add, client: &Client) -> Result<SetupLink> {
 }
 
 async fn change(args: &Change, client: &Client, context: &Context) -> Result<()> {
-    let person = find_by_email(client, &args.email).await?;
+    let person = find_person(client, &args.email).await?;
     let roles = Some(args.role.clone()).filter(|roles| !roles.is_empty());
     let person = put(client, &person, &PersonChange { name: args.name.clone(), roles }).await?;
     context.out.result(&person, || {
-        fields(&[("name", person.name.clone()), ("email", person.email.clone()), ("roles", role_names(&person.roles))])
+        fields(&[("name", person.name.clone()), ("email", handle(&person).to_owned()), ("roles", role_names(&person.roles))])
     })
 }
 
+async fn reset_factors(args: &ResetFactors, client: &Client, context: &Context) -> Result<()> {
+    let person = find_person(client, &args.email).await?;
+    let question = format!("Remove all second factors of {} ({})?", person.name, handle(&person));
+    args.consent.confirm(&context.out, &question, "the second factors stay")?;
+    client.send_json(Method::POST, &format!("/people/{}/reset-factors", person.id), &json!({}), Auth::Required).await?;
+    context.out.result(&person, || format!("{} has no second factor any more, and is signed out", handle(&person)))
+}
+
 async fn remove(args: &Remove, client: &Client, context: &Context) -> Result<()> {
-    let person = find_by_email(client, &args.email).await?;
-    let question = format!("Remove the account of {} ({})?", person.name, person.email);
+    let person = find_person(client, &args.email).await?;
+    let question = format!("Remove the account of {} ({})?", person.name, handle(&person));
     args.consent.confirm(&context.out, &question, "the account stays as it is")?;
     client.send_json(Method::POST, &format!("/people/{}/remove", person.id), &json!({}), Auth::Required).await?;
-    context.out.result(&person, || format!("{} has no account any more", person.email))
+    context.out.result(&person, || format!("{} has no account any more", handle(&person)))
 }
 
 async fn put(client: &Client, person: &Person, change: &PersonChange) -> Result<Person> {
@@ -196,10 +222,16 @@ async fn put(client: &Client, person: &Person, change: &PersonChange) -> Result<
     response.json().map_err(|error| client.explain(error))
 }
 
-/// Finds the person with this e-mail address.
-async fn find_by_email(client: &Client, email: &str) -> Result<Person> {
+/// Returns the word that names a person in commands: their address, or their id if they have none.
+fn handle(person: &Person) -> &str {
+    real_address(&person.email).unwrap_or(&person.id)
+}
+
+/// Finds the person with this e-mail address or id.
+async fn find_person(client: &Client, email: &str) -> Result<Person> {
     let email = email.trim().to_lowercase();
-    let found = search_people(client, &email).await?.into_iter().find(|person| person.email == email);
+    let search = if email.contains('@') { &email } else { "" };
+    let found = search_people(client, search).await?.into_iter().find(|person| person.email == email || person.id == email);
     found.ok_or_else(|| {
         CliError::new(Exit::Refused, format!("nobody has an account with the address {email}"), "see voting people list")
     })

@@ -6,6 +6,7 @@ use crate::client::Auth;
 use crate::context::Context;
 use crate::exit::Result;
 use crate::output::fields;
+use crate::session::real_address;
 
 /// Show the signed-in account and its roles.
 #[derive(Debug, clap::Args)]
@@ -21,7 +22,7 @@ pub(crate) async fn run(_: Args, context: &Context) -> Result<()> {
     context.out.result(&user, || {
         fields(&[
             ("server", client.address().to_owned()),
-            ("e-mail", user.email.clone()),
+            ("e-mail", real_address(&user.email).unwrap_or("none").to_owned()),
             ("name", user.name.clone()),
             ("roles", user.roles.join(", ")),
         ])

@@ -1,8 +1,12 @@
 //! A stub gateway that serves a real in-memory chain and injects faults into single requests, and a user who runs the program.
 
+pub(crate) mod browser;
 pub(crate) mod deployment;
 pub(crate) mod history;
 pub(crate) mod network;
+#[path = "../../../voting-gateway/tests/support/passkey.rs"]
+#[expect(dead_code, reason = "the passkey of the gateway's own suite")]
+mod passkey;
 pub(crate) mod running;
 pub(crate) mod server;
 pub(crate) mod terminal;
@@ -400,6 +404,8 @@ pub(crate) struct Person {
     /// The binary that this user runs.
     pub(crate) program: PathBuf,
     pub(crate) url: String,
+    /// Further environment variables.
+    env: Vec<(&'static str, String)>,
 }
 
 /// The exit code and output of a command.
@@ -416,6 +422,13 @@ impl Ended {
         serde_json::from_str(&self.stdout).unwrap_or_else(|error| panic!("stdout is not JSON: {error}\n{self:#?}"))
     }
 
+    /// Asserts that stdout or stderr contains `text`.
+    #[track_caller]
+    pub(crate) fn says(self, text: &str) -> Self {
+        assert!(self.stdout.contains(text) || self.stderr.contains(text), "`{text}` is missing: {self:#?}");
+        self
+    }
+
     /// Asserts the exit code.
     #[track_caller]
     pub(crate) fn exits(self, code: i32) -> Self {
@@ -426,7 +439,13 @@ impl Ended {
 
 impl Person {
     pub(crate) fn at(url: &str) -> Self {
-        Self { home: tempfile::tempdir().unwrap(), program: deployment::voting().to_owned(), url: url.to_owned() }
+        Self { home: tempfile::tempdir().unwrap(), program: deployment::voting().to_owned(), url: url.to_owned(), env: Vec::new() }
+    }
+
+    /// Sets an environment variable for all later commands.
+    pub(crate) fn with_env(mut self, name: &'static str, value: &str) -> Self {
+        self.env.push((name, value.to_owned()));
+        self
     }
 
     /// Signed in as Alice.
@@ -438,7 +457,7 @@ impl Person {
 
     pub(crate) fn command(&self) -> Command {
         let mut command = Command::new(&self.program);
-        command.env_clear().env("VOTING_STATE_DIR", self.state_dir()).env("VOTING_URL", &self.url);
+        command.env_clear().env("VOTING_STATE_DIR", self.state_dir()).env("VOTING_URL", &self.url).envs(self.env.clone());
         command
     }
 

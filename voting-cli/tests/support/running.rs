@@ -20,7 +20,12 @@ pub(crate) struct Running {
 impl Running {
     pub(crate) fn start(person: &Person, args: &[&str]) -> Self {
         let mut command = std::process::Command::new(&person.program);
-        command.env_clear().env("VOTING_STATE_DIR", person.state_dir()).env("VOTING_URL", &person.url).args(args);
+        command
+            .env_clear()
+            .env("VOTING_STATE_DIR", person.state_dir())
+            .env("VOTING_URL", &person.url)
+            .envs(person.env.clone())
+            .args(args);
         // Redirect to files, so that a full pipe never blocks the process.
         let (stdout, stderr) = (person.path("running.stdout"), person.path("running.stderr"));
         let file = |path: &PathBuf| File::create(path).unwrap();
@@ -35,6 +40,19 @@ impl Running {
             let said = std::fs::read_to_string(&self.stdout).unwrap();
             if let Ok(started) = serde_json::from_str(&said) {
                 return started;
+            }
+            assert!(!self.has_ended() && since.elapsed() < PATIENCE, "it says {said:?}");
+            std::thread::sleep(Duration::from_millis(20)); // poll interval
+        }
+    }
+
+    /// Waits for a line on stderr that contains `text`, and returns the rest of that line.
+    pub(crate) fn wait_for(&mut self, text: &str) -> String {
+        let since = Instant::now();
+        loop {
+            let said = std::fs::read_to_string(&self.stderr).unwrap();
+            if let Some((rest, _)) = said.split_once(text).and_then(|(_, rest)| rest.split_once('\n')) {
+                return rest.trim().to_owned();
             }
             assert!(!self.has_ended() && since.elapsed() < PATIENCE, "it says {said:?}");
             std::thread::sleep(Duration::from_millis(20)); // poll interval

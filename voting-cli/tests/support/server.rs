@@ -50,8 +50,14 @@ impl Server {
 
     /// Kills the process and starts another in its place.
     pub(crate) fn kill_and_restart(self) -> Self {
+        self.while_down(|_| ())
+    }
+
+    /// Kills the process, calls `work` with its data folder, and starts another.
+    pub(crate) fn while_down(self, work: impl FnOnce(&std::path::Path)) -> Self {
         let Self { url, config, home, running } = self;
         drop(running);
+        work(&config.with_file_name("data"));
         let running = Self::run(&home, &config);
         Self { url, config, home, running }
     }

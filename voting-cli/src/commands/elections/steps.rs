@@ -64,9 +64,9 @@ impl Step {
     }
 
     /// Returns the prompt, or `None` if the server would refuse or ignore the step in this phase.
-    const fn question(&self, phase: Phase, voters: u64) -> Option<Prompt> {
+    const fn question(&self, phase: Phase, voters: Option<u64>) -> Option<Prompt> {
         let (warning, ask, ends_now) = match (self, phase) {
-            (Self::Publish, Phase::Draft | Phase::Ready) if voters > 0 => {
+            (Self::Publish, Phase::Draft | Phase::Ready) if !matches!(voters, Some(0)) => {
                 ("Once it is published, its text and its roll cannot be changed any more.", "Publish it", false)
             }
             (Self::Open, Phase::Scheduled) => ("Once it is open, it can only be closed or cancelled.", "Open it", false),
@@ -152,16 +152,19 @@ fn missing_trustees(election: &ParsedElection) -> Vec<&str> {
 }
 
 /// Returns the size of the roll. Before publication only the gateway knows it, not the ledger.
-async fn roll_size(client: &Client, election: &ParsedElection) -> Result<u64> {
+async fn roll_size(client: &Client, election: &ParsedElection) -> Result<Option<u64>> {
     if !matches!(election.phase, Phase::Draft | Phase::Ready) {
-        return Ok(election.model.roll_size);
+        return Ok(Some(election.model.roll_size));
     }
-    let roll: VoterPage = client.get(&format!("/elections/{}/voters?limit=1", election.id), Auth::Required).await?;
-    Ok(roll.total)
+    match client.get::<VoterPage>(&format!("/elections/{}/voters?limit=1", election.id), Auth::Required).await {
+        Err(error) if error.has_code("scope_required") => Ok(None), // a token may run an election without reading its roll
+        roll => Ok(Some(roll?.total)),
+    }
 }
 
 /// Describes the election's title, turnout and closing time.
-fn describe_turnout(election: &ParsedElection, voters: u64, ends_now: bool) -> String {
+fn describe_turnout(election: &ParsedElection, voters: Option<u64>, ends_now: bool) -> String {
+    let voters = voters.map_or_else(|| "its".to_owned(), |voters| voters.to_string());
     let (have, was) = (if election.model.voted == 1 { "has" } else { "have" }, if ends_now { "was" } else { "is" });
     format!(
         "In `{}`, {} of {voters} voters {have} voted; it {was} to end at {}.",

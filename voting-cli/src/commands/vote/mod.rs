@@ -203,7 +203,7 @@ async fn identify_voter(args: &Args, context: &Context) -> Result<Voter> {
     let credential = args.credential.as_deref().map(read_key).transpose().map_err(key_file_error)?;
     let account = match &credential {
         Some(key) => of_key(key),
-        None => client.signed_in().await?.user.id,
+        None => client.user().await?.id,
     };
     let genesis = pinned::ensure(&client, &context.out).await?;
     let election = resolve(&client, &args.election).await?;

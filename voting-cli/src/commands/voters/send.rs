@@ -156,7 +156,7 @@ pub(super) async fn run(args: SendArgs, context: &Context) -> Result<()> {
     let recipients = read_recipients(&args, &keys)?;
 
     // Check the election at the server that the links point to.
-    let client = Client::new(&public_url, context.out)?;
+    let client = context.client_at(&public_url)?;
     let id = resolve(&client, &args.election).await?;
     let election = fetch(&client, id).await?;
     check(&election, context)?;

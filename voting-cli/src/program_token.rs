@@ -1,0 +1,21 @@
+//! The program token in the environment. It is no option, because other users of the machine can read arguments.
+
+use crate::exit::{CliError, Result};
+use crate::output::Output;
+
+/// Returns the token, if one is set. No error quotes it.
+pub(crate) fn read() -> Result<Option<String>> {
+    let value = std::env::var_os("VOTING_TOKEN").unwrap_or_default();
+    match value.to_str().map(str::trim) {
+        Some("") => Ok(None),
+        Some(token) if token.bytes().all(|byte| byte.is_ascii_graphic()) => Ok(Some(token.to_owned())),
+        _ => Err(CliError::usage("VOTING_TOKEN holds no token", "set it to the one line that `voting tokens create` prints")),
+    }
+}
+
+/// Warns that a change of the stored session has no effect on later commands.
+pub(crate) fn warn_if_set(out: &Output) {
+    if read() != Ok(None) {
+        out.warn("other commands use VOTING_TOKEN instead of a session, until you unset it");
+    }
+}
