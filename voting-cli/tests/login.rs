@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use crate::support::browser::{self, Browser, OPENED, SECRETARY};
+use crate::support::network::Network;
 use crate::support::running::Running;
 use crate::support::server::{PASSWORD, Server};
 use crate::support::terminal::typed;
@@ -85,6 +86,22 @@ fn an_account_with_only_a_passkey_is_offered_the_browser() {
     let answers = [("Password of", &*format!("{PASSWORD}\n")), ("your passkey in the browser", "\n")];
     browser.approve(&person, || typed(&person, &LOGIN, &answers)).exits(0);
     person.run(&["account"]).exits(0).says("Phone");
+}
+
+#[test]
+fn a_member_with_only_a_provider_signs_in_confirms_and_signs_out_here_alone() {
+    let network = Network::start();
+    let (browser, max) = (Browser::through_provider(&network.url, "max"), browser::install(Person::at(&network.url)));
+    let admin = network.person("admin@example.com", "adminpass");
+    let signed_in = browser.approve(&max, || max.run(&["login", "--browser"]));
+    let id = max.json(&["whoami"])["id"].as_str().unwrap().to_owned();
+    browser.approve(&max, || typed(&max, &["account", "confirm"], &[])).exits(0);
+    let account = max.run(&["account"]).says("Demo University").says("1001");
+    for ended in [signed_in, account, max.run(&["whoami"]), admin.run(&["people", "list"]).says(&id), max.run(&["logout"])] {
+        assert!(!ended.exits(0).says("Max").stdout.contains(".invalid"));
+    }
+    assert_eq!(browser.send("GET /account/sessions", None).as_array().unwrap().len(), 1);
+    admin.run(&["people", "reset-factors", &id]).exits(0);
 }
 
 #[test]

@@ -20,7 +20,7 @@ pub(crate) fn install(person: Person) -> Person {
     person.with_env("BROWSER", &format!("/bin/sh {}", script.display()))
 }
 
-/// A browser in which the secretary has just signed in.
+/// A browser in which somebody has just signed in.
 pub(crate) struct Browser {
     url: String,
     bearer: String,
@@ -34,10 +34,23 @@ pub(crate) struct Factors {
 }
 
 impl Browser {
+    /// Signs the secretary in.
     pub(crate) fn at(url: &str) -> Self {
         let login = json!({"email": SECRETARY, "password": PASSWORD}).to_string();
         let session = request(url, "POST /auth/login", &[], &login).unwrap().json();
         Self { url: url.to_owned(), bearer: format!("Bearer {}", session["access_token"].as_str().unwrap()) }
+    }
+
+    /// Signs in at the provider of `voting dev`.
+    pub(crate) fn through_provider(url: &str, subject: &str) -> Self {
+        let start = request(url, "POST /auth/providers/demo/start", &[], "{}").unwrap().json();
+        let mut curl = std::process::Command::new("curl");
+        curl.args(["--silent", "--noproxy", "*", "--write-out", "%{redirect_url}", "--data", &format!("person={subject}")]);
+        let output = curl.arg(start["url"].as_str().unwrap()).output().expect("install curl with: apt-get install -y curl");
+        let back = String::from_utf8(output.stdout).unwrap();
+        let finish = json!({"ticket": start["ticket"], "query": back.split_once('?').unwrap().1}).to_string();
+        let step = request(url, "POST /auth/providers/finish", &[], &finish).unwrap().json();
+        Self { url: url.to_owned(), bearer: format!("Bearer {}", step["session"]["access_token"].as_str().unwrap()) }
     }
 
     #[track_caller]
