@@ -146,7 +146,7 @@ describe('dist', () => {
   });
 
   it('leaves the words and styles of a part to its pages', () => {
-    for (const part of ['admin', 'count', 'network', 'trustee', 'verify']) {
+    for (const part of ['admin', 'count', 'network', 'result', 'security', 'signIn', 'trustee', 'verify']) {
       for (const locale of ['en', 'de']) {
         const words = assets.filter((name) => name.startsWith(`${part}.${locale}-`));
         expect(words, `${part}.${locale}`).toHaveLength(1);
