@@ -1,7 +1,9 @@
+import { useEffect } from 'react';
 import { useTranslations } from 'use-intl';
 import { Link } from 'wouter';
 import { useHistoryState } from 'wouter/use-browser-location';
 import { useAccount } from '../session';
+import { announce } from '../ui/announcer';
 import { Button } from '../ui/Button';
 import { Notice } from '../ui/Notice';
 
@@ -21,10 +23,15 @@ export function PasskeyAdvice() {
   const t = useTranslations('account.advice');
   const account = useAccount();
   const arrival = useHistoryState<Arrival | null>();
-  if (account === null || arrival?.advise !== account.id) return null;
+  const title = account !== null && arrival?.advise === account.id ? t('title') : null;
+  // The focus starts below it, at the page's heading.
+  useEffect(() => {
+    if (title !== null) announce(title);
+  }, [title]);
+  if (title === null) return null;
   return (
     <div className="advice no-print">
-      <Notice title={t('title')}>
+      <Notice title={title}>
         <p>{t('body')}</p>
         <div className="row">
           <Link className="button" href="/app/account" onClick={dismiss}>

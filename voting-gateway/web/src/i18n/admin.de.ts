@@ -299,6 +299,7 @@ export default {
     corrects: '{fact} {old} → {now}',
     rollTitle: 'Das Wählerverzeichnis',
     rollCaption: 'Personen {from} bis {to} von {count}',
+    firstPage: 'Zur ersten Seite',
     whoVoted: 'Liste der Abstimmenden speichern',
     whoVotedHint: 'Für Ihre Akten, wenn Ihre Regeln eine verlangen. Wie jemand gestimmt hat, steht nicht darin.',
     whoVotedFile: 'Wer abgestimmt hat',

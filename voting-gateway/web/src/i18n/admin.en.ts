@@ -298,6 +298,7 @@ export default {
     corrects: '{fact} {old} → {now}',
     rollTitle: 'The roll',
     rollCaption: 'Voters {from} to {to} of {count}',
+    firstPage: 'To the first page',
     whoVoted: 'Save the list of who voted',
     whoVotedHint: 'For your files, if your rules want one. It does not say how anybody voted.',
     whoVotedFile: 'Who voted',

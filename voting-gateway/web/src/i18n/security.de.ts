@@ -46,7 +46,7 @@ export default {
     finish: 'Abschließen',
     added: 'Die App ist eingerichtet.',
     remove: 'App entfernen',
-    removeBody: 'Ihre Codes gelten dann nicht mehr.',
+    removeBody: 'Die Codes der App gelten dann nicht mehr.',
     removed: 'Die App ist entfernt.',
   },
   recovery: {
@@ -90,7 +90,7 @@ export default {
   },
   tokens: {
     title: 'Tokens für Programme',
-    lead: 'Mit einem Token handelt ein Skript für begrenzte Zeit in Ihrem Namen. Es kann nie wählen oder Konten ändern.',
+    lead: 'Mit einem Token handelt ein Skript in Ihrem Namen. Sie bestimmen, was es darf und wie lange.',
     add: 'Neues Token',
     nameHint: 'Das Programm, das es verwenden wird.',
     days: 'Gültigkeit in Tagen',
@@ -161,7 +161,7 @@ export default {
     },
     denied: {
       title: 'Die Anfrage ist abgelehnt',
-      lead: 'Ihr Code gilt nicht mehr. Sie können diese Seite schließen.',
+      lead: 'Der Code gilt nicht mehr. Sie können diese Seite schließen.',
     },
   },
 } satisfies typeof en;

@@ -88,7 +88,7 @@ export default {
   },
   tokens: {
     title: 'Tokens for programs',
-    lead: 'A token lets a script act in your name, for a limited time. It can never vote or change accounts.',
+    lead: 'A token lets a script act in your name. You choose what it may do, and for how long.',
     add: 'New token',
     nameHint: 'The program that will use it.',
     days: 'Days until it ends',

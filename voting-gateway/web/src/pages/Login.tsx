@@ -56,9 +56,10 @@ function Ways({ back }: { back: string }) {
       {isFetched ? (
         <div className="login">
           <section className="card stack sign-in">
-            <LoginForm filled={filled} back={back} />
-            <Link href="/app/forgotten">{t('signIn.forgotten')}</Link>
-            <Link href="/vote">{t('login.code')}</Link>
+            <LoginForm filled={filled} back={back}>
+              <Link href="/app/forgotten">{t('signIn.forgotten')}</Link>
+              <Link href="/vote">{t('login.code')}</Link>
+            </LoginForm>
             {methods?.contact && <Contact name={methods.contact} />}
           </section>
           {network?.demo && network.demo.length > 0 && <Demo accounts={network.demo} onChoose={(one) => setFilled({ ...one })} />}

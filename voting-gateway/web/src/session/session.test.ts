@@ -89,6 +89,20 @@ describe('session', () => {
     expect(gateway.refreshes).toBe(0);
   });
 
+  it('tells the same person’s new sign-in in another tab from a refresh, and from another person’s', async () => {
+    const { tab } = browser(new Gateway());
+    const [one, two] = [tab(), tab()];
+    await one.login('alice@example.com', 'alicepass');
+    let signIns = 0;
+    one.onSignInElsewhere(() => signIns++);
+    await two.refresh('token-1');
+    expect(signIns).toBe(0);
+    await two.login('alice@example.com', 'alicepass');
+    expect([signIns, await one.token()]).toEqual([1, 'token-3']);
+    await two.begin(async () => ({ ...session(4), user: { ...user, id: 'b2' } }));
+    expect(signIns).toBe(1);
+  });
+
   it('keeps a voter who came with a link to one tab', async () => {
     const gateway = new Gateway();
     const { tab, later, hinted } = browser(gateway);

@@ -6,6 +6,7 @@
 import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
+import net from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, extname, join, normalize } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -23,6 +24,14 @@ export const PEOPLE = {
   carol: { email: 'carol@example.com', password: 'carolpass' },
   admin: { email: 'admin@example.com', password: 'adminpass' },
 };
+
+export const freePort = () =>
+  new Promise((resolve) => {
+    const server = net.createServer().listen(0, '127.0.0.1', () => {
+      const { port } = server.address();
+      server.close(() => resolve(port));
+    });
+  });
 
 /** Starts an ephemeral network. */
 export const startGateway = () => start(['dev', '--ephemeral', '--port', '0']);

@@ -3,11 +3,10 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import net from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, describe, it } from 'node:test';
-import { applicationAt, castVote, openWindow, runAs, startBrowser, startServing, tokenOf, voted } from './harness.mjs';
+import { applicationAt, castVote, freePort, openWindow, runAs, startBrowser, startServing, tokenOf, voted } from './harness.mjs';
 import { linkIn, startMailServer } from './mailserver.mjs';
 
 const MEMBERS = 500;
@@ -23,14 +22,6 @@ function membershipList() {
   for (let number = 1; number <= MEMBERS; number++) rows.push(`${1000 + number};Jörg ${number};Müller;${addressOf(number)}`);
   return Buffer.from([...rows, ';;;', ''].join('\r\n'), 'latin1');
 }
-
-const freePort = () =>
-  new Promise((resolve) => {
-    const server = net.createServer().listen(0, '127.0.0.1', () => {
-      const { port } = server.address();
-      server.close(() => resolve(port));
-    });
-  });
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 const inDialog = (page, name) => button(page.getByRole('dialog'), name);

@@ -106,7 +106,7 @@ describe('below a path of a host', () => {
       await office.page.getByRole('button', { name: 'Count', exact: true }).click();
       await office.page.getByRole('heading', { name: 'Elected: Vienna' }).waitFor();
       await office.page.goto(`${home}/docs`);
-      await office.page.getByRole('link', { name: 'Start' }).click();
+      await office.page.getByRole('link', { name: 'Start', exact: true }).click();
       await office.page.waitForURL(`${home}/app/elections`);
       await office.close();
     });

@@ -76,7 +76,7 @@ it('an organiser is invited, sets a password on a phone, and runs elections unti
   await late.getByRole('heading', { name: 'Forgotten your password?' }).waitFor();
 
   await admin.getByRole('button', { name: 'Change Olga' }).click();
-  await admin.getByRole('dialog').getByRole('button', { name: 'Remove' }).click();
+  await admin.getByRole('dialog').getByRole('button', { name: 'Remove', exact: true }).click();
   await audit(admin, 'somebody is removed');
   await admin.getByRole('dialog').getByRole('button', { name: 'Remove', exact: true }).click();
   await admin.getByText('has no account any more').first().waitFor();

@@ -2,10 +2,12 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useDeferredValue, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import type { VoterItem } from '../../api/types';
+import { Button } from '../../ui/Button';
 import { Field } from '../../ui/Field';
 import { formatNumber } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { Loaded } from '../../ui/Loaded';
+import { ProblemNotice } from '../../ui/problems';
 import { PagedTable } from './PagedTable';
 import { VOTERS_PAGE, votersQuery } from './service';
 import { shownWeight } from './voterList';
@@ -30,6 +32,17 @@ export function Roll({ id, withVotes = false, isChangeable = false }: RollProps)
   const after = cursors.at(-1) ?? null;
   const query = useQuery({ ...votersQuery(id, after, words), placeholderData: keepPreviousData });
   const first = (cursors.length - 1) * VOTERS_PAGE;
+  // Later pages may need a confirmation. Whoever declines it still needs the first page and the search.
+  if (after !== null && query.isLoadingError) {
+    return (
+      <div className="stack">
+        <ProblemNotice error={query.error} onRetry={() => void query.refetch()} />
+        <div>
+          <Button onClick={() => setCursors([null])}>{t('firstPage')}</Button>
+        </div>
+      </div>
+    );
+  }
   return (
     <Loaded query={query} blocks={1}>
       {({ total, found = total, voters, next }) => {

@@ -1,6 +1,6 @@
 /** All ways of signing in: providers, a passkey, or a password and then the second factor. */
 import { useQuery } from '@tanstack/react-query';
-import { useEffect, useRef, useState, type FormEvent } from 'react';
+import { useEffect, useRef, useState, type FormEvent, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import '../../styles/account.css';
 import type { DemoAccount, FactorRequest } from '../../api/types';
@@ -24,9 +24,11 @@ interface LoginFormProps {
   filled?: DemoAccount | null;
   /** The page to open after a visit to a provider. Without it, this page stays open. */
   back?: string;
+  /** Links that belong to the first step. */
+  children?: ReactNode;
 }
 
-export function LoginForm({ email, filled, back }: LoginFormProps) {
+export function LoginForm({ email, filled, back, children }: LoginFormProps) {
   const t = useTranslations('signIn');
   const common = useTranslations('common');
   const { data: methods, isFetched, isError, refetch } = useQuery({ ...methodsQuery, retryOnMount: false });
@@ -34,6 +36,7 @@ export function LoginForm({ email, filled, back }: LoginFormProps) {
   const [request, setRequest] = useState<FactorRequest | null>(null);
   const hasPasskeys = passkeysWork(methods);
   useAutofill(hasPasskeys && email === undefined && !request && !attempt.busy && !attempt.problem, (response) => attempt.run(() => signInWithPasskey(response)));
+  useEffect(() => setRequest(null), [filled]);
 
   if (!isFetched) return <Skeleton />;
   if (request) {
@@ -76,11 +79,12 @@ export function LoginForm({ email, filled, back }: LoginFormProps) {
           <PasswordForm email={email} filled={filled} attempt={attempt} isMain={providers.length === 0} onFactorNeeded={setRequest} />
         </>
       )}
+      {children}
     </div>
   );
 }
 
-interface PasswordFormProps extends Omit<LoginFormProps, 'back'> {
+interface PasswordFormProps extends Pick<LoginFormProps, 'email' | 'filled'> {
   attempt: Attempt;
   /** Whether it has the page's main button. */
   isMain: boolean;
