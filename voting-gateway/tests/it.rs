@@ -24,6 +24,7 @@ mod openapi;
 mod organisers;
 mod people;
 mod programs;
+mod providers;
 mod proxies;
 mod released;
 mod roles;

@@ -5,6 +5,7 @@ pub(crate) mod intercepted;
 pub(crate) mod lagging;
 pub(crate) mod live;
 pub(crate) mod passkey;
+pub(crate) mod provider;
 pub(crate) mod site;
 
 use std::net::SocketAddr;
