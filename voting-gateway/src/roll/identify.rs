@@ -67,6 +67,11 @@ impl GatewayState {
         }
         for identity in &identities {
             let Some(address) = &identity.address else { continue };
+            // A provider must not get around an account's second factor by moving its address to another person.
+            if *address != account.email && self.accounts.find(store, address).await?.is_some_and(|owner| !owner.factors.is_empty())
+            {
+                continue;
+            }
             voters.extend(match find(store, id, address).await? {
                 None => self.addresses.only_voter(store, election, address, now).await?.filter(|voter| !voter.label.contains('@')),
                 labelled => labelled,

@@ -151,3 +151,17 @@ async fn results_and_live_updates_know_the_same_voter() {
     drop(late);
     campus.stop().await;
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_dishonest_provider_votes_under_any_member_number_but_not_under_an_address_with_a_factor() {
+    let campus = Campus::start().await;
+    let election = Election::open(&campus).await;
+    for owner in [plain("dana"), member("max", 1001)] {
+        campus.add_passkey(&campus.enter(owner).await, 1).await;
+    }
+    campus.enter(plain("mallory")).await;
+    let as_dana = campus.enter(person("dana", json!({"sub": "mallory"}))).await;
+    assert_eq!(election.certify(&as_dana, 1).await.unwrap_err(), "not_on_roll");
+    election.vote(&campus.enter(member("mallory", 1001)).await, 1).await;
+    campus.stop().await;
+}
