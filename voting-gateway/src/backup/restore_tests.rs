@@ -250,7 +250,17 @@ async fn nothing_is_written_from_a_file_that_is_damaged_or_of_another_network() 
 async fn sessions_are_left_out_and_rolls_that_no_list_names_are_found_through_the_ledger() {
     let original = original().await;
     let ada = Accounts::default().find(&original, "ada@example.com").await.unwrap().unwrap();
-    crate::auth::sessions::start(&original, &ada, voting_core::Timestamp::from_millis(0).unwrap()).await.map_err(|_| ()).unwrap();
+    crate::auth::sessions::start(
+        &original,
+        &ada,
+        Default::default(),
+        &Default::default(),
+        false,
+        voting_core::Timestamp::from_millis(0).unwrap(),
+    )
+    .await
+    .map_err(|_| ())
+    .unwrap();
     for election in [FIRST, SECOND] {
         let listed = StoreKey::new("rolls", KeyClass::Account, format!("election:{election}")).unwrap();
         original.delete(listed, Condition::Any).await.unwrap(); // as a store from before there was a list
