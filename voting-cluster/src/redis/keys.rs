@@ -1,4 +1,4 @@
-//! Every key and channel is built here. `docs/redis.md` lists them all.
+//! Every key and channel is built here. `docs/redis.md` lists the main ones.
 //!
 //! ```text
 //!  NAMESPACE:{TAG}:CLASS:PATH
