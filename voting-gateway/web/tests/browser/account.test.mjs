@@ -506,7 +506,7 @@ describe('the demonstration’s provider', () => {
     await page.goto('/app/login');
     await signInAs(page, 'Erin');
     await sees(page, 'We looked for the address erin@');
-    await sees(page, /Whom to ask: \S/);
+    await sees(page, 'Whom to ask: admin@example.com');
     await inspect(page, 'no-roll');
 
     const id = await openElection(url, await tokenOf(url, PEOPLE.admin), { title: 'Staff council', candidates: ['Ada', 'Bob'] });
@@ -515,6 +515,10 @@ describe('the demonstration’s provider', () => {
     await signInAs(max, 'Max');
     await sees(max, 'We looked for the member number 1001.');
     await inspect(max, 'not-on-roll');
+    // Simulate a service without a contact.
+    await max.route('**/auth/methods', (route) => route.fulfill({ json: { providers: [] } }));
+    await max.reload();
+    await sees(max, `Whom to ask: ${(await call(url, 'GET', `/elections/${id}`)).created_by}`);
     await max.goto('/app/account');
     await sees(max, 'Member number 1001');
     assert.doesNotMatch(await max.content(), /\.invalid/);

@@ -164,6 +164,7 @@ describe('a club', () => {
     // An accepted mail bounces later. The page lists it with the rejected one, and both addresses are corrected.
     writeFileSync(join(mail.bounces, 'returned'), bounceOf(letters.get(addressOf(9))));
     const token = await tokenOf(server.url, { email: 'secretary@example.org', password: PASSWORD });
+    await mail.until((taken) => taken.some(({ to, text }) => to === 'secretary@example.org' && text.includes('A new device signed in')));
     const authorization = `Bearer ${token}`;
     const mailings = async () => (await fetch(`${server.url}/elections/${id}/mailings`, { headers: { authorization } })).json();
     while ((await mailings()).unreached < 2) await page.waitForTimeout(200); // poll interval
@@ -180,7 +181,7 @@ describe('a club', () => {
     await page.reload();
     await page.getByRole('article', { name: 'Invitation 1' }).getByRole('button', { name: 'Send again' }).click();
     await mail.until((taken) => [7, 9].every((number) => taken.some(({ to }) => to === `new-${number}@example.org`)));
-    assert.equal(mail.taken.length, MEMBERS + 1, 'only those two get another mail');
+    assert.equal(mail.taken.length, MEMBERS + 2, 'besides the secretary’s alert, only those two get another mail');
     await voteOnPhone(mail.taken.find(({ to }) => to === 'new-7@example.org'), 'Grace');
 
     const others = Array.from({ length: OTHERS }, (_, place) => letters.get(addressOf(100 + place)));
