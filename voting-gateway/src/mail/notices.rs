@@ -17,7 +17,7 @@ use voting_core::time::Timestamp;
 
 use super::alerts::{Alert, SecurityEvent};
 use super::person::{self, PersonMail};
-use super::queue::{GLOBAL_TAG, sortable_time, tag, truncate_reason};
+use super::queue::{ALERT_TAG, GLOBAL_TAG, sortable_time, tag, truncate_reason};
 use super::sender::{CLAIM_TIMEOUT, MAX_ATTEMPTS, Sender};
 use super::template::{Kind, Language};
 use super::{Letter, PostError, compose};
@@ -111,8 +111,9 @@ impl GatewayState {
             return Ok(());
         }
         let id = random_bytes::<12>().map_err(Problem::internal)?;
+        let tag = if matches!(notice, Notice::Alert(_)) { ALERT_TAG } else { GLOBAL_TAG };
         let waiting = QueuedNotice { notice, tries: 0, claim: None };
-        let op = single(GLOBAL_TAG, self.backend.clock.now(), &data_encoding::HEXLOWER.encode(&id), &waiting)?;
+        let op = single(tag, self.backend.clock.now(), &data_encoding::HEXLOWER.encode(&id), &waiting)?;
         Ok(self.backend.store.batch(vec![op]).await?)
     }
 
@@ -148,6 +149,7 @@ impl Sender {
     /// Sends the due notices. Returns whether there were any.
     pub(super) async fn notices(&mut self, stop: &watch::Receiver<bool>) -> Result<bool, StoreError> {
         let mut has_sent = self.send_due(GLOBAL_TAG, stop).await?;
+        has_sent |= self.send_due(ALERT_TAG, stop).await?;
         let state = self.state.backend.replica.state();
         for (key, found) in self.state.backend.store.list(GLOBAL_TAG, KeyClass::Account, CONFIRMING_PREFIX, None, PAGE_LEN).await? {
             let election = key.path().strip_prefix(CONFIRMING_PREFIX).and_then(|id| state.election(id.parse().ok()?));

@@ -6,7 +6,7 @@
 //! | | `voter:N:H` | the delivery record of the voter whose label has the hash H |
 //! | | `later:N:T:H` | a retry for that voter at time T |
 //! | | `settings`, `certified:P` | see [`notices`](super::notices) |
-//! | `mail`, `mail:E` | `single:T:I` | a notice that is due at time T |
+//! | `mail`, `mail:E`, `alerts` | `single:T:I` | a notice that is due at time T |
 //! | `mail` | `active:E:N` | the index of unfinished mailings, because a store cannot list its tags |
 //!
 //! A sender records one mail's outcome and claims the next mail in a single conditional write. So only one of two senders can
@@ -27,6 +27,8 @@ use crate::store::{from_json, to_json};
 pub(crate) const MAX_MAILINGS: usize = 500;
 /// The tag of records that belong to no single election.
 pub(super) const GLOBAL_TAG: &str = "mail";
+/// The tag of queued alerts. During an upgrade, an older gateway would stop at one in its own queue.
+pub(super) const ALERT_TAG: &str = "alerts";
 /// The path prefix of the index of unfinished mailings.
 const ACTIVE_PREFIX: &str = "active:";
 pub(super) const MAILING_PREFIX: &str = "mailing:";
