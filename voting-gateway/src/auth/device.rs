@@ -51,7 +51,7 @@ impl<'a> FromRequest<'a> for Device {
 }
 
 /// Names a user agent. The name goes into mails, so it takes at most one plain word from the sender.
-fn describe(user_agent: &str) -> String {
+pub(crate) fn describe(user_agent: &str) -> String {
     let browser = Parser::new().parse(user_agent).filter(|agent| ![agent.name, agent.os].contains(&VALUE_UNKNOWN));
     if let Some(browser) = browser {
         return format!("{}, {}", browser.name, browser.os);

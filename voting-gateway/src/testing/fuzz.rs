@@ -10,16 +10,19 @@ use sha2::{Digest as _, Sha256};
 use voting_core::Canonical as _;
 use voting_core::testing::fuzz::{Seed, Target, fixture};
 
+use crate::auth::{device, providers};
 use crate::ledger::cursor;
 use crate::middleware::strict_json;
+use crate::secrets::typed_code;
 use crate::{backup, live, roll};
 
 /// Every target of this crate.
-pub const TARGETS: [Target; 4] = [
+pub const TARGETS: [Target; 5] = [
     Target { name: "gateway_json", run: json, variants: 2_000 },
     Target { name: "gateway_live", run: live_frame, variants: 2_000 },
     Target { name: "gateway_backup", run: backup_file, variants: 1_000 },
     Target { name: "gateway_roll", run: roll_file, variants: 2_000 },
+    Target { name: "gateway_sign_in", run: sign_in, variants: 1_000 },
 ];
 
 /// Checks that strict JSON parses, and is still strict after a round trip.
@@ -53,6 +56,15 @@ pub fn live_frame(data: &[u8]) {
     if let Ok(position) = cursor::parse(text) {
         assert_eq!(cursor::parse(&cursor::format(position)).ok(), Some(position));
     }
+}
+
+/// Checks the reading of typed codes, user agents and providers' claims.
+pub fn sign_in(data: &[u8]) {
+    let text = String::from_utf8_lossy(data);
+    assert!(typed_code(&text).bytes().all(|digit| digit == b'?' || voting_core::ids::CROCKFORD.contains(&digit)));
+    let name = device::describe(&text);
+    assert!(name.len() <= 100 && !name.contains(char::is_control) && !name.contains("://"), "{name}");
+    providers::fuzz::fuzz(&text);
 }
 
 /// Checks that the checksum of an accepted backup covers all its bytes.
@@ -135,10 +147,24 @@ pub fn seeds() -> Vec<Seed> {
         "Members 2026;;\nMitglieds-Nr.;Vorname;Nachname;E-Mail;Stimmen;Stra\u{df}e;PLZ;Ort\n017;Ann;Lee;Ann Lee <ann@example.org>;12,5;Weg 1;01067;Dresden\n",
         "ann@example.org\tAnn Lee\nben@example.org\tBen\n",
     ];
+    let claims = r#"{"sub":"7","iat":1800000000,"exp":1800000060,"email":"Ada@example.org","email_verified":true}"#;
+    let sign_in = vec![
+        claims.to_owned(),
+        format!("e30.{}.", data_encoding::BASE64URL_NOPAD.encode(claims.as_bytes())),
+        r#"{"sub":7,"nbf":1e300,"staff":{"number":["017"]},"groups":"office","given_name":"Ada\n"}"#.to_owned(),
+        "Mozilla/5.0 (Windows NT 10.0; Win64; x64; rv:140.0) Gecko/20100101 Firefox/140.0".to_owned(),
+        "ab12-cdoI \u{ff11}".to_owned(),
+    ];
     let numbered = |target: &'static str, texts: Vec<String>| {
         texts.into_iter().enumerate().map(move |(at, text)| Seed::new(target, format!("{at:02}"), text)).collect::<Vec<_>>()
     };
     let rolls = rolls.map(str::to_owned).into();
-    [numbered("gateway_json", json.into()), numbered("gateway_live", live.into()), numbered("gateway_roll", rolls), backups()]
-        .concat()
+    [
+        numbered("gateway_json", json.into()),
+        numbered("gateway_live", live.into()),
+        numbered("gateway_roll", rolls),
+        numbered("gateway_sign_in", sign_in),
+        backups(),
+    ]
+    .concat()
 }

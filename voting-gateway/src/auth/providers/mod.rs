@@ -12,6 +12,8 @@ mod discovery;
 mod error;
 mod exchange;
 mod flow;
+#[cfg(feature = "testing")]
+pub(crate) mod fuzz;
 mod http;
 mod logout;
 pub(crate) mod provider;

@@ -117,7 +117,7 @@ impl Provider {
     }
 }
 
-fn decode_part<T: DeserializeOwned>(token: &str, index: usize) -> Result<T, ProviderError> {
+pub(super) fn decode_part<T: DeserializeOwned>(token: &str, index: usize) -> Result<T, ProviderError> {
     let json = token.split('.').nth(index).and_then(|part| BASE64URL_NOPAD.decode(part.as_bytes()).ok());
     json.and_then(|json| serde_json::from_slice(&json).ok()).ok_or_else(malformed)
 }
@@ -126,7 +126,7 @@ fn malformed() -> ProviderError {
     ProviderError::invalid("it is not a signed JSON Web Token")
 }
 
-fn check_times(claims: &Value, now: Timestamp) -> Result<(), ProviderError> {
+pub(super) fn check_times(claims: &Value, now: Timestamp) -> Result<(), ProviderError> {
     let (issued_at, expires_at) =
         time(&claims["iat"]).zip(time(&claims["exp"])).ok_or_else(|| ProviderError::invalid("the token lacks iat or exp"))?;
     let early = time(&claims["nbf"]).map_or(issued_at, |start| start.max(issued_at)).since(now);
