@@ -181,6 +181,11 @@ impl Client {
         self.session.lock().await.clone()
     }
 
+    /// Whether the client authenticates with `VOTING_TOKEN`.
+    pub(crate) const fn is_program(&self) -> bool {
+        self.is_program
+    }
+
     /// Fails early if there is neither a session nor a token.
     pub(crate) async fn signed_in(&self) -> Result<()> {
         if self.own_token.is_some() { Ok(()) } else { self.user().await.map(drop) }

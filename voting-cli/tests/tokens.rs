@@ -37,6 +37,8 @@ fn programs_run_an_election_each_within_its_scope() {
     run.run(&["elections", "close", "Board"]).exits(0);
     read.run(&["elections", "show", "Board"]).exits(0);
     read.run(&["export", "Board", "-o", &path("bundle")]).exits(0);
+    read.run(&["board", "copy", "Board", &path("board")]).exits(0);
+    read.run(&["doctor"]).says("VOTING_TOKEN acts for");
     audit.run(&["audit", "save", &path("audit")]).exits(0);
 }
 

@@ -9,7 +9,7 @@ use voting_core::time::Timestamp;
 use super::caller::{Caller, Credential, Owner};
 use super::policy::PROTECTED_ROLES;
 use super::proofs::KeyProof;
-use super::scopes::{REQUIRED_SCOPE, TokenScope};
+use super::scopes::as_reader;
 use super::sessions::Holder;
 use super::{links, office, sessions};
 use crate::accounts::{Account, Role};
@@ -68,7 +68,7 @@ impl GatewayState {
 
     /// Authenticates a token for live updates, which only read.
     pub(crate) async fn authenticate_reader(&self, token: &str) -> Result<Option<Caller>, Problem> {
-        REQUIRED_SCOPE.scope(Some(TokenScope::Read), self.authenticate_token(token)).await
+        as_reader(self.authenticate_token(token)).await
     }
 
     /// Returns a holder's account, unless it was removed or has another password.

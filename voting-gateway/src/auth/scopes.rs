@@ -66,3 +66,8 @@ tokio::task_local! {
     /// The scope that allows the current request. Where the middleware has not set it, program tokens are refused.
     pub(crate) static REQUIRED_SCOPE: Option<TokenScope>;
 }
+
+/// Admits every program token during `authentication`. For live updates and the board, which only read and are no operations.
+pub(crate) async fn as_reader<T>(authentication: impl Future<Output = T>) -> T {
+    REQUIRED_SCOPE.scope(Some(TokenScope::Read), authentication).await
+}

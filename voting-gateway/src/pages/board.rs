@@ -19,6 +19,7 @@ use voting_core::seams::{Condition, KeyClass, StoreError, StoreKey};
 use voting_core::state::{ElectionState, Position};
 
 use crate::api::{CosignRequest, resolve_ballot};
+use crate::auth::scopes::as_reader;
 use crate::auth::viewer::Viewer;
 use crate::codes::Code;
 use crate::ledger::caches::CachedCheckpoint;
@@ -126,7 +127,8 @@ impl GatewayState {
     }
 
     async fn entries_tile(&self, headers: &HeaderMap, election: &ElectionState, id: TileId) -> Result<Option<Vec<u8>>, Problem> {
-        let caller = self.identified(self.caller(headers).await?.map(|caller| caller.account), election).await?;
+        let caller = as_reader(self.caller(headers)).await?;
+        let caller = self.identified(caller.map(|caller| caller.account), election).await?;
         if !Viewer::new(caller, Arc::clone(&self.teams)).sees_ballots(&self.backend.pseudonym_secret, election) {
             if election.phase() == Phase::Cancelled {
                 return Err(Problem::cancelled(election.cancel_reason()));

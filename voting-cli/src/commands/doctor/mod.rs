@@ -130,7 +130,7 @@ impl Diagnosis {
     }
 
     async fn server(&mut self, url: String, context: &Context) {
-        match Client::new(&url, context.out) {
+        match context.client_at(&url) {
             Ok(client) if check_server(&client, &mut self.findings).await => {
                 self.processes.ask_gateway(&client, self.settings.as_ref()).await;
                 self.client = Some(client);
@@ -338,6 +338,10 @@ async fn genesis(client: &Client) -> Finding {
 }
 
 async fn check_session(client: &Client) -> Finding {
+    if client.is_program() {
+        let owner = client.get::<User>("/auth/me", Auth::Required).await;
+        return Finding::of("session", owner.map(|owner| format!("VOTING_TOKEN acts for {}", owner.email)));
+    }
     match Session::load(client.dir()) {
         Ok(None) => Finding::good("session", "nobody is signed in"),
         Ok(Some(session)) => {
