@@ -13,6 +13,7 @@ mod identity;
 mod setup;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
 
 use argon2::{Algorithm, Argon2, Params, Version};
 use data_encoding::HEXLOWER;
@@ -25,6 +26,7 @@ use voting_core::crypto::PublicKey;
 use voting_core::ids::{ElectionId, Pseudonym};
 use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
 use voting_core::text::{TextError, check_line};
+use voting_core::time::Timestamp;
 
 use self::setup::SetupToken;
 use crate::codes::Code;
@@ -439,6 +441,11 @@ impl HashPermit<'_> {
         });
         hashing.await.unwrap_or([0xff; 32]) // fails only at shutdown; the fallback matches no stored hash
     }
+}
+
+/// Rounds the time of a sign-in down. Accounts go into backups, where an exact time would point to the voter's ballot.
+pub(crate) fn whole_hour(time: Timestamp) -> Timestamp {
+    time.saturating_sub(Duration::from_millis(time.as_millis() % 3_600_000))
 }
 
 /// Gives a password one spelling: keyboards send `ä` as one character or as two.

@@ -32,7 +32,7 @@ async fn a_token_does_only_what_its_scopes_and_its_owners_roles_allow() {
     let all = text(&new_token(&site, &admin, json!(TokenScope::ALL)).await["token"]);
     site.mail("A token for a program was created").await;
     let id = site.open(&all, |_| {}).await;
-    site.request(&format!("GET /elections/{id}"), &reader).await.unwrap();
+    assert_eq!(site.request(&format!("GET /elections/{id}"), &reader).await.unwrap()["eligible_voters"], json!([]));
     for line in
         ["GET /elections/ID/links", "GET /elections/ID/voters", "POST /elections/ID/open", "DELETE /elections/ID", "GET /audit"]
     {

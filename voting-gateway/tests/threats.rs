@@ -25,6 +25,9 @@ fn guarded_actions() -> Vec<(&'static str, Value)> {
     vec![
         ("POST /elections/ID/publish", json!({})),
         ("POST /elections/ID/open", json!({})),
+        ("POST /elections/ID/prolong", json!({"end_date": ""})),
+        ("POST /elections/ID/ceremony/close", json!({})),
+        ("POST /elections/ID/voters", json!({"voters": []})),
         ("POST /elections/ID/close", json!({})),
         ("POST /elections/ID/publish-result", json!({})),
         ("POST /elections/ID/cancel", json!({"reason": "stolen"})),
@@ -61,7 +64,10 @@ async fn a_stolen_password_opens_only_an_account_without_a_factor() {
     assert_eq!(thief.status(), 200);
     assert!(site.mail("A new device signed in").await.text.contains("Device: curl (127.0.0.1)"));
 
-    site.add_app(&site.login("bob").await).await;
+    let bob = site.login("bob").await;
+    let planted = site.call("POST /account/tokens", &bob, json!({"name": "thief", "scopes": [], "days": 9})).await.unwrap();
+    site.add_app(&bob).await;
+    assert_eq!(site.request("GET /auth/me", &text(&planted["token"])).await.unwrap_err(), "session_ended");
     site.add_passkey(&site.login("carol").await, 1).await;
     for name in ["bob", "carol"] {
         let (email, password) = (format!("{name}@example.com"), format!("{name}pass"));
@@ -109,6 +115,9 @@ async fn a_copied_cookie_is_never_confirmed() {
         assert_eq!(site.call(line, &thief, body).await.unwrap_err(), "confirmation_required", "{line}");
     }
     site.request(&format!("GET /elections/{id}/links"), &thief).await.expect("without a factor, elections are not guarded");
+    site.call("POST /people", &thief, json!({"email": "accomplice@example.com", "roles": ["admin"]}))
+        .await
+        .expect("nor are people");
 
     let (app, _) = site.add_app(&site.login("admin").await).await;
     let session = site.second_step(&site.first_step("admin").await, site.next_code(&app)).await.unwrap();
@@ -117,6 +126,7 @@ async fn a_copied_cookie_is_never_confirmed() {
     for (line, body) in guarded_actions().into_iter().chain(account_changes()) {
         assert_eq!(site.call(&line.replace("ID", &id), &thief, body).await.unwrap_err(), "confirmation_required", "{line}");
     }
+    assert_eq!(site.request(&format!("GET /elections/{id}"), &thief).await.unwrap()["eligible_voters"], json!([]));
     site.request(&format!("GET /elections/{id}/voters?limit=200"), &thief).await.unwrap();
     assert_eq!(refresh(&site, &session).await.unwrap_err(), "refresh_reused");
     assert_eq!(site.request("GET /auth/me", &thief).await.unwrap_err(), "session_ended");
@@ -143,6 +153,7 @@ async fn a_confirmation_lasts_five_minutes_and_needs_the_factor() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_phishing_page_relays_a_code_but_no_passkey() {
     let site = Site::start().await;
+    assert!(site.first_step("alice").await["session"].is_object(), "a password works from anywhere");
     let (app, _) = site.add_app(&site.login("bob").await).await;
     let typed_into_the_page = site.next_code(&app);
     site.second_step(&site.first_step("bob").await, typed_into_the_page).await.unwrap();

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use voting_core::seams::{Condition, KeyClass, Store, StoreError, StoreKey};
 use voting_core::time::Timestamp;
 
-use super::{Account, AccountError, Accounts, Role};
+use super::{Account, AccountError, Accounts, Role, whole_hour};
 use crate::secrets::{random_bytes, sha256_hex};
 use crate::store::{from_json, to_json};
 
@@ -69,6 +69,12 @@ impl Account {
         stated.peek().is_some() && stated.all(|address| *address != self.email)
     }
 
+    /// Returns the address at which mail reaches the person.
+    pub(crate) fn mail_address(&self) -> &str {
+        let stated = self.identities.iter().find_map(|own| own.address.as_deref());
+        stated.filter(|_| self.has_moved()).unwrap_or(&self.email)
+    }
+
     /// Whether the mailbox alone may set a password. It must not lead around a provider's own checks.
     pub(crate) fn allows_reset(&self) -> bool {
         self.identities.is_empty() || (self.has_password() && !self.has_moved())
@@ -106,13 +112,15 @@ impl Accounts {
     pub(crate) async fn link(&self, store: &dyn Store, email: &str, identity: &Identity) -> Result<Option<Account>, AccountError> {
         let salt = data_encoding::HEXLOWER.encode(&random_bytes::<16>()?);
         store.put(index_key(&identity.issuer, &identity.subject)?, to_json(&email)?, Condition::Any, None).await?;
+        let identity = &Identity { stated_at: whole_hour(identity.stated_at), ..identity.clone() };
         let link = |account: &mut Account| {
             if account.conflicts_with(identity) {
                 return false;
             }
+            if !account.can_sign_in() {
+                account.setup = None; // the invitation has done its job
+            }
             match account.identities.iter_mut().find(|own| own.issuer == identity.issuer) {
-                // A sign-in that waited for its second factor must not bring back an older statement.
-                Some(own) if own.stated_at > identity.stated_at => {}
                 Some(own) => own.clone_from(identity),
                 None => account.identities.push(identity.clone()),
             }

@@ -208,7 +208,7 @@ impl ElectionsApi {
     /// one.
     #[oai(path = "/elections/:id/prolong", method = "post", operation_id = "prolongElection")]
     async fn prolong(&self, headers: &HeaderMap, id: Path<String>, body: Json<Prolong>) -> Result<Json<Election>, Problem> {
-        let (caller, election) = self.0.require_manager(headers, &id).await?;
+        let (caller, election) = self.0.require_confirmed_manager(headers, &id).await?;
         let id = election.id();
         let until = body.end_date.parse::<Timestamp>();
         let until = until.map_err(|error| Problem::new(Code::CloseNotLater, format!("end_date: {error}")))?;
@@ -370,7 +370,8 @@ impl ElectionsApi {
             Some(caller) => self.0.runs(caller, id).await?,
             None => false,
         };
-        let eligible_voters = if managed {
+        let may_export = caller.is_some_and(|caller| !caller.is_program() && caller.check_confirmed().is_ok());
+        let eligible_voters = if managed && may_export {
             let page = roll::page(self.0.backend.store.as_ref(), id, None, MAX_LISTED_VOTERS).await?;
             page.into_iter().map(|(_, voter)| voter.label).collect()
         } else {

@@ -34,7 +34,7 @@ impl FactorsApi {
 
     /// Add a passkey
     ///
-    /// Needs a confirmation. An account's first factor ends its other sessions, and comes with recovery codes.
+    /// Needs a confirmation. An account's first factor ends its other sessions and tokens, and comes with recovery codes.
     #[oai(path = "/account/passkeys", method = "post", operation_id = "addPasskey")]
     async fn add_passkey(
         &self,
@@ -98,7 +98,7 @@ impl FactorsApi {
 
     /// Add or replace the authenticator app
     ///
-    /// Needs a confirmation. An account's first factor ends its other sessions, and comes with recovery codes.
+    /// Needs a confirmation. An account's first factor ends its other sessions and tokens, and comes with recovery codes.
     #[oai(path = "/account/authenticator", method = "put", operation_id = "setAuthenticator")]
     async fn set_authenticator(
         &self,

@@ -56,7 +56,7 @@ impl TrusteesApi {
     /// For those who run the election. Excludes the trustees who have not done their part.
     #[oai(path = "/elections/:id/ceremony/close", method = "post", operation_id = "closeCeremonyPhase")]
     async fn close(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<CeremonyModel>, Problem> {
-        let (_, election) = self.0.require_manager(headers, &id).await?;
+        let (_, election) = self.0.require_confirmed_manager(headers, &id).await?;
         // End only the phase that the caller saw. The next one may wait for other trustees.
         let seen = sealed(&election)?.ceremony_phase();
         let is_there = |now: Option<&ElectionState>| match now.and_then(ElectionState::sealed).map(SealedState::ceremony_phase) {

@@ -79,7 +79,7 @@ impl VotersApi {
         columns: Query<Option<String>>,
         body: VoterList,
     ) -> Result<Json<VotersAdded>, Problem> {
-        let (_, election) = self.0.require_manager(headers, &id).await?;
+        let (_, election) = self.0.require_confirmed_manager(headers, &id).await?;
         check_changeable(&election)?;
         let (_, reading) = read_list(body, headers, columns.0.as_deref()).await?;
         if !reading.issues.is_empty() {

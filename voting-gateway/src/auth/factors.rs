@@ -11,7 +11,7 @@ use crate::problem::Problem;
 use crate::state::GatewayState;
 
 impl GatewayState {
-    /// Applies `change` to the owner's factors. The first factor ends their other sessions, and returns recovery codes.
+    /// Applies `change` to the owner's factors. The first factor ends all other access, and returns recovery codes.
     pub(crate) async fn change_factors(
         &self,
         owner: &Owner,
@@ -36,6 +36,7 @@ impl GatewayState {
             let store = self.backend.store.as_ref();
             sessions::note_factor(store, &owner.session).await?;
             sessions::end_where(store, email, |other| other.id != owner.session.id()).await?;
+            self.revoke_all_tokens(email).await?;
         }
         self.send_alert(email, event, device).await?;
         Ok(recovery_codes.unwrap_or_default())

@@ -14,7 +14,7 @@ use webauthn_rs::prelude::{
 };
 
 use super::tickets::Ticket;
-use crate::accounts::Account;
+use crate::accounts::{Account, whole_hour};
 use crate::codes::Code;
 use crate::problem::Problem;
 use crate::state::GatewayState;
@@ -113,7 +113,7 @@ impl GatewayState {
             let result = party.finish_discoverable_authentication_v2(&credential, state.clone(), &passkey.key);
             // The stored signature counter exposes a cloned security key.
             passkey.key.update_credential(&result.map_err(rejected)?);
-            passkey.used_at = Some(self.backend.clock.now());
+            passkey.used_at = Some(whole_hour(self.backend.clock.now()).max(passkey.created_at));
             Ok(account.clone())
         };
         let account = self.update_account(&email, verify).await?;

@@ -77,6 +77,6 @@ impl Alert {
             ("time", format_time(self.at, state.post.zone(), language)),
             ("link", compose::page(state, "/app/account")),
         ]);
-        Ok(Some(compose::write(Kind::AccountAlert, None, language, &values, (&account.name, &self.email))))
+        Ok(Some(compose::write(Kind::AccountAlert, None, language, &values, (&account.name, account.mail_address()))))
     }
 }

@@ -31,7 +31,7 @@ pub(super) async fn compose(state: &GatewayState, email: &str, mail: PersonMail)
         PersonMail::Reset => Kind::AccountReset,
     };
     let values = Values::from([("name", account.name.clone()), ("link", link), ("address", email.to_owned())]);
-    Ok(Some(compose::write(kind, None, state.post.language(), &values, (&account.name, email))))
+    Ok(Some(compose::write(kind, None, state.post.language(), &values, (&account.name, account.mail_address()))))
 }
 
 /// Issues a link for setting a password, and invalidates the previous one. Returns `None` if the account does not exist.

@@ -10,7 +10,7 @@ use voting_core::ids::ElectionId;
 use voting_core::seams::StoreError;
 use voting_core::state::ElectionState;
 
-use super::{find, pseudonym};
+use super::{Voter, find, pseudonym};
 use crate::accounts::Account;
 use crate::codes::Code;
 use crate::problem::Problem;
@@ -72,8 +72,8 @@ impl GatewayState {
             {
                 continue;
             }
-            voters.extend(match find(store, id, address).await? {
-                None => self.addresses.only_voter(store, election, address, now).await?.filter(|voter| !voter.label.contains('@')),
+            voters.extend(match find(store, id, address).await?.filter(is_reached_at_label) {
+                None => self.addresses.only_voter(store, election, address, now).await?,
                 labelled => labelled,
             });
         }
@@ -81,8 +81,13 @@ impl GatewayState {
         voters.retain(|voter| voter.key.is_none());
         let keeps_address = !account.has_moved() || account.bound_labels.get(&id) == Some(&account.email);
         if keeps_address && voters.iter().all(|voter| voter.label != account.email) {
-            voters.extend(find(store, id, &account.email).await?);
+            voters.extend(find(store, id, &account.email).await?.filter(is_reached_at_label));
         }
         Ok(voters.into_iter().map(|voter| voter.label).collect())
     }
+}
+
+/// A label never changes. Once the office has corrected the address, the label may name somebody else.
+fn is_reached_at_label(voter: &Voter) -> bool {
+    voter.mail_address().is_none_or(|address| address == voter.label)
 }

@@ -4,6 +4,7 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use voting_core::Canonical as _;
 use voting_core::seams::{Clock as _, Condition, KeyClass};
+use voting_gateway::Accounts;
 use voting_gateway::backup::{self, Metadata};
 
 use super::campus::{Campus, person, plain};
@@ -111,5 +112,36 @@ async fn a_person_without_an_address_gets_no_mail() {
     assert_eq!(campus.request(&link, &admin).await.unwrap_err(), "invalid_person");
     campus.add_app(&admin).await;
     assert_eq!(campus.next_mail().await.address, "admin@example.com");
+    campus.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn neither_an_old_invitation_nor_a_former_mailbox_leads_into_the_account() {
+    let campus = Campus::start().await;
+    let admin = campus.login("admin").await;
+    campus.call("POST /people", &admin, json!({"email": "erin@example.com", "roles": ["organiser"]})).await.unwrap();
+    let invitation = campus.next_mail().await.text;
+    let token = invitation.split_once('#').unwrap().1.lines().next().unwrap();
+    campus.enter(plain("erin")).await;
+    let late = campus.call("POST /auth/password", "", json!({"token": token, "password": "the password of a thief"})).await;
+    assert_eq!(late.unwrap_err(), "invalid_setup_link");
+
+    let moved = campus.user(person("erin", json!({"email": "evans@example.com"}))).await;
+    campus.request(&format!("POST /people/{}/link", text(&moved["id"])), &admin).await.unwrap();
+    assert_eq!(campus.next_mail().await.address, "evans@example.com");
+    campus.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_account_keeps_only_the_hour_of_a_sign_in() {
+    let campus = Campus::start().await;
+    let erin = campus.enter(plain("erin")).await;
+    let mut passkey = campus.add_passkey(&erin, 1).await;
+    campus.pass(3_600);
+    campus.passkey_sign_in(&mut passkey).await.unwrap();
+    let stored = json!(Accounts::default().find(campus.network.store().as_ref(), "erin@example.com").await.unwrap());
+    for time in [&stored["identities"][0]["stated_at"], &stored["factors"]["passkeys"][0]["used_at"]] {
+        assert_eq!(&text(time)[13..19], ":00:00");
+    }
     campus.stop().await;
 }

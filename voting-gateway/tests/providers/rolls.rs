@@ -165,3 +165,14 @@ async fn a_dishonest_provider_votes_under_any_member_number_but_not_under_an_add
     election.vote(&campus.enter(member("mallory", 1001)).await, 1).await;
     campus.stop().await;
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_corrected_address_moves_the_ballot_to_its_owner() {
+    let campus = Campus::start().await;
+    let election = Election::open(&campus).await;
+    let correction = format!("PUT /elections/{}/voters/dana@example.com", election.id);
+    campus.call(&correction, &election.admin, json!({"email": "diana@example.com"})).await.unwrap();
+    assert_eq!(election.certify(&campus.enter(plain("dana")).await, 1).await.unwrap_err(), "not_on_roll");
+    assert_eq!(election.certify(&campus.enter(plain("diana")).await, 2).await, Ok(5));
+    campus.stop().await;
+}

@@ -41,7 +41,7 @@ pub struct PasskeyInfo {
     pub name: String,
     /// When it was added.
     pub created_at: String,
-    /// When it was last used.
+    /// When it was last used, to within an hour.
     pub used_at: Option<String>,
 }
 

@@ -76,7 +76,7 @@ pub struct Election {
     /// Name of the office that created the election.
     #[serde(default)]
     pub created_by: String,
-    /// Addresses of eligible voters. Empty unless the caller runs the election.
+    /// Addresses of eligible voters. Empty unless the caller runs the election, is no program token, and owes no confirmation.
     #[serde(default, skip_serializing)]
     pub eligible_voters: Vec<String>,
     /// The questions.
