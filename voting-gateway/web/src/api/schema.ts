@@ -52,7 +52,7 @@ export interface paths {
         get?: never;
         /**
          * Add or replace the authenticator app
-         * @description Needs a confirmation. An account's first factor ends its other sessions, and comes with recovery codes.
+         * @description Needs a confirmation. An account's first factor ends its other sessions and tokens, and comes with recovery codes.
          */
         put: operations["setAuthenticator"];
         post?: never;
@@ -138,7 +138,7 @@ export interface paths {
         put?: never;
         /**
          * Add a passkey
-         * @description Needs a confirmation. An account's first factor ends its other sessions, and comes with recovery codes.
+         * @description Needs a confirmation. An account's first factor ends its other sessions and tokens, and comes with recovery codes.
          */
         post: operations["addPasskey"];
         delete?: never;
@@ -2742,7 +2742,7 @@ export interface components {
             discloses?: components["schemas"]["DisclosureModel"] & unknown;
             /** @description Whether the caller is on the roll. */
             eligible: boolean;
-            /** @description Addresses of eligible voters. Empty unless the caller runs the election. */
+            /** @description Addresses of eligible voters. Empty unless the caller runs the election, is no program token, and owes no confirmation. */
             eligible_voters: string[];
             /** @description The closing time in the definition. A client needs it to compute `context`. */
             end_date: string;
@@ -4197,7 +4197,7 @@ export interface components {
             id: string;
             /** @description The name that its owner chose. */
             name: string;
-            /** @description When it was last used. */
+            /** @description When it was last used, to within an hour. */
             used_at?: string;
         };
         /**
