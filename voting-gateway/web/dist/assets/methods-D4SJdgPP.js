@@ -1,1 +1,0 @@
-import{Et as e,N as t,O as n}from"./application-2XFMzTQ-.js";var r=()=>a(`methods`,t),i=()=>a(`admin.questions.explain`,n);function a(t,n){let r=e();return e=>{let i=`${t}.${e}`;return r.has(i)?r(i):n[e]??e}}export{r as n,i as t};
