@@ -69,6 +69,11 @@ impl Account {
         stated.peek().is_some() && stated.all(|address| *address != self.email)
     }
 
+    /// Returns the name under which passkey pickers and authenticator apps list the account.
+    pub(crate) fn login_name(&self) -> &str {
+        if is_placeholder(&self.email) { &self.name } else { &self.email }
+    }
+
     /// Returns the address at which mail reaches the person.
     pub(crate) fn mail_address(&self) -> &str {
         let stated = self.identities.iter().find_map(|own| own.address.as_deref());

@@ -45,7 +45,7 @@ impl GatewayState {
     pub(crate) fn begin_authenticator(&self, account: &Account) -> Result<AuthenticatorSecret, Problem> {
         let secret = random_bytes().map_err(Problem::internal)?;
         // A colon separates the two names in the URI.
-        let (issuer, name) = (self.config.office.replace(':', " "), account.email.replace(':', " "));
+        let (issuer, name) = (self.config.office.replace(':', " "), account.login_name().replace(':', " "));
         let named = generator(&secret).with_issuer(Some(issuer)).with_account_name(name);
         let uri = named.build().and_then(|totp| totp.to_url()).map_err(Problem::internal)?;
         let ticket = self.issue_ticket(&PendingAuthenticator { account: account.id.clone(), secret })?;

@@ -57,7 +57,7 @@ impl GatewayState {
         let existing = account.factors.passkeys.iter().map(|passkey| passkey.key.cred_id().clone()).collect();
         let (challenge, registration) = self
             .relying_party()?
-            .start_passkey_registration(self.user_handle(account)?, &account.email, &account.name, Some(existing))
+            .start_passkey_registration(self.user_handle(account)?, account.login_name(), &account.name, Some(existing))
             .map_err(Problem::internal)?;
         let mut options = json!(challenge.public_key);
         // The library has no setting for discoverable passkeys.

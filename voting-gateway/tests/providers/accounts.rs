@@ -106,7 +106,7 @@ async fn a_person_without_an_address_gets_no_mail() {
     let campus = Campus::start().await;
     let max = campus.step(json!({"sub": "max", "number": 1001})).await.unwrap()["session"].take();
     assert!(text(&max["user"]["email"]).ends_with(".invalid"));
-    campus.add_app(&access(&max)).await;
+    assert_eq!(campus.add_app(&access(&max)).await.0.account_name(), "1001");
     let admin = campus.login("admin").await;
     let link = format!("POST /people/{}/link", text(&max["user"]["id"]));
     assert_eq!(campus.request(&link, &admin).await.unwrap_err(), "invalid_person");

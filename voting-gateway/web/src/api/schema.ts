@@ -5009,7 +5009,7 @@ export interface components {
             used_at?: string;
         };
         /**
-         * @description A group of operations that a program token may call. No scope votes, or changes accounts, helpers or authorities.
+         * @description A group of operations that a program token may call. No scope changes accounts, helpers or authorities.
          * @enum {string}
          */
         TokenScope: "read" | "drafts" | "rolls" | "links" | "mail" | "run" | "audit";

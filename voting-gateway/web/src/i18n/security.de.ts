@@ -7,7 +7,7 @@ export default {
   name: 'Name',
   save: 'Speichern',
   remove: 'Entfernen',
-  firstFactor: 'Ab jetzt braucht jede Anmeldung diesen Faktor oder einen Wiederherstellungscode. Ihre anderen Geräte werden abgemeldet.',
+  firstFactor: 'Ab jetzt braucht jede Anmeldung diesen Faktor oder einen Wiederherstellungscode. Ihre anderen Geräte werden abgemeldet, und Ihre Tokens enden.',
   moments: {
     added: 'Hinzugefügt <time></time>',
     begun: 'Angemeldet <time></time>',

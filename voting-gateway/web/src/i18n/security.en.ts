@@ -5,7 +5,7 @@ export default {
   name: 'Name',
   save: 'Save',
   remove: 'Remove',
-  firstFactor: 'From now on, every sign-in needs it or a recovery code. Your other devices are signed out.',
+  firstFactor: 'From now on, every sign-in needs it or a recovery code. Your other devices are signed out, and your tokens end.',
   moments: {
     added: 'Added <time></time>',
     begun: 'Signed in <time></time>',

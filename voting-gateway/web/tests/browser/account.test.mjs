@@ -332,6 +332,12 @@ describe('a second factor', () => {
     await press(page, 'Use a recovery code');
     await enter(page, 'Recovery code', code);
     await page.getByRole('checkbox', { name: '201' }).waitFor();
+
+    await call(url, 'POST', `/elections/${id}/close`, {}, PEOPLE.admin);
+    await page.goto(`/app/admin/${id}`);
+    await press(page, 'Save the list of who voted');
+    const [saved] = await Promise.all([page.waitForEvent('download'), press(asking(page), 'Use a passkey')]);
+    assert.match(readFileSync(await saved.path(), 'utf8'), /member-200@example.org/);
   });
 });
 
@@ -499,6 +505,17 @@ describe('the demonstration’s provider', () => {
     await voted(page);
     await Promise.all([page.waitForEvent('load'), signOut(page)]);
     await button(page, PROVIDER).waitFor();
+  });
+
+  it('is offered to someone whom a roll does not know by address', async () => {
+    const id = await openElection(url, await tokenOf(url, PEOPLE.admin), { title: 'Senate', candidates: ['Ada', 'Bob'] }, [PEOPLE.alice]);
+    const page = await newDevice();
+    await signIn(page, PEOPLE.bob, `/app/elections/${id}`);
+    await button(page, PROVIDER).waitFor();
+    await inspect(page, 'try-provider');
+    await signInAs(page, 'Alice');
+    await page.waitForURL(`**/${id}/vote`);
+    await page.locator('.option input').first().check();
   });
 
   it('tells people on no roll what was looked for, and whom to ask', async () => {
