@@ -94,6 +94,7 @@ fn killed_at_any_moment_everybody_gets_one_mail_and_at_most_the_one_under_way_co
     for mail in server.taken() {
         *times.entry(mail.to).or_default() += 1;
     }
+    assert!(times.remove(ADMINISTRATOR).is_some(), "the command line was a new device");
     let twice = times.values().filter(|times| **times == 2).count();
     println!("{} voters have their mail, {twice} of them twice after {KILLS} kills", times.len());
     assert_eq!(times.len(), VOTERS);
