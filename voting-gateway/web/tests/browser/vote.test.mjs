@@ -130,6 +130,26 @@ describe('voting', () => {
     await context.close();
   });
 
+  it('continues after a choice that is made as soon as the question appears', async () => {
+    const id = await fresh('At once');
+    const { context, page } = await openWindow(browser, app.url, PHONE);
+    await signIn(page, PEOPLE.bob);
+    // The observer runs before React's deferred effects, as a tap on a busy phone can.
+    await page.addInitScript(() => {
+      new MutationObserver((_, observer) => {
+        const option = document.querySelector('main input[type=radio]');
+        if (!option) return;
+        observer.disconnect();
+        option.click();
+        requestAnimationFrame(() => option.form.requestSubmit());
+      }).observe(document, { childList: true, subtree: true });
+    });
+    await page.goto(`/app/elections/${id}/vote`);
+    await heading(page, 'Check your vote');
+    assert.match(await page.locator('main').innerText(), /Ada/);
+    await context.close();
+  });
+
   it('leaves no message of one election over the ballot of the next', async () => {
     const [first, second] = [await fresh('First of two'), await fresh('Second of two')];
     const { context, page } = await openWindow(browser, app.url, PHONE);

@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'react';
+import { useLayoutEffect, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Contest } from '../../api/types';
 import { Button } from '../../ui/Button';
@@ -21,7 +21,8 @@ export function Choose({ contest, draft, onChange, onContinue }: ChooseProps) {
   const issue = issueOf(contest, draft);
   // Ignore the second half of a double tap on the previous question.
   const since = useRef(Infinity);
-  useEffect(() => {
+  // A deferred effect could run after a quick choice, and start the wait again.
+  useLayoutEffect(() => {
     since.current = performance.now();
   }, []);
 
