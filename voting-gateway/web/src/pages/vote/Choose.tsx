@@ -49,7 +49,8 @@ export function Choose({ contest, draft, onChange, onContinue }: ChooseProps) {
         draft={draft}
         issue={checked ? issue : null}
         onChange={(next) => {
-          since.current = 0;
+          // Not 0: the clock starts with the page, which may be younger than a double tap.
+          since.current = -Infinity;
           onChange(next);
         }}
       />
