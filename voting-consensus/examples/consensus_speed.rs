@@ -1,4 +1,4 @@
-//! Measures the engine's throughput, and the time to replace a dead leader:
+//! Measures the engine's throughput, and the time to replace a dead leader, under both routings:
 //! `cargo run --release -p voting-consensus --features sim --example consensus_speed [SEEDS]`.
 //!
 //! Throughput is measured on one thread, with empty blocks, instant delivery and no disk. Failover is measured in simulated time.
@@ -9,8 +9,8 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use voting_consensus::sim::{FAILOVER_DELAY_MS, failover};
-use voting_consensus::{Engine, EngineConfig, Input, Message, Output, VerifyEach, VerifyVote, first_record};
+use voting_consensus::sim::{FAILOVER_DELAY_MS, failover_with};
+use voting_consensus::{Engine, EngineConfig, Input, Message, Output, Routing, VerifyEach, VerifyVote, first_record};
 use voting_core::block::{Block, BlockHeader, Parent, payload_root};
 use voting_core::certificate::{CertificateError, Vote};
 use voting_core::codec::Canonical;
@@ -24,21 +24,23 @@ const CHAIN: ChainId = ChainId([1; 32]);
 const SIZES: [(usize, u64); 4] = [(4, 2_000), (7, 1_000), (16, 200), (31, 50)];
 /// The network sizes for the failover runs.
 const FAILOVER_SIZES: [usize; 4] = [4, 7, 16, 31];
+/// The routings, with their names.
+const ROUTINGS: [(Routing, &str); 2] = [(Routing::AllToAll, "all-to-all"), (Routing::Collector, "collector")];
 
 fn main() {
     let seeds: u64 = std::env::args().nth(1).map_or(1_000, |seeds| seeds.parse().expect("SEEDS is a number"));
     println!(
-        "{:>11}  {:>6}  {:>9} {:>10} {:>10}   {:>9} {:>9}",
-        "authorities", "quorum", "messages", "bytes", "inputs", "steps/s", "blocks/s"
+        "{:>11}  {:>10}  {:>6}  {:>9} {:>10} {:>10}   {:>9} {:>9}",
+        "authorities", "routing", "quorum", "messages", "bytes", "inputs", "steps/s", "blocks/s"
     );
-    for (n, blocks) in SIZES {
+    for ((n, blocks), (routing, name)) in SIZES.into_iter().flat_map(|size| ROUTINGS.map(|routing| (size, routing))) {
         for (what, verifier) in [("", Arc::new(VerifyEach) as Arc<dyn VerifyVote>), (" unverified", Arc::new(AcceptAll))] {
-            let mut cluster = Cluster::new(n, verifier);
+            let mut cluster = Cluster::new(n, routing, verifier);
             let started = Instant::now();
             cluster.run(blocks);
             let (seconds, per_block) = (started.elapsed().as_secs_f64(), |count: u64| count / blocks);
             println!(
-                "{n:>11}  {:>6}  {:>9} {:>10} {:>10}   {:>9.0} {:>9.0}{what}",
+                "{n:>11}  {name:>10}  {:>6}  {:>9} {:>10} {:>10}   {:>9.0} {:>9.0}{what}",
                 cluster.quorum,
                 per_block(cluster.messages),
                 per_block(cluster.bytes),
@@ -58,13 +60,13 @@ fn deaths(seeds: u64) {
     println!(
         "from a leader's death to the next leader's first final block, {seeds} seeds, messages take 1 to {FAILOVER_DELAY_MS} ms"
     );
-    println!("{:>11}  {:>7} {:>7} {:>7} {:>7}   timeouts", "authorities", "p50", "p90", "p99", "max");
-    for n in FAILOVER_SIZES {
-        let mut waits: Vec<Duration> = (0..seeds).map(|seed| failover(seed, n).expect("a quorum goes on")).collect();
+    println!("{:>11}  {:>10}  {:>7} {:>7} {:>7} {:>7}   timeouts", "authorities", "routing", "p50", "p90", "p99", "max");
+    for (n, (routing, name)) in FAILOVER_SIZES.into_iter().flat_map(|n| ROUTINGS.map(|routing| (n, routing))) {
+        let mut waits: Vec<Duration> = (0..seeds).map(|seed| failover_with(seed, n, routing).expect("a quorum goes on")).collect();
         waits.sort_unstable();
         let at = |share: usize| waits[(waits.len() - 1) * share / 1_000].as_millis();
         println!(
-            "{n:>11}  {:>4} ms {:>4} ms {:>4} ms {:>4} ms   {leader_timeout_ms} ms for a proposal, {view_timeout_ms} ms for a view",
+            "{n:>11}  {name:>10}  {:>4} ms {:>4} ms {:>4} ms {:>4} ms   {leader_timeout_ms} ms for a proposal, {view_timeout_ms} ms for a view",
             at(500),
             at(900),
             at(990),
@@ -94,7 +96,7 @@ struct Cluster {
 }
 
 impl Cluster {
-    fn new(n: usize, verifier: Arc<dyn VerifyVote>) -> Self {
+    fn new(n: usize, routing: Routing, verifier: Arc<dyn VerifyVote>) -> Self {
         let keys: Vec<SigningKey> = (0..n).map(|i| SigningKey::from_seed([i as u8 + 1; 32])).collect();
         let named = |(i, key): (usize, &SigningKey)| Authority { name: format!("a{i}"), key: key.public() };
         let authorities = keys.iter().enumerate().map(named).collect();
@@ -104,7 +106,7 @@ impl Cluster {
         let engine = |(i, key): (usize, SigningKey)| {
             let mut config = EngineConfig::new(CHAIN, Arc::clone(&epoch), AuthorityIndex(i as u16), key);
             config.verifier = Arc::clone(&verifier);
-            Engine::recover(config, None, &[first_record()]).expect("the journal is new")
+            Engine::recover(config, None, &[first_record()]).expect("the journal is new").with_routing(routing)
         };
         let engines = keys.into_iter().enumerate().map(engine).collect();
         Self { quorum, engines, queue: VecDeque::new(), steps: 0, messages: 0, bytes: 0 }

@@ -21,6 +21,7 @@
 //! * The fixed leader policy lets two authorities be rightful leaders of one view with different
 //!   parents (see [`leader`](mod@leader)). Safety does not depend on a unique leader.
 //! * At a standstill, certificates and votes are resent, so the transport may lose messages.
+//! * In large networks, the leader collects the votes for its block: see [`Routing`].
 
 pub mod clock;
 pub mod config;
@@ -35,6 +36,7 @@ mod mutants;
 #[cfg(feature = "sim")]
 mod mutation;
 pub mod output;
+mod routing;
 mod rule_set;
 #[cfg(feature = "sim")]
 pub mod sim;
@@ -50,6 +52,7 @@ pub use input::{Input, TimerId};
 pub use journal::first_record;
 pub use message::{MAX_CATCH_UP_BLOCKS, Message, Proposal, SignedView, ViewReport, trim_to_message};
 pub use output::Output;
+pub use routing::Routing;
 
 #[cfg(doctest)]
 #[doc = include_str!("../README.md")]

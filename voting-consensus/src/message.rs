@@ -89,7 +89,7 @@ pub enum Message {
     },
     /// Asks for finalized blocks.
     RequestBlocks {
-        /// The first height wanted.
+        /// The first height wanted. Height 0 asks for nothing, and only shows that the sender is alive.
         from: Height,
     },
     /// Finalized blocks in order of height; the last one has its own certificate.

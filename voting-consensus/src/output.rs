@@ -36,6 +36,9 @@ pub enum Output {
     /// Send to all other authorities.
     Broadcast(Message),
     /// Build a block on a parent whose state the host holds. This cancels any request for an earlier view.
+    ///
+    /// A host without entries should give the parent time to become final. Otherwise each empty block needs another.
+    /// If the engine has no use for an empty block any more, it may repeat the request once.
     Build {
         /// The view to propose in.
         view: View,

@@ -10,5 +10,6 @@ mod machines;
 mod model;
 mod mutations;
 mod peer;
+mod routing;
 mod rules;
 mod simulation;

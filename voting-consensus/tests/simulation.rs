@@ -4,7 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Mutex;
 use std::time::Duration;
 
-use voting_consensus::sim::{Actor, FAILOVER_DELAY_MS, Options, Report, Script, failover, run, run_script, shrink, trace};
+use voting_consensus::Routing;
+use voting_consensus::sim::{
+    Actor, FAILOVER_DELAY_MS, Options, Report, Script, failover, failover_with, run, run_script, shrink, trace,
+};
 use voting_core::epoch::{QuorumRule, Timers};
 
 /// The faults and lies that must each occur at least ten times.
@@ -56,14 +59,14 @@ const KINDS: [&str; 45] = [
     "test of a seal",
 ];
 
-fn run_seeds(seeds: std::ops::Range<u64>, options: Options) -> Vec<Report> {
+fn run_seeds(seeds: std::ops::Range<u64>, draw: impl Fn(u64) -> Script + Sync) -> Vec<Report> {
     let (next, reports) = (Mutex::new(seeds), Mutex::new(Vec::new()));
     std::thread::scope(|scope| {
         for _ in 0..2 {
             scope.spawn(|| {
                 loop {
                     let Some(seed) = next.lock().expect("no panic under this lock").next() else { break };
-                    let report = run(seed, &options);
+                    let report = run_script(&draw(seed));
                     reports.lock().expect("no panic under this lock").push(report);
                 }
             });
@@ -77,7 +80,7 @@ const SEEDS: u64 = 400;
 
 #[test]
 fn hundreds_of_seeds_break_no_rule() {
-    let reports = run_seeds(0..SEEDS, Options::default());
+    let reports = run_seeds(0..SEEDS, |seed| Script::draw(seed, &Options::default()));
     let broken: Vec<_> =
         reports.iter().filter_map(|r| Some((r.seed, r.authorities, r.quorum, &r.liars, r.violation.as_ref()?))).collect();
     let mut faults = BTreeMap::new();
@@ -100,6 +103,39 @@ fn hundreds_of_seeds_break_no_rule() {
     let liars: BTreeSet<Actor> = reports.iter().flat_map(|report| &report.liars).map(|(_, actor)| *actor).collect();
     assert!(sizes.iter().copied().eq(4..=10) && liars.len() == Actor::ALL.len(), "{sizes:?}, {liars:?}");
     assert!(blocks > 20 * reports.len() && entries > 20 * reports.len(), "the runs got something done");
+}
+
+#[test]
+fn sixteen_authorities_break_no_rule_with_collectors_or_in_a_mix() {
+    let options = Options { authorities: Some(16), quorum: Some(QuorumRule::Byzantine), ..Options::default() };
+    let draw = |seed| Script::draw(seed, &options);
+    for report in run_seeds(0..8, |seed| if seed % 2 == 0 { draw(seed) } else { draw(seed).with_mixed_routing() }) {
+        assert_eq!(report.violation, None, "seed {}", report.seed);
+    }
+}
+
+#[test]
+fn seeds_draw_each_routing_and_mixes() {
+    let scripts: Vec<Script> = (0..SEEDS).map(|seed| Script::draw(seed, &Options::default())).collect();
+    let count = |with: fn(Script) -> Script| scripts.iter().filter(|script| with((*script).clone()) == **script).count();
+    assert!(count(|script| script.with_routing(Routing::AllToAll)) > 60);
+    assert!(count(|script| script.with_routing(Routing::Collector)) > 60);
+    assert!(count(Script::with_mixed_routing) > 60);
+
+    let hash = |script: Script| run_script(&script).trace_hash;
+    let small = || Script::draw(1, &Options { authorities: Some(4), ..Options::default() });
+    let routed = [small().with_routing(Routing::AllToAll), small().with_routing(Routing::Collector), small().with_mixed_routing()];
+    assert_eq!(BTreeSet::from(routed.map(hash)).len(), 3, "the engines follow the script");
+}
+
+#[test]
+fn a_collector_that_dies_is_replaced_within_its_timeouts() {
+    // At worst, one leader timeout completes the dead leader's block, and a second one skips its next view.
+    let limit = Duration::from_millis(2 * u64::from(Timers::default().leader_timeout_ms) * 1_060 / 1_000 + 16 * FAILOVER_DELAY_MS);
+    for seed in 0..30 {
+        let wait = failover_with(seed, 10, Routing::Collector).expect("a quorum goes on");
+        assert!(wait <= limit, "seed {seed}: {wait:?}");
+    }
 }
 
 #[test]

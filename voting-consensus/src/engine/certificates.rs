@@ -99,7 +99,9 @@ impl Engine {
             self.end_epoch();
         }
         self.out.push(Output::Prune { below: self.rules.prune_below(head) });
-        self.reset_view_timers();
+        if self.rules.commit_restarts_timers(self.routing, self.view_has_skip()) {
+            self.reset_view_timers();
+        }
     }
 
     /// Stops the engine after the epoch's last block.

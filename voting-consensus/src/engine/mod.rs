@@ -14,6 +14,7 @@
 mod catch_up;
 mod certificates;
 mod chain;
+mod collecting;
 mod learning;
 mod proposals;
 mod recovery;
@@ -37,6 +38,7 @@ use crate::input::{Input, TimerId};
 use crate::journal::Record;
 use crate::message::Message;
 use crate::output::Output;
+use crate::routing::Routing;
 use crate::rule_set;
 use crate::view::{BlockState, Validity, Views};
 
@@ -47,6 +49,7 @@ pub use recovery::RecoverError;
 pub struct Engine {
     config: EngineConfig,
     rules: &'static dyn rules::Rules,
+    routing: Routing,
     now: Duration,
     /// The current view: one above the highest view with a certificate.
     view: View,
@@ -68,6 +71,7 @@ pub struct Engine {
     learning: learning::Learning,
     timing: timing::Timing,
     catch_up: catch_up::CatchUp,
+    collecting: collecting::Collecting,
     /// Increases with every state change, so that [`Engine::settle`] knows when to stop.
     changes: u64,
     out: Vec<Output>,
@@ -83,6 +87,7 @@ impl Engine {
         // The previous epoch's certificate is not valid in this one.
         let head_certificate = head_certificate.filter(|_| head.height >= config.first);
         Self {
+            routing: Routing::for_size(config.epoch.len()),
             now: Duration::ZERO,
             view: head.view.next(),
             head,
@@ -96,6 +101,7 @@ impl Engine {
             learning: learning::Learning::default(),
             timing: timing::Timing::new(config.epoch.len()),
             catch_up: catch_up::CatchUp::default(),
+            collecting: collecting::Collecting::default(),
             changes: 0,
             out: Vec::new(),
             config,
@@ -150,6 +156,7 @@ impl Engine {
                 break;
             }
         }
+        self.brief_leader();
         self.request_missing();
         self.update_view_timers(self.needs_block());
     }

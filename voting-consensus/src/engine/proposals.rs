@@ -35,7 +35,7 @@ impl Engine {
         let (hash, parent) = (block.hash(), block.header.parent);
         let state = self.views.entry(view).or_default();
         let wanted = view == self.view && state.asked_to_build && self.rules.may_propose(state.own);
-        if !wanted || block.header.view != view || !self.is_justified(view, parent) {
+        if !wanted || block.header.view != view || !self.is_justified(view, parent) || self.drop_if_needless(&block) {
             return;
         }
         self.blocks
@@ -52,20 +52,24 @@ impl Engine {
             return;
         }
         let Some(block) = self.blocks.get(&hash).map(|known| known.block.as_ref().clone()) else { return };
-        let parent_view = block.header.parent.view;
-        let parent = if parent_view == self.head.view {
-            self.head_certificate.clone()
-        } else {
-            self.views.get(&parent_view).and_then(|state| state.notarization.clone())
-        };
-        let between = parent_view.next().0..view.0;
-        let mut skips: Vec<Certificate> = between.filter_map(|gap| self.views.get(&View(gap))?.skip.clone()).collect();
+        let (parent, mut skips) = self.justification(block.header.parent.view, view);
         let ahead = skips.len().saturating_sub(MAX_PROPOSAL_SKIPS);
         for certificate in skips.drain(..ahead) {
             self.out.push(Output::Broadcast(Message::Certificate(certificate)));
         }
         let parent_header = if self.has_elected_leaders() { self.header_of(&block.header.parent.hash).cloned() } else { None };
         self.out.push(Output::Broadcast(Message::Proposal(Box::new(Proposal { block, vote, parent, skips, parent_header }))));
+    }
+
+    /// Returns the certificate of a parent, and the Skip certificates of the views between its view and `view`.
+    pub(super) fn justification(&self, parent_view: View, view: View) -> (Option<Certificate>, Vec<Certificate>) {
+        let parent = if parent_view == self.head.view {
+            self.head_certificate.clone()
+        } else {
+            self.views.get(&parent_view).and_then(|state| state.notarization.clone())
+        };
+        let between = parent_view.next().0..view.0;
+        (parent, between.filter_map(|gap| self.views.get(&View(gap))?.skip.clone()).collect())
     }
 
     /// Handles a peer's proposal. Its certificates take effect even if its block is rejected.

@@ -15,11 +15,14 @@ use voting_core::seams::LedgerHead;
 use crate::config::EngineConfig;
 use crate::evidence::Evidence;
 use crate::journal::Record;
+use crate::routing::Routing;
 use crate::view::{OwnVotes, Validity, Views};
 use crate::vote_keeper::VoteKeeper;
 
 /// Timeouts grow at most 64-fold, even if the epoch's cap is higher.
 const TIMEOUT_DOUBLINGS_MAX: u64 = 6;
+/// Collectors are trusted with this many notarized blocks that are not final. A healthy network has one or two.
+const COLLECTED_DEPTH_MAX: usize = 3;
 
 /// The protocol: every rule as written in [`Rules`].
 #[derive(Debug)]
@@ -273,5 +276,63 @@ pub(crate) trait Rules: Debug + Sync {
     /// Catch-up trusts a block, and its ancestors, only with a valid Finalize certificate for the block or its tail.
     fn proves_finality(&self, config: &EngineConfig, finalized: &FinalizedBlock) -> bool {
         finalized.proof().is_some_and(|certificate| self.certificate_is_valid(config, certificate))
+    }
+
+    // Routing
+
+    /// A vote for a block goes only to the block's leader, unless collectors are `bypassed` up to its view. `None` means to all.
+    fn vote_collector(
+        &self,
+        routing: Routing,
+        statement: Statement,
+        leader: Option<AuthorityIndex>,
+        bypassed: View,
+    ) -> Option<AuthorityIndex> {
+        leader.filter(|_| routing == Routing::Collector && statement.block().is_some() && statement.view() > bypassed)
+    }
+
+    /// A Finalize vote goes to all if too many notarized blocks wait for finality.
+    ///
+    /// No timer expires while a leader gets its blocks notarized, so it could otherwise withhold finality and stay the leader.
+    fn finality_is_overdue(&self, statement: Statement, depth: usize) -> bool {
+        matches!(statement, Statement::Finalize { .. }) && depth > COLLECTED_DEPTH_MAX
+    }
+
+    /// Whoever assembles a certificate broadcasts it. With collectors, only the leader of its block does.
+    fn announces_certificate(&self, routing: Routing, is_own_block: bool) -> bool {
+        routing == Routing::AllToAll || is_own_block
+    }
+
+    /// With collectors, a new view's leader is sent the certificates that justify the view, unless it must have them.
+    ///
+    /// Otherwise the previous collector could start the others' timers, and keep an honest leader waiting until they expire.
+    fn leader_needs_certificates(
+        &self,
+        leader: AuthorityIndex,
+        previous_collector: Option<AuthorityIndex>,
+        has_proposed: bool,
+    ) -> bool {
+        !has_proposed && previous_collector != Some(leader)
+    }
+
+    /// With collectors, an empty block is not proposed if its parent has become final meanwhile, and nothing else needs a block.
+    ///
+    /// A collector is always asked to build before the parent is final. Each empty block would otherwise lead to another.
+    fn block_is_needless(&self, routing: Routing, block: &Block, needs_block: bool) -> bool {
+        routing == Routing::Collector && block.entries.is_empty() && !needs_block
+    }
+
+    /// Finality restarts the current view's timers. With collectors, it does not once someone has voted Skip there.
+    ///
+    /// The first timeouts release the votes that make the parent final. The slower authorities would then wait a second time.
+    fn commit_restarts_timers(&self, routing: Routing, view_has_skip: bool) -> bool {
+        routing == Routing::AllToAll || !view_has_skip
+    }
+
+    /// A vote at or below the head shows that its author is behind, and is answered with the head's certificate.
+    ///
+    /// A collector gets n − q votes for the head after their certificate has gone to all. Those need no answer.
+    fn voter_is_behind(&self, routing: Routing, statement: Statement, head: LedgerHead) -> bool {
+        routing == Routing::AllToAll || statement.view() < head.view || statement.block() != Some(head.hash)
     }
 }

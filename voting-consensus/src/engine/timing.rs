@@ -9,10 +9,9 @@ use super::rules::TimerAction;
 use crate::input::TimerId;
 use crate::message::Message;
 use crate::output::Output;
-use crate::view::ViewState;
 
 /// At a standstill, the certificates and votes of this many recent views are resent.
-const RESENT_VIEWS: usize = 16;
+pub(super) const RESENT_VIEWS: usize = 16;
 /// A peer that is behind is sent our certificate at most this often.
 const SEND_HEAD_INTERVAL: Duration = Duration::from_millis(100);
 /// A leader that has sent nothing for this many standstill intervals is skipped without a timeout.
@@ -49,21 +48,18 @@ impl Engine {
     pub(super) fn on_start(&mut self) {
         self.timing.last_seen.fill(self.now);
         self.set_timer(TimerId::Standstill, self.standstill_interval());
-        self.out.push(Output::Broadcast(Message::Hello { height: self.head.height }));
+        self.announce_height();
         self.ask_for_views();
         self.changes += 1;
     }
 
     pub(super) fn on_timer(&mut self, timer: TimerId) {
         match timer {
-            TimerId::Leader => {
+            TimerId::Leader | TimerId::View if !self.timing.armed => {}
+            TimerId::Leader | TimerId::View => {
+                self.fall_back();
                 let has_proposal = self.views.get(&self.view).is_some_and(|state| state.proposal.is_some());
-                if self.timing.armed && !has_proposal {
-                    self.try_skip();
-                }
-            }
-            TimerId::View => {
-                if self.timing.armed {
+                if timer == TimerId::View || !has_proposal {
                     self.try_skip();
                 }
             }
@@ -96,6 +92,10 @@ impl Engine {
         }
     }
 
+    pub(super) fn announce_height(&mut self) {
+        self.out.push(Output::Broadcast(Message::Hello { height: self.head.height }));
+    }
+
     /// Sends our height and its certificate to a peer that is behind, at most once per [`SEND_HEAD_INTERVAL`].
     pub(super) fn send_head(&mut self, to: AuthorityIndex) {
         let is_authority = self.is_authority(to);
@@ -125,11 +125,14 @@ impl Engine {
 
     /// Whether the network needs a block: work is waiting, a block is not final yet, or someone has voted Skip.
     pub(super) fn needs_block(&self) -> bool {
-        let current = self.views.get(&self.view);
-        let has_skip =
-            |state: &ViewState| (0..self.config.epoch.len() as u16).any(|index| state.votes.skipped_by(AuthorityIndex(index)));
-        let view_has_started = current.is_some_and(|state| state.proposal.is_some() || has_skip(state));
+        let view_has_started = self.views.get(&self.view).is_some_and(|state| state.proposal.is_some()) || self.view_has_skip();
         self.work || self.target.is_some() || view_has_started || self.views.values().any(|state| state.notarization.is_some())
+    }
+
+    /// Whether someone has voted to skip the current view.
+    pub(super) fn view_has_skip(&self) -> bool {
+        let mut authorities = (0..self.config.epoch.len() as u16).map(AuthorityIndex);
+        self.views.get(&self.view).is_some_and(|state| authorities.any(|authority| state.votes.skipped_by(authority)))
     }
 
     fn standstill_interval(&self) -> Duration {
@@ -142,20 +145,27 @@ impl Engine {
         self.ask_for_views();
         let last_height = self.timing.last_height.replace(self.head.height);
         if !self.rules.is_standstill(self.head, last_height) {
+            self.send_heartbeat();
             return;
         }
-        self.out.push(Output::Broadcast(Message::Hello { height: self.head.height }));
+        self.announce_height();
         if !self.needs_block() {
             return;
         }
-        let views: Vec<View> = self.views.keys().rev().filter(|view| **view <= self.view).take(RESENT_VIEWS).copied().collect();
         let newest_final = self.target.clone().or_else(|| self.head_certificate.clone());
         self.out.extend(newest_final.map(|certificate| Output::Broadcast(Message::Certificate(certificate))));
+        self.resend_views(View(0));
+        self.send_proposal(self.view);
+    }
+
+    /// Broadcasts the certificates and own votes of recent views, from `first` up to the current one.
+    pub(super) fn resend_views(&mut self, first: View) {
+        let is_wanted = |view: &View| (first..=self.view).contains(view);
+        let views: Vec<View> = self.views.keys().rev().copied().filter(is_wanted).take(RESENT_VIEWS).collect();
         for view in views.into_iter().rev() {
             let Some(state) = self.views.get(&view) else { continue };
             let certificates = state.certificates().cloned().map(Message::Certificate);
             self.out.extend(certificates.chain(state.own.iter().map(Message::Vote)).map(Output::Broadcast));
         }
-        self.send_proposal(self.view);
     }
 }

@@ -7,7 +7,6 @@ use voting_core::certificate::{Statement, Vote};
 use voting_core::ids::{AuthorityIndex, View};
 
 use super::Engine;
-use crate::message::Message;
 use crate::output::Output;
 
 impl Engine {
@@ -15,7 +14,9 @@ impl Engine {
     pub(super) fn on_vote(&mut self, from: AuthorityIndex, vote: Vote) {
         let view = vote.statement.view();
         if view <= self.head.view {
-            self.send_head(from);
+            if self.rules.voter_is_behind(self.routing, vote.statement, self.head) {
+                self.send_head(from);
+            }
             return;
         }
         let is_new = vote.authority != self.config.me && self.views.get(&view).is_none_or(|state| state.needs(&vote));
@@ -27,7 +28,7 @@ impl Engine {
     /// Votes Notarize for the current view's proposal, if the rules allow it.
     pub(super) fn try_notarize(&mut self) {
         if let Some(statement) = self.notarize_statement(self.view) {
-            self.cast_and_broadcast(statement);
+            self.cast_and_send(statement);
         }
     }
 
@@ -48,7 +49,7 @@ impl Engine {
     pub(super) fn try_finalize(&mut self) {
         let statements: Vec<_> = self.views.keys().filter_map(|view| self.finalize_statement(*view)).collect();
         for statement in statements {
-            self.cast_and_broadcast(statement);
+            self.cast_and_send(statement);
         }
     }
 
@@ -66,7 +67,7 @@ impl Engine {
         let view = self.rules.view_to_skip(&self.views, self.view);
         let own = self.views.entry(view).or_default().own;
         if self.may_vote(view) && self.rules.may_skip(own) {
-            self.cast_and_broadcast(Statement::Skip { view });
+            self.cast_and_send(Statement::Skip { view });
         }
     }
 
@@ -88,9 +89,9 @@ impl Engine {
         }
     }
 
-    fn cast_and_broadcast(&mut self, statement: Statement) {
+    fn cast_and_send(&mut self, statement: Statement) {
         let vote = self.cast(statement);
-        self.out.push(Output::Broadcast(Message::Vote(vote)));
+        self.send_vote(vote);
     }
 
     /// Signs, journals and stores a vote of this authority.
@@ -109,7 +110,7 @@ impl Engine {
         vote
     }
 
-    /// Stores a vote, reports any evidence, and broadcasts the certificate if the vote completes a quorum.
+    /// Stores a vote, reports any evidence, and assembles the certificate if the vote completes a quorum.
     ///
     /// The caller must have verified the signature.
     pub(super) fn add_vote(&mut self, vote: Vote) {
@@ -117,7 +118,7 @@ impl Engine {
         let votes = &mut self.views.entry(vote.statement.view()).or_default().votes;
         self.out.extend(self.rules.evidence(votes, &vote).map(Output::Evidence));
         if let Some(certificate) = votes.add(vote, &self.config.epoch) {
-            self.out.push(Output::Broadcast(Message::Certificate(certificate.clone())));
+            self.announce_certificate(&certificate);
             self.add_certificate(certificate);
         }
     }

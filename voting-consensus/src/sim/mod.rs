@@ -50,7 +50,7 @@ pub use invariants::Violation;
 pub use script::Script;
 pub use shrink::shrink;
 pub use trace::{EventKind, TraceEvent};
-pub use world::failover::{FAILOVER_DELAY_MS, failover};
+pub use world::failover::{FAILOVER_DELAY_MS, failover, failover_with};
 
 /// The former name of [`EventKind`].
 #[deprecated(note = "renamed to `EventKind`")]
@@ -59,7 +59,7 @@ pub use trace::EventKind as Happening;
 /// The parameters of a run. The seed determines each one that is `None`.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Options {
-    /// The initial number of authorities. The seed picks 4 to 10.
+    /// The initial number of authorities. The seed picks 4 to 10, and their routing. Setting this keeps the default routing.
     pub authorities: Option<usize>,
     /// The initial quorum rule.
     pub quorum: Option<QuorumRule>,

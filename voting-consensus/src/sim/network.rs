@@ -7,6 +7,47 @@ use super::epochs::{FIRST_EPOCH, Plan, draw, num_machines};
 use super::rng::Rng;
 use super::time::{CLOCK_ERROR_MS, Clocks};
 use super::{Mutation, Options};
+use crate::Routing;
+
+/// The random stream of routings.
+const ROUTING_STREAM: u64 = 25;
+
+/// How the engines of a run choose their routing.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Routings {
+    /// By the size of each epoch, as in production.
+    BySize,
+    All(Routing),
+    /// At random whenever an engine starts, as during upgrades and rollbacks.
+    Mixed,
+}
+
+impl Routings {
+    /// Draws from a stream of its own. A network of a given size runs as it would in production.
+    fn draw(seed: u64, options: &Options) -> Self {
+        let choices = [Self::BySize, Self::All(Routing::AllToAll), Self::All(Routing::Collector), Self::Mixed];
+        if options.authorities.is_some() { Self::BySize } else { Rng::at(seed, &[ROUTING_STREAM]).pick(&choices) }
+    }
+
+    /// Whether any engine of an epoch with this many authorities may use collectors.
+    pub(super) fn has_collectors(self, authorities: usize) -> bool {
+        match self {
+            Self::BySize => Routing::for_size(authorities) == Routing::Collector,
+            Self::All(routing) => routing == Routing::Collector,
+            Self::Mixed => true,
+        }
+    }
+
+    /// Returns the routing of an engine, unless it keeps its default.
+    pub(super) fn of(self, seed: u64, node: usize, incarnation: u32) -> Option<Routing> {
+        let mut rng = Rng::at(seed, &[ROUTING_STREAM, node as u64, u64::from(incarnation)]);
+        match self {
+            Self::BySize => None,
+            Self::All(routing) => Some(routing),
+            Self::Mixed => Some(rng.pick(&[Routing::AllToAll, Routing::Collector])),
+        }
+    }
+}
 
 /// The network of one run.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -16,6 +57,7 @@ pub(super) struct Network {
     pub(super) liars: Vec<(usize, Actor)>,
     /// One per node. Twins are two nodes.
     pub(super) clocks: Vec<Clocks>,
+    pub(super) routings: Routings,
 }
 
 impl Network {
@@ -48,7 +90,7 @@ impl Network {
         let lying: Vec<usize> = liars.iter().map(|(machine, _)| *machine).collect();
         // Explicit liars may exceed the tolerance, so the run has only one epoch.
         let plans = if options.liars.is_some() { vec![first] } else { draw(seed, first, &lying) };
-        let mut network = Self { plans, liars, clocks: Vec::new() };
+        let mut network = Self { plans, liars, clocks: Vec::new(), routings: Routings::draw(seed, options) };
         for _ in network.nodes() {
             let offset_ms = rng.within(0, 2 * CLOCK_ERROR_MS as u64) as i64 - CLOCK_ERROR_MS;
             network.clocks.push(Clocks { rate: rng.within(950, 1_050), offset_ms });

@@ -19,7 +19,7 @@ use super::epochs::{FIRST_EPOCH, SimEpochs};
 use super::faults::ActiveFaults;
 use super::queue::Event;
 use super::time::{Clocks, true_time};
-use crate::{Engine, EngineConfig, Message, TimerId};
+use crate::{Engine, EngineConfig, Message, Routing, TimerId};
 
 /// A block may be this much ahead of an authority's clock.
 pub(super) const AHEAD_MS: u64 = 500;
@@ -55,6 +55,8 @@ pub(super) struct Node {
     pub(super) timers: BTreeMap<TimerId, u64>,
     /// A pending build request: the view, the parent, and whether the block must be empty.
     pub(super) wanted: Option<(View, Parent, bool)>,
+    /// When the engine asked for that block.
+    pub(super) wanted_at: u64,
     pub(super) had_work: bool,
     clocks: Clocks,
     pub(super) faults: ActiveFaults,
@@ -91,6 +93,7 @@ impl Node {
             waiting_since: None,
             timers: BTreeMap::new(),
             wanted: None,
+            wanted_at: 0,
             had_work: false,
             clocks,
             faults: ActiveFaults::default(),
@@ -115,10 +118,13 @@ impl Node {
     }
 
     /// Recovers an engine for the epoch of the next block.
-    pub(super) fn start_engine(&mut self, config: EngineConfig) -> Result<(), String> {
+    pub(super) fn start_engine(&mut self, config: EngineConfig, routing: Option<Routing>) -> Result<(), String> {
         (self.seat, self.key) = (config.me, config.key.clone());
         let engine = Engine::recover(config, self.disk.head(), &self.disk.journal).map_err(|error| error.to_string())?;
-        self.engine = Some(engine);
+        self.engine = Some(match routing {
+            Some(routing) => engine.with_routing(routing),
+            None => engine,
+        });
         Ok(())
     }
 

@@ -6,7 +6,8 @@ use std::fmt;
 
 use super::Mutation;
 use super::faults::{CrashPoint, CrashTrigger, PermanentFault};
-use super::network::Network;
+use super::network::{Network, Routings};
+use crate::Routing;
 
 /// The end of the fault phase.
 pub(super) const FAULT_PHASE_MS: u64 = 20_000;
@@ -149,6 +150,20 @@ impl Script {
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.acts.is_empty()
+    }
+
+    /// Gives every engine this routing.
+    #[must_use]
+    pub const fn with_routing(mut self, routing: Routing) -> Self {
+        self.network.routings = Routings::All(routing);
+        self
+    }
+
+    /// Gives each engine a random routing, anew after each crash.
+    #[must_use]
+    pub const fn with_mixed_routing(mut self) -> Self {
+        self.network.routings = Routings::Mixed;
+        self
     }
 
     pub(super) fn is_mutated(&self, mutation: Mutation) -> bool {

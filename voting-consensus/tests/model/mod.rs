@@ -17,15 +17,16 @@ mod setup;
 mod system;
 mod table;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use stateright::{Checker, CheckerBuilder, HasDiscoveries, Model, UniformChooser};
+use voting_consensus::Routing::{AllToAll, Collector};
 use voting_consensus::sim::Mutation;
 use voting_core::epoch::LeaderPolicy;
 
 use setup::Setup;
-use system::System;
+use system::{Outcome, System};
 
 /// The maximum number of transitions for each setup of the long campaign.
 const STEPS: usize = 15_000_000;
@@ -92,8 +93,12 @@ fn a_view_that_is_skipped_and_a_block_above_it() {
 #[test]
 fn walks_through_four_views() {
     // There are too many states to visit, so sample them with random walks of maximal length.
-    for (liar, policy) in [(0, LeaderPolicy::RoundRobin { term: 1 }), (1, LeaderPolicy::Fixed)] {
-        let system = System::new(Setup { liar, policy, views: 4, crashes: 2, ..Setup::SMALL });
+    let (in_turn, fixed) = (LeaderPolicy::RoundRobin { term: 1 }, LeaderPolicy::Fixed);
+    let mixed = [Collector, Collector, AllToAll, Collector];
+    for (liar, policy, routings) in
+        [(0, in_turn, [AllToAll; 4]), (1, fixed, [AllToAll; 4]), (0, in_turn, [Collector; 4]), (1, fixed, mixed)]
+    {
+        let system = System::new(Setup { liar, policy, routings, views: 4, crashes: 2, ..Setup::SMALL });
         let checker = system.checker().target_state_count(RANDOM_WALK_STATES).spawn_simulation(1, UniformChooser).join();
         let discoveries = checker.discoveries();
         println!(
@@ -110,16 +115,28 @@ fn walks_through_four_views() {
     }
 }
 
+/// Explores a system completely, and returns the reachable combinations of votes and commits.
+fn outcomes(what: &str, setup: Setup) -> BTreeSet<Outcome> {
+    let system = System::new(Setup { noted: true, ..setup });
+    let outcomes = Arc::clone(&system.outcomes);
+    explore(what, system, |all| all);
+    let outcomes = outcomes.lock();
+    outcomes.clone()
+}
+
+#[test]
+fn routing_changes_no_vote_and_no_commit() {
+    for (liar, crashes) in [(0, 0), (3, 1)] {
+        let setup = Setup { views: 1, liar, crashes, ..Setup::SMALL };
+        let all_to_all = outcomes("one view, all to all", setup);
+        assert!(all_to_all.len() > 50, "{}", all_to_all.len());
+        assert_eq!(outcomes("one view, collectors", Setup { routings: [Collector; 4], ..setup }), all_to_all);
+    }
+}
+
 #[test]
 fn votes_that_come_together_lead_where_votes_one_by_one_do() {
-    let setup = Setup { views: 1, liar: 3, noted: true, ..Setup::SMALL };
-    let outcomes = |what: &str, setup: Setup| {
-        let system = System::new(setup);
-        let outcomes = Arc::clone(&system.outcomes);
-        explore(what, system, |all| all);
-        let outcomes = outcomes.lock();
-        outcomes.clone()
-    };
+    let setup = Setup { views: 1, liar: 3, ..Setup::SMALL };
     let together = outcomes("one view, votes together", setup);
     let one_by_one = outcomes("one view, votes one by one", Setup { one_by_one: true, ..setup });
     assert!(together.len() > 50, "{}", together.len());
@@ -173,6 +190,7 @@ fn as_far_as_there_is_time() {
         ("two views, one crash", two),
         ("two views, one crash, fixed leaders", Setup { policy: LeaderPolicy::Fixed, ..two }),
         ("two views, one crash, no leader lies", Setup { liar: 3, ..two }),
+        ("two views, one crash, collectors", Setup { routings: [Collector; 4], ..two }),
         ("three views, one crash", Setup { views: 3, ..two }),
     ];
     for (what, setup) in setups {

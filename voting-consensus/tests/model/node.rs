@@ -91,7 +91,9 @@ impl Machine {
                 match output {
                     Output::Persist(record) => self.journal.push(record),
                     Output::Prune { below } => self.journal.retain(|record| record.view >= below),
-                    Output::Broadcast(Message::Vote(vote)) if vote.authority == self.me => {
+                    Output::Broadcast(Message::Vote(vote)) | Output::Send { message: Message::Vote(vote), .. }
+                        if vote.authority == self.me =>
+                    {
                         self.said.insert(vote.statement);
                     }
                     Output::Broadcast(Message::Proposal(proposal)) => {

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use voting_consensus::Routing;
 use voting_consensus::leader::leader;
 use voting_consensus::sim::Mutation;
 use voting_core::epoch::{Epoch, LeaderPolicy};
@@ -16,6 +17,8 @@ pub(crate) const QUORUM: u32 = 3;
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Setup {
     pub(crate) policy: LeaderPolicy,
+    /// The routing of each authority.
+    pub(crate) routings: [Routing; AUTHORITIES as usize],
     /// The Byzantine authority, which may send any message to anyone at any time.
     pub(crate) liar: u16,
     /// Nothing is proposed or skipped in views above this one.
@@ -38,6 +41,7 @@ impl Setup {
     /// Two views, led by the liar and an honest authority.
     pub(crate) const SMALL: Self = Self {
         policy: LeaderPolicy::RoundRobin { term: 1 },
+        routings: [Routing::AllToAll; AUTHORITIES as usize],
         liar: 0,
         views: 2,
         crashes: 0,

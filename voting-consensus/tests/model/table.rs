@@ -108,7 +108,7 @@ impl Table {
     pub(crate) fn first(&self, me: u16) -> Arc<Node> {
         let me = AuthorityIndex(me);
         let journal = vec![first_record()];
-        let engine = Engine::recover(self.config(me), None, &journal).unwrap();
+        let engine = Engine::recover(self.config(me), None, &journal).unwrap().with_routing(self.setup.routings[usize::from(me.0)]);
         let mut machine = Machine {
             me,
             engine,
@@ -228,7 +228,8 @@ impl Table {
 
     fn recovered(&self, machine: &Machine) -> Engine {
         let head = machine.blocks.last().map(|last| (last.block.header.clone(), last.certificate.clone().unwrap()));
-        Engine::recover(self.config(machine.me), head, &machine.journal).unwrap()
+        let engine = Engine::recover(self.config(machine.me), head, &machine.journal).unwrap();
+        engine.with_routing(self.setup.routings[usize::from(machine.me.0)])
     }
 
     fn block(&self, view: View, parent: Parent, salt: u8) -> Block {

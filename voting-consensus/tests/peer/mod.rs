@@ -33,11 +33,7 @@ impl Peer {
     }
 
     pub(crate) fn with(leader: LeaderPolicy) -> Self {
-        let keys: Vec<_> = (0..4).map(|i| SigningKey::from_seed([i + 1; 32])).collect();
-        let named = |(i, key): (usize, &SigningKey)| Authority { name: format!("a{i}"), key: key.public() };
-        let authorities = keys.iter().enumerate().map(named).collect();
-        let quorum = QuorumRule::Byzantine.threshold(4).unwrap();
-        let epoch = Arc::new(Epoch { number: 0, authorities, quorum, leader, timers: Timers::default() });
+        let (keys, epoch) = authorities(4, leader);
         let engine = Engine::recover(config(&epoch, &keys, 1), None, &[first_record()]).unwrap();
         let mut peer = Self { keys, epoch, me: 1, engine, journal: vec![first_record()], blocks: Vec::new(), now: Duration::ZERO };
         peer.give(Input::Start);
@@ -109,6 +105,16 @@ impl Peer {
     }
 }
 
+/// Returns the keys and the epoch of `n` authorities with a Byzantine quorum.
+pub(crate) fn authorities(n: usize, leader: LeaderPolicy) -> (Vec<SigningKey>, Arc<Epoch>) {
+    let keys: Vec<_> = (0..n as u8).map(|i| SigningKey::from_seed([i + 1; 32])).collect();
+    let named = |(i, key): (usize, &SigningKey)| Authority { name: format!("a{i}"), key: key.public() };
+    let authorities = keys.iter().enumerate().map(named).collect();
+    let quorum = QuorumRule::Byzantine.threshold(n).unwrap();
+    let epoch = Arc::new(Epoch { number: 0, authorities, quorum, leader, timers: Timers::default() });
+    (keys, epoch)
+}
+
 pub(crate) fn config(epoch: &Arc<Epoch>, keys: &[SigningKey], me: u16) -> EngineConfig {
     let key = keys[usize::from(me)].clone();
     EngineConfig::new(CHAIN, Arc::clone(epoch), AuthorityIndex(me), key)
@@ -159,7 +165,7 @@ pub(crate) const fn skip(view: u64) -> Statement {
 
 pub(crate) fn own_votes(outputs: &[Output], me: u16) -> Vec<Vote> {
     let vote = |output: &Output| match output {
-        Output::Broadcast(Message::Vote(vote)) => Some(*vote),
+        Output::Broadcast(Message::Vote(vote)) | Output::Send { message: Message::Vote(vote), .. } => Some(*vote),
         Output::Broadcast(Message::Proposal(proposal)) => Some(proposal.vote),
         _ => None,
     };

@@ -37,14 +37,17 @@ impl World {
         let planned = self.nodes[node].faults.crash?;
         let me = self.nodes[node].seat;
         let votes = |message: &Message| matches!(message, Message::Vote(vote) if vote.authority == me);
-        let broadcasts = |is: &dyn Fn(&Message) -> bool| {
-            batch.rest.iter().any(|output| matches!(output, Output::Broadcast(message) if is(message)))
+        let sends = |is: &dyn Fn(&Message) -> bool| {
+            batch
+                .rest
+                .iter()
+                .any(|output| matches!(output, Output::Broadcast(message) | Output::Send { message, .. } if is(message)))
         };
         let is_due = match planned.moment {
             CrashTrigger::Now => true,
             CrashTrigger::Write => batch.writes(),
-            CrashTrigger::Vote => broadcasts(&votes),
-            CrashTrigger::Proposal => broadcasts(&|message| matches!(message, Message::Proposal(_))),
+            CrashTrigger::Vote => sends(&votes),
+            CrashTrigger::Proposal => sends(&|message| matches!(message, Message::Proposal(_))),
             CrashTrigger::Commit => !batch.commits.is_empty(),
         };
         if is_due {

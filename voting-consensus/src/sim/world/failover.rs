@@ -5,10 +5,11 @@ use std::time::Duration;
 use voting_core::epoch::{LeaderPolicy, QuorumRule};
 
 use super::World;
+use crate::Routing;
 use crate::leader::leader;
 use crate::sim::epochs::{FIRST_EPOCH, Plan};
 use crate::sim::faults::{CrashPoint, CrashTrigger, PlannedCrash};
-use crate::sim::network::Network;
+use crate::sim::network::{Network, Routings};
 use crate::sim::node::Node;
 use crate::sim::rng::Rng;
 use crate::sim::script::{Act, END_MS, Fault, Rates, Script};
@@ -27,8 +28,14 @@ const PAUSE_MS: u64 = 60;
 /// The network uses the `fixed` leader policy and the default timeouts. Each node's timers run up to 5 % fast or slow.
 #[must_use]
 pub fn failover(seed: u64, authorities: usize) -> Option<Duration> {
+    failover_with(seed, authorities, Routing::for_size(authorities))
+}
+
+/// Like [`failover`], with the given routing instead of the default.
+#[must_use]
+pub fn failover_with(seed: u64, authorities: usize, routing: Routing) -> Option<Duration> {
     let mut rng = Rng::new(seed);
-    let mut world = World::new(&healthy(seed, authorities, &mut rng), false);
+    let mut world = World::new(&healthy(seed, authorities, routing, &mut rng), false);
     let death = rng.within(DEATH_MS.0, DEATH_MS.1);
     world.begin();
     while world.now < death {
@@ -57,10 +64,11 @@ pub fn failover(seed: u64, authorities: usize) -> Option<Duration> {
 }
 
 /// Returns a script with constant work and no faults.
-fn healthy(seed: u64, authorities: usize, rng: &mut Rng) -> Script {
+fn healthy(seed: u64, authorities: usize, routing: Routing, rng: &mut Rng) -> Script {
     let quorum = QuorumRule::Byzantine.threshold(authorities).unwrap_or(authorities as u16);
     let clocks = (0..authorities).map(|_| Clocks { rate: rng.within(950, 1_050), offset_ms: 0 }).collect();
-    let network = Network { plans: vec![Plan::first(authorities, quorum, LeaderPolicy::Fixed)], liars: Vec::new(), clocks };
+    let plans = vec![Plan::first(authorities, quorum, LeaderPolicy::Fixed)];
+    let network = Network { plans, liars: Vec::new(), clocks, routings: Routings::All(routing) };
     let mut acts = Vec::new();
     let mut at_ms = 0;
     while at_ms < DEATH_MS.1 + 10_000 {

@@ -74,6 +74,7 @@ impl World {
         let now = self.nodes[node].local_time(self.now);
         let mut outputs = Vec::new();
         for input in inputs {
+            self.note_received(node, &input);
             let Some(engine) = self.nodes[node].engine.as_mut() else { return };
             let was_learning = engine.is_learning();
             let new = engine.handle(now, input);
@@ -149,7 +150,7 @@ impl World {
         let Node { seat: me, ref finalized, .. } = self.nodes[node];
         for output in &batch.rest {
             let vote = match output {
-                Output::Broadcast(Message::Vote(vote)) => vote,
+                Output::Broadcast(Message::Vote(vote)) | Output::Send { message: Message::Vote(vote), .. } => vote,
                 Output::Broadcast(Message::Proposal(proposal)) => &proposal.vote,
                 _ => continue,
             };
@@ -237,6 +238,7 @@ impl World {
             Output::Persist(_) | Output::Prune { .. } | Output::Commit(_) | Output::Send { .. } | Output::Broadcast(_) => {}
             Output::Build { view, parent, empty } => {
                 self.nodes[node].wanted = Some((view, parent, empty));
+                self.nodes[node].wanted_at = self.now;
                 let wait = self.rng(&[5, node as u64]).within(1, 20);
                 self.schedule(wait, node, Event::Build { view });
             }
@@ -348,6 +350,16 @@ impl World {
         Some(Input::Built { view, block: Arc::new(block) })
     }
 
+    /// Whether a leader without work should still wait for its parent's finality, as the real host does for half a leader timeout.
+    ///
+    /// With collectors, finality takes longer than building. Each empty block would need another, and the network would never rest.
+    fn awaits_collector(&self, node: usize) -> bool {
+        let here = &self.nodes[node];
+        let epoch = &self.epochs.at(here.finalized.epoch).epoch;
+        self.script.network.routings.has_collectors(epoch.len())
+            && self.now < here.wanted_at + here.true_ms(epoch.leader_timeout() / 2)
+    }
+
     fn build_block(&mut self, node: usize, view: View, parent: Parent, empty: bool) -> Option<Block> {
         let here = &self.nodes[node];
         let state = here.state(&parent.hash)?;
@@ -367,7 +379,7 @@ impl World {
         // An epoch change must be the block's last entry.
         fresh.sort_by_key(|entry| Change::of_entry(*entry).is_some());
         let entries = if empty { Vec::new() } else { fresh };
-        if entries.is_empty() && !empty && here.finalized.hash == parent.hash {
+        if entries.is_empty() && !empty && (here.finalized.hash == parent.hash || self.awaits_collector(node)) {
             return None;
         }
         let block = state.build(self.chain, view, here.clock(self.now), &entries);

@@ -64,6 +64,8 @@ pub(super) struct World {
     trace: Option<Vec<TraceEvent>>,
     /// The votes already traced, by node and epoch.
     traced_votes: BTreeSet<(usize, u32, voting_core::certificate::Statement)>,
+    /// The certificates that came in messages, by node and epoch. Only traced runs fill it.
+    received: BTreeSet<(usize, u32, voting_core::certificate::Statement)>,
 }
 
 impl World {
@@ -107,6 +109,7 @@ impl World {
             trace_hash: script.seed,
             trace: traced.then(Vec::new),
             traced_votes: BTreeSet::new(),
+            received: BTreeSet::new(),
             script: script.clone(),
         }
     }
@@ -254,7 +257,8 @@ impl World {
         {
             config.mutation = self.script.mutation;
         }
-        let taken = self.nodes[node].start_engine(config);
+        let routing = self.script.network.routings.of(self.script.seed, node, here.incarnation);
+        let taken = self.nodes[node].start_engine(config, routing);
         if let Err(reason) = &taken {
             self.checker.violate("a node recovers from its disk", format!("node {node}: {reason}"));
         }

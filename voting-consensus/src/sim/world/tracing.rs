@@ -1,6 +1,6 @@
 //! Turns the actions of nodes into trace events.
 
-use voting_core::certificate::Statement;
+use voting_core::certificate::{Certificate, Statement};
 use voting_core::ids::BlockHash;
 
 use super::World;
@@ -8,7 +8,7 @@ use super::links::vote_kind;
 use crate::journal::Record;
 use crate::sim::disk::Batch;
 use crate::sim::trace::EventKind;
-use crate::{Message, Output, TimerId};
+use crate::{Input, Message, Output, TimerId};
 
 impl World {
     /// Traces an own vote or proposal, the first time that it is sent.
@@ -34,21 +34,31 @@ impl World {
         });
     }
 
-    /// Traces the certificates that the node assembled: those that one batch both writes and broadcasts.
+    /// Notes the certificates that an input brings, to tell them from those that the node assembles.
+    pub(super) fn note_received(&mut self, node: usize, input: &Input) {
+        let Input::Message { message, .. } = input else { return };
+        if !self.is_traced() {
+            return;
+        }
+        let epoch = self.nodes[node].finalized.epoch;
+        let certificates: Vec<_> = match message {
+            Message::Certificate(certificate) => vec![certificate],
+            Message::Proposal(proposal) => proposal.parent.iter().chain(&proposal.skips).collect(),
+            _ => Vec::new(),
+        };
+        self.received.extend(certificates.into_iter().map(|certificate| (node, epoch, certificate.statement)));
+    }
+
+    /// Traces the certificates that the node assembled: those that it writes, and either broadcasts or has never received.
     pub(super) fn trace_certificates(&mut self, node: usize, batch: &Batch) {
         if !self.is_traced() {
             return;
         }
-        let written: Vec<Statement> = batch
-            .decoded()
-            .filter_map(
-                |(_, record)| if let Record::Certificate(certificate) = record { Some(certificate.statement) } else { None },
-            )
-            .collect();
-        for output in &batch.rest {
-            let Output::Broadcast(Message::Certificate(certificate)) = output else { continue };
-            let statement = certificate.statement;
-            if written.contains(&statement) {
+        for (epoch, record) in batch.decoded() {
+            let Record::Certificate(Certificate { statement, .. }) = record else { continue };
+            let announces =
+                |output: &Output| matches!(output, Output::Broadcast(Message::Certificate(sent)) if sent.statement == statement);
+            if batch.rest.iter().any(announces) || !self.received.contains(&(node, epoch, statement)) {
                 let (vote, view, block) = (vote_kind(&statement), statement.view().0, block_of(&statement));
                 self.trace(|world| EventKind::Certificate { node: world.name(node), vote, view, block });
             }

@@ -27,6 +27,7 @@ use crate::input::Input;
 use crate::journal::{Record, first_record};
 use crate::message::{Message, ViewReport};
 use crate::output::Output;
+use crate::routing::Routing;
 
 /// The chain under test.
 pub(super) const CHAIN: ChainId = ChainId([5; 32]);
@@ -92,6 +93,7 @@ pub(super) fn certificate(statement: Statement) -> Certificate {
 pub(super) struct Host {
     pub(super) epoch: Arc<Epoch>,
     pub(super) engine: Engine,
+    routing: Routing,
     nonce: [u8; 32],
     pub(super) now: Duration,
     journal: Vec<JournalRecord>,
@@ -124,6 +126,7 @@ impl Host {
         let mut host = Self {
             epoch,
             engine,
+            routing: Routing::AllToAll,
             nonce: [0; 32],
             now: Duration::ZERO,
             journal,
@@ -153,14 +156,16 @@ impl Host {
         self.nonce
     }
 
-    /// Restarts the engine from its disk.
+    /// Restarts the engine from its disk, with the other routing.
     pub(super) fn restart(&mut self) {
         let head = self.blocks.last().map(|last| {
             let certificate = last.certificate.clone().expect("the last block committed can be proved");
             (last.block.header.clone(), certificate)
         });
         self.nonce = Digest::of_parts("nonce", &[&self.nonce]).0;
-        self.engine = Engine::recover(config(&self.epoch, self.nonce), head, &self.journal).expect("its own journal");
+        self.routing = if self.routing == Routing::AllToAll { Routing::Collector } else { Routing::AllToAll };
+        let engine = Engine::recover(config(&self.epoch, self.nonce), head, &self.journal).expect("its own journal");
+        self.engine = engine.with_routing(self.routing);
         self.answers.clear();
         self.builds.clear();
         self.validations.clear();
@@ -215,7 +220,10 @@ impl Host {
                     self.send(message);
                 }
                 Output::Build { view, parent, .. } => {
-                    assert!(self.builds.last().is_none_or(|(before, _)| *before < view), "a view is built for once");
+                    let repeats = usize::from(self.routing == Routing::Collector); // after a needless block
+                    let not_earlier = self.builds.iter().filter(|(before, _)| *before >= view).count();
+                    let is_in_order = self.builds.last().is_none_or(|(before, _)| *before <= view);
+                    assert!(is_in_order && not_earlier <= repeats, "a view is built for once");
                     self.builds.push((view, parent));
                 }
                 Output::Validate { block } => self.validations.push(block),
