@@ -35,9 +35,10 @@ use crate::ranking::Ranking;
 
 use crate::tally::{ContestTally, TallyError};
 pub use error::{BltError, BltReason};
-pub(in crate::formats) use names::numbered_name;
-pub(in crate::formats) use parse::{Parsed, parse as read};
+use parse::Parsed;
 pub(in crate::formats) use scan::Fault;
+#[cfg(feature = "tables")]
+pub(in crate::formats) use {names::numbered_name, parse::parse as read};
 
 /// Longest word in bytes: every one of `MAX_OPTIONS` candidates, joined by `=`, fits many times over.
 const MAX_WORD_BYTES: usize = 64 * 1024;
