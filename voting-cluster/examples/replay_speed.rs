@@ -68,7 +68,7 @@ async fn main() {
                     let proof = finalized.proof().expect("every block has its certificate");
                     proof.verify(id, &genesis.epoch).expect("a true certificate");
                 }
-                state = follow(&state, &finalized);
+                state = follow(state, &finalized);
             }
         }
         print(name, started.elapsed(), ballots);
@@ -76,12 +76,12 @@ async fn main() {
     }
 }
 
-fn follow(state: &LedgerState, finalized: &FinalizedBlock) -> LedgerState {
+fn follow(state: LedgerState, finalized: &FinalizedBlock) -> LedgerState {
     let block = &finalized.block;
     block.check_payload().expect("the payload that the header names");
     let entries: Vec<_> =
         block.entries.iter().map(|bytes| VerifiedEntry::from_certified(bytes.clone()).expect("an entry")).collect();
-    state.apply(&block.header, &entries).expect("a block that follows").1
+    state.into_next(&block.header, &entries).expect("a block that follows").1
 }
 
 async fn write(ledger: &RedbLedger, blocks: Vec<FinalizedBlock>) {

@@ -1,4 +1,6 @@
 //! Applies final blocks to a state. Start-up, followers and archive repair all use it.
+//!
+//! The functions consume the tip, so that its records change in place if the caller keeps no clone.
 
 use std::fmt::Display;
 use std::sync::Arc;
@@ -18,25 +20,25 @@ use crate::replica::Committed;
 pub(crate) const PAGE_BLOCKS: usize = 64;
 
 /// Applies a final block on top of `tip`. The caller must verify the certificate.
-pub(crate) fn apply_block(tip: &Tip, finalized: FinalizedBlock) -> Result<Committed, LedgerError> {
+pub(crate) fn apply_block(tip: Tip, finalized: FinalizedBlock) -> Result<Committed, LedgerError> {
     let block = &finalized.block;
-    check_parent(tip, block)?;
+    check_parent(&tip, block)?;
     block.check_payload().map_err(|error| damaged(block, error))?;
     let entries = block.entries.iter().map(|bytes| VerifiedEntry::from_certified(bytes.clone()).map(Arc::new));
     let entries: Vec<_> = entries.collect::<Result<_, _>>().map_err(|error| damaged(block, error))?;
-    let (applied, state) = tip.state.apply(&block.header, &entries).map_err(|error| damaged(block, error))?;
+    let (applied, state) = tip.state.into_next(&block.header, &entries).map_err(|error| damaged(block, error))?;
     Ok(Committed { block: Arc::new(finalized), entries: entries.into(), applied: applied.into(), state })
 }
 
 /// Applies a block, except for the entries of the elections that `skips` selects. The caller must verify the resulting state.
 pub(crate) fn apply_skipping(
-    tip: &Tip,
+    tip: Tip,
     boards: &mut Boards,
     block: &Block,
     skips: impl Fn(ElectionId) -> bool,
 ) -> Result<Tip, LedgerError> {
-    check_parent(tip, block)?;
-    let mut draft = tip.state.begin(BlockContext::of(&block.header)).map_err(|error| damaged(block, error))?;
+    check_parent(&tip, block)?;
+    let mut draft = tip.state.into_draft(BlockContext::of(&block.header)).map_err(|error| damaged(block, error))?;
     for (index, bytes) in (0..).zip(&block.entries) {
         if Entry::from_canonical(bytes.as_slice()).map_err(|error| damaged(block, error))?.election().is_some_and(&skips) {
             continue;

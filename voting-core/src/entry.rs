@@ -15,24 +15,25 @@
 //! [`VerifiedEntry::verify`] checks signatures and needs no state. [`crate::state::LedgerState`] then decides whether the signer
 //! may make this entry now.
 
-use std::sync::{Arc, OnceLock};
+mod verified;
+
+use std::sync::Arc;
 use std::{fmt, io};
 
 use borsh::{BorshDeserialize, BorshSerialize};
-use rand_core::CryptoRng;
 use serde::{Deserialize, Serialize};
-use thiserror::Error;
 
+pub use self::verified::{EntryError, VerifiedEntry};
 use crate::ballot::{Ballot, MAX_BALLOT_BYTES, SignedBallot};
-use crate::codec::{Canonical, DecodeError};
+use crate::codec::Canonical;
 use crate::crypto::{PublicKey, Signature, SigningKey};
 use crate::election::{ElectionDefinition, Phase};
 use crate::epoch::change::ApprovedChange;
 use crate::evidence::Accusation;
-use crate::ids::{BallotHash, ChainId, Digest, ElectionId, EntryHash, Pseudonym};
+use crate::ids::{ChainId, Digest, ElectionId, EntryHash, Pseudonym};
 use crate::preference::PreferLeader;
 use crate::sealed::ceremony::SignedMessage;
-use crate::sealed::{BallotOpening, BallotRefusal, PartialDecryption, SealVerifier, SealedHash, VerifiedBallot};
+use crate::sealed::{BallotOpening, PartialDecryption};
 use crate::time::Timestamp;
 
 /// Largest entry in canonical bytes; entries of the public board are limited to 65,535.
@@ -380,178 +381,5 @@ impl BorshDeserialize for EntryBytes {
         let mut bytes = vec![0; len];
         reader.read_exact(&mut bytes)?;
         Ok(Self(bytes.into()))
-    }
-}
-
-/// Why an entry is invalid, regardless of the ledger's state.
-#[derive(Debug, Clone, PartialEq, Eq, Error)]
-#[non_exhaustive]
-pub enum EntryError {
-    /// The bytes are not an entry.
-    #[error(transparent)]
-    Decode(#[from] DecodeError),
-    /// The signature does not verify under the key the entry names.
-    #[error("the signature of the {0} is not valid")]
-    Signature(&'static str),
-    /// Meant for another network or partition.
-    #[error("the {0} is meant for another chain")]
-    Chain(&'static str),
-}
-
-impl EntryError {
-    /// A stable, machine-readable code.
-    #[must_use]
-    pub const fn code(&self) -> &'static str {
-        match self {
-            Self::Decode(_) => "malformed_entry",
-            Self::Signature(_) => "invalid_signature",
-            Self::Chain(_) => "wrong_chain",
-        }
-    }
-}
-
-/// An entry whose signature has been verified, by this process or by a quorum.
-#[derive(Debug, Clone)]
-pub struct VerifiedEntry {
-    entry: Entry,
-    bytes: EntryBytes,
-    hash: EntryHash,
-    ballot: Option<BallotHash>,
-    /// The entry comes from a certified block, so a quorum has verified its signatures and proofs.
-    certified: bool,
-    seal: OnceLock<SealVerdict>,
-}
-
-/// The cached result of verifying a sealed ballot's proofs.
-#[derive(Debug, Clone, PartialEq, Eq)]
-struct SealVerdict {
-    election: SealedHash,
-    verdict: Result<VerifiedBallot, BallotRefusal>,
-}
-
-impl VerifiedEntry {
-    /// Decodes an entry strictly, and checks its chain and signature.
-    ///
-    /// # Errors
-    /// [`EntryError`].
-    pub fn verify(bytes: EntryBytes, chain: ChainId) -> Result<Self, EntryError> {
-        let entry = Entry::from_canonical(bytes.as_slice())?;
-        let (valid, named, what) = match &entry {
-            Entry::Act(act) => (act.verify(&act.content.officer), act.content.chain, "officer's act"),
-            Entry::Certify(certification) => {
-                (certification.verify(&certification.content.registrar), certification.content.chain, "certification")
-            }
-            Entry::Replace(replacement) => {
-                (replacement.verify(&replacement.content.registrar), replacement.content.chain, "replacement of a key")
-            }
-            // A ballot names its chain through its context, which the state machine compares.
-            Entry::Cast(ballot) => (ballot.verify(), chain, "ballot"),
-            Entry::Prefer(request) => (request.verify(&request.content.authority), request.content.chain, "wish to lead"),
-            Entry::Change(change) => (change.verify(), change.content.chain, "change of the authorities"),
-            Entry::Accuse(accusation) => (accusation.verify(), accusation.chain, "accusation"),
-            Entry::Trustee(act) => (act.verify(&act.content.trustee), act.content.chain, "trustee's act"),
-            Entry::Challenge(challenge) => (challenge.verify(&challenge.content.ballot.voter), chain, "challenge"),
-        };
-        if named != chain {
-            return Err(EntryError::Chain(what));
-        }
-        if !valid {
-            return Err(EntryError::Signature(what));
-        }
-        Ok(Self::assemble(entry, bytes, false))
-    }
-
-    /// Decodes an entry without checking its signature.
-    ///
-    /// Use this only for blocks whose Finalize certificate has been verified, or that this process verified and stored earlier.
-    /// Never use it for other bytes from a peer.
-    ///
-    /// # Errors
-    /// [`DecodeError`] if the bytes are damaged.
-    pub fn from_certified(bytes: EntryBytes) -> Result<Self, DecodeError> {
-        Ok(Self::assemble(Entry::from_canonical(bytes.as_slice())?, bytes, true))
-    }
-
-    fn assemble(entry: Entry, bytes: EntryBytes, certified: bool) -> Self {
-        let ballot = match &entry {
-            Entry::Cast(ballot) => Some(ballot.hash()),
-            _ => None,
-        };
-        Self { hash: bytes.hash(), entry, bytes, ballot, certified, seal: OnceLock::new() }
-    }
-
-    /// Verifies the proofs of a sealed ballot in advance, on any thread, and caches the result. The state machine reuses it if
-    /// the election matches. Does nothing for other entries or for entries from certified blocks.
-    pub fn check_seal(&self, verifier: &SealVerifier) {
-        if let Entry::Cast(signed) = &self.entry
-            && !self.certified
-        {
-            self.seal.get_or_init(|| SealVerdict { election: *verifier.election(), verdict: verifier.verify(&signed.ballot) });
-        }
-    }
-
-    /// The batch form of [`VerifiedEntry::check_seal`], more than twice as fast. `rng` must be fresh and secret.
-    pub fn check_seals<E: AsRef<Self>>(entries: &[E], verifier: &SealVerifier, rng: &mut impl CryptoRng) {
-        let open = entries.iter().map(AsRef::as_ref).filter(|entry| !entry.certified && entry.seal.get().is_none());
-        let (entries, ballots): (Vec<&Self>, Vec<&Ballot>) = open
-            .filter_map(|entry| match &entry.entry {
-                Entry::Cast(signed) => Some((entry, &signed.ballot)),
-                _ => None,
-            })
-            .unzip();
-        for (entry, verdict) in entries.into_iter().zip(verifier.verify_batch(&ballots, rng)) {
-            entry.seal.get_or_init(|| SealVerdict { election: *verifier.election(), verdict });
-        }
-    }
-
-    /// Returns the verified ciphertexts of a sealed ballot, from the cache if possible.
-    pub(crate) fn verified_ciphertexts(&self, ballot: &Ballot, verifier: &SealVerifier) -> Result<VerifiedBallot, BallotRefusal> {
-        if self.certified {
-            return verifier.read_verified(ballot);
-        }
-        self.check_seal(verifier);
-        match self.seal.get() {
-            Some(known) if known.election == *verifier.election() => known.verdict.clone(),
-            _ => verifier.verify(ballot),
-        }
-    }
-
-    /// The entry.
-    #[must_use]
-    pub const fn entry(&self) -> &Entry {
-        &self.entry
-    }
-
-    /// Its canonical bytes.
-    #[must_use]
-    pub const fn bytes(&self) -> &EntryBytes {
-        &self.bytes
-    }
-
-    /// Its hash.
-    #[must_use]
-    pub const fn hash(&self) -> EntryHash {
-        self.hash
-    }
-
-    /// The identity of the ballot, if it casts one.
-    #[must_use]
-    pub const fn ballot_hash(&self) -> Option<BallotHash> {
-        self.ballot
-    }
-}
-
-/// Compares only the bytes, not the cached verification results.
-impl PartialEq for VerifiedEntry {
-    fn eq(&self, other: &Self) -> bool {
-        self.bytes == other.bytes
-    }
-}
-
-impl Eq for VerifiedEntry {}
-
-impl AsRef<Self> for VerifiedEntry {
-    fn as_ref(&self) -> &Self {
-        self
     }
 }

@@ -19,7 +19,8 @@ use voting_core::bundle::{BundleBlock, BundleItem, BundleReader, Closing, Openin
 use voting_core::certificate::{Certificate, Statement, Vote};
 use voting_core::codec::Canonical;
 use voting_core::count::{Majority, QuorumOf, Roll, Thresholds, Ties};
-use voting_core::crypto::{InclusionProof, PublicKey, Signature, SigningKey, leaf_hash, merkle_root};
+use voting_core::crypto::batch::{Claim, MIN_BATCH, verify_batch};
+use voting_core::crypto::{HashRng, InclusionProof, PublicKey, Signature, SigningKey, leaf_hash, merkle_root};
 use voting_core::election::{Contest, CountMethodId, ElectionDefinition, Order, Phase};
 use voting_core::entry::{Act, Certification, Challenge, Entry, KeyReplacement, OfficerAct, TrusteeAct};
 use voting_core::epoch::change::{EpochChange, Handover};
@@ -586,6 +587,19 @@ fn signatures_are_judged_strictly() {
     for case in file["signatures"].as_array().unwrap() {
         let valid = PublicKey(array(&case["key"])).verify(&unhex(&case["message"]), &Signature(array(&case["signature"])));
         assert_eq!(json!(valid), case["valid"], "{case}");
+    }
+}
+
+#[test]
+fn batches_judge_the_edge_cases_as_single_checks_do() {
+    let honest = |voter| Claim { key: key(voter).public(), tagged: b"honest", signature: key(voter).sign(b"honest") };
+    let others: Vec<_> = (0..MIN_BATCH as u64).map(honest).collect();
+    for (place, case) in committed("ed25519.json")["signatures"].as_array().unwrap().iter().enumerate() {
+        let (message, mut claims, mut expected) = (unhex(&case["message"]), others.clone(), vec![true; MIN_BATCH]);
+        let claim =
+            Claim { key: PublicKey(array(&case["key"])), tagged: &message, signature: Signature(array(&case["signature"])) };
+        (claims[place % MIN_BATCH], expected[place % MIN_BATCH]) = (claim, case["valid"] == true);
+        assert_eq!(verify_batch(&claims, &mut HashRng::new(&message)), expected, "{case}");
     }
 }
 

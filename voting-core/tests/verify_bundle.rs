@@ -10,14 +10,14 @@ use voting_core::certificate::Statement;
 use voting_core::codec::Canonical;
 use voting_core::crypto::{Signature, SigningKey};
 use voting_core::election::{ElectionDefinition, Phase, RevoteRule};
-use voting_core::entry::{Act, Entry, OfficerAct};
+use voting_core::entry::{Act, Entry, OfficerAct, VerifiedEntry};
 use voting_core::ids::{Digest, EntryHash, Height, PartitionId, View};
 use voting_core::state::Position;
 use voting_core::state::Refusal;
 use voting_core::testing::chain::pseudonym;
 use voting_core::testing::{MemoryScratch, TestChain, ballot, definition, key};
 use voting_core::time::Timestamp;
-use voting_core::verify::{Options, Outcome, verify};
+use voting_core::verify::{Options, Outcome, Runner, one_by_one, verify, verify_with};
 
 const VOTERS: u64 = 40;
 const MAGIC: usize = 16;
@@ -93,12 +93,13 @@ fn world() -> &'static World {
     WORLD.get_or_init(|| build().expect("an election by the rules"))
 }
 
-/// Returns the failed check, and asserts that verifying with a scratch disk gives the same result.
+/// Returns the failed check, and asserts that verifying with a scratch disk, or in batches, gives the same result.
 fn failed_check(bundle: &[u8], options: &Options) -> Option<&'static str> {
     let report = verify(bundle, options);
     let scratch = Arc::new(MemoryScratch::new(2));
     let on_disk = Options { scratch: Some(Arc::<MemoryScratch>::clone(&scratch)), ..options.clone() };
     assert_eq!(verify(bundle, &on_disk), report);
+    assert_eq!(verify(bundle, &Options { randomness: Some([1; 32]), ..options.clone() }), report);
     assert!(!report.holds() || !scratch.is_empty(), "voters went to the disk");
     report.failure.as_ref().map(|failure| failure.check.code())
 }
@@ -417,4 +418,40 @@ fn ballots_are_found_at_their_places_in_blocks_of_several_elections() {
         })
     };
     assert!(expected.iter().any(behind_foreign), "some ballot stands behind an entry of another election");
+}
+
+/// The verifier replays one batch of blocks while it verifies the signatures of the next.
+#[test]
+fn a_long_bundle_gives_the_same_report_in_any_order_of_jobs() {
+    const BALLOTS: u64 = 100;
+    /// With the acts, enough to fill a batch.
+    const EMPTY_BLOCKS: usize = 4_096;
+    let (mut chain, election) = (TestChain::new(1), definition(1, &["Ada", "Bob"]));
+    chain.open_election(&election, 3 * BALLOTS).unwrap();
+    let mut forged_at = None;
+    let mut bundles = Vec::new();
+    for batch in 0..3 {
+        let mut ballots: Vec<_> =
+            (batch * BALLOTS..(batch + 1) * BALLOTS).map(|n| ballot(chain.chain(), &election, &key(n), &[0])).collect();
+        if batch == 1 {
+            bundles.push(write(&chain, &election));
+            ballots[70].signature = ballots[71].signature;
+            forged_at = Some((Some(chain.state.height().next()), Some(70)));
+        }
+        let entries = ballots.into_iter().map(|ballot| VerifiedEntry::from_certified(Entry::Cast(ballot).to_bytes()).unwrap());
+        chain.append_verified(&entries.collect::<Vec<_>>()).unwrap();
+        for _ in 0..if batch < 2 { EMPTY_BLOCKS } else { 0 } {
+            chain.append(&[]).unwrap();
+        }
+    }
+    bundles.push(write(&chain, &election));
+
+    let backwards = |jobs: usize, job: &(dyn Fn(usize) + Sync)| (0..jobs).rev().for_each(job);
+    let options = Options { randomness: Some([1; 32]), ..Options::default() };
+    for runner in [&one_by_one as &Runner<'_>, &backwards] {
+        let honest = verify_with(bundles[0].as_slice(), &options, runner, &mut |_| {});
+        assert_eq!(honest.summary.map(|summary| summary.counts.voted), Some(BALLOTS), "{:?}", honest.failure);
+        let failure = verify_with(bundles[1].as_slice(), &options, runner, &mut |_| {}).failure.unwrap();
+        assert_eq!((failure.check.code(), Some((failure.location.height, failure.location.entry))), ("signatures", forged_at));
+    }
 }

@@ -27,7 +27,7 @@ pub(super) async fn replay_election(
         }
         (tip, boards) = blocking(move || {
             for finalized in &page {
-                tip = apply_skipping(&tip, &mut boards, &finalized.block, |other| other != id)?;
+                tip = apply_skipping(tip, &mut boards, &finalized.block, |other| other != id)?;
             }
             Ok::<_, LedgerError>((tip, boards))
         })

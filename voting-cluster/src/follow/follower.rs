@@ -391,7 +391,7 @@ impl FollowerTask {
     async fn apply(&mut self, finalized: FinalizedBlock) -> Result<Committed, FollowerError> {
         let (height, hash) = (finalized.block.header.height, finalized.block.hash());
         let tip = self.tip.clone();
-        let applied = blocking(move || apply_block(&tip, finalized)).await;
+        let applied = blocking(move || apply_block(tip, finalized)).await;
         let committed = applied.map_err(|error| FollowerError::Diverged { height, hash, reason: error.to_string() })?;
         self.tip = Tip { hash, state: committed.state.clone() };
         Ok(committed)

@@ -56,7 +56,9 @@ pub(crate) async fn replay(
         }
         for finalized in page {
             let is_certified = finalized.certificate.is_some();
-            if let Some(committed) = replay.apply_next(finalized)?.filter(|committed| is_delivered(committed.state.height())) {
+            let committed;
+            (replay, committed) = replay.apply_next(finalized)?;
+            if let Some(committed) = committed.filter(|committed| is_delivered(committed.state.height())) {
                 hooks.finalized(&Arc::new(committed));
             }
             if let Some(archiver) = writing.filter(|_| is_certified && replay.skipped.is_empty())
@@ -97,19 +99,19 @@ impl Replay {
         Self { tip: Tip { hash: BlockHash::GENESIS, state: genesis }, boards, ahead, skipped: BTreeMap::new() }
     }
 
-    /// Applies the next block. Returns `None` if it is within the heights of an archived election.
-    fn apply_next(&mut self, finalized: FinalizedBlock) -> Result<Option<Committed>, LedgerError> {
+    /// Applies the next block. Returns no block if it is within the heights of an archived election.
+    fn apply_next(mut self, finalized: FinalizedBlock) -> Result<(Self, Option<Committed>), LedgerError> {
         let (block, height) = (&finalized.block, finalized.block.header.height);
         while let Some(archive) = self.ahead.pop_if(|archive| *archive.heights().start() <= height) {
             self.skipped.insert(archive.election().id(), archive);
         }
         if self.skipped.is_empty() {
-            let committed = apply_block(&self.tip, finalized)?;
+            let committed = apply_block(self.tip, finalized)?;
             self.boards.extend(height, committed.entries.iter().map(AsRef::as_ref));
             self.tip = Tip { hash: committed.block.block.hash(), state: committed.state.clone() };
-            return Ok(Some(committed));
+            return Ok((self, Some(committed)));
         }
-        self.tip = apply_skipping(&self.tip, &mut self.boards, block, |election| self.skipped.contains_key(&election))?;
+        self.tip = apply_skipping(self.tip, &mut self.boards, block, |election| self.skipped.contains_key(&election))?;
         for (_, archive) in self.skipped.extract_if(.., |_, archive| *archive.heights().end() <= height) {
             self.tip.state.restore(&archive);
             self.boards.read_from(archive);
@@ -117,6 +119,6 @@ impl Replay {
         if self.skipped.is_empty() && self.tip.state.root() != block.header.state_root {
             return Err(damaged(block, "the blocks and archives up to it give another state root"));
         }
-        Ok(None)
+        Ok((self, None))
     }
 }

@@ -2,12 +2,13 @@
 //!
 //! Every path that decides validity uses [`PublicKey::verify`], which is `verify_strict` of
 //! ed25519-dalek: canonical scalars, no small-order keys or commitments, cofactorless equation.
-//! One rule everywhere means that authorities, verifiers and clients cannot disagree.
+//! One rule everywhere means that authorities, verifiers and clients cannot disagree. [Batches](super::batch) apply it too.
 
 use std::fmt;
 use std::str::FromStr;
 
 use borsh::{BorshDeserialize, BorshSerialize};
+use curve25519_dalek::EdwardsPoint;
 use data_encoding::HEXLOWER;
 use ed25519_dalek::{Signer as _, VerifyingKey};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
@@ -42,8 +43,13 @@ impl PublicKey {
     /// # Errors
     /// [`KeyError::NotAPoint`] or [`KeyError::Weak`].
     pub fn check(&self) -> Result<(), KeyError> {
+        self.usable_point().map(|_| ())
+    }
+
+    /// Returns the point of a key that passes [`PublicKey::check`].
+    pub(super) fn usable_point(&self) -> Result<EdwardsPoint, KeyError> {
         let key = self.decompress()?;
-        if key.is_weak() { Err(KeyError::Weak) } else { Ok(()) }
+        if key.is_weak() { Err(KeyError::Weak) } else { Ok(key.to_edwards()) }
     }
 
     /// Strict verification of a signature over tagged bytes.

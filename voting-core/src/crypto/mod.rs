@@ -1,5 +1,6 @@
 //! Signatures and Merkle trees.
 
+pub mod batch;
 mod hash_rng;
 pub mod keys;
 pub mod merkle;

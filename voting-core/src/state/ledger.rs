@@ -281,6 +281,14 @@ impl LedgerState {
     /// # Errors
     /// [`ApplyError::Height`] or [`ApplyError::Time`].
     pub fn begin(&self, context: BlockContext) -> Result<BlockDraft, ApplyError> {
+        self.clone().into_draft(context)
+    }
+
+    /// Like [`LedgerState::begin`], but changes the records in place unless a clone shares them.
+    ///
+    /// # Errors
+    /// [`ApplyError::Height`] or [`ApplyError::Time`].
+    pub fn into_draft(self, context: BlockContext) -> Result<BlockDraft, ApplyError> {
         let expected = self.height.next();
         if context.height != expected {
             return Err(ApplyError::Height { actual: context.height, expected });
@@ -288,12 +296,12 @@ impl LedgerState {
         if context.timestamp <= self.timestamp {
             return Err(ApplyError::Time { actual: context.timestamp, previous: self.timestamp });
         }
-        let mut state = self.clone();
+        let (parent_height, parent_time, mut state) = (self.height, self.timestamp, self);
         // The hash of the block that closed an election seeds its lots. It is first known in the child block.
         let closed_before: Vec<_> = state
             .elections
             .values()
-            .filter(|e| e.closed_height() == Some(self.height) && e.lot_seed().is_none())
+            .filter(|e| e.closed_height() == Some(parent_height) && e.lot_seed().is_none())
             .map(|e| e.id())
             .collect();
         for id in closed_before {
@@ -304,7 +312,13 @@ impl LedgerState {
         state.height = context.height;
         state.timestamp = context.timestamp;
         state.successor = None;
-        Ok(BlockDraft { state, view: context.view, parent_time: self.timestamp, next_index: 0 })
+        Ok(BlockDraft { state, view: context.view, parent_time, next_index: 0 })
+    }
+
+    /// Moves the state out for [`LedgerState::into_draft`], and leaves one without elections.
+    pub(crate) fn take(&mut self) -> Self {
+        let elections = std::mem::take(&mut self.elections);
+        Self { elections, ..self.clone() }
     }
 
     /// Adds an election, or replaces the one with the same id.
@@ -354,6 +368,19 @@ impl LedgerState {
         header: &BlockHeader,
         entries: &[E],
     ) -> Result<(Vec<EntryEffect>, Self), ApplyError> {
+        self.clone().into_next(header, entries)
+    }
+
+    /// Like [`LedgerState::apply`], but changes the records in place unless a clone shares them. That is faster in a replay, which
+    /// needs no earlier state.
+    ///
+    /// # Errors
+    /// [`ApplyError`].
+    pub fn into_next<E: AsRef<VerifiedEntry>>(
+        self,
+        header: &BlockHeader,
+        entries: &[E],
+    ) -> Result<(Vec<EntryEffect>, Self), ApplyError> {
         let (actual, expected) = (header.epoch, self.epoch().number);
         if self.successor.is_some() && actual.checked_add(1) == Some(expected) {
             return self.apply_tail(header).map(|state| (Vec::new(), state));
@@ -362,7 +389,7 @@ impl LedgerState {
         if actual != expected || above_tail {
             return Err(ApplyError::Epoch { actual, expected });
         }
-        let mut draft = self.begin(BlockContext::of(header))?;
+        let mut draft = self.into_draft(BlockContext::of(header))?;
         let mut applied = Vec::with_capacity(entries.len());
         for (index, entry) in entries.iter().enumerate() {
             applied.push(draft.try_apply(entry.as_ref()).map_err(|reason| ApplyError::Entry { index, reason })?);
@@ -556,7 +583,7 @@ impl BlockDraft {
                         return Err(Refusal::OtherPartition { voter: voter.pseudonym });
                     }
                 }
-                election.certify(&signed.content, entry.hash(), position)?;
+                election.certify(&signed.content, entry, position)?;
                 Ok(EntryEffect::Certified)
             }
             Entry::Replace(signed) => {

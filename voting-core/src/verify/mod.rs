@@ -20,6 +20,7 @@ mod replay;
 mod result;
 mod sealed;
 mod sealed_history;
+mod signatures;
 
 use std::io;
 use std::sync::Arc;
@@ -46,8 +47,8 @@ pub struct Options {
     pub known: Vec<KnownBlock>,
     /// Ballots to look up. A missing one is not a failure; see [`Summary::ballots`].
     pub ballots: Vec<BallotHash>,
-    /// Fresh and secret randomness, with which the proofs of sealed ballots are verified in batches. Without it they are verified
-    /// one by one, which takes more than twice as long.
+    /// Fresh and secret randomness, with which signatures and the proofs of sealed ballots are verified in batches. Without it they
+    /// are verified one by one, which takes more than twice as long.
     pub randomness: Option<[u8; 32]>,
     /// Disk storage for large elections. With `None`, the verifier needs up to a kilobyte of memory per voter.
     pub scratch: Option<Arc<dyn Scratch>>,
@@ -231,11 +232,14 @@ fn run(
             Ok(Some(block)) => replay.accept(block, at),
             Err(error) => Err(read_failure(Location::byte(reader.offset()), &error)),
         };
-        if accepted.is_err() || replay.batch_is_full() {
+        if let Err(failure) = accepted {
             replay.flush(runner)?; // errors in earlier blocks are reported first
+            return Err(failure);
+        }
+        if replay.batch_is_full() {
+            replay.advance(runner)?;
             progress(replay.progress(reader.offset()));
         }
-        accepted?;
     }
     replay.flush(runner)?;
     progress(replay.progress(reader.offset()));

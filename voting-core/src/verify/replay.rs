@@ -1,15 +1,16 @@
 //! Replays a bundle's blocks through the state machine: checks 1, 2, 5 to 9, 13 and 15.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::OnceLock;
+
+use parking_lot::Mutex;
 
 use super::recount::{BallotContent, CountedBallot, Recount, Voter};
 use super::sealed_history::SealedHistory;
-use super::{Check, Failure, KnownBlock, Location, Options, Progress, Runner};
+use super::signatures::{JudgedBlock, PendingBlock, SignatureJobs};
+use super::{Check, Failure, KnownBlock, Location, Options, Progress, Runner, one_by_one};
 use crate::ballot::Ballot;
 use crate::block::{BlockHeader, EntryBytes, MAX_BLOCK_ENTRIES, Parent, finalizes, payload_root};
 use crate::bundle::{BundleBlock, BundleItem, Opening};
-use crate::certificate::{Certificate, CertificateError};
 use crate::codec::Canonical;
 use crate::crypto::{HashRng, PublicKey};
 use crate::election::RevoteRule;
@@ -21,11 +22,13 @@ use crate::sealed::{BallotRefusal, Part};
 use crate::state::{BlockContext, LedgerState, Refusal};
 
 /// Signatures per batch: enough to keep many cores busy, but few enough to finish quickly.
-const BATCH_SIGNATURES: usize = 4_096;
+const BATCH_SIGNATURES: usize = 16_384;
 /// Sealed ballots whose proofs are verified as one batch.
 const PROOF_BATCH_BALLOTS: usize = 64;
+/// Blocks per batch, so that empty ones cannot fill the memory.
+const BATCH_BLOCKS: usize = 4_096;
 /// A batch is also full when its entries reach this size.
-const BATCH_BYTES: usize = 16 * 1024 * 1024;
+const BATCH_BYTES: usize = 8 * 1024 * 1024;
 
 /// The number of replayed items of each kind.
 #[derive(Default)]
@@ -66,26 +69,8 @@ pub(super) struct Replay<'a> {
     pending: Vec<PendingBlock>,
     pending_signatures: usize,
     pending_bytes: usize,
-}
-
-/// A well-formed block whose signatures are not verified yet.
-struct PendingBlock {
-    header: BlockHeader,
-    certificate: Option<Certificate>,
-    foreign: u64,
-    own: Vec<(u32, EntryBytes)>,
-    at: Location,
-}
-
-/// A unit of parallel signature verification.
-enum Job<'b> {
-    Certificate(&'b Certificate, Height),
-    Entry(&'b EntryBytes),
-}
-
-enum Verdict {
-    Certificate(Result<(), CertificateError>),
-    Entry(Box<Result<VerifiedEntry, EntryError>>),
+    /// The batch before the pending one. Its signatures are verified, and it waits for its replay.
+    judged: Vec<JudgedBlock>,
 }
 
 impl<'a> Replay<'a> {
@@ -120,6 +105,7 @@ impl<'a> Replay<'a> {
             pending: Vec::new(),
             pending_signatures: 0,
             pending_bytes: 0,
+            judged: Vec::new(),
             opening: opening.clone(),
         })
     }
@@ -182,40 +168,56 @@ impl<'a> Replay<'a> {
     }
 
     pub(super) fn batch_is_full(&self) -> bool {
-        self.pending_signatures >= BATCH_SIGNATURES || self.pending_bytes >= BATCH_BYTES || self.pending.len() >= BATCH_SIGNATURES
+        self.pending_signatures >= BATCH_SIGNATURES || self.pending_bytes >= BATCH_BYTES || self.pending.len() >= BATCH_BLOCKS
     }
 
-    /// Verifies the signatures of the current batch, then replays its blocks.
-    pub(super) fn flush(&mut self, runner: &Runner<'_>) -> Result<(), Failure> {
-        let pending = std::mem::take(&mut self.pending);
+    /// Verifies the signatures of the current batch, and replays the batch before it.
+    pub(super) fn advance(&mut self, runner: &Runner<'_>) -> Result<(), Failure> {
+        let jobs = SignatureJobs::new(std::mem::take(&mut self.pending), self.epochs.clone(), self.randomness);
         (self.pending_signatures, self.pending_bytes) = (0, 0);
-        let mut verdicts = run_jobs(&pending, &self.epochs, runner);
-        let mut sealed = false;
-        let mut done = 0;
-        for block in &pending {
-            if !sealed {
-                sealed = self.check_seals(&verdicts[done..], runner);
-            }
-            let jobs = block.own.len() + usize::from(block.certificate.is_some());
-            self.replay(block, &mut verdicts[done..done + jobs].iter_mut().map(Option::take))?;
-            done += jobs;
+        let is_open =
+            self.state.election(self.election()).is_some_and(|election| election.definition().secrecy.trustees().is_none());
+        if is_open && !self.judged.is_empty() {
+            // Open ballots are replayed on one thread, so the replay is a job beside the signatures.
+            let shared = Mutex::new(&mut *self);
+            let replayed = Mutex::new(Ok(()));
+            runner(jobs.len() + 1, &|job| match job.checked_sub(1) {
+                None => *replayed.lock() = shared.lock().replay_judged(&one_by_one),
+                Some(job) => jobs.run(job),
+            });
+            replayed.into_inner()?;
+            self.replay_judged(runner)?; // only a runner that left out the job leaves work here
+        } else {
+            self.replay_judged(runner)?;
+            runner(jobs.len(), &|job| jobs.run(job));
         }
-        let at = pending.last().map_or(Location::START, |block| block.at);
+        self.judged = jobs.finish();
+        Ok(())
+    }
+
+    /// Verifies and replays every block accepted so far.
+    pub(super) fn flush(&mut self, runner: &Runner<'_>) -> Result<(), Failure> {
+        self.advance(runner)?;
+        self.replay_judged(runner)
+    }
+
+    fn replay_judged(&mut self, runner: &Runner<'_>) -> Result<(), Failure> {
+        let mut blocks = std::mem::take(&mut self.judged).into_iter();
+        let at = blocks.as_slice().last().map_or(Location::START, |last| last.block.at);
+        let mut sealed = self.check_seals(blocks.as_slice(), runner);
+        while let Some(block) = blocks.next() {
+            self.replay(block)?;
+            sealed = sealed || self.check_seals(blocks.as_slice(), runner);
+        }
         self.recount_final(runner, at)
     }
 
     /// Verifies the proofs of sealed ballots on `runner` and caches the results for the replay. Returns `false` if the election
     /// has no key yet.
-    fn check_seals(&self, verdicts: &[Option<Verdict>], runner: &Runner<'_>) -> bool {
+    fn check_seals(&self, blocks: &[JudgedBlock], runner: &Runner<'_>) -> bool {
         let election = self.state.election(self.opening.election);
         let Some(seal) = election.and_then(|election| election.sealed()?.seal()) else { return false };
-        let entries: Vec<&VerifiedEntry> = verdicts
-            .iter()
-            .filter_map(|verdict| match verdict {
-                Some(Verdict::Entry(entry)) => entry.as_ref().as_ref().ok(),
-                _ => None,
-            })
-            .collect();
+        let entries: Vec<&VerifiedEntry> = blocks.iter().flat_map(|block| &block.entries).flatten().flatten().collect();
         let batches: Vec<_> = entries.chunks(PROOF_BATCH_BALLOTS).collect();
         runner(batches.len(), &|index| {
             let Some(batch) = batches.get(index) else { return };
@@ -230,12 +232,9 @@ impl<'a> Replay<'a> {
         true
     }
 
-    fn replay(&mut self, block: &PendingBlock, verdicts: &mut impl Iterator<Item = Option<Verdict>>) -> Result<(), Failure> {
+    fn replay(&mut self, JudgedBlock { block, certificate: verdict, entries }: JudgedBlock) -> Result<(), Failure> {
         if let Some(certificate) = &block.certificate {
-            let verdict = match verdicts.next() {
-                Some(Some(Verdict::Certificate(verdict))) => verdict,
-                _ => return Err(Failure::new(Check::Certificates, block.at, "the certificate was not checked")),
-            };
+            let verdict = verdict.ok_or_else(|| Failure::new(Check::Certificates, block.at, "the certificate was not checked"))?;
             verdict.map_err(|error| Failure::new(Check::Certificates, block.at, error))?;
             let epoch = self.epochs.at(block.header.height);
             for (authority, _) in &certificate.signatures {
@@ -246,14 +245,14 @@ impl<'a> Replay<'a> {
             self.counts.certificates += 1;
         }
         let header = &block.header;
-        let mut draft =
-            self.state.begin(BlockContext::of(header)).map_err(|error| Failure::new(Check::Parents, block.at, error))?;
-        for (index, bytes) in &block.own {
+        let mut draft = self
+            .state
+            .take()
+            .into_draft(BlockContext::of(header))
+            .map_err(|error| Failure::new(Check::Parents, block.at, error))?;
+        for ((index, bytes), verdict) in block.own.iter().zip(entries) {
             let at = block.at.entry(*index);
-            let verdict = match verdicts.next() {
-                Some(Some(Verdict::Entry(verdict))) => *verdict,
-                _ => return Err(Failure::new(Check::Signatures, at, "the signature was not checked")),
-            };
+            let verdict = verdict.ok_or_else(|| Failure::new(Check::Signatures, at, "the signature was not checked"))?;
             let entry = verdict.map_err(|error| Failure::new(check_of_error(&error), at, error))?;
             if entry.bytes() != bytes || entry.entry().election() != Some(self.opening.election) {
                 return Err(Failure::new(Check::Entries, at, "the entry belongs to another election"));
@@ -317,29 +316,6 @@ fn check_items(items: Vec<BundleItem>, header: &BlockHeader, first: bool, at: Lo
         return wrong("entries are listed although none is of this election".to_owned());
     }
     Ok(own)
-}
-
-/// Verifies certificates and entries on `runner`. Returns the results in block order.
-fn run_jobs(pending: &[PendingBlock], epochs: &Epochs, runner: &Runner<'_>) -> Vec<Option<Verdict>> {
-    let jobs: Vec<_> = pending
-        .iter()
-        .flat_map(|block| {
-            let entries = block.own.iter().map(|(_, bytes)| Job::Entry(bytes));
-            block.certificate.iter().map(|certificate| Job::Certificate(certificate, block.header.height)).chain(entries)
-        })
-        .collect();
-    let verdicts: Vec<OnceLock<Verdict>> = jobs.iter().map(|_| OnceLock::new()).collect();
-    runner(jobs.len(), &|index| {
-        if let (Some(job), Some(verdict)) = (jobs.get(index), verdicts.get(index)) {
-            verdict.get_or_init(|| match job {
-                Job::Certificate(certificate, height) => {
-                    Verdict::Certificate(certificate.verify(epochs.chain(), epochs.at(*height)))
-                }
-                Job::Entry(bytes) => Verdict::Entry(Box::new(VerifiedEntry::verify((*bytes).clone(), epochs.chain()))),
-            });
-        }
-    });
-    verdicts.into_iter().map(OnceLock::into_inner).collect()
 }
 
 /// Tracks voters and ballots for the recount, independently of the state machine. Returns the weight and content of a ballot that

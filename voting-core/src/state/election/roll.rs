@@ -1,5 +1,6 @@
 //! The rules for the roll: its size and weight, and the certification of voters' keys.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::ElectionState;
@@ -7,7 +8,7 @@ use super::records::{RollExtension, VoterRecord};
 use crate::count::Roll;
 use crate::crypto::PublicKey;
 use crate::election::{MAX_WEIGHT, Phase, RevoteRule};
-use crate::entry::{Certification, KeyReplacement, MAX_CERTIFIED_PER_ENTRY, MAX_REASON_BYTES};
+use crate::entry::{Certification, KeyReplacement, MAX_CERTIFIED_PER_ENTRY, MAX_REASON_BYTES, VerifiedEntry};
 use crate::ids::{EntryHash, Pseudonym};
 use crate::state::sealed::{self};
 use crate::state::{MAX_KEY_REPLACEMENTS, Position, Refusal};
@@ -91,7 +92,7 @@ impl ElectionState {
     pub(in crate::state) fn certify(
         &mut self,
         certification: &Certification,
-        entry: EntryHash,
+        entry: &VerifiedEntry,
         position: Position,
     ) -> Result<(), Refusal> {
         if !matches!(self.phase, Phase::Draft | Phase::Ready | Phase::Scheduled | Phase::Open) {
@@ -111,30 +112,35 @@ impl ElectionState {
             return Err(Refusal::RollFull { size: self.roll_size });
         }
         let replaceable = if self.phase == Phase::Open { MAX_KEY_REPLACEMENTS } else { 0 };
-        let (mut voters, mut keys, mut weight) = (self.voters.clone(), self.keys.clone(), self.certified_weight);
+        let (mut voters, mut keys, mut weight) = (BTreeSet::new(), BTreeSet::new(), self.certified_weight);
         for voter in &certification.voters {
             if voter.weight == 0 || voter.weight > MAX_WEIGHT {
                 return Err(Refusal::Weight { voter: voter.pseudonym, weight: voter.weight, max: MAX_WEIGHT });
             }
-            voter.key.check().map_err(|reason| Refusal::Key { voter: voter.pseudonym, reason })?;
-            let record = VoterRecord { key: voter.key, weight: voter.weight, replaceable, counted: None };
-            if !voters.add(voter.pseudonym, record) {
+            if !entry.certifies_usable_keys() {
+                voter.key.check().map_err(|reason| Refusal::Key { voter: voter.pseudonym, reason })?;
+            }
+            if self.voters.contains(&voter.pseudonym) || !voters.insert(voter.pseudonym) {
                 return Err(Refusal::AlreadyCertified { voter: voter.pseudonym });
             }
-            if !keys.add(voter.key, voter.pseudonym) {
+            if self.keys.contains(&voter.key) || !keys.insert(voter.key) {
                 return Err(Refusal::KeyInUse { key: voter.key });
             }
             weight = weight.saturating_add(voter.weight);
         }
-        let least = weight.saturating_add(self.roll_size - voters.len());
+        let least = weight.saturating_add(self.roll_size - self.voters.len() - actual as u64);
         if let Some(declared) = self.roll_weight
             && least > declared
         {
             return Err(Refusal::RollOutweighed { weight: declared, least });
         }
         self.check_decryptable_weight(weight)?;
-        (self.voters, self.keys, self.certified_weight) = (voters, keys, weight);
-        self.record(entry, position);
+        for voter in &certification.voters {
+            self.voters.add_new(voter.pseudonym, VoterRecord { key: voter.key, weight: voter.weight, replaceable, counted: None });
+            self.keys.add_new(voter.key, voter.pseudonym);
+        }
+        self.certified_weight = weight;
+        self.record(entry.hash(), position);
         Ok(())
     }
 
