@@ -1,34 +1,37 @@
 //! Temporary disk storage for verifying elections that do not fit in memory.
+//!
+//! Keys are hashes, so a batch of records would change nearly every page of a B-tree. Here each batch becomes a sorted run that
+//! never changes, and runs of similar size are merged.
 
+mod run;
+
+use std::collections::HashMap;
 use std::fmt;
 use std::fs::File;
+use std::hash::{BuildHasher as _, RandomState};
 use std::io;
-use std::os::unix::fs::FileExt as _;
+use std::iter::Peekable;
 use std::panic::{RefUnwindSafe, UnwindSafe};
 use std::path::{Path, PathBuf};
 
 use parking_lot::RwLock;
-use redb::{Builder, Database, ReadOnlyTable, ReadableDatabase as _, StorageBackend, TableDefinition};
 use voting_core::seams::Scratch;
 use voting_core::seams::scratch::Record;
 
-/// The size of redb's page cache. The operating system caches the rest of the file if it can.
-const CACHE_BYTES: usize = 32 << 20;
+use run::Run;
 
-/// A database in an unnamed file. The first write creates it, and it disappears when the process ends, even in a crash.
+/// This many runs of one level become one run of the next. More would slow lookups, fewer would copy records more often.
+const MERGED_RUNS: usize = 4;
+
+/// Tables in unnamed files. They disappear when the process ends, even in a crash.
 #[derive(Default)]
 pub struct ScratchFile {
     folder: Option<PathBuf>,
-    opened: RwLock<Option<OpenDatabase>>,
+    /// The runs of each table with their levels, the oldest first.
+    tables: RwLock<HashMap<u32, Vec<(u32, Run)>>>,
+    /// Secret, so that nobody can choose keys that defeat the filters.
+    hasher: RandomState,
 }
-
-struct OpenDatabase {
-    database: Database,
-    /// Snapshots of the tables after the last write, by table number.
-    tables: Vec<Table>,
-}
-
-type Table = ReadOnlyTable<&'static [u8], &'static [u8]>;
 
 impl fmt::Debug for ScratchFile {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -41,103 +44,101 @@ impl UnwindSafe for ScratchFile {}
 impl RefUnwindSafe for ScratchFile {}
 
 impl ScratchFile {
-    /// Places the file in `folder` instead of `$TMPDIR` or `/var/tmp`.
+    /// Places the files in `folder` instead of `$TMPDIR` or `/var/tmp`.
     pub fn within(folder: impl Into<PathBuf>) -> Self {
-        Self { folder: Some(folder.into()), opened: RwLock::default() }
+        Self { folder: Some(folder.into()), ..Self::default() }
     }
 
-    fn open(&self) -> io::Result<OpenDatabase> {
+    fn create_file(&self) -> io::Result<File> {
         // Avoid `/tmp`, which is often in memory.
         let large = std::env::var_os("TMPDIR").is_none().then_some(Path::new("/var/tmp"));
-        let file = match (&self.folder, large) {
+        match (&self.folder, large) {
             (Some(folder), _) => tempfile::tempfile_in(folder),
             (None, Some(large)) => tempfile::tempfile_in(large).or_else(|_| tempfile::tempfile()),
             (None, None) => tempfile::tempfile(),
-        };
-        let database = Builder::new().set_cache_size(CACHE_BYTES).create_with_backend(UnflushedFile(file?)).map_err(io_error)?;
-        Ok(OpenDatabase { database, tables: Vec::new() })
-    }
-
-    fn read_table<T: Default>(&self, table: u32, read: impl FnOnce(&Table) -> Result<T, redb::StorageError>) -> io::Result<T> {
-        let opened = self.opened.read();
-        let table = opened.as_ref().and_then(|opened| opened.tables.get(table as usize));
-        table.map_or_else(|| Ok(T::default()), |table| read(table).map_err(io_error))
+        }
     }
 }
 
 impl Scratch for ScratchFile {
     fn get(&self, table: u32, key: &[u8]) -> io::Result<Option<Vec<u8>>> {
-        self.read_table(table, |table| Ok(table.get(key)?.map(|value| value.value().to_vec())))
+        let (tables, hash) = (self.tables.read(), self.hasher.hash_one(key));
+        let candidates = tables.get(&table).into_iter().flatten().rev().filter(|(_, run)| run.may_contain(hash));
+        candidates.filter_map(|(_, run)| run.get(key).transpose()).next().transpose()
     }
 
     fn put(&self, table: u32, records: &mut dyn Iterator<Item = Record>) -> io::Result<()> {
-        let mut opened = self.opened.write();
-        let opened = match opened.as_mut() {
-            Some(opened) => opened,
-            None => opened.insert(self.open()?),
-        };
-        opened.put(table as usize, records).map_err(io_error)
+        let records: Vec<_> = records.collect();
+        let run = Run::write(self.create_file()?, records.len(), records.into_iter().map(Ok), &self.hasher)?;
+        let mut tables = self.tables.write();
+        let runs = tables.entry(table).or_default();
+        runs.push((0, run));
+        while let Some([(level, _), .., (last, _)]) = runs.last_chunk::<MERGED_RUNS>()
+            && level == last
+        {
+            let (level, old) = (level + 1, runs.split_off(runs.len() - MERGED_RUNS));
+            let most = old.iter().map(|(_, run)| run.len()).sum();
+            runs.push((level, Run::write(self.create_file()?, most, merge(&old, &[]), &self.hasher)?));
+        }
+        Ok(())
     }
 
     fn scan(&self, table: u32, from: &[u8], most: usize) -> io::Result<Vec<Record>> {
-        self.read_table(table, |table| {
-            let records = table.range(from..)?.take(most);
-            records.map(|record| record.map(|(key, value)| (key.value().to_vec(), value.value().to_vec()))).collect()
-        })
+        self.tables.read().get(&table).map_or(Ok(Vec::new()), |runs| merge(runs, from).take(most).collect())
     }
 }
 
-impl OpenDatabase {
-    fn put(&mut self, table: usize, records: &mut dyn Iterator<Item = Record>) -> Result<(), redb::Error> {
-        let names: Vec<String> = (0..self.tables.len().max(table + 1)).map(|number| number.to_string()).collect();
-        let definition = |name| TableDefinition::<&[u8], &[u8]>::new(name);
-        self.tables.clear(); // redb cannot reuse pages while a snapshot is open
-        let written = self.database.begin_write()?;
-        for (number, name) in names.iter().enumerate() {
-            let mut opened = written.open_table(definition(name))?;
-            if number == table {
-                for (key, value) in &mut *records {
-                    opened.insert(key.as_slice(), value.as_slice())?;
-                }
+/// Iterates over the newest record of every key at or after `from`.
+fn merge<'a>(runs: &'a [(u32, Run)], from: &'a [u8]) -> impl Iterator<Item = io::Result<Record>> {
+    let mut newest_first: Vec<_> = runs.iter().rev().map(|(_, run)| run.records_from(from).peekable()).collect();
+    std::iter::from_fn(move || {
+        // Of equal keys, the first is the minimum.
+        let keys = newest_first.iter_mut().enumerate().filter_map(|(index, records)| Some((next_key(records)?, index)));
+        let (_, index) = keys.min()?;
+        let record = newest_first[index].next()?;
+        if let Ok((key, _)) = &record {
+            for older in &mut newest_first {
+                older.next_if(|next| next.as_ref().is_ok_and(|(other, _)| other == key));
             }
         }
-        written.commit()?;
-        let read = self.database.begin_read()?;
-        self.tables = names.iter().map(|name| read.open_table(definition(name))).collect::<Result<_, _>>()?;
-        Ok(())
-    }
+        Some(record)
+    })
 }
 
-/// Converts a redb error, preserving an underlying I/O error.
-fn io_error(error: impl Into<redb::Error>) -> io::Error {
-    match error.into() {
-        redb::Error::Io(error) => error,
-        other => io::Error::other(other),
-    }
+/// An error sorts before every key, so that it is reported at once.
+fn next_key(records: &mut Peekable<impl Iterator<Item = io::Result<Record>>>) -> Option<Option<&[u8]>> {
+    records.peek().map(|record| record.as_ref().ok().map(|(key, _)| key.as_slice()))
 }
 
-/// A file that is never flushed: nobody reads it after this process.
-#[derive(Debug)]
-struct UnflushedFile(File);
+#[cfg(test)]
+mod tests {
+    use proptest::prelude::*;
+    use proptest::test_runner::RngSeed;
+    use voting_core::testing::MemoryScratch;
 
-impl StorageBackend for UnflushedFile {
-    fn len(&self) -> io::Result<u64> {
-        Ok(self.0.metadata()?.len())
-    }
+    use super::*;
 
-    fn read(&self, offset: u64, out: &mut [u8]) -> io::Result<()> {
-        self.0.read_exact_at(out, offset)
-    }
+    proptest! {
+        #![proptest_config(ProptestConfig { cases: 48, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
-    fn set_len(&self, len: u64) -> io::Result<()> {
-        self.0.set_len(len)
-    }
-
-    fn sync_data(&self) -> io::Result<()> {
-        Ok(())
-    }
-
-    fn write(&self, offset: u64, data: &[u8]) -> io::Result<()> {
-        self.0.write_all_at(data, offset)
+        /// Keys repeat and are prefixes of each other. Values fill several pages, and batches reach the second level.
+        #[test]
+        fn runs_answer_as_a_map_does(
+            batches in prop::collection::vec(prop::collection::btree_map(prop::collection::vec(0u8..3, 0..5), 0usize..2_500, 0..30), 0..24),
+        ) {
+            let (disk, model) = (ScratchFile::default(), MemoryScratch::new(1));
+            for (number, batch) in (0..).zip(&batches) {
+                for scratch in [&disk as &dyn Scratch, &model] {
+                    scratch.put(1, &mut batch.iter().map(|(key, length)| (key.clone(), vec![number; *length])))?;
+                }
+            }
+            let runs = disk.tables.read().get(&1).map_or(0, Vec::len);
+            prop_assert_eq!(runs, batches.len() / 16 + batches.len() / 4 % 4 + batches.len() % 4);
+            prop_assert_eq!(disk.scan(1, &[], usize::MAX)?, model.scan(1, &[], usize::MAX)?);
+            for key in batches.iter().flat_map(|batch| batch.keys()).take(60).flat_map(|key| [key.clone(), [key, &[1][..]].concat()]) {
+                prop_assert_eq!(disk.get(1, &key)?, model.get(1, &key)?);
+                prop_assert_eq!(disk.scan(1, &key, 3)?, model.scan(1, &key, 3)?);
+            }
+        }
     }
 }
