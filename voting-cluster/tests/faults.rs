@@ -1,4 +1,6 @@
 //! The network continues while single authorities stop, restart, or have failing, hung or full disks.
+mod proposals;
+
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
@@ -23,6 +25,7 @@ use voting_core::ids::{AuthorityIndex, Height, PartitionId};
 use voting_core::preference::{PREFERENCE_SPACING, Preference};
 use voting_core::seams::{
     BallotQueue, Clock, ClockReading, FencingToken, JournalRecord, Ledger, LedgerBatch, LedgerError, LedgerHead, NodeName,
+    Transport,
 };
 use voting_core::testing::{ballot, chain::pseudonym, definition, key};
 use voting_core::time::Timestamp;
@@ -171,10 +174,14 @@ impl Cluster {
     }
 
     async fn start_node_with(&mut self, index: usize, clock: Arc<dyn Clock>) {
+        self.start_node_on(index, clock, Arc::new(self.network.join(self.name(index)))).await;
+    }
+
+    async fn start_node_on(&mut self, index: usize, clock: Arc<dyn Clock>, transport: Arc<dyn Transport>) {
         let seams = NodeSeams {
             ledger: Arc::clone(&self.ledgers[index]) as Arc<dyn Ledger>,
             queue: Arc::clone(&self.queue) as Arc<dyn BallotQueue>,
-            transport: Arc::new(self.network.join(self.name(index))),
+            transport,
             clock,
             hooks: Arc::clone(&self.hooks[index]) as Arc<dyn NodeHooks>,
         };

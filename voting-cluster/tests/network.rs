@@ -96,7 +96,17 @@ async fn a_network_on_disk_goes_on_where_it_stopped() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn one_authority_cut_off_does_not_stop_the_others_and_catches_up() {
-    let network = Embedded::start(EmbeddedConfig::default()).await.unwrap();
+    cut_off_one_of(4).await;
+}
+
+/// Eight authorities send their votes to collectors. Leaders rotate, so the one that is cut off is a collector at times.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_collector_cut_off_does_not_stop_the_others_and_catches_up() {
+    cut_off_one_of(8).await;
+}
+
+async fn cut_off_one_of(authorities: usize) {
+    let network = Embedded::start(EmbeddedConfig { authorities: Some(authorities), ..EmbeddedConfig::default() }).await.unwrap();
     let election = open(&network, 60).await;
     let cut = voting_core::seams::NodeName("authority-3".to_owned());
     network.network().isolate(&cut);

@@ -20,10 +20,10 @@ use voting_core::entry::Entry;
 use voting_core::epoch::Epoch;
 use voting_core::evidence::{Accusation, Evidence};
 use voting_core::ids::{AuthorityIndex, BlockHash, View};
-use voting_core::seams::{Envelope, JournalRecord, LedgerHead, MessageKind, NodeName, TransportError};
+use voting_core::seams::{JournalRecord, LedgerHead, MessageKind, NodeName, TransportError};
 
 use super::seat::Seat;
-use super::{NodeError, NodeStatus, Routes, Shared, answers, finalize, intake, propose, publish};
+use super::{NodeError, NodeStatus, Routes, Shared, finalize, intake, propose, publish, receive};
 use crate::shutdown;
 
 /// The capacity of the event queue. Further consensus messages are dropped, which the protocol tolerates.
@@ -32,10 +32,6 @@ const MAX_QUEUED_EVENTS: usize = 4_096;
 const MAX_EARLY_MESSAGES: usize = 256;
 /// Senders outside the epoch that still get responses, such as authorities of the previous or next epoch.
 const MAX_OUTSIDERS: usize = 64;
-/// Shared batches waiting for verification; more are dropped and seen again in a proposal.
-const MAX_QUEUED_BATCHES: usize = 64;
-/// Followers' inquiries waiting for an answer; more are dropped, and asked again.
-const MAX_QUEUED_INQUIRIES: usize = 64;
 /// Limits the inputs per step, so that its write stays small.
 const MAX_INPUTS_PER_STEP: usize = 256;
 
@@ -89,7 +85,9 @@ impl Driver {
             tasks: JoinSet::new(),
         };
         let status = driver.status.subscribe();
-        driver.tasks.spawn(receive(Arc::clone(&driver.shared), driver.sender.clone(), routes));
+        let events = driver.sender.clone();
+        let deliver = move |from, message| drop(events.try_send(Event::Message { from, message }));
+        driver.tasks.spawn(receive::run(Arc::clone(&driver.shared), routes, deliver));
         Ok((driver, status))
     }
 
@@ -257,10 +255,7 @@ impl Driver {
         match output {
             Output::Persist(_) | Output::Commit(_) | Output::Prune { .. } => {} // carried out before everything else
             Output::Send { to, message } => self.send(to, &message).await?,
-            Output::Broadcast(message) => {
-                let bytes = Bytes::from(message.to_canonical());
-                fail_if_closed(self.shared.transport.broadcast(MessageKind::Consensus, bytes).await)?;
-            }
+            Output::Broadcast(message) => self.broadcast(&message).await?,
             Output::Build { view, parent, empty } => self.build(view, parent, empty),
             Output::Validate { block } => self.validate(block),
             Output::SetTimer { timer, after } => drop(self.timers.insert(timer, Instant::now() + after)),
@@ -288,6 +283,21 @@ impl Driver {
         let Some(name) = self.names.get(usize::from(to.0)) else { return Ok(()) };
         let bytes = Bytes::from(message.to_canonical());
         fail_if_closed(self.shared.transport.send(name, MessageKind::Consensus, bytes).await)
+    }
+
+    /// Sends a message to all. A proposal goes in its short form, and whole to the authorities that may not read that.
+    async fn broadcast(&self, message: &Message) -> Result<(), NodeError> {
+        let transport = &self.shared.transport;
+        let short = if let Message::Proposal(proposal) = message { self.shared.short.lock().shorten(proposal) } else { None };
+        let Some((short, readers)) = short else {
+            return fail_if_closed(transport.broadcast(MessageKind::Consensus, Bytes::from(message.to_canonical())).await);
+        };
+        let (authorities, mut whole) = (names_of(&self.shared.seat().epoch), None);
+        for name in authorities.iter().filter(|name| **name != self.shared.name && !readers.contains(name)) {
+            let whole = whole.get_or_insert_with(|| Bytes::from(message.to_canonical()));
+            fail_if_closed(transport.send(name, MessageKind::Consensus, whole.clone()).await)?;
+        }
+        fail_if_closed(transport.broadcast(MessageKind::Consensus, Bytes::from(short.to_canonical())).await)
     }
 
     /// Starts building a block, and cancels the build for any earlier view.
@@ -386,45 +396,4 @@ fn fail_if_closed(result: Result<(), TransportError>) -> Result<(), NodeError> {
         }
         Ok(()) => Ok(()),
     }
-}
-
-/// Receives and routes by kind until the transport is closed.
-async fn receive(shared: Arc<Shared>, events: mpsc::Sender<Event>, routes: Routes) {
-    let (batches, mut waiting) = mpsc::channel::<Bytes>(MAX_QUEUED_BATCHES);
-    let (inquiries, mut asked) = mpsc::channel::<Envelope>(MAX_QUEUED_INQUIRIES);
-    let admitting = Arc::clone(&shared);
-    let admit = async move {
-        while let Some(bytes) = waiting.recv().await {
-            intake::receive_shared(&admitting, &bytes).await;
-        }
-    };
-    let answering = Arc::clone(&shared);
-    let answer = async move {
-        while let Some(inquiry) = asked.recv().await {
-            answers::reply(&answering, &inquiry).await;
-        }
-    };
-    let route = async move {
-        while let Ok(envelope) = shared.transport.receive().await {
-            match envelope.kind {
-                MessageKind::Consensus => {
-                    match Message::from_canonical(&envelope.bytes) {
-                        Ok(message) => {
-                            let _ = events.try_send(Event::Message { from: envelope.from, message }); // full: dropped
-                        }
-                        Err(error) => debug!(from = %envelope.from, %error, "not a consensus message"),
-                    }
-                }
-                // A full queue drops the message. Senders repeat all of these.
-                MessageKind::Entries => drop(batches.try_send(envelope.bytes)),
-                MessageKind::Follow => drop(routes.follow.try_send(envelope)),
-                // Clock synchronisation needs the arrival time.
-                MessageKind::Clock => drop(routes.clock.try_send((envelope, shared.clock.monotonic()))),
-                MessageKind::Heartbeat => drop(routes.heartbeats.try_send(envelope)),
-                MessageKind::Inquiry => drop(inquiries.try_send(envelope)),
-                MessageKind::Blocks | MessageKind::Status | MessageKind::Response => {}
-            }
-        }
-    };
-    tokio::join!(admit, answer, route);
 }

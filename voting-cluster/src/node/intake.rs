@@ -26,8 +26,10 @@ use super::Shared;
 use crate::follow::{RefusedEntries, RefusedEntry};
 use crate::mempool::Admission;
 
-/// Entries taken at a time: some 20 ms of verification on one core.
+/// Entries taken at a time: some 10 ms of verification on one core.
 const BATCH_ENTRIES: usize = 512;
+/// Shared batches are joined up to this size: about a thousand open ballots, or a hundred sealed ones.
+const JOINED_BYTES: usize = 160 * 1024;
 /// How long to wait for the queue before checking for abandoned entries.
 const TAKE_WAIT: Duration = Duration::from_millis(500);
 /// An entry that stays unacknowledged this long is reclaimed. This is many times the time to finality.
@@ -143,21 +145,23 @@ pub(super) async fn offer(shared: &Shared, entry: EntryBytes) {
     admit(shared, verified).await;
 }
 
-/// Verifies and admits entries from another authority, whose own verification is not trusted.
-pub(super) async fn receive_shared(shared: &Shared, bytes: &[u8]) {
-    let SharedEntries(entries) = match SharedEntries::from_canonical(bytes) {
-        Ok(entries) => entries,
-        Err(error) => {
-            debug!(%error, "a peer shared something that is no list of entries");
-            return;
+/// Verifies and admits the entries that other authorities share, whose own verification is not trusted.
+///
+/// Waiting batches are verified together. So the busier the node is, the less a signature costs.
+pub(super) async fn admit_shared(shared: &Shared, mut batches: mpsc::Receiver<Vec<EntryBytes>>) {
+    while let Some(first) = batches.recv().await {
+        let (mut unknown, mut bytes, mut next) = (Vec::new(), 0, Some(first));
+        while let Some(batch) = next {
+            let mempool = shared.mempool();
+            for entry in batch.into_iter().take(BATCH_ENTRIES).filter(|entry| mempool.get(&entry.hash()).is_none()) {
+                bytes += entry.as_slice().len();
+                unknown.push(entry);
+            }
+            next = if bytes < JOINED_BYTES { batches.try_recv().ok() } else { None };
         }
-    };
-    let unknown: Vec<_> = {
-        let mempool = shared.mempool();
-        entries.into_iter().take(BATCH_ENTRIES).filter(|entry| mempool.get(&entry.hash()).is_none()).collect()
-    };
-    let verified = shared.verify_all(unknown).await.into_iter().flatten().collect();
-    admit(shared, verified).await;
+        let verified = shared.verify_all(unknown).await.into_iter().flatten().collect();
+        admit(shared, verified).await;
+    }
 }
 
 async fn share(shared: &Shared, entries: &[Arc<VerifiedEntry>]) {

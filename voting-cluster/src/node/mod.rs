@@ -10,6 +10,7 @@
 //! journal record of a step in one durable write, then everything else.
 
 mod answers;
+mod cache;
 mod campaign;
 mod clock;
 mod driver;
@@ -18,8 +19,10 @@ mod heartbeat;
 mod intake;
 mod propose;
 mod publish;
+mod receive;
 mod recover;
 mod seat;
+mod short;
 mod tree;
 mod verify;
 
@@ -41,6 +44,8 @@ pub(crate) use driver::names_of;
 pub(crate) use intake::SharedEntries;
 pub use publish::NoHooks;
 pub(crate) use recover::{RecoveredState, replay};
+#[cfg(feature = "testing")]
+pub(crate) use short::ShortMessage;
 
 use crate::clock::{ClockConfig, SyncedClock};
 use crate::follow::Server;
@@ -217,7 +222,8 @@ struct Shared {
     replica: Arc<Replica>,
     taken: intake::TakenEntries,
     verifier: verify::Verifier,
-    /// Lock order: `tree`, then `mempool`.
+    /// Lock order: `short` or `tree`, then `mempool`.
+    short: Mutex<short::ShortProposals>,
     tree: Mutex<Tree>,
     mempool: Mutex<Mempool>,
     /// The start of the current period with work but no new final block.
@@ -333,6 +339,7 @@ impl Node {
             replica: Arc::clone(&replica),
             taken: intake::TakenEntries::default(),
             verifier: verify::Verifier::new(tip.state.chain()),
+            short: Mutex::default(),
             tree: Mutex::new(Tree::new(tip)),
             mempool: Mutex::default(),
             waiting_since: Mutex::new(None),

@@ -1,91 +1,147 @@
 //! Verifies signatures and the proofs of sealed ballots on all cores.
 //!
-//! Results are cached, because most entries arrive twice: shared by an authority, and in a proposal.
+//! Most entries arrive twice: shared by an authority, and in a proposal. So results are cached, and the second arrival waits if the
+//! first is still being verified.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
-use lru::LruCache;
 use parking_lot::Mutex;
 use rayon::prelude::*;
+use tokio::sync::watch;
 use voting_core::ChainId;
 use voting_core::block::EntryBytes;
 use voting_core::crypto::HashRng;
+use voting_core::crypto::batch::MIN_BATCH;
 use voting_core::entry::{EntryError, VerifiedEntry};
 use voting_core::ids::{ElectionId, EntryHash};
 use voting_core::state::{LedgerState, Seal};
 
+use super::cache::EntryCache;
 use crate::task::blocking;
 
 /// Up to this many signatures are verified on the calling thread: a hand-off would cost more.
 const MAX_INLINE_ENTRIES: usize = 2;
 
-/// The smallest batch worth waking a thread for, about half a millisecond of work. Smaller ones cost more than they gain when
+/// The fewest single checks worth waking a thread for, about half a millisecond of work. Fewer cost more than they gain when
 /// processes share few cores.
 const MIN_ENTRIES_PER_THREAD: usize = 16;
 
-/// The cache's entry limit: a few seconds at full load.
-const CACHE_ENTRIES: usize = 32_768;
-/// The cache's limit on encoded bytes. A sealed ballot has a few kilobytes, and up to three times that when decoded.
-const CACHE_BYTES: usize = 24 * 1024 * 1024;
+/// A batch of signatures is split among threads only into parts of this size. Smaller parts cost more per signature.
+const MIN_SIGNATURES_PER_THREAD: usize = 512;
 
 /// The largest batch of sealed ballots for one thread. Larger batches are hardly cheaper per ballot.
 const MAX_SEALED_BATCH: usize = 64;
+
+type Verdict = Result<Arc<VerifiedEntry>, EntryError>;
 
 /// Verifies entries and caches the valid ones.
 #[derive(Debug)]
 pub(super) struct Verifier {
     chain: ChainId,
-    cache: Mutex<EntryCache>,
+    known: Mutex<Known>,
 }
 
-/// Recently verified entries, limited in number and in bytes. The oldest is evicted first.
-#[derive(Debug)]
-struct EntryCache {
-    entries: LruCache<EntryHash, Arc<VerifiedEntry>>,
-    bytes: usize,
+#[derive(Debug, Default)]
+struct Known {
+    valid: EntryCache<Arc<VerifiedEntry>>,
+    /// Entries that are being verified. The channel closes when their caller is done or cancelled.
+    under_way: Vec<(HashSet<EntryHash>, watch::Receiver<()>)>,
 }
 
 impl Verifier {
     pub(super) fn new(chain: ChainId) -> Self {
-        Self { chain, cache: Mutex::new(EntryCache { entries: LruCache::unbounded(), bytes: 0 }) }
+        Self { chain, known: Mutex::default() }
     }
 
     /// Verifies entries in parallel and returns the results in order.
     ///
     /// Proofs of sealed ballots are checked against the elections in `state`. That verdict is stored in the entry and takes
     /// effect when the entry is applied.
-    pub(super) async fn verify_all(
+    pub(super) async fn verify_all(&self, entries: Vec<EntryBytes>, state: &LedgerState) -> Vec<Verdict> {
+        let hashes: Vec<_> = entries.iter().map(EntryBytes::hash).collect();
+        let mut verdicts: Vec<Option<Verdict>> = vec![None; entries.len()];
+        // The second pass verifies what others have not: they found it invalid, or were cancelled.
+        for defers_to_others in [true, false] {
+            let (places, working, others) = self.claim(&hashes, &mut verdicts, defers_to_others);
+            let verified = self.verify_unknown(places.iter().map(|place| entries[*place].clone()).collect(), state).await;
+            for (place, verdict) in places.into_iter().zip(verified) {
+                verdicts[place] = Some(verdict);
+            }
+            drop(working);
+            if others.is_empty() {
+                break;
+            }
+            for mut other in others {
+                let _ = other.changed().await; // nothing is ever sent
+            }
+        }
+        verdicts.into_iter().flatten().collect()
+    }
+
+    /// Fills in the cached verdicts. Returns the places that the caller must verify, a guard to hold meanwhile, and the callers
+    /// that verify the rest.
+    fn claim(
         &self,
-        entries: Vec<EntryBytes>,
-        state: &LedgerState,
-    ) -> Vec<Result<Arc<VerifiedEntry>, EntryError>> {
-        let mut results: Vec<_> = {
-            let cache = self.cache.lock();
-            entries.iter().map(|entry| cache.entries.peek(&entry.hash()).cloned().map(Ok)).collect()
-        };
-        let (places, unknown): (Vec<usize>, Vec<EntryBytes>) =
-            entries.into_iter().enumerate().filter(|(place, _)| results[*place].is_none()).unzip();
+        hashes: &[EntryHash],
+        verdicts: &mut [Option<Verdict>],
+        defers_to_others: bool,
+    ) -> (Vec<usize>, watch::Sender<()>, Vec<watch::Receiver<()>>) {
+        let mut known = self.known.lock();
+        known.under_way.retain(|(_, done)| done.has_changed().is_ok());
+        let (mut places, mut others) = (Vec::new(), HashMap::new());
+        for (place, verdict) in verdicts.iter_mut().enumerate().filter(|(_, verdict)| verdict.is_none()) {
+            let hash = &hashes[place];
+            if let Some(entry) = known.valid.get(hash) {
+                *verdict = Some(Ok(Arc::clone(entry)));
+            } else if defers_to_others && let Some(other) = known.under_way.iter().position(|(theirs, _)| theirs.contains(hash)) {
+                others.entry(other).or_insert_with(|| known.under_way[other].1.clone());
+            } else {
+                places.push(place);
+            }
+        }
+        let (working, done) = watch::channel(());
+        known.under_way.push((places.iter().map(|place| hashes[*place]).collect(), done));
+        (places, working, others.into_values().collect())
+    }
+
+    async fn verify_unknown(&self, entries: Vec<EntryBytes>, state: &LedgerState) -> Vec<Verdict> {
         let chain = self.chain;
-        let verify = move |bytes: EntryBytes| VerifiedEntry::verify(bytes, chain).map(Arc::new);
-        let verified: Vec<_> = if unknown.len() <= MAX_INLINE_ENTRIES {
-            unknown.into_iter().map(verify).collect()
+        let verified = if entries.len() <= MAX_INLINE_ENTRIES {
+            verify_signatures(entries, chain)
         } else {
-            blocking(move || unknown.into_par_iter().with_min_len(MIN_ENTRIES_PER_THREAD).map(verify).collect()).await
+            blocking(move || verify_signatures(entries, chain)).await
         };
         let batches = sealed_batches(verified.iter().flatten(), state);
         if !batches.is_empty() {
             blocking(move || batches.into_par_iter().for_each(verify_proofs)).await;
         }
-        let mut cache = self.cache.lock();
-        for (place, result) in places.into_iter().zip(verified) {
-            if let Ok(entry) = &result {
-                cache.insert(entry);
-            }
-            results[place] = Some(result);
+        let mut known = self.known.lock();
+        for entry in verified.iter().flatten() {
+            known.valid.insert(entry.hash(), Arc::clone(entry), entry.bytes().as_slice().len());
         }
-        results.into_iter().flatten().collect()
+        verified
     }
+}
+
+/// Verifies many signatures in batches, and few one by one.
+fn verify_signatures(entries: Vec<EntryBytes>, chain: ChainId) -> Vec<Verdict> {
+    let singly = |bytes: &EntryBytes| VerifiedEntry::verify(bytes.clone(), chain).map(Arc::new);
+    if entries.len() < MIN_BATCH {
+        return entries.par_iter().with_min_len(MIN_ENTRIES_PER_THREAD).map(singly).collect();
+    }
+    let batches = (entries.len() / MIN_SIGNATURES_PER_THREAD).clamp(1, rayon::current_num_threads());
+    let verified = entries.par_chunks(entries.len().div_ceil(batches)).flat_map_iter(|batch| match fresh_rng() {
+        Some(mut rng) => VerifiedEntry::verify_batch(batch, chain, &mut rng).into_iter().map(|entry| entry.map(Arc::new)).collect(),
+        None => batch.iter().map(singly).collect::<Vec<_>>(),
+    });
+    verified.collect()
+}
+
+/// Returns a generator for the secret weights of one batch, or `None` if the system gives no randomness.
+fn fresh_rng() -> Option<HashRng> {
+    let mut seed = [0; 32];
+    getrandom::fill(&mut seed).ok().map(|()| HashRng::new(&seed))
 }
 
 /// Sealed ballots of one election, with the verifier for their proofs.
@@ -112,65 +168,53 @@ fn sealed_batches<'e>(entries: impl Iterator<Item = &'e Arc<VerifiedEntry>>, sta
 
 /// Verifies a batch. Without randomness for the batch weights, it verifies each proof separately.
 fn verify_proofs((seal, entries): SealedBatch) {
-    let mut seed = [0; 32];
-    if getrandom::fill(&mut seed).is_ok() {
-        VerifiedEntry::check_seals(&entries, seal.verifier(), &mut HashRng::new(&seed));
+    if let Some(mut rng) = fresh_rng() {
+        VerifiedEntry::check_seals(&entries, seal.verifier(), &mut rng);
     }
     entries.iter().for_each(|entry| entry.check_seal(seal.verifier()));
 }
 
-impl EntryCache {
-    fn insert(&mut self, entry: &Arc<VerifiedEntry>) {
-        if let Some(cached) = self.entries.peek_mut(&entry.hash()) {
-            *cached = Arc::clone(entry);
-            return;
-        }
-        self.entries.put(entry.hash(), Arc::clone(entry));
-        self.bytes += entry.bytes().as_slice().len();
-        while (self.entries.len() > CACHE_ENTRIES || self.bytes > CACHE_BYTES)
-            && let Some((_, oldest)) = self.entries.pop_lru()
-        {
-            self.bytes -= oldest.bytes().as_slice().len();
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
-    use voting_core::entry::Entry;
-    use voting_core::testing::{ballot, definition, key};
+    use futures_util::FutureExt as _;
+    use voting_core::entry::{Act, Entry};
+    use voting_core::testing::{TestChain, ballot, definition, key};
 
     use super::*;
 
-    /// Returns distinct entries of equal size.
-    fn entries() -> [Arc<VerifiedEntry>; 3] {
-        let (chain, election) = (ChainId([1; 32]), definition(1, &["Ada", "Bob"]));
-        let cast = |voter| Entry::Cast(ballot(chain, &election, &key(voter), &[0])).to_bytes();
-        [0, 1, 2].map(|voter| Arc::new(VerifiedEntry::verify(cast(voter), chain).unwrap()))
+    #[test]
+    fn a_batch_refuses_only_its_bad_entries() {
+        let (chain, election) = (TestChain::new(4), definition(1, &["Ada", "Bob"]));
+        let signed = |voter| ballot(chain.chain(), &election, &key(voter), &[0]);
+        let mut entries: Vec<_> =
+            (0..2 * MIN_SIGNATURES_PER_THREAD as u64).map(|voter| Entry::Cast(signed(voter)).to_bytes()).collect();
+        let mut forged = signed(7);
+        forged.ballot.sequence += 1;
+        entries[3] = EntryBytes::new(vec![0xff]);
+        entries[5] = chain.act(election.id, Act::Define(election.clone())).to_bytes();
+        entries[7] = Entry::Cast(forged).to_bytes();
+        let singly: Vec<_> =
+            entries.iter().map(|bytes| VerifiedEntry::verify(bytes.clone(), chain.chain()).map(Arc::new)).collect();
+        assert_eq!(singly.iter().filter(|entry| entry.is_err()).count(), 2);
+        assert_eq!(verify_signatures(entries, chain.chain()), singly);
     }
 
-    #[test]
-    fn the_byte_limit_evicts_the_oldest_entry_and_a_repeat_is_free() {
-        let entries = entries();
-        let room_for_two = 2 * entries[0].bytes().as_slice().len();
-        let mut cache = EntryCache { entries: LruCache::unbounded(), bytes: CACHE_BYTES - room_for_two };
-        for index in [0, 1, 0, 2] {
-            cache.insert(&entries[index]);
-        }
-        assert_eq!(entries.map(|entry| cache.entries.contains(&entry.hash())), [false, true, true]);
-        assert_eq!(cache.bytes, CACHE_BYTES);
-    }
+    #[tokio::test]
+    async fn an_entry_that_is_being_verified_is_not_verified_again() {
+        let (chain, election) = (TestChain::new(4), definition(1, &["Ada", "Bob"]));
+        let cast = |voter| Entry::Cast(ballot(chain.chain(), &election, &key(voter), &[0])).to_bytes();
+        let entries = vec![cast(0), cast(1), cast(2), EntryBytes::new(vec![0xff])];
+        let verifier = Verifier::new(chain.chain());
+        // Another caller has claimed all but the first, and is cancelled after it has verified one.
+        let hashes: Vec<_> = entries[1..].iter().map(EntryBytes::hash).collect();
+        let (_, working, _) = verifier.claim(&hashes, &mut [None, None, None], true);
+        let mut second = Box::pin(verifier.verify_all(entries.clone(), &chain.state));
+        assert!(second.as_mut().now_or_never().is_none(), "it waits");
+        let theirs = verifier.verify_unknown(vec![entries[1].clone()], &chain.state).await.remove(0).unwrap();
+        drop(working);
 
-    #[test]
-    fn the_entry_limit_evicts_the_oldest_entry() {
-        let [oldest, filler, newest] = entries();
-        let mut cache = EntryCache { entries: LruCache::unbounded(), bytes: 0 };
-        cache.insert(&oldest);
-        for number in 1..CACHE_ENTRIES {
-            cache.entries.put(EntryBytes::new(number.to_le_bytes().to_vec()).hash(), Arc::clone(&filler));
-        }
-        cache.insert(&newest);
-        assert_eq!([oldest, newest].map(|entry| cache.entries.contains(&entry.hash())), [false, true]);
-        assert_eq!(cache.entries.len(), CACHE_ENTRIES);
+        let verdicts = second.await;
+        assert_eq!(verdicts.iter().map(Result::is_ok).collect::<Vec<_>>(), [true, true, true, false]);
+        assert!(Arc::ptr_eq(verdicts[1].as_ref().unwrap(), &theirs));
     }
 }

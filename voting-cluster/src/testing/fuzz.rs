@@ -3,7 +3,9 @@
 
 use bytes::{Bytes, BytesMut};
 use futures_util::FutureExt as _;
-use voting_core::block::EntryBytes;
+use voting_consensus::Proposal;
+use voting_core::block::{Block, EntryBytes};
+use voting_core::certificate::{Statement, Vote};
 use voting_core::codec::Canonical;
 use voting_core::crypto::Signature;
 use voting_core::ids::{AuthorityIndex, BlockHash, ElectionId, EntryHash, Height, View};
@@ -15,7 +17,7 @@ use crate::clock::{ClockAnswer, ClockMessage, ClockState, ClockSummary, SignedCl
 use crate::follow::{Blocks, Follow, RefusedEntries, RefusedEntry};
 use crate::inquiry::{Answer, Inquiry, Question, Response};
 use crate::membership::{Heartbeat, Load, SignedHeartbeat};
-use crate::node::SharedEntries;
+use crate::node::{SharedEntries, ShortMessage};
 use crate::transport::Frame;
 
 /// Every target of this crate.
@@ -70,6 +72,7 @@ pub fn messages(data: &[u8]) {
                 assert_eq!(verified, clock_answer(), "what time it is is forged");
             }
         }
+        8 => drop(check_canonical::<ShortMessage>(bytes)),
         _ => {}
     }
 }
@@ -112,6 +115,17 @@ fn clock_answer() -> ClockAnswer {
         answered_us: 1_800_000_000_000_040,
         corrected: Some((-60_000_000, 400_000)),
     }
+}
+
+/// The short form of the known network's first block.
+fn short_proposal() -> ShortMessage {
+    let chain = &fixture().chain;
+    let block = &chain.blocks[0].block;
+    let statement = Statement::Notarize { view: block.header.view, block: block.hash() };
+    let vote = Vote::sign(chain.chain(), 0, statement, AuthorityIndex(2), &authority_key(2));
+    let bare = Block { header: block.header.clone(), entries: Vec::new() };
+    let proposal = Proposal { block: bare, vote, parent: None, skips: Vec::new(), parent_header: None };
+    ShortMessage::Proposal(Box::new(proposal), block.entry_hashes())
 }
 
 /// The seeds of this crate's targets.
@@ -157,6 +171,10 @@ pub fn seeds() -> Vec<Seed> {
             Frame::Message { kind, ack_id, bytes: Bytes::from(bytes.clone()) }.write(&mut all);
         }
     }
+    let short = [("short-proposal", short_proposal()), ("wanted", ShortMessage::Wanted(BlockHash([5; 32]), [0, 7].into()))];
+    seeds.extend(
+        short.map(|(name, message)| Seed::new("cluster_messages", name, [&[8], message.to_canonical().as_slice()].concat())),
+    );
     [Frame::Ack(7), Frame::Ping(8), Frame::Pong(u64::MAX)].iter().for_each(|frame| frame.write(&mut all));
     let mut empty = BytesMut::new();
     let kind = MessageKind::from_number(1).expect("there are eight kinds of messages");
