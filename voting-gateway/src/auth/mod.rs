@@ -7,6 +7,7 @@
 
 pub(crate) mod approvals;
 pub(crate) mod authenticate;
+mod buckets;
 pub(crate) mod caller;
 pub(crate) mod device;
 mod factors;

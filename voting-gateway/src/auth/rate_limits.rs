@@ -3,15 +3,13 @@
 use std::num::NonZeroU32;
 use std::time::Duration;
 
-use governor::{DefaultKeyedRateLimiter, Quota, RateLimiter};
+use governor::Quota;
 use voting_core::crypto::PublicKey;
 
+use super::buckets::Buckets;
 use super::device::Device;
 use super::failures::FailureLimiter;
-use crate::limits::{
-    ALERTS_PER_ACCOUNT, APPROVALS_PER_ADDRESS, Limits, MAX_RATE_LIMIT_KEYS, RESETS_PER_ACCOUNT, RESETS_PER_ADDRESS,
-    WRONG_USER_CODES,
-};
+use crate::limits::{ALERTS_PER_ACCOUNT, APPROVALS_PER_ADDRESS, Limits, RESETS_PER_ACCOUNT, RESETS_PER_ADDRESS, WRONG_USER_CODES};
 use crate::problem::Problem;
 
 /// The rate limiters of one gateway.
@@ -27,14 +25,14 @@ pub(crate) struct RateLimiters {
     /// Wrong user codes, by account.
     pub(crate) user_codes: FailureLimiter<String>,
     /// Requests for a browser's approval, by address.
-    approvals: DefaultKeyedRateLimiter<String>,
+    approvals: Buckets<String>,
     /// Mails about sign-ins and changes, by account.
-    alerts: DefaultKeyedRateLimiter<String>,
-    ballots: DefaultKeyedRateLimiter<PublicKey>,
+    alerts: Buckets<String>,
+    ballots: Buckets<PublicKey>,
     /// Password reset mails, by account.
-    resets: DefaultKeyedRateLimiter<String>,
+    resets: Buckets<String>,
     /// Password reset mails, by client address.
-    resets_address: DefaultKeyedRateLimiter<String>,
+    resets_address: Buckets<String>,
 }
 
 impl RateLimiters {
@@ -45,11 +43,11 @@ impl RateLimiters {
             login_pair: FailureLimiter::new(1),
             login_device: FailureLimiter::new(limits.logins_per_account),
             user_codes: FailureLimiter::new(WRONG_USER_CODES),
-            approvals: RateLimiter::keyed(per_minute(APPROVALS_PER_ADDRESS)),
-            alerts: RateLimiter::keyed(burst_quota(ALERTS_PER_ACCOUNT)),
-            ballots: RateLimiter::keyed(per_minute(limits.ballots_per_voter)),
-            resets: RateLimiter::keyed(burst_quota(RESETS_PER_ACCOUNT)),
-            resets_address: RateLimiter::keyed(burst_quota(RESETS_PER_ADDRESS)),
+            approvals: Buckets::new(per_minute(APPROVALS_PER_ADDRESS)),
+            alerts: Buckets::new(burst_quota(ALERTS_PER_ACCOUNT)),
+            ballots: Buckets::new(per_minute(limits.ballots_per_voter)),
+            resets: Buckets::new(burst_quota(RESETS_PER_ACCOUNT)),
+            resets_address: Buckets::new(burst_quota(RESETS_PER_ADDRESS)),
         }
     }
 
@@ -93,7 +91,7 @@ impl RateLimiters {
     }
 
     pub(crate) fn check_approval_request(&self, address: &String) -> Result<(), Problem> {
-        if take_one(&self.approvals, address) {
+        if self.approvals.take_one(address) {
             return Ok(());
         }
         Err(Problem::too_many("too many requests for approval from this address", Duration::from_secs(5)))
@@ -101,12 +99,12 @@ impl RateLimiters {
 
     /// Whether an account may get another alert. One account must not fill the queue that everyone's mail waits in.
     pub(crate) fn allows_alert(&self, email: &str) -> bool {
-        take_one(&self.alerts, &email.to_owned())
+        self.alerts.take_one(&email.to_owned())
     }
 
     /// Checks the rate of ballots and challenges that name `voter`.
     pub(crate) fn check_ballot(&self, voter: &PublicKey) -> Result<(), Problem> {
-        if take_one(&self.ballots, voter) {
+        if self.ballots.take_one(voter) {
             return Ok(());
         }
         Err(Problem::too_many("too many ballots under this key; wait a minute", Duration::from_secs(60)))
@@ -114,20 +112,12 @@ impl RateLimiters {
 
     /// Whether the client at `address` may request another password reset for `email`.
     pub(crate) fn allows_reset(&self, address: &String, email: &String) -> bool {
-        take_one(&self.resets_address, address) && take_one(&self.resets, email)
+        self.resets_address.take_one(address) && self.resets.take_one(email)
     }
 }
 
 fn too_many_failures(source: &str, wait: Duration) -> Problem {
     Problem::too_many(format!("too many failed attempts to sign in from this {source}; wait a minute"), wait)
-}
-
-/// Takes one token from the bucket of `key`. Returns whether there was one.
-fn take_one<K: Clone + Eq + std::hash::Hash>(buckets: &DefaultKeyedRateLimiter<K>, key: &K) -> bool {
-    if buckets.len() >= MAX_RATE_LIMIT_KEYS {
-        buckets.retain_recent();
-    }
-    buckets.check_key(key).is_ok()
 }
 
 fn per_minute(times: u32) -> Quota {
