@@ -9,6 +9,7 @@ mod auth;
 mod backups;
 mod bad_input;
 mod board;
+mod bundles;
 mod cancelled;
 mod clicks;
 mod factors;

@@ -98,9 +98,9 @@ impl ResultsApi {
     #[oai(path = "/elections/:id/bundle", method = "get", operation_id = "getBundle")]
     async fn bundle(&self, headers: &HeaderMap, id: Path<String>, short: Query<Option<bool>>) -> Result<Attachment<Body>, Problem> {
         let election = self.visible(headers, &id, Viewer::sees_ballots).await?;
-        let bytes = self.0.bundle(election.id(), short.unwrap_or(false)).await?;
+        let body = self.0.bundle(election.id(), short.unwrap_or(false)).await?;
         let name = format!("election-{}.bundle", election.id());
-        Ok(Attachment::new(Body::from(bytes)).attachment_type(AttachmentType::Attachment).filename(name))
+        Ok(Attachment::new(body).attachment_type(AttachmentType::Attachment).filename(name))
     }
 }
 
