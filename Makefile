@@ -136,11 +136,12 @@ docs: tools ## API documentation without warnings
 
 .PHONY: bench
 bench: test-tools web-tools ## Votes per second, time to finality, counts, sealed ballots, lists, mails and the way to a vote, beside the machine's own limits
-	$(CARGO) run --release --bin voting -- bench
-	$(CARGO) run --release --bin voting -- bench --deployed
+	$(CARGO) run --release --bin voting -- bench --runs 3 --etcd
+	$(CARGO) run --release --bin voting -- bench --runs 3 --etcd --deployed
 	$(CARGO) run --release --bin voting -- bench --live 2000 --pace 500
 	$(CARGO) run --release --package voting-core --features testing --example count_speed
 	$(CARGO) run --release --package voting-core --features testing --example reading_speed
+	$(CARGO) run --release --package voting-core --features testing --example signature_speed
 	$(CARGO) run --release --package voting-consensus --features sim --example consensus_speed
 	$(CARGO) run --release --package voting-core --example sealed_speed
 	$(CARGO) run --release --package voting-core --features testing --example sealed_election
@@ -235,7 +236,7 @@ lint-tools: tools
 	  || { echo "clippy or rustfmt is missing; install them with: rustup component add clippy rustfmt" >&2; exit 1; }
 
 # Other programs that the tests run. They are installed if the user may do so.
-TEST_PACKAGES := caddy curl haproxy ip:iproute2 jq nginx:nginx-light openssl promtool:prometheus prometheus-blackbox-exporter prometheus-node-exporter python3 redis-server systemd-analyze:systemd
+TEST_PACKAGES := caddy curl etcd:etcd-server haproxy ip:iproute2 jq nginx:nginx-light openssl promtool:prometheus prometheus-blackbox-exporter prometheus-node-exporter python3 redis-server systemd-analyze:systemd
 WEB_PACKAGES := chromium-headless-shell /usr/share/fonts/truetype/liberation:fonts-liberation
 
 # Installs the packages of the commands that are missing; COMMAND:PACKAGE where the names differ.

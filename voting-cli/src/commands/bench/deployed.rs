@@ -11,7 +11,8 @@ use voting_cluster::local::{Process, RedisServers, free_ports, start_part};
 use voting_cluster::redis::{Redis, Usage};
 use voting_core::epoch::QuorumRule;
 
-use super::{Args, LIGHT_VOTES, Machine, Measurement, Testbed, cast_over_http, parts_table};
+use super::figures::{Measurement, parts_table};
+use super::{Args, LIGHT_VOTES, Machine, Testbed, cast_over_http, etcd, repeat};
 use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::local;
@@ -22,8 +23,8 @@ const GATEWAYS: usize = 2;
 /// Timeout for the processes to become ready.
 const START_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// The Redis load per vote.
-#[derive(Debug, Serialize)]
+/// The Redis load per vote, in the last run.
+#[derive(Debug, Default, Serialize)]
 struct RedisCost {
     commands_per_vote: f64,
     bytes_in_per_vote: f64,
@@ -113,21 +114,32 @@ impl Network {
     }
 }
 
-pub(super) async fn run(args: &Args, machine: Machine, folder: &Path, context: &Context) -> Result<()> {
+pub(super) async fn run(args: &Args, machine: Machine, context: &Context) -> Result<()> {
+    let mut redis = RedisCost::default();
+    let measure_once = async |folder: &Path| {
+        let parts;
+        (parts, redis) = measure(args, folder, context).await?;
+        Ok(parts)
+    };
+    let parts = repeat(args, context, measure_once).await?;
+    let figures = Figures { machine, authorities: args.authorities, gateways: GATEWAYS, parts, redis };
+    context.out.result(&figures, || show(&figures))
+}
+
+async fn measure(args: &Args, folder: &Path, context: &Context) -> Result<(Vec<Measurement>, RedisCost)> {
     let set = ["connections_per_address=2000"]; // all requests come from this machine
     let network = Network::start(args, GATEWAYS, &set, folder, context).await?;
     let (testbed, gateways) = (&network.testbed, &network.gateways);
     context.out.note(format!("light load: {LIGHT_VOTES} votes, one after the other …"));
-    let light = cast_over_http(testbed, "deployed, light load", gateways, 1, LIGHT_VOTES, 1).await?;
+    let light = cast_over_http(testbed, "deployed, light load", gateways, 1, LIGHT_VOTES, 1, None).await?;
     let votes = args.votes as usize;
     context.out.note(format!("full load: {votes} votes at {GATEWAYS} gateways …"));
     let redis = Redis::connect(network.settings.redis.to_config().map_err(failed)?).await.map_err(failed)?;
     let before = redis.usage().await.map_err(failed)?;
-    let full = cast_over_http(testbed, "deployed, full load", gateways, 2, votes, args.http_in_flight as usize).await?;
+    let full = cast_over_http(testbed, "deployed, full load", gateways, 2, votes, args.http_in_flight as usize, None).await?;
     let cost = cost(&before, &redis.usage().await.map_err(failed)?, votes);
     network.stop().await?;
-    let figures = Figures { machine, authorities: args.authorities, gateways: GATEWAYS, parts: vec![light, full], redis: cost };
-    context.out.result(&figures, || show(&figures))
+    Ok((vec![light, full], cost))
 }
 
 fn cost(before: &[Usage], after: &[Usage], votes: usize) -> RedisCost {
@@ -170,7 +182,7 @@ fn show(figures: &Figures) -> String {
     format!(
         "{}\n{} authorities, {} gateways and six Redis servers, each a process, on {} cores\n\n{}\n\
          Redis: {:.2} commands, {:.0} bytes in and {:.0} bytes out per vote; spread: {}",
-        parts_table(&figures.parts),
+        parts_table(&figures.parts, etcd::NAME),
         figures.authorities,
         figures.gateways,
         figures.machine.cores,

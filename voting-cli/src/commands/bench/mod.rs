@@ -4,11 +4,14 @@
 //! Latency is the time from submission to finality.
 
 mod deployed;
+mod etcd;
+mod figures;
 mod live;
 mod load;
 
 use std::fs::OpenOptions;
 use std::io::Write as _;
+use std::path::Path;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
@@ -20,6 +23,7 @@ use tokio::sync::watch;
 use voting_cluster::embedded::{Embedded, EmbeddedConfig};
 use voting_cluster::{EntryStatus, Replica};
 use voting_core::ballot::{Ballot, Selection, SignedBallot};
+use voting_core::crypto::batch::{Claim, verify_batch};
 use voting_core::crypto::{HashRng, SigningKey};
 use voting_core::election::{
     Contest, CountMethodId, ElectionDefinition, Phase, ResultVisibility, RevoteRule, Secrecy, Timing, Trustee, Trustees,
@@ -32,14 +36,16 @@ use voting_core::seams::{BallotQueue, Clock};
 use voting_gateway::GatewayState;
 use voting_gateway::api::ParsedElection;
 
+use self::figures::{Measurement, medians, parts_table};
 use self::load::{Endpoint, put_all};
 use crate::context::Context;
 use crate::exit::{CliError, Result};
-use crate::output::table;
 use crate::{cast, local, standalone};
 
 /// A step that takes longer than this has stalled.
 const TIMEOUT: Duration = Duration::from_secs(60);
+/// The name of the part that signatures limit most.
+const IN_PROCESS: &str = "in process, full load";
 /// Limits the sealed votes, because sealing them takes longer than casting them.
 const SEALED_VOTES: usize = 5_000;
 /// Number of trustees in the sealed election. `THRESHOLD` of them can decrypt.
@@ -48,7 +54,9 @@ const THRESHOLD: u16 = 3;
 /// Votes cast one after the other to see finality at light load.
 const LIGHT_VOTES: usize = 200;
 /// Strict verifications timed on one core.
-const VERIFICATIONS: usize = 4_000;
+const VERIFICATIONS: usize = 4_096;
+/// The size of the batches among those, as under full load.
+const BATCH: usize = 512;
 /// Flushes timed.
 const FLUSHES: usize = 300;
 
@@ -58,6 +66,7 @@ const FLUSHES: usize = 300;
 Examples:
   voting bench
   voting bench --votes 50000 --in-flight 512 --output json
+  voting bench --runs 3 --etcd                medians, beside three members of etcd; needs etcd
   voting bench --deployed                     processes on a Redis Cluster; needs redis-server
   voting bench --live 2000 --pace 500         who follows an election live, and what it costs; needs redis-server
 
@@ -82,6 +91,12 @@ pub(crate) struct Args {
     /// three replicas
     #[arg(long)]
     deployed: bool,
+    /// Repeat all parts on new networks, and show the medians
+    #[arg(long, default_value_t = 1, value_name = "N", conflicts_with = "live", value_parser = clap::value_parser!(u32).range(1..=25))]
+    runs: u32,
+    /// Compare with durable puts to three members of etcd, with as many concurrent requests as over HTTP
+    #[arg(long, conflicts_with = "live")]
+    etcd: bool,
     /// Measure live updates with this many WebSocket clients, on a deployed network with one gateway
     #[arg(long, value_name = "CLIENTS", conflicts_with = "deployed", value_parser = clap::value_parser!(u32).range(1..=20_000))]
     live: Option<u32>,
@@ -95,19 +110,8 @@ pub(crate) struct Args {
 struct Machine {
     cores: usize,
     verifications_per_second_and_core: f64,
+    batched_verifications_per_second_and_core: f64,
     flushes_per_second: f64,
-}
-
-/// One part of the benchmark.
-#[derive(Debug, Clone, Serialize)]
-struct Measurement {
-    name: &'static str,
-    votes: usize,
-    in_flight: usize,
-    votes_per_second: f64,
-    finality_ms_p50: f64,
-    finality_ms_p99: f64,
-    blocks: u64,
 }
 
 #[derive(Debug, Serialize)]
@@ -115,7 +119,7 @@ struct Figures {
     machine: Machine,
     authorities: usize,
     parts: Vec<Measurement>,
-    /// Share of all cores spent on verifying signatures at the measured rate.
+    /// Share of all cores spent on verifying signatures in batches at the measured rate.
     verification_share_in_process: f64,
 }
 
@@ -123,17 +127,52 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     if cfg!(debug_assertions) {
         context.out.warn("this is a debug build; build with --release before you believe a figure");
     }
-    let folder = tempfile::tempdir().map_err(|error| CliError::failure(format!("no temporary folder: {error}"), "check TMPDIR"))?;
+    if args.etcd {
+        etcd::require()?;
+    }
+    let folder = temporary_folder()?;
     context.out.note("measuring the machine …");
     let machine = measure_machine(folder.path())?;
     if let Some(clients) = args.live {
         return live::run(&args, clients as usize, machine, folder.path(), context).await;
     }
     if args.deployed {
-        return deployed::run(&args, machine, folder.path(), context).await;
+        return deployed::run(&args, machine, context).await;
     }
+    let parts = repeat(&args, context, async |folder| measure_embedded(&args, folder, context).await).await?;
+    let per_second =
+        parts.iter().find(|part| part.name == IN_PROCESS).map_or(0.0, |full| full.votes_per_second) * args.authorities as f64;
+    let share = per_second / (machine.batched_verifications_per_second_and_core * machine.cores as f64);
+    let figures = Figures { machine, authorities: args.authorities, verification_share_in_process: share, parts };
+    context.out.result(&figures, || show(&figures))
+}
+
+fn temporary_folder() -> Result<tempfile::TempDir> {
+    tempfile::tempdir().map_err(|error| CliError::failure(format!("no temporary folder: {error}"), "check TMPDIR"))
+}
+
+/// Alternates between `measure` and etcd, so that a busy spell of the machine affects both. Returns the medians.
+async fn repeat(
+    args: &Args,
+    context: &Context,
+    mut measure: impl AsyncFnMut(&Path) -> Result<Vec<Measurement>>,
+) -> Result<Vec<Measurement>> {
+    let mut runs = Vec::new();
+    for _ in 0..args.runs {
+        let folder = temporary_folder()?;
+        let mut parts = measure(folder.path()).await?;
+        if args.etcd {
+            context.out.note(format!("etcd: {} puts …", args.votes));
+            parts.push(etcd::measure(folder.path(), args.votes as usize, args.http_in_flight as usize).await?);
+        }
+        runs.push(parts);
+    }
+    Ok(medians(&runs))
+}
+
+async fn measure_embedded(args: &Args, folder: &Path, context: &Context) -> Result<Vec<Measurement>> {
     let config = EmbeddedConfig {
-        data: Some(folder.path().join("network")),
+        data: Some(folder.join("network")),
         authorities: Some(args.authorities),
         leader: args.leader,
         ..EmbeddedConfig::default()
@@ -145,63 +184,46 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     context.out.note(format!("light load: {LIGHT_VOTES} votes, one after the other …"));
     let light = in_process(&network, "in process, light load", 1, LIGHT_VOTES, 1, BallotKind::Open).await?;
     context.out.note(format!("full load: {votes} votes …"));
-    let full = in_process(&network, "in process, full load", 2, votes, args.in_flight as usize, BallotKind::Open).await?;
+    let full = in_process(&network, IN_PROCESS, 2, votes, args.in_flight as usize, BallotKind::Open).await?;
     let sealed = votes.min(SEALED_VOTES);
     context.out.note(format!("full load: {sealed} sealed votes …"));
     let sealed = in_process(&network, "in process, sealed", 4, sealed, args.in_flight as usize, BallotKind::Sealed).await?;
     context.out.note(format!("over HTTP: {votes} votes …"));
-    let http = over_http(&network, 3, votes, args.http_in_flight as usize).await?;
+    let [http, half] = over_http(&network, votes, args.http_in_flight as usize).await?;
 
-    let per_second = full.votes_per_second * args.authorities as f64;
-    let figures = Figures {
-        machine,
-        authorities: args.authorities,
-        verification_share_in_process: per_second / (machine.verifications_per_second_and_core * machine.cores as f64),
-        parts: vec![light, full, http, sealed],
-    };
     let shut = Arc::try_unwrap(network).map_err(|_| CliError::failure("the network is still in use", "report this"))?;
     shut.shutdown().await.map_err(|error| CliError::failure(error, "report this"))?;
-    context.out.result(&figures, || show(&figures))
+    Ok(vec![light, full, http, sealed, half])
 }
 
 fn show(figures: &Figures) -> String {
     let machine = figures.machine;
 
     format!(
-        "{}\nmachine: {} cores, {:.0} strict verifications/s per core, {:.0} flushes/s\n\
+        "{}\nmachine: {} cores, {:.0} strict verifications/s per core ({:.0} in batches of {BATCH}), {:.0} flushes/s\n\
          {} authorities, each verifying every signature: at the full load that alone takes {:.0} % of all cores",
-        parts_table(&figures.parts),
+        parts_table(&figures.parts, etcd::NAME),
         machine.cores,
         machine.verifications_per_second_and_core,
+        machine.batched_verifications_per_second_and_core,
         machine.flushes_per_second,
         figures.authorities,
         figures.verification_share_in_process * 100.0
     )
 }
 
-fn parts_table(parts: &[Measurement]) -> String {
-    let rows = parts.iter().map(|part| {
-        [
-            part.name.to_owned(),
-            part.votes.to_string(),
-            part.in_flight.to_string(),
-            format!("{:.0}", part.votes_per_second),
-            format!("{:.1} ms", part.finality_ms_p50),
-            format!("{:.1} ms", part.finality_ms_p99),
-            format!("{:.1}", part.votes as f64 / part.blocks.max(1) as f64),
-        ]
-    });
-    table(["part", "votes", "in flight", "votes/s", "finality p50", "p99", "votes/block"], rows)
-}
-
-fn measure_machine(folder: &std::path::Path) -> Result<Machine> {
+fn measure_machine(folder: &Path) -> Result<Machine> {
     let key = key(0, 0);
     let message = vec![7; 200];
     let signature = key.sign(&message);
     let started = Instant::now();
     let valid = (0..VERIFICATIONS).filter(|_| key.public().verify(std::hint::black_box(&message), &signature)).count();
     let verifying = started.elapsed();
-    if valid != VERIFICATIONS {
+    let claims = [Claim { key: key.public(), tagged: &message, signature }; BATCH];
+    let (started, mut rng) = (Instant::now(), HashRng::new(&message));
+    let batched = (0..VERIFICATIONS / BATCH).flat_map(|_| verify_batch(&claims, &mut rng)).filter(|valid| *valid).count();
+    let batching = started.elapsed();
+    if (valid, batched) != (VERIFICATIONS, VERIFICATIONS) {
         return Err(CliError::failure("a valid signature was refused", "report this"));
     }
     let failed =
@@ -214,6 +236,7 @@ fn measure_machine(folder: &std::path::Path) -> Result<Machine> {
     Ok(Machine {
         cores: std::thread::available_parallelism().map_or(1, usize::from),
         verifications_per_second_and_core: VERIFICATIONS as f64 / verifying.as_secs_f64(),
+        batched_verifications_per_second_and_core: VERIFICATIONS as f64 / batching.as_secs_f64(),
         flushes_per_second: FLUSHES as f64 / started.elapsed().as_secs_f64(),
     })
 }
@@ -404,7 +427,8 @@ async fn in_process(
     summarize(&testbed.replica, name, id, in_flight, took, first_block, latencies).await
 }
 
-async fn over_http(network: &Arc<Embedded>, number: u8, votes: usize, in_flight: usize) -> Result<Measurement> {
+/// Measures full load, and then half that rate.
+async fn over_http(network: &Arc<Embedded>, votes: usize, in_flight: usize) -> Result<[Measurement; 2]> {
     let testbed = Testbed::of(network);
     let failed = |error: &dyn std::fmt::Display| CliError::failure(format!("over HTTP: {error}"), "use a smaller --http-in-flight");
     let listener = TcpListener::bind(("127.0.0.1", 0)).await.map_err(|error| failed(&error))?;
@@ -412,13 +436,16 @@ async fn over_http(network: &Arc<Embedded>, number: u8, votes: usize, in_flight:
     let (stop, stopping) = watch::channel(false);
     let gateway = GatewayState::new(standalone::backend(network, None)?, local::demo_config(network, Vec::new()));
     let server = tokio::spawn(voting_gateway::serve(listener, gateway, stopping));
-    let part = cast_over_http(&testbed, "over HTTP, full load", &[format!("http://{address}")], number, votes, in_flight).await;
+    let gateways = [format!("http://{address}")];
+    let full = cast_over_http(&testbed, "over HTTP, full load", &gateways, 3, votes, in_flight, None).await?;
+    let pace = Duration::from_secs_f64(2.0 / full.votes_per_second);
+    let half = cast_over_http(&testbed, "over HTTP, half load", &gateways, 5, votes / 2, in_flight, Some(pace)).await?;
     let _ = stop.send(true); // the server may have stopped already
     let _ = tokio::time::timeout(TIMEOUT, server).await;
-    part
+    Ok([full, half])
 }
 
-/// Casts votes over HTTP, at several gateways in turn.
+/// Casts votes over HTTP, at several gateways in turn. With `pace`, they are due at that interval.
 async fn cast_over_http(
     testbed: &Testbed,
     name: &'static str,
@@ -426,6 +453,7 @@ async fn cast_over_http(
     number: u8,
     votes: usize,
     in_flight: usize,
+    pace: Option<Duration>,
 ) -> Result<Measurement> {
     let (id, ballots) = prepare(testbed, number, votes, BallotKind::Open).await?;
     let bodies = request_bodies(&ballots)?;
@@ -436,7 +464,7 @@ async fn cast_over_http(
 
     let first_block = testbed.replica.state().height().0;
     let started = Instant::now();
-    let latencies = put_all(&servers, bodies, in_flight, None).await.map_err(|error| failed(&error))?;
+    let latencies = put_all(&servers, bodies, in_flight, pace).await.map_err(|error| failed(&error))?;
     let took = started.elapsed();
     summarize(&testbed.replica, name, id, in_flight, took, first_block, latencies).await
 }
@@ -480,9 +508,8 @@ async fn summarize(
     in_flight: usize,
     took: Duration,
     first_block: u64,
-    mut latencies: Vec<Duration>,
+    latencies: Vec<Duration>,
 ) -> Result<Measurement> {
-    latencies.sort_unstable();
     let mut heights = replica.heights();
     let counted = || replica.state().election(id).map_or(0, |election| election.voted());
     let all = async { while counted() < latencies.len() as u64 && heights.changed().await.is_ok() {} };
@@ -491,16 +518,5 @@ async fn summarize(
     if counted != latencies.len() as u64 {
         return Err(CliError::failure(format!("{counted} votes count, {} were acknowledged", latencies.len()), "report this"));
     }
-    let at = |share: f64| {
-        latencies.get(((latencies.len() - 1) as f64 * share) as usize).map_or(0.0, |latency| latency.as_secs_f64() * 1e3)
-    };
-    Ok(Measurement {
-        name,
-        votes: latencies.len(),
-        in_flight,
-        votes_per_second: latencies.len() as f64 / took.as_secs_f64(),
-        finality_ms_p50: at(0.5),
-        finality_ms_p99: at(0.99),
-        blocks: state.height().0 - first_block,
-    })
+    Ok(Measurement::of(name, in_flight, took, latencies, state.height().0 - first_block))
 }
