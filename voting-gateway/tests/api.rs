@@ -500,3 +500,17 @@ async fn a_ballot_that_overtakes_its_key_is_waited_for() {
     assert_eq!(cast.0, 201, "{}", cast.1);
     gateway.stop().await;
 }
+
+/// As texts, these times have the opposite order.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn elections_are_listed_by_the_time_of_their_start() {
+    let gateway = Gateway::start().await;
+    let admin = gateway.login("admin").await;
+    let starts = ["2026-01-01T00:00:00Z", "2026-01-01T00:00:00.1Z", "2026-01-01T00:00:00.15Z"];
+    for start in starts {
+        gateway.draft(&admin, |new| new["start_date"] = json!(start)).await;
+    }
+    let (_, listed) = gateway.get("/elections", Some(&admin)).await;
+    assert_eq!(listed.as_array().unwrap().iter().map(|item| &item["start_date"]).collect::<Vec<_>>(), starts);
+    gateway.stop().await;
+}

@@ -336,8 +336,10 @@ impl ElectionsApi {
     ) -> Result<Json<Vec<ElectionListItem>>, Problem> {
         let state = self.0.backend.replica.state();
         let run = self.0.run_by(caller).await?;
+        let mut visible: Vec<_> = state.elections().filter(|election| is_visible(election, run.has(election.id()))).collect();
+        visible.sort_by_key(|election| (election.definition().opens_at, &election.definition().title));
         let mut items = Vec::new();
-        for election in state.elections().filter(|election| is_visible(election, run.has(election.id()))) {
+        for election in visible {
             let status = self.status(caller, election).await?;
             if wanted(&status) {
                 let definition = election.definition();
@@ -357,7 +359,6 @@ impl ElectionsApi {
                 });
             }
         }
-        items.sort_by(|a, b| (&a.start_date, &a.title).cmp(&(&b.start_date, &b.title)));
         Ok(Json(items))
     }
 
