@@ -58,9 +58,15 @@ async fn every_code_is_documented() {
 #[test]
 fn every_refusal_of_the_ledger_has_a_code() {
     let core = Path::new(env!("CARGO_MANIFEST_DIR")).join("../voting-core/src");
-    for module in
-        ["entry", "state/refusal", "sealed/ceremony/error", "sealed/decrypt", "sealed/group", "sealed/refusal", "sealed/seal"]
-    {
+    for module in [
+        "entry/verified",
+        "state/refusal",
+        "sealed/ceremony/error",
+        "sealed/decrypt",
+        "sealed/group",
+        "sealed/refusal",
+        "sealed/seal",
+    ] {
         let source = std::fs::read_to_string(core.join(module).with_extension("rs")).unwrap();
         let codes: Vec<&str> = between(&source, "fn code(", "\n    }").split('"').skip(1).step_by(2).collect();
         assert!(!codes.is_empty(), "{module} has no codes");
