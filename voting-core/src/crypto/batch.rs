@@ -17,8 +17,8 @@ use sha2::{Digest as _, Sha512};
 
 use super::keys::{PublicKey, Signature};
 
-/// Fewer signatures are verified one by one, because testing the subsets costs as much as about 40 single checks.
-pub const MIN_BATCH: usize = 80;
+/// Fewer signatures are verified one by one, because testing the subsets costs as much as about 55 single checks.
+pub const MIN_BATCH: usize = 96;
 
 /// A crafted signature passes with a probability of 2⁻⁶⁴. The subsets are secret, so every attempt needs a batch of its own.
 const SUBSETS: usize = 64;
