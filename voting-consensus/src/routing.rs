@@ -6,6 +6,7 @@ const ALL_TO_ALL_MAX: usize = 7;
 /// Who gets an authority's votes and certificates.
 ///
 /// Routing never changes what an authority may sign or accept. So the authorities of one network need not agree on it.
+/// [`Engine::with_routing`](crate::Engine::with_routing) overrides the default.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Routing {

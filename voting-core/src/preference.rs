@@ -21,7 +21,7 @@ use crate::time::Timestamp;
 /// preference does not expire.
 pub const MAX_PREFERRED_VIEWS: u32 = 100_000;
 /// Minimum time between two preferences. An authority that requests leadership and then fails costs one view timeout; this limits
-/// how often that happens.
+/// how often that happens. It is measured at the parent block's time, so a proposer never waits for a request to become valid.
 pub const PREFERENCE_SPACING: Duration = Duration::from_secs(10);
 
 /// An authority's request for leadership.

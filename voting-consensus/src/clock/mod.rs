@@ -11,6 +11,8 @@
 //! Authorities compare their *machine* times, not their corrected times. The clocks are therefore independent, and a master
 //! cannot drag the others away gradually. The error bound holds while at most n − q clocks are wrong.
 //!
+//! Peers are polled because one-way heartbeats cannot bound the delay. Thirty authorities need about 110 small messages a second.
+//!
 //! The caller passes monotonic time and the machine's wall time to [`ClockSync`]. Wall times are microseconds since 1970. An
 //! *offset* is a wall time minus *local monotonic* time, so a step of the local wall clock does not change a peer's offset.
 //!

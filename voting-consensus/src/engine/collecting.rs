@@ -2,11 +2,13 @@
 //!
 //! The collector of a block is its leader. It cannot forge a certificate, but it can keep one from some peers or from all.
 //!
-//! | if the collector | then |
-//! |---|---|
-//! | lets a view stall | [`Engine::fall_back`] sends everything to all after a timeout |
-//! | leaves out the next leader | [`Engine::brief_leader`] hands it the certificate, and its proposal brings the others along |
-//! | keeps leading, but withholds finality | [`Engine::send_vote`] bypasses it after a few blocks |
+//! | if the collector | then | cost |
+//! |---|---|---|
+//! | lets a view stall | [`Engine::fall_back`] sends everything to all; slower peers join in | one leader timeout |
+//! | leaves out the next leader | [`Engine::brief_leader`] hands it the certificate; its proposal brings the others | one delay |
+//! | keeps leading, but withholds finality | [`Engine::send_vote`] bypasses it | finality lags by about four blocks |
+//!
+//! A dead leader that also leads the next view may cost two timeouts: one completes its last block, and one skips that view.
 
 use voting_core::block::Block;
 use voting_core::certificate::{Certificate, Vote};

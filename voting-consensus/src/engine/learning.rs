@@ -12,6 +12,8 @@
 //! * A response is signed together with the request's nonce, so an old one cannot be replayed to lower V.
 //! * A response carries the certificate of the preceding view, so a liar cannot raise V beyond the network's real view.
 //! * An authority that is itself learning does not respond. If all journals are lost, the network halts, as it must.
+//!
+//! Waiting for a new block would not do: an idle network makes none, and views run ahead of blocks. Heartbeats can be replayed.
 
 use std::collections::BTreeMap;
 

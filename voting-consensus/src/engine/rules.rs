@@ -247,6 +247,8 @@ pub(crate) trait Rules: Debug + Sync {
     // Progress
 
     /// A view's timers run exactly while a block is needed, so an idle network stays in its view.
+    ///
+    /// An entry needs a block only if one could contain it now. Otherwise every leader would be skipped forever.
     fn timer_action(&self, running: bool, needed: bool) -> Option<TimerAction> {
         match (running, needed) {
             (false, true) => Some(TimerAction::Start),

@@ -18,7 +18,12 @@
 //! authority notarizes nothing else after it. All blocks of the new epoch descend from it. Two different last blocks would be two
 //! conflicting final blocks, which the old epoch's quorum rules out.
 //!
+//! Votes and journal records name their epoch, so view numbers may repeat. Nodes buffer early messages of the next epoch.
+//!
 //! A [`Handover`] proves one change to someone who knows the epoch before; [`Epochs`] is a chain of them from the genesis.
+//!
+//! **Rejected designs.** A change at a predetermined height would need a tail too. Raft's joint quorums would double every rule.
+//! An inclusion proof adds nothing to the header, and a certificate of the new set is not yet trusted.
 
 mod approval;
 mod handover;

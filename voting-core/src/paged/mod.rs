@@ -1,4 +1,6 @@
 //! Immutable, checksummed files of sorted tables: the storage layer below [`crate::archive`].
+//!
+//! Such files need no database, cache or open descriptor, and every read reveals damage.
 
 mod file;
 mod pages;

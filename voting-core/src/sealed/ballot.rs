@@ -1,6 +1,7 @@
 //! Access to the ciphertexts of a sealed [`Ballot`], and detection of reused ones.
 //!
 //! A sealed ballot differs from an open one only in its selections and in its context, which is derived from H_E.
+//! Ciphertexts must not be reused: a copied ballot can reveal its vote (Cortier and Smyth, *Attacking and Fixing Helios*, 2011).
 
 use std::collections::BTreeSet;
 

@@ -1,9 +1,11 @@
 //! Threshold decryption of a closed election's sums. Individual ballots are never decrypted.
 //!
 //! ```text
-//! trustee l:  M_l = z_l A,  and a proof that log_G Z_l = log_A M_l      (Chaum and Pedersen, 1992)
+//! trustee l:  M_l = z_l A,  and a proof that log_G Z_l = log_A M_l
 //! anyone:     M = Σ λ_l M_l over t of them,  B − M = T·G,  T by baby steps and giant steps
 //! ```
+//!
+//! The proof is that of Chaum and Pedersen, *Wallet Databases with Observers* (1992).
 //!
 //! λ_l = Π k/(k − l), over the other trustees k among the t, is the Lagrange coefficient at 0. Each trustee computes the sums
 //! from the certified board and decrypts only those. [`combine`] verifies every proof and names the trustees whose proofs fail.

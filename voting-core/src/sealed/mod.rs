@@ -16,6 +16,12 @@
 //!
 //! This module contains only the cryptography. [`crate::state`] decides who may vote, when, and which ballot counts. The caller
 //! must supply secure randomness; the same random input gives the same bytes.
+//!
+//! Secrets are zeroized and never printed. Operations on them run in constant time, as far as curve25519-dalek does.
+//!
+//! # Sources
+//! The scheme follows Cramer, Gennaro and Schoenmakers, *A Secure and Optimally Efficient Multi-Authority Election Scheme* (1997).
+//! Each submodule names its own sources.
 
 mod ballot;
 pub mod ceremony;

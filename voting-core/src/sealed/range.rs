@@ -12,6 +12,9 @@
 //! The G term vanishes at j = m, so c_m can be chosen afterwards. All multiplications are by G or K, use tables, and run in
 //! constant time. The true value affects only constant-time selections, never control flow.
 //!
+//! The proofs are distributed like the textbook's, which the tests also verify. They include their commitments a_j and b_j. That
+//! doubles their size, but allows batch verification.
+//!
 //! Encodings are computed for many points together, from their halves: see [`Halves`].
 
 use curve25519_dalek::ristretto::RistrettoPoint;

@@ -3,12 +3,13 @@
 //! ```text
 //!  choices ──Sealer::seal──▶ PreparedBallot ──cast──▶ SignedBallot            r is forgotten
 //!                             │  shows its code
-//!                             └──challenge──▶ Ballot + BallotOpening         void; anyone recomputes it (Benaloh, 2006)
+//!                             └──challenge──▶ Ballot + BallotOpening         void; anyone recomputes it
 //! ```
 //!
 //! The voter sees the ballot's code before deciding to cast or to challenge it. A client that encrypts the wrong choice is
 //! therefore caught by every challenge that it did not predict. A challenged ballot is void, and its ciphertexts are refused from
 //! then on ([`SeenCiphertexts`](super::SeenCiphertexts)). A cast ballot cannot be opened, because its randomness is zeroized.
+//! See Benaloh, *Simple Verifiable Elections* (2006).
 
 use std::fmt;
 use std::sync::LazyLock;

@@ -4,6 +4,9 @@
 //! H(tag; x₁, x₂ …) = SHA-512(prefix(tag) ‖ u32 length of x₁ ‖ x₁ ‖ u32 length of x₂ ‖ x₂ ‖ …)
 //! H_q(…)           = H(…) as a little-endian integer modulo ℓ
 //! ```
+//!
+//! Every browser and language has SHA-512. Challenges hash the whole statement, because the weak Fiat–Shamir transform allows
+//! forgeries (Bernhard, Pereira and Warinschi, *How Not to Prove Yourself*, 2012).
 
 use std::fmt;
 use std::str::FromStr;

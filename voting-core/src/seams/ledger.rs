@@ -25,7 +25,8 @@ pub struct LedgerBatch {
     pub journal: Vec<JournalRecord>,
     /// Appended to the chain: consecutive heights, the first one above the head.
     pub blocks: Vec<FinalizedBlock>,
-    /// Journal records of earlier views are deleted.
+    /// Journal records of earlier views are deleted. This is part of the write that stores the final block, so the journal's
+    /// floor never regresses or overtakes the blocks on disk.
     pub prune_below: Option<View>,
 }
 

@@ -8,8 +8,8 @@ pub type Record = (Vec<u8>, Vec<u8>);
 
 /// Numbered key-value tables, each sorted by the bytes of its keys. All tables start empty.
 ///
-/// No data survives the process. After a failed call the contents are undefined, and the caller must give up. Calls block, but
-/// only for microseconds if the records are cached.
+/// No data survives the process. After a failed call the contents are undefined, and the caller must give up: missing
+/// records would make an honest bundle look invalid. Calls block, but only for microseconds if the records are cached.
 pub trait Scratch: fmt::Debug + Send + Sync {
     /// The number of records per table that callers should buffer before a [`Scratch::put`].
     fn batch(&self) -> usize {

@@ -11,8 +11,8 @@
 //! | yes, outside | yes | | slew to the master, or to the midpoint | Faulty |
 //! | yes | no | | converge, or run free | Holdover |
 //!
-//! To *converge* is to run at the known rate, and slew towards the trimmed midpoint of all corrected times (Welch and Lynch). So
-//! the nodes stay close to each other in holdover.
+//! To *converge* is to run at the known rate, and slew towards the trimmed midpoint of all corrected times (Welch and Lynch),
+//! within any interval that a quorum agrees on. So the nodes stay close to each other in holdover.
 //!
 //! If the machine slept or its clock was set, a corrected time that is behind the quorum is stepped forward. A forward step keeps
 //! time monotonic.
