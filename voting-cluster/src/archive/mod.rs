@@ -5,6 +5,9 @@
 //!                                   ▲                              │ a page cannot be read
 //!                                   └────── recomputed from the ledger
 //! ```
+//!
+//! [`RedbLedger::with_archives`](crate::ledger::RedbLedger::with_archives) moves or disables archives. A custom ledger returns an
+//! [`ArchiveFolder`] from `Ledger::archives`. Damage makes records look missing, so wrap reads in [`unless_damaged`].
 
 mod archiver;
 mod faults;

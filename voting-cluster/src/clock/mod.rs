@@ -5,6 +5,10 @@
 //!                               ▲   │
 //!        answers of the others ─┘   └─▶ whom to ask      (voting_consensus::clock decides)
 //! ```
+//!
+//! Responses are signed and bound to a nonce. Corrected time jumps only at startup, on an operator's request
+//! ([`SyncedClock::step`], through `Node::clock`), or forward after the machine's clock jumped. Consensus timers use only monotonic
+//! time.
 
 mod exchange;
 mod messages;

@@ -11,7 +11,7 @@
 //!
 //! An entry's hash selects its bucket. Order and capacity apply per bucket. Consumer *i* of *n* is woken for the buckets *b* with
 //! *b* mod *n* = *i*, so an entry wakes one consumer. Each also polls all other buckets, which drains those of a dead consumer.
-//! Every write is one script that is safe to repeat.
+//! Every write is one script that is safe to repeat. An entry becomes a dead letter after `MAX_DELIVERIES` deliveries.
 
 use std::collections::{HashMap, HashSet, VecDeque};
 use std::fmt;

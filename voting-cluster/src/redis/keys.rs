@@ -1,10 +1,24 @@
-//! Every key and channel is built here. `docs/redis.md` lists the main ones.
+//! Every key and channel is built here.
 //!
 //! ```text
 //!  NAMESPACE:{TAG}:CLASS:PATH
 //! ```
 //!
-//! The hash tag in braces selects the slot, so keys with one tag can be changed atomically.
+//! The hash tag in braces selects the slot, so keys with one tag can be changed atomically. The store, queue and lock backends
+//! document their internal keys, and [`crate::projection`] the read models. These are the other main keys, where `P` is a partition,
+//! `E` an election and `H` the first digit of a hash:
+//!
+//! | key or channel | content and expiry |
+//! |---|---|
+//! | `{accounts:H}:account:user:HASH` | account |
+//! | `{access:H}:account:HASH` | hashed access token; 10 min |
+//! | `{session:HASH}:account:family:ID` | session; 12 h; deleting it ends the session everywhere |
+//! | tags `tokens:…`, `identity:…`, `provider:…`, `ticket:…`, `approval:…`, `alerts` | program tokens, and the state of sign-ins |
+//! | `{roll:E:H}:account:voter:HASH`, `…:count` | voter; number of voters in this bucket |
+//! | `{rolls}:account:election:E` | marker by which backups find a roll |
+//! | `{members:P}:ephemeral:N`, `…:epochs`, `…:coordinator` | signed heartbeat of authority `N`, handovers as JSON, coordinator's index; 5 s |
+//! | `{members:P}:ephemeral:version:HASH` | process name and version; 10 s |
+//! | `{node:NAME}:ephemeral:messages`, `{nodes}:ephemeral:messages` | channels for messages, without direct links |
 
 use voting_core::ids::PartitionId;
 use voting_core::seams::{KeyClass, StoreKey};

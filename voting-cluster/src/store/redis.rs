@@ -4,6 +4,7 @@
 //!  NS:{TAG}:CLASS:PATH      string: version (20 digits) · writer (8 bytes) · value
 //!  NS:{TAG}:CLASS:{paths}   sorted set of the paths, in lexical order
 //!  NS:{TAG}:CLASS:{ends}    sorted set of the paths of expiring values, by expiry; swept by later writes
+//!  NS:{TAG}:ephemeral:{done}:BATCH   marker of an applied batch
 //! ```
 //!
 //! A batch is one script in one slot, so it is atomic. Versions have a fixed width and compare as text, because Lua numbers are

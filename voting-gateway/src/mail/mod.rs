@@ -5,6 +5,8 @@
 //!  a ballot is final ──────┼─▶ queue on the store ──▶ sender, one at a time ──▶ Postman ──▶ SMTP · outbox of a demonstration
 //!  accounts ───────────────┘
 //! ```
+//!
+//! A program that embeds the gateway can supply its own transport by implementing [`Postman`].
 
 mod alerts;
 pub(crate) mod backup;

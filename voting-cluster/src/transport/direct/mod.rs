@@ -5,8 +5,11 @@
 //! ```
 //!
 //! Two nodes share one connection. If both listen, the one with the smaller name dials. A node that does not listen, such as a
-//! gateway, always dials. A new connection replaces the old one, so a restarted node is reachable at once. `docs/links.md` lists
-//! the limits.
+//! gateway, always dials. A new connection replaces the old one, so a restarted node is reachable at once. Redials back off
+//! with jitter, and a malformed frame closes the connection.
+//!
+//! Sending fails when the peer's queue is full, and reading pauses when the inbox is. The limits and timeouts are the constants
+//! here and in `peer.rs`; `frame.rs` has the layout.
 
 mod frame;
 mod identity;
