@@ -129,7 +129,8 @@ impl AuthApi {
 
     /// Refresh a session
     ///
-    /// Rotates the refresh token. Using an old one ends the session on all devices that share it.
+    /// Rotates the refresh token. Using an old one ends the session on all devices that share it. Reuse suggests that the token was
+    /// stolen. A browser's cookie still works for ten seconds after its use, because a page that unloads misses the response.
     #[oai(path = "/auth/refresh", method = "post", operation_id = "refresh")]
     async fn refresh(&self, cookies: &CookieJar, body: Json<Refresh>) -> Result<Json<Session>, Problem> {
         let state = &self.0;

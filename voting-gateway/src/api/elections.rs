@@ -156,7 +156,8 @@ impl ElectionsApi {
     ///
     /// For those who run the election. Fixes the definition and the roll. For a sealed election, the first call starts the key
     /// ceremony; a second call after the ceremony fixes the key. `If-Match` works as when replacing a draft, and prevents
-    /// publishing unseen changes.
+    /// publishing unseen changes. An election that cannot work is refused with `too_late`, `empty_roll`, `roll_below_min_ballots`,
+    /// `sealed_weight` or `invalid_definition`.
     #[oai(path = "/elections/:id/publish", method = "post", operation_id = "publishElection")]
     async fn publish(
         &self,
@@ -233,7 +234,8 @@ impl ElectionsApi {
     /// Close an election
     ///
     /// For those who run the election. Also has the result certified, and publishes it unless `publish` is false. Repeat the call
-    /// to resume after an interruption. A sealed election is counted later, once its trustees have decrypted the tally.
+    /// to resume after an interruption. A sealed election is counted later, once its trustees have decrypted the tally. If no
+    /// quorum is available to certify the count, the gateway finishes later by itself.
     #[oai(path = "/elections/:id/close", method = "post", operation_id = "closeElection")]
     async fn close(&self, headers: &HeaderMap, id: Path<String>, body: Json<Close>) -> Result<Json<Election>, Problem> {
         let (caller, election) = self.0.require_confirmed_manager(headers, &id).await?;

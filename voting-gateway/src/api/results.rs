@@ -38,8 +38,8 @@ impl ResultsApi {
     /// Get an election's result
     ///
     /// A published result is public. Before that, the election's `results` setting decides who sees it. A cancelled election has
-    /// none. `final` tells whether the authorities have certified it. `votes` adds the votes of that many ballots, in ledger
-    /// order, starting after the cursor `votes_after`.
+    /// none. `final` tells whether the authorities have certified it. `votes` adds the votes of that many ballots, in ledger order,
+    /// starting after the cursor `votes_after`. It lists at most 1,000 counted ballots, each under its voter's pseudonym.
     #[oai(path = "/elections/:id/results", method = "get", operation_id = "getResults")]
     async fn results(
         &self,
@@ -63,8 +63,8 @@ impl ResultsApi {
 
     /// List an election's events
     ///
-    /// Returns the events after a position, in ledger order. Every gateway returns the same ones. With `wait_ms`, the request
-    /// waits for the first new event.
+    /// Returns the events after a position, in ledger order. Every gateway returns the same ones. With `wait_ms`, the request waits
+    /// for the first new event. It waits at most 20,000 ms. Events never contain choices.
     #[oai(path = "/elections/:id/events", method = "get", operation_id = "listEvents")]
     async fn events(
         &self,

@@ -69,7 +69,8 @@ impl VotersApi {
     /// Import voters
     ///
     /// For those who run the election, until it is published. If any line is invalid, nothing is imported and the response names
-    /// each such line. Voters who are already on the roll are updated from the list.
+    /// each such line. Voters who are already on the roll are updated from the list. Send the file with its own content type or as
+    /// `application/octet-stream`. The import is atomic, even if someone publishes the election at the same time.
     #[oai(path = "/elections/:id/voters", method = "post", operation_id = "addVoters")]
     async fn add(
         &self,
@@ -91,7 +92,7 @@ impl VotersApi {
 
     /// List the roll
     ///
-    /// For those who run the election. Sorted by name and paged.
+    /// For those who run the election. Sorted by name and paged. A page has at most 1,000 voters.
     #[oai(path = "/elections/:id/voters", method = "get", operation_id = "listVoters")]
     async fn list(
         &self,
@@ -163,7 +164,8 @@ impl VotersApi {
     /// Certify a voter's key
     ///
     /// For voters on the roll. The key then signs the ballot, which needs no session. A voter who moves to another device sends a
-    /// new key. It replaces the old one if no ballot is recorded yet, or if the election lets voters vote again.
+    /// new key. It replaces the old one if no ballot is recorded yet, or if the election lets voters vote again. After 409
+    /// `key_replaced`, generate a new key.
     #[oai(path = "/elections/:id/key", method = "post", operation_id = "certifyKey")]
     async fn key(&self, headers: &HeaderMap, id: Path<String>, body: Json<NewKey>) -> Result<KeyResponse, Problem> {
         let mut caller = self.0.signed_in(headers).await?;

@@ -86,7 +86,8 @@ impl VotesApi {
 
     /// Get a ballot's status
     ///
-    /// Works on any gateway. Identify the ballot by its hash or, once it is recorded, by its code.
+    /// Works on any gateway. Identify the ballot by its hash or, once it is recorded, by its code. If `pending` turns into
+    /// `unknown`, the ballot was lost in a crash: send it again.
     #[oai(path = "/ballots/:hash", method = "get", operation_id = "getBallot")]
     async fn status(&self, hash: Path<String>) -> Result<Json<BallotStatus>, Problem> {
         let hash = resolve_ballot(&self.0, &hash)?;

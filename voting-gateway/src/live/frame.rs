@@ -34,7 +34,7 @@ pub(super) enum ClientFrame {
 #[derive(Debug, PartialEq, Eq, Object, Deserialize)]
 #[oai(skip_serializing_if_is_none)]
 pub(super) struct HelloFrame {
-    /// An access token.
+    /// An access token. Without one, only public data is visible.
     pub token: Option<String>,
     /// The channels to resume, each with the last position received.
     #[serde(default, deserialize_with = "not_null")]
@@ -45,7 +45,7 @@ pub(super) struct HelloFrame {
 #[derive(Debug, PartialEq, Eq, Object, Deserialize)]
 #[oai(skip_serializing_if_is_none)]
 pub(super) struct SubscribeFrame {
-    /// An id that an error frame echoes.
+    /// An id of at most 64 bytes, which an error frame echoes.
     pub id: String,
     /// The channel.
     pub ch: String,
