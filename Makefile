@@ -277,6 +277,6 @@ node-modules:
 FROM ?= 21d319d
 
 .PHONY: upgrade-test
-upgrade-test: test-tools ## A network that runs the program of the commit FROM is upgraded, one process after the other, while ballots are cast
+upgrade-test: test-tools ## A network that runs the program of the commit FROM is upgraded, one process after the other, while ballots are cast; needs the git history
 	$(TESTED) --test it --no-run
 	older=$$(.ci/older $(FROM)); VOTING_OLDER=$$older $(TESTED) --test it -- --ignored --nocapture --test-threads=1 upgrade::

@@ -1,4 +1,10 @@
-//! Provokes behaviour that the Redis manual documents, on real servers.
+//! Provokes behaviour that the Redis manual documents, on real servers. This file and the other `redis_*.rs` test these assumptions:
+//!
+//! * Scripts run atomically, and may be evicted at any time. Without memory, a script fails at its first write, unless that write
+//!   needs none (*Scripting with Lua*).
+//! * Scripts should declare every key. Our listings do not, and detect slot moves themselves (Cluster specification, `TRYAGAIN`).
+//! * Configuration lines allow no trailing comment (*Configuration*).
+//! * Equal scores sort lexically (`ZRANGEBYLEX`). One subscription call covers one slot (`SSUBSCRIBE`).
 
 use std::process::Command;
 use std::time::Duration;

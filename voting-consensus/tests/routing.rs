@@ -1,4 +1,6 @@
 //! Collectors: what they save, and what a faulty one costs. Every message takes 10 ms.
+//!
+//! The routing rules have no mutations: a defect in them costs time or bytes, but violates no invariant. So these tests count both.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

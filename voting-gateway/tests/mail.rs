@@ -1,4 +1,6 @@
 //! Mail to the voters of an election, through a real server.
+//!
+//! We rely on lettre's source for two things: a missing `STARTTLS` is an error, and `ca_file` adds to the system's roots.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -1,4 +1,5 @@
 //! Behind a proxy, limits apply per client and leave room for a hall full of voters.
+//! A PROXY header is never guessed (PROXY protocol §2).
 
 use std::time::Duration;
 

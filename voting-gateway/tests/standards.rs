@@ -1,4 +1,14 @@
-//! Conformance to HTTP, WebSocket and the Prometheus format.
+//! Conformance to HTTP, WebSocket and the Prometheus format. The gateway relies on these rules:
+//!
+//! * Histograms grow without upkeep (`metrics-exporter-prometheus`). Counters must exist before their first event (Prometheus,
+//!   *Instrumentation*). Help is optional in text format 0.0.4.
+//! * Removing a cookie takes the same name and path; `__Host-` needs `Secure` and `Path=/` (RFC 6265 §5.3, 6265bis §4.1.3).
+//! * Cross-origin pages need every header and method in `openapi.json`.
+//! * 405 lists the methods, `HEAD` states no false length, and `Location` may be relative (RFC 9110 §10.2.1, §8.6, §10.2.2).
+//! * Codings ignore case, and `q=0.0` refuses one (RFC 9110 §8.4.1, §12.4.2).
+//! * Answering a WebSocket close takes another read (tungstenite). A foreign `Origin` gets 403 (RFC 6455 §10.2).
+//!
+//! `src/server/` explains forwarding headers, and the timeouts that hyper lacks.
 
 use std::io::{Seek as _, Write as _};
 use std::process::Command;

@@ -2,6 +2,9 @@
 //!
 //! One of four authorities lies. [`system`] defines the transitions, [`rules`] the properties, and [`local`] which states are
 //! equivalent. `make model` explores more, up to `VOTING_MODEL_STEPS` transitions.
+//!
+//! Every state must satisfy the safety invariants. Finality must also be reachable, after a skip and after a crash, so that a silent
+//! engine cannot pass. Both routings must reach the same votes and commits in one view.
 #![allow(
     clippy::unwrap_used,
     clippy::print_stdout,

@@ -33,8 +33,19 @@ const HTTP_DATE: &[FormatItem<'_>] =
 
 /// Check this machine and the server, and suggest a fix for each problem
 ///
-/// With --config, also check disk space, keys, Redis, the public address and its certificate, the mail server, backups, sign-in
-/// providers, and the versions of all authorities and gateways.
+/// The command checks the state directory, the server, the genesis, the session and the clocks. A server's clock fails if it is
+/// faulty, or more than a second from the agreed time. This machine's clock fails if it is more than five seconds from the server's.
+///
+/// With --config, it also checks settings, keys and their permissions, Redis, the authorities, the public address, the mail login
+/// and sign-in providers. It reports less than 1 GiB or 10 % of free disk, a certificate that expires within 14 days, a newest
+/// backup older than twice `backup.every_hours`, and machines that differ in version or commit, or report none.
+///
+/// --report works even when the server is down, and sends nothing. Its file includes the last 2,000 lines of each log. Passwords
+/// and sensitive settings are removed. Keys, tokens, codes, and mail and IP addresses become placeholders such as `[hex 1]`; equal
+/// numbers mean equal values. Logs are redacted by pattern, so names and unrecognised passwords remain: read the file before you
+/// send it.
+///
+/// The exit code is 1 if there is a problem, and 4 if no server responds.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:

@@ -58,7 +58,8 @@ const STEPS_MAX: u32 = 20;
 /// server's result with its own count of the file. It waits for a server that goes down. To resume an interrupted import, run the
 /// same command again.
 ///
-/// Every receipt is verified and listed in a file, whose name is printed at the end.
+/// Every receipt is verified and listed in a file, whose name is printed at the end. The exit code is 5 if the server's result
+/// differs. Without --method, ballots that have no clear first preference are skipped.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:

@@ -41,6 +41,15 @@ const NO_PANIC: &str = "no assertion of the engine fails";
 /// tolerates, and its faults: lost, duplicated or delayed messages; partitions; crashes before, during and after a write; slow or
 /// full disks; hanging processes; wrong clocks. After a while a quorum recovers, while the others stay faulty. That quorum must
 /// then agree and finalize new entries. The same seed and options give the same run on every machine.
+///
+/// Runs also include lost disks, torn writes, mistimed and repeated entries, and up to three changes of authorities. Clocks drift
+/// by 5 %, err by 150 ms and step by up to an hour. The quorum recovers after 20 seconds; each ballot of a control election must
+/// then become final within 20 seconds.
+///
+/// A seed also draws the routing of votes: the default, one routing for all nodes, or a mix that changes with each restart.
+/// --authorities keeps the default.
+///
+/// With --events, each line has `at_ms` and `event`, in order of time. Nodes have names like `a0`, and the second twin is `a0'`.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
