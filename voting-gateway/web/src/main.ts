@@ -1,4 +1,7 @@
-/** The entry point. It is small, so that prefetching starts while the application bundle is still loading. */
+/**
+ * The entry point. Round trips dominate on slow connections. So `index.html` names all common files, at most the six that browsers
+ * fetch in parallel, and this file is small: it prefetches the first page's code, texts and data while the application is loading.
+ */
 import './styles/fonts.css';
 import './styles/tokens.css';
 import './styles/base.css';

@@ -1,4 +1,7 @@
-/** Creates drafts, and converts them to and from the API's form. */
+/**
+ * Creates drafts, and converts them to and from the API's form. A new field of `NewElection` does not compile until this file sends
+ * it, because saving would otherwise reset it.
+ */
 import { revoteOf, timingOf, visibilityOf } from '../../api/enums';
 import { isDraft } from '../../api/phases';
 import type { Contest, Election, NewContest, NewElection, TieRule } from '../../api/types';

@@ -1,4 +1,8 @@
-/** Holds the wizard's draft, saves it, and handles concurrent edits. */
+/**
+ * Holds the wizard's draft, and saves unedited fields exactly as they were stored. It detects concurrent changes by the draft's
+ * `context` and merges them; if both sides changed the same part, the user chooses. The user must review others' changes before
+ * publishing, and confirm a save that would abort the key ceremony. Nothing is saved after publication or cancellation.
+ */
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { Election } from '../../api/types';
