@@ -2,6 +2,7 @@
 
 use std::collections::HashMap;
 use std::hash::Hash;
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
 use parking_lot::Mutex;
@@ -16,13 +17,15 @@ const WINDOW: Duration = Duration::from_secs(60);
 pub(crate) struct FailureLimiter<K> {
     /// When the last failure of each name expires.
     forgiven_at: Mutex<HashMap<K, Instant>>,
+    /// The number of names that causes the next sweep.
+    sweep_at: AtomicUsize,
     /// The time that one failure takes to expire.
     each: Duration,
 }
 
 impl<K: Clone + Eq + Hash> FailureLimiter<K> {
     pub(crate) fn new(per_minute: u32) -> Self {
-        Self { forgiven_at: Mutex::default(), each: WINDOW / per_minute.max(1) }
+        Self { forgiven_at: Mutex::default(), sweep_at: AtomicUsize::new(MAX_RATE_LIMIT_KEYS), each: WINDOW / per_minute.max(1) }
     }
 
     /// Checks that `name` may try again. The error is the time to wait.
@@ -39,8 +42,10 @@ impl<K: Clone + Eq + Hash> FailureLimiter<K> {
     pub(crate) fn record(&self, name: &K) {
         let now = Instant::now();
         let mut known = self.forgiven_at.lock();
-        if known.len() >= MAX_RATE_LIMIT_KEYS {
+        if known.len() >= self.sweep_at.load(Ordering::Relaxed) {
             known.retain(|_, at| *at > now);
+            // A sweep visits every name. If most are recent, each further failure would otherwise cause another.
+            self.sweep_at.store(MAX_RATE_LIMIT_KEYS.max(2 * known.len()), Ordering::Relaxed);
         }
         let at = known.entry(name.clone()).or_insert(now);
         *at = ((*at).max(now) + self.each).min(now + WINDOW);
@@ -64,5 +69,15 @@ mod tests {
         failures.check(&"hall").unwrap();
         failures.record(&"hall");
         assert!(failures.check(&"hall").is_err(), "one is forgiven, not all");
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn names_are_swept_only_when_their_number_has_doubled() {
+        let failures = FailureLimiter::new(3);
+        (0..3 * MAX_RATE_LIMIT_KEYS).for_each(|name| failures.record(&name));
+        assert_eq!(failures.sweep_at.load(Ordering::Relaxed), 4 * MAX_RATE_LIMIT_KEYS);
+        tokio::time::advance(WINDOW).await;
+        (3 * MAX_RATE_LIMIT_KEYS..=4 * MAX_RATE_LIMIT_KEYS).for_each(|name| failures.record(&name));
+        assert_eq!(failures.forgiven_at.lock().len(), MAX_RATE_LIMIT_KEYS + 1, "the expired names are gone");
     }
 }
