@@ -1,19 +1,24 @@
 //! Measures how fast an authority replays its own ledger, and how fast a new one catches up:
 //! `cargo run --release -p voting-cluster --features testing --example replay_speed [BALLOTS]`.
 //!
-//! One election, one ballot per voter, a thousand ballots in a block, four authorities; a ledger in a temporary directory. One
-//! thread. Three measurements:
+//! One election, one ballot per voter, a thousand ballots in a block, four authorities; a ledger in a temporary directory.
+//! Three measurements:
 //!
 //! * *open*: the ledger is opened and checked;
-//! * *start*: its blocks are read, decoded and applied, as at every start;
+//! * *start*: its blocks are read, decoded and applied, as at every start, and the read models are computed;
 //! * *catch-up*: the same blocks are verified as if a new authority had received them from peers: every certificate,
-//!   payload and state root.
+//!   payload and state root, on one thread.
 
 #![allow(clippy::print_stdout, reason = "it prints figures")]
 
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 
+use voting_cluster::clock::{ClockConfig, SystemClock};
 use voting_cluster::ledger::RedbLedger;
+use voting_cluster::projection::read_models;
+use voting_cluster::transport::MemoryNetwork;
+use voting_cluster::{Follower, FollowerConfig, FollowerSeams};
 use voting_core::block::FinalizedBlock;
 use voting_core::entry::{Entry, VerifiedEntry};
 use voting_core::ids::PartitionId;
@@ -26,7 +31,7 @@ const PER_BLOCK: u64 = 1_000;
 /// Blocks read at a time.
 const PAGE: usize = 64;
 
-#[tokio::main(flavor = "current_thread")]
+#[tokio::main]
 async fn main() {
     let ballots = std::env::args().nth(1).map_or(1_000_000, |argument| argument.parse::<u64>().expect("BALLOTS is a number"));
     let folder = tempfile::tempdir().expect("a temporary directory");
@@ -55,25 +60,34 @@ async fn main() {
     let started = Instant::now();
     let ledger = RedbLedger::open(&path, id, "a0").expect("the ledger opens");
     print("open", started.elapsed(), ballots);
-    for (name, is_catch_up) in [("start", false), ("catch-up", true)] {
-        let started = Instant::now();
-        let mut state = LedgerState::genesis(&genesis, PartitionId(0));
-        loop {
-            let page = ledger.blocks(state.height().next(), PAGE).await.expect("blocks");
-            if page.is_empty() {
-                break;
-            }
-            for finalized in page {
-                if is_catch_up {
-                    let proof = finalized.proof().expect("every block has its certificate");
-                    proof.verify(id, &genesis.epoch).expect("a true certificate");
-                }
-                state = follow(state, &finalized);
-            }
+    let ledger = Arc::new(ledger);
+
+    let started = Instant::now();
+    let config = FollowerConfig { genesis: Arc::new(genesis.clone()), partition: PartitionId::MAIN, clock: ClockConfig::default() };
+    let transport = Arc::new(MemoryNetwork::new().join("gateway".into()));
+    let seams = FollowerSeams { ledger: Arc::clone(&ledger) as _, transport, clock: Arc::new(SystemClock::new()) };
+    let follower = Follower::start(config, seams).await.expect("the ledger is whole");
+    let replica = Arc::clone(follower.replica());
+    read_models(&replica.state(), replica.head(), PartitionId::MAIN).expect("they are JSON");
+    print("start", started.elapsed(), ballots);
+    assert_eq!(replica.state().root(), root);
+    follower.shutdown().await.expect("it stops");
+    drop(replica);
+
+    let (started, mut state) = (Instant::now(), LedgerState::genesis(&genesis, PartitionId::MAIN));
+    loop {
+        let page = ledger.blocks(state.height().next(), PAGE).await.expect("blocks");
+        if page.is_empty() {
+            break;
         }
-        print(name, started.elapsed(), ballots);
-        assert_eq!(state.root(), root);
+        for finalized in page {
+            let proof = finalized.proof().expect("every block has its certificate");
+            proof.verify(id, &genesis.epoch).expect("a true certificate");
+            state = follow(state, &finalized);
+        }
     }
+    print("catch-up", started.elapsed(), ballots);
+    assert_eq!(state.root(), root);
 }
 
 fn follow(state: LedgerState, finalized: &FinalizedBlock) -> LedgerState {

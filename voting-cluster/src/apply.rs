@@ -19,13 +19,27 @@ use crate::replica::Committed;
 /// The number of blocks that a replay reads from the ledger at a time.
 pub(crate) const PAGE_BLOCKS: usize = 64;
 
-/// Applies a final block on top of `tip`. The caller must verify the certificate.
-pub(crate) fn apply_block(tip: Tip, finalized: FinalizedBlock) -> Result<Committed, LedgerError> {
-    let block = &finalized.block;
-    check_parent(&tip, block)?;
+/// The entries of a block, or why they are damaged.
+pub(crate) type DecodedEntries = Result<Vec<Arc<VerifiedEntry>>, LedgerError>;
+
+/// Checks a block's payload and decodes it. This needs no state, so it can run ahead on other cores.
+pub(crate) fn decode_entries(block: &Block) -> DecodedEntries {
     block.check_payload().map_err(|error| damaged(block, error))?;
     let entries = block.entries.iter().map(|bytes| VerifiedEntry::from_certified(bytes.clone()).map(Arc::new));
-    let entries: Vec<_> = entries.collect::<Result<_, _>>().map_err(|error| damaged(block, error))?;
+    entries.collect::<Result<_, _>>().map_err(|error| damaged(block, error))
+}
+
+/// Applies a final block on top of `tip`. The caller must verify the certificate.
+pub(crate) fn apply_block(tip: Tip, finalized: FinalizedBlock) -> Result<Committed, LedgerError> {
+    let entries = decode_entries(&finalized.block);
+    apply_decoded(tip, finalized, entries)
+}
+
+/// Like [`apply_block`], with the result of [`decode_entries`].
+pub(crate) fn apply_decoded(tip: Tip, finalized: FinalizedBlock, entries: DecodedEntries) -> Result<Committed, LedgerError> {
+    let block = &finalized.block;
+    check_parent(&tip, block)?;
+    let entries = entries?;
     let (applied, state) = tip.state.into_next(&block.header, &entries).map_err(|error| damaged(block, error))?;
     Ok(Committed { block: Arc::new(finalized), entries: entries.into(), applied: applied.into(), state })
 }

@@ -19,6 +19,7 @@ mod heartbeat;
 mod intake;
 mod propose;
 mod publish;
+mod read_ahead;
 mod receive;
 mod recover;
 mod seat;

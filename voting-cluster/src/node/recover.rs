@@ -18,7 +18,8 @@ use voting_core::seams::{Ledger, LedgerError, LedgerHead};
 use voting_core::state::LedgerState;
 
 use super::NodeHooks;
-use crate::apply::{PAGE_BLOCKS, apply_block, apply_skipping, damaged};
+use super::read_ahead::Pages;
+use crate::apply::{DecodedEntries, apply_decoded, apply_skipping, damaged, decode_entries};
 use crate::archive::Archiver;
 use crate::boards::Boards;
 use crate::mempool::Tip;
@@ -48,16 +49,14 @@ pub(crate) async fn replay(
     let is_delivered = |height: Height| deliver_above.is_some_and(|above| height > above);
     let mut archives = if let Some(archiver) = &archiver { archiver.open_all().await } else { Vec::new() };
     archives.retain(|archive| !is_delivered(*archive.heights().end())); // hooks get whole blocks and states
+    let archived = archives.iter().map(|archive| archive.heights()).collect();
+    let mut pages = Pages::read(Arc::clone(ledger), archived);
     let (mut replay, mut writing) = (Replay::new(genesis, archives), archiver.as_ref());
-    loop {
-        let page = ledger.blocks(replay.tip.state.height().next(), PAGE_BLOCKS).await?;
-        if page.is_empty() {
-            break;
-        }
-        for finalized in page {
+    while let Some(page) = pages.next().await? {
+        for (finalized, entries) in page {
             let is_certified = finalized.certificate.is_some();
             let committed;
-            (replay, committed) = replay.apply_next(finalized)?;
+            (replay, committed) = replay.apply_next(finalized, entries)?;
             if let Some(committed) = committed.filter(|committed| is_delivered(committed.state.height())) {
                 hooks.finalized(&Arc::new(committed));
             }
@@ -100,13 +99,18 @@ impl Replay {
     }
 
     /// Applies the next block. Returns no block if it is within the heights of an archived election.
-    fn apply_next(mut self, finalized: FinalizedBlock) -> Result<(Self, Option<Committed>), LedgerError> {
+    fn apply_next(
+        mut self,
+        finalized: FinalizedBlock,
+        entries: Option<DecodedEntries>,
+    ) -> Result<(Self, Option<Committed>), LedgerError> {
         let (block, height) = (&finalized.block, finalized.block.header.height);
         while let Some(archive) = self.ahead.pop_if(|archive| *archive.heights().start() <= height) {
             self.skipped.insert(archive.election().id(), archive);
         }
         if self.skipped.is_empty() {
-            let committed = apply_block(self.tip, finalized)?;
+            let entries = entries.unwrap_or_else(|| decode_entries(block));
+            let committed = apply_decoded(self.tip, finalized, entries)?;
             self.boards.extend(height, committed.entries.iter().map(AsRef::as_ref));
             self.tip = Tip { hash: committed.block.block.hash(), state: committed.state.clone() };
             return Ok((self, Some(committed)));
