@@ -9,7 +9,7 @@
 //! | [`Entry::Challenge`] | the voter's certified key | opens a sealed ballot instead of casting it, which voids it |
 //! | [`Entry::Trustee`] | a trustee of the election | takes a step of the key ceremony, or decrypts the sums |
 //! | [`Entry::Prefer`] | an authority | requests leadership, under the elected leader policy |
-//! | [`Entry::Change`] | a quorum of the authorities | hands over to another set of authorities |
+//! | [`Entry::Change`] | a quorum of the authorities | hands over to another set of authorities, or adds a chain |
 //! | [`Entry::Accuse`] | the accused, twice | proves that an authority signed conflicting votes |
 //!
 //! [`VerifiedEntry::verify`] checks signatures and needs no state. [`crate::state::LedgerState`] then decides whether the signer
@@ -17,7 +17,7 @@
 
 mod verified;
 
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use std::{fmt, io};
 
 use borsh::{BorshDeserialize, BorshSerialize};
@@ -258,7 +258,7 @@ pub enum Entry {
     Cast(SignedBallot),
     /// An authority asks to lead.
     Prefer(Signed<PreferLeader>),
-    /// The authorities change.
+    /// The authorities change, or add a chain.
     Change(ApprovedChange),
     /// An authority contradicted itself.
     Accuse(Accusation),
@@ -334,38 +334,58 @@ impl Entry {
 }
 
 /// The undecoded canonical bytes of an [`Entry`]. Cheap to clone.
-#[derive(Clone, PartialEq, Eq, Hash)]
-pub struct EntryBytes(Arc<[u8]>);
+#[derive(Clone)]
+pub struct EntryBytes(Arc<HashedBytes>);
+
+/// Queue, mempool, verifier and block all need the hash, so clones share it.
+struct HashedBytes {
+    bytes: Arc<[u8]>,
+    hash: OnceLock<EntryHash>,
+}
 
 impl EntryBytes {
     /// Wraps bytes without validating them.
     #[must_use]
     pub fn new(bytes: impl Into<Arc<[u8]>>) -> Self {
-        Self(bytes.into())
+        Self(Arc::new(HashedBytes { bytes: bytes.into(), hash: OnceLock::new() }))
     }
 
     /// The bytes.
     #[must_use]
     pub fn as_slice(&self) -> &[u8] {
-        &self.0
+        &self.0.bytes
     }
 
-    /// The entry's identity: SHA-256 over the entry tag and the bytes.
+    /// The entry's identity: SHA-256 over the entry tag and the bytes. It is computed once.
     #[must_use]
     pub fn hash(&self) -> EntryHash {
-        EntryHash(Digest::of_parts(Entry::TAG, &[&self.0]).0)
+        *self.0.hash.get_or_init(|| EntryHash(Digest::of_parts(Entry::TAG, &[self.as_slice()]).0))
+    }
+}
+
+impl PartialEq for EntryBytes {
+    fn eq(&self, other: &Self) -> bool {
+        self.0.bytes == other.0.bytes
+    }
+}
+
+impl Eq for EntryBytes {}
+
+impl std::hash::Hash for EntryBytes {
+    fn hash<H: std::hash::Hasher>(&self, state: &mut H) {
+        std::hash::Hash::hash(self.as_slice(), state);
     }
 }
 
 impl fmt::Debug for EntryBytes {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "EntryBytes({} bytes)", self.0.len())
+        write!(f, "EntryBytes({} bytes)", self.as_slice().len())
     }
 }
 
 impl BorshSerialize for EntryBytes {
     fn serialize<W: io::Write>(&self, writer: &mut W) -> io::Result<()> {
-        BorshSerialize::serialize(self.0.as_ref(), writer)
+        BorshSerialize::serialize(self.as_slice(), writer)
     }
 }
 
@@ -380,6 +400,20 @@ impl BorshDeserialize for EntryBytes {
         }
         let mut bytes = vec![0; len];
         reader.read_exact(&mut bytes)?;
-        Ok(Self(bytes.into()))
+        Ok(Self::new(bytes))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn clones_share_the_hash_and_compare_by_their_bytes() {
+        let (bytes, same) = (EntryBytes::new([1, 2, 3]), EntryBytes::new([1, 2, 3]));
+        let hash = bytes.clone().hash();
+        assert_eq!((bytes.0.hash.get(), same.0.hash.get()), (Some(&hash), None));
+        assert_eq!(bytes, same);
+        assert_eq!(same.hash(), hash);
     }
 }

@@ -101,7 +101,7 @@ byte_id!(
     Pseudonym, 32, "a pseudonym"
 );
 byte_id!(
-    /// Identifies an election: 128 random bits, without a timestamp.
+    /// Identifies an election, and [names its chain](crate::chains). At least 80 bits are random, and none is a timestamp.
     ElectionId, 16, "an election id"
 );
 
@@ -283,7 +283,7 @@ number_id!(
     AuthorityIndex, u16
 );
 number_id!(
-    /// One of the chains of a network, from 0.
+    /// The number of one of a network's [chains](crate::chains), from 0.
     PartitionId, u16
 );
 
@@ -304,7 +304,7 @@ impl View {
 }
 
 impl PartitionId {
-    /// The partition that holds a voter's ballots: first eight bytes of the pseudonym's hash,
+    /// The partition that holds a voter's ballots if the genesis has several: the first eight bytes of the pseudonym's hash,
     /// modulo the number of partitions.
     #[must_use]
     pub fn of_voter(pseudonym: &Pseudonym, partitions: u16) -> Self {

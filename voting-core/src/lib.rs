@@ -20,6 +20,7 @@ pub mod block;
 pub mod board;
 pub mod bundle;
 pub mod certificate;
+pub mod chains;
 pub mod codec;
 pub mod count;
 pub mod crypto;

@@ -6,6 +6,7 @@ mod ballot_records;
 mod ballot_tables;
 mod ballot_texts;
 mod board_peers;
+mod chains;
 mod codec_properties;
 mod common;
 mod count_certified;

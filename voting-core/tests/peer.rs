@@ -25,6 +25,7 @@ use voting_core::testing::sealed::{SealedChain, dealers, trustee_key};
 use voting_core::testing::{Numbers, TestChain, ballot, definition, key};
 use voting_core::verify::{KnownBlock, Options, verify};
 
+use crate::chains;
 use crate::vectors::world;
 use crate::vectors::world::World;
 
@@ -702,4 +703,45 @@ fn changes_of_the_authorities_are_judged_alike() {
         change(&mut parts);
         agree(name, &parts.put(), expected);
     }
+}
+
+#[test]
+fn added_chains_are_judged_alike() {
+    let world = chains::World::new();
+    let bundle = world.bundle(&world.handovers());
+    agree("added-chain", &bundle, None);
+    for (name, handovers, check) in world.wrong_handovers() {
+        agree(&format!("added-chain-{name}"), &world.bundle(&handovers), Some(check.code()));
+    }
+    for number in [0, 1, 258] {
+        let mut parts = Parts::take(&bundle);
+        parts.opening.partition = PartitionId(number);
+        parts.opening.handovers.truncate(chains::World::INHERITED);
+        agree(&format!("added-chain-as-{number}"), &parts.put(), Some("genesis"));
+    }
+    for (of, on) in [(0, 1), (1, 0), (1, 2)] {
+        agree(&format!("election-of-{of}-on-{on}"), &chains::misplaced_bundle(of, on), Some("genesis"));
+    }
+}
+
+#[test]
+fn several_partitions_are_judged_alike() {
+    let [mut first, mut second] = [0, 1].map(|partition| chains::founded(|genesis| genesis.partitions = 2, partition));
+    for chain in [&mut first, &mut second] {
+        chain.append(&[chain.change(chain.next_epoch(&[0, 1, 2, 3, 4]))]).unwrap();
+    }
+    let election = chains::election_on(2);
+    for act in [Act::Define(election.clone()), Act::SetRoll { size: 4 }] {
+        second.append(&[second.act(election.id, act)]).unwrap();
+    }
+    let bundle = chains::bundle(&second, &second.handovers(), election.id);
+    agree("second-partition", &bundle, None);
+    agree("partition-inherits", &chains::bundle(&second, &first.handovers(), election.id), Some("genesis"));
+    let mut parts = Parts::take(&bundle);
+    (parts.opening.partition, parts.opening.handovers) = (PartitionId(2), Vec::new());
+    agree("third-partition", &parts.put(), Some("genesis"));
+
+    let stranger = (0..).find(|voter| PartitionId::of_voter(&pseudonym(*voter), 2) == PartitionId(0)).unwrap();
+    second.append_unchecked(&[second.certification(election.id, [(pseudonym(stranger), 1, stranger)].into_iter())]);
+    agree("voter-of-another-partition", &chains::bundle(&second, &second.handovers(), election.id), Some("voter_keys"));
 }

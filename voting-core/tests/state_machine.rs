@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use voting_core::ballot::{Ballot, BallotError, Selection, SelectionError};
 use voting_core::block::{BlockHeader, EntryBytes, Parent};
+use voting_core::chains::MAX_CHAINS;
 use voting_core::codec::Canonical;
 use voting_core::count::{QuorumOf, Settings, Ties, Unranked};
 use voting_core::crypto::{KeyError, PublicKey, Signature};
@@ -16,7 +17,9 @@ use voting_core::election::{
 use voting_core::entry::{
     Act, CertifiedVoter, Entry, EntryError, MAX_CERTIFIED_PER_ENTRY, MAX_REASON_BYTES, OfficerAct, Signed, VerifiedEntry,
 };
-use voting_core::ids::{AuthorityIndex, ChainId, Digest, ElectionId, Height, View};
+use voting_core::epoch::Epoch;
+use voting_core::epoch::change::{ApprovedChange, EpochChange};
+use voting_core::ids::{AuthorityIndex, ChainId, Digest, ElectionId, Height, PartitionId, View};
 use voting_core::preference::{MAX_PREFERRED_VIEWS, PreferLeader, Preference};
 use voting_core::ranking::Ranking;
 use voting_core::sealed::{MAX_TRUSTEES, SealedSelection};
@@ -103,6 +106,14 @@ fn withdraw(ledger: &Ledger, contest: u16, option: u16) -> Entry {
 
 fn define(ledger: &Ledger, definition: ElectionDefinition) -> Entry {
     ledger.act(id(), Act::Define(definition))
+}
+
+/// Returns the approved addition of a chain, whose first epoch has the number `epoch`.
+fn add_chain(ledger: &Ledger, number: u16, epoch: u32) -> Entry {
+    let epoch = Epoch { number: epoch, ..ledger.genesis.epoch.clone() };
+    let mut change = ApprovedChange::new(EpochChange { chain: ledger.genesis.chain_id(PartitionId(number)), epoch });
+    change.approve(&authority(0));
+    Entry::Change(change)
 }
 
 fn cases() -> Vec<Case> {
@@ -318,9 +329,19 @@ fn cases() -> Vec<Case> {
         case!(OtherPartition {}, "other_partition", permanent: true, |l| {
             *l = Ledger::of_partition(0, 2);
             l.bring(&election(), Phase::Open, 4, 0).expect("open");
-            let stranger = (0..).find(|n| voting_core::PartitionId::of_voter(&pseudonym(*n), 2).0 == 1).expect("one in two");
+            let stranger = (0..).find(|n| PartitionId::of_voter(&pseudonym(*n), 2).0 == 1).expect("one in two");
             l.certify(id(), [(stranger, 1)])
         }),
+        case!(OtherChain {}, "wrong_chain", permanent: true, |l| {
+            let id = ElectionId::on_chain(PartitionId(1), id().0);
+            l.act(id, Act::Define(ElectionDefinition { id, ..election() }))
+        }),
+        case!(OtherChain {}, "wrong_chain", permanent: true, |l| add_chain(l, MAX_CHAINS, 0)),
+        case!(ChainNumber {}, "chain_number", permanent: true, |l| {
+            l.apply(add_chain(l, 1, 0)).expect("the next number");
+            add_chain(l, 1, 0)
+        }),
+        case!(ChainAuthorities {}, "chain_authorities", permanent: true, |l| add_chain(l, 1, 1)),
         case!(NotCertified {}, "key_not_certified", permanent: false, |l| {
             bring(l, &election(), Phase::Open);
             l.cast(&election(), 2, 1, &[marks(&[0])])
@@ -724,7 +745,7 @@ fn every_rule_of_a_definition_is_named_when_broken() {
 #[test]
 fn a_ballot_is_bound_to_its_chain() {
     let (mut here, there) = (Ledger::of_partition(0, 2), Ledger::of_partition(1, 2));
-    let voter = (0..).find(|n| voting_core::PartitionId::of_voter(&pseudonym(*n), 2).0 == 0).expect("one in two");
+    let voter = (0..).find(|n| PartitionId::of_voter(&pseudonym(*n), 2).0 == 0).expect("one in two");
     here.bring(&election(), Phase::Open, 1, 0).expect("open");
     here.apply(here.certify(id(), [(voter, 1)])).expect("certified");
     let foreign = there.cast(&election(), voter, 1, &[marks(&[0])]);

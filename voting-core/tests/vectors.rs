@@ -37,6 +37,7 @@ use voting_core::testing::{Numbers, TestChain, ballot, definition, key};
 use voting_core::text::{check_line, check_paragraph};
 use voting_core::verify::{Check, Options, verify};
 
+use crate::chains;
 use world::World;
 
 const ELECTION: ElectionId = ElectionId([0x7a; 16]);
@@ -513,6 +514,50 @@ fn epochs() {
     pinned("epochs.json", &Value::Array(all));
 }
 
+#[test]
+fn added_chains() {
+    let id = |name: &str, id: ElectionId, chain: u16| {
+        assert_eq!(PartitionId::of_election(id), PartitionId(chain), "{name}");
+        json!({ "name": "chain of an election", "case": name, "election": id, "chain": chain })
+    };
+    let hiding = |number| chains::id_hiding(*b"0123456789", number);
+    let mut all = vec![
+        id("zeros", ElectionId([0; 16]), 0),
+        id("one byte repeated", ELECTION, 0),
+        id("a counter", ElectionId(1u128.to_be_bytes()), 0),
+        id("number 0", hiding(0), 0),
+        id("number 1", hiding(1), 1),
+        id("number 128", hiding(128), 128),
+        id("number 255", hiding(255), 255),
+        id("number 256", hiding(256), 0),
+        id("number 257", hiding(257), 0),
+        id("number 1 plus 2^16", hiding(1 + (1 << 16)), 0),
+        id("number 1 plus 2^32", hiding(1 + (1 << 32)), 0),
+        id("number 1, little-endian", hiding(1 << 40), 0),
+        id("number 1 with a nonzero high byte", hiding(1 + (1 << 47)), 0),
+    ];
+
+    let world = chains::World::new();
+    let (genesis, home, handovers) = (&world.main.genesis, chains::World::HOME, world.handovers());
+    let first: Vec<_> = world.home.state.epochs().iter().map(|(first, epoch)| json!([first, epoch.number])).collect();
+    all.push(vector("genesis", genesis));
+    all.push(json!({ "name": "added chain", "number": home, "chain": world.home.chain(), "election": world.election,
+        "epochs": first, "bundle": hex(&world.bundle(&handovers)) }));
+    let added = world.main.state.added_chains()[1].position;
+    let addition = &world.main.blocks[added.height.0 as usize - 1].block.entries[added.index as usize];
+    all.push(vector("addition of the chain", &Entry::from_canonical(addition.as_slice()).unwrap()));
+    let (inherited, own) = handovers.split_at(chains::World::INHERITED);
+    all.extend(inherited.iter().map(|handover| vector("inherited handover", handover)));
+    all.extend(own.iter().map(|handover| vector("own handover", handover)));
+    all.push(vector("the same change on the main chain", &world.main.handovers()[inherited.len()]));
+    all.push(vector("the same change on another added chain", &world.sibling.handovers()[0]));
+    for (voter, ballot) in world.ballots.iter().enumerate() {
+        all.extend([vector("ballot", ballot), vector("receipt", &world.receipt(voter))]);
+    }
+    all.push(json!({ "name": "election proof", "hex": hex(&world.election_proof().to_canonical()) }));
+    pinned("chains.json", &Value::Array(all));
+}
+
 /// Decodes the committed bytes, encodes them again, and compares with the JSON beside them.
 #[track_caller]
 fn decodes<T: Canonical>(vector: &Value) -> T {
@@ -535,10 +580,8 @@ fn committed_vectors_decode() {
         return; // other tests are writing the files
     }
     let mut decoded = BTreeSet::new();
-    for file in
-        ["entries.json", "ballots.json", "blocks.json", "votes.json", "receipts.json", "bundle.json", "epochs.json", "motions.json"]
-    {
-        for vector in committed(file).as_array().unwrap() {
+    for file in ["entries", "ballots", "blocks", "votes", "receipts", "bundle", "epochs", "chains", "motions"] {
+        for vector in committed(&format!("{file}.json")).as_array().unwrap() {
             match vector["type"].as_str() {
                 Some(Genesis::TAG) => decodes_both::<Genesis>(vector),
                 Some(ElectionDefinition::TAG) => decodes_both::<ElectionDefinition>(vector),

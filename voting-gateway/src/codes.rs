@@ -337,7 +337,7 @@ codes! {
     // Ledger entries
     MalformedEntry = "malformed_entry", 400, "an entry could not be decoded by the authorities";
     InvalidSignature = "invalid_signature", 401, "the signature does not verify with the given key";
-    WrongChain = "wrong_chain", 400, "the entry is signed for another network";
+    WrongChain = "wrong_chain", 400, "the entry is signed for another network or chain";
     OtherPartition = "other_partition", 422, "this election is not on this chain";
 
     // Authorities
@@ -345,6 +345,9 @@ codes! {
     TooFewApprovals = "too_few_approvals", 403, "fewer authorities than a quorum approve of the change";
     InvalidEpoch = "invalid_epoch", 422, "the new set of authorities is invalid; `detail` says why";
     EpochNumber = "epoch_number", 409, "the change does not follow the current set of authorities";
+    ChainNumber = "chain_number", 409, "the new chain does not have the next number";
+    ChainAuthorities = "chain_authorities", 409, "the new chain does not begin with the current authorities";
+    UnknownChain = "unknown_chain", 404, "this gateway knows no chain with this number";
     EpochEnds = "epoch_ends", 422, "the authorities change in this block; send the entry again";
     TooManyChanges = "too_many_changes", 422, "the network has reached its limit of changes of authorities";
     LeadersNotElected = "leaders_not_elected", 422, "the network does not elect its leaders";

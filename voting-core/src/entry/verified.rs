@@ -68,6 +68,17 @@ impl VerifiedEntry {
         Self::verify_decoded(Entry::from_canonical(bytes.as_slice())?, bytes, chain)
     }
 
+    /// Like [`VerifiedEntry::verify`], but lets a change name any chain. Changes cross [chains](crate::chains), and the state
+    /// machine decides which ones a chain takes.
+    ///
+    /// # Errors
+    /// [`EntryError`].
+    pub fn verify_across_chains(bytes: EntryBytes, chain: ChainId) -> Result<Self, EntryError> {
+        let entry = Entry::from_canonical(bytes.as_slice())?;
+        let named = if let Entry::Change(change) = &entry { change.content.chain } else { chain };
+        Self::verify_decoded(entry, bytes, named)
+    }
+
     /// The batch form of [`VerifiedEntry::verify`], with the same results. It is about twice as fast for several hundred ballots.
     /// `rng` must be fresh and secret.
     #[must_use]

@@ -10,7 +10,7 @@ use thiserror::Error;
 
 use crate::codec::Canonical;
 use crate::crypto::{KeyError, PublicKey};
-use crate::ids::{AuthorityIndex, ChainId, Digest, PartitionId};
+use crate::ids::{AuthorityIndex, ChainId, PartitionId};
 use crate::text::{TextError, check_line, is_same_name};
 use crate::time::Timestamp;
 
@@ -257,7 +257,8 @@ pub struct Genesis {
     pub epoch: Epoch,
     /// The keys that may define and run elections.
     pub officers: Vec<Officer>,
-    /// Number of chains that ballots are spread over, at least 1.
+    /// Number of chains that the voters of every election are divided among. The programs use 1, and [add chains](crate::chains)
+    /// for whole elections instead.
     pub partitions: u16,
 }
 
@@ -293,8 +294,7 @@ impl Genesis {
     /// The id of one of this network's chains.
     #[must_use]
     pub fn chain_id(&self, partition: PartitionId) -> ChainId {
-        let digest = self.digest();
-        ChainId(Digest::of_parts("voting/chain/v1", &[&digest.0, &partition.0.to_le_bytes()]).0)
+        ChainId::of(self.digest(), partition)
     }
 }
 

@@ -20,7 +20,7 @@ pub enum EntryEffect {
     },
     /// An authority is preferred as leader.
     Preferred,
-    /// The authorities change with this block.
+    /// The authorities change with this block, or a chain is added.
     Changed,
     /// Evidence against an authority was recorded.
     Accused,

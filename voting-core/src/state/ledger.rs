@@ -1,5 +1,7 @@
 //! The state of a whole chain. Applies blocks, and passes each entry to its election or to the rules for authorities.
 
+mod changes;
+
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -8,11 +10,12 @@ use thiserror::Error;
 
 use super::{ElectionState, EntryEffect, MAX_ELECTIONS, Position, Refusal};
 use crate::block::BlockHeader;
+use crate::chains::{AddedChain, is_home};
 use crate::codec::Canonical as _;
 use crate::crypto::PublicKey;
 use crate::crypto::merkle::{InclusionProof, leaf_hash, merkle_root};
 use crate::entry::{Act, Entry, VerifiedEntry};
-use crate::epoch::change::{ApprovedChange, Epochs, MAX_CHANGES};
+use crate::epoch::change::Epochs;
 use crate::epoch::{Epoch, Genesis, LeaderPolicy};
 use crate::evidence::Accusation;
 use crate::ids::{AuthorityIndex, BlockHash, ChainId, Digest, ElectionId, EntryHash, Height, PartitionId, View};
@@ -125,6 +128,8 @@ pub struct Equivocation {
 #[derive(Debug, Clone)]
 pub struct LedgerState {
     chain: ChainId,
+    /// Digest of the genesis.
+    network: Digest,
     partition: PartitionId,
     partitions: u16,
     officers: Arc<[PublicKey]>,
@@ -132,6 +137,8 @@ pub struct LedgerState {
     epochs: Arc<Vec<(Height, Arc<Epoch>)>>,
     /// The hash and position of each epoch change.
     changes: Arc<Vec<(EntryHash, Position)>>,
+    /// Empty except on the main chain.
+    added: Arc<Vec<AddedChain>>,
     /// At most one equivocation per epoch and authority.
     accused: OrdMap<(u32, AuthorityIndex), Equivocation>,
     /// Digest of the next epoch, if the last block ended its epoch.
@@ -144,16 +151,18 @@ pub struct LedgerState {
 }
 
 impl LedgerState {
-    /// The state before the first block of a chain.
+    /// The state before the first block of a chain of the genesis. For an added chain, see [`LedgerState::origin_of`].
     #[must_use]
     pub fn genesis(genesis: &Genesis, partition: PartitionId) -> Self {
         Self {
             chain: genesis.chain_id(partition),
+            network: genesis.digest(),
             partition,
             partitions: genesis.partitions,
             officers: genesis.officers.iter().map(|officer| officer.key).collect(),
             epochs: Arc::new(vec![(Height(1), Arc::new(genesis.epoch.clone()))]),
             changes: Arc::default(),
+            added: Arc::default(),
             accused: OrdMap::new(),
             successor: None,
             height: Height(0),
@@ -247,7 +256,8 @@ impl LedgerState {
         let Some(election) = entry.entry().election() else {
             let request = self.preferred.map(|(_, hash, position)| (hash, position));
             let accused = self.accused.values().map(|accused| (accused.entry, accused.position));
-            let mut known = self.changes.iter().copied().chain(request).chain(accused);
+            let added = self.added.iter().map(|added| (added.entry, added.position));
+            let mut known = self.changes.iter().copied().chain(added).chain(request).chain(accused);
             return known.find_map(|(hash, position)| (hash == entry.hash()).then_some(position));
         };
         let election = self.election(election)?;
@@ -435,30 +445,6 @@ impl LedgerState {
         Ok(EntryEffect::Accused)
     }
 
-    /// Hands over to another epoch.
-    fn change(&mut self, change: &ApprovedChange, (hash, position): (EntryHash, Position)) -> Result<EntryEffect, Refusal> {
-        let (current, next) = (Arc::clone(self.epoch()), &change.content.epoch);
-        let expected = current.number.saturating_add(1);
-        if next.number != expected {
-            return Err(Refusal::EpochNumber { actual: next.number, expected });
-        }
-        if self.changes.len() >= MAX_CHANGES {
-            return Err(Refusal::TooManyChanges);
-        }
-        next.check().map_err(Refusal::Epoch)?;
-        if let Some((key, _)) = change.approvals.iter().find(|(key, _)| current.index_of(key).is_none()) {
-            return Err(Refusal::NotAnAuthority { key: *key });
-        }
-        let (actual, quorum) = (change.approvals.len(), current.quorum);
-        if actual < usize::from(quorum) {
-            return Err(Refusal::Approvals { actual, quorum });
-        }
-        self.successor = Some(next.digest());
-        Arc::make_mut(&mut self.changes).push((hash, position));
-        Arc::make_mut(&mut self.epochs).push((self.height.next(), Arc::new(next.clone())));
-        Ok(EntryEffect::Changed)
-    }
-
     /// Applies a leadership request in a block of `view` with this state's height and time.
     fn prefer(
         &mut self,
@@ -564,6 +550,9 @@ impl BlockDraft {
                     return Err(Refusal::NotAnOfficer { key: act.officer });
                 }
                 if let (Act::Define(definition), None) = (&act.act, state.elections.get(&id)) {
+                    if !is_home(state.partitions, state.partition, id) {
+                        return Err(Refusal::OtherChain);
+                    }
                     if state.elections.len() >= MAX_ELECTIONS {
                         return Err(Refusal::TooManyElections);
                     }
@@ -579,7 +568,7 @@ impl BlockDraft {
                 let (partition, partitions) = (state.partition, state.partitions);
                 let election = state.election_mut(signed.content.election)?;
                 for voter in &signed.content.voters {
-                    if PartitionId::of_voter(&voter.pseudonym, partitions) != partition {
+                    if partitions > 1 && PartitionId::of_voter(&voter.pseudonym, partitions) != partition {
                         return Err(Refusal::OtherPartition { voter: voter.pseudonym });
                     }
                 }

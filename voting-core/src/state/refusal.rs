@@ -6,7 +6,7 @@ use crate::ballot::{BallotError, SelectionError};
 use crate::crypto::{KeyError, PublicKey};
 use crate::election::{DefinitionError, Phase};
 use crate::epoch::EpochError;
-use crate::ids::{AuthorityIndex, BallotHash, Digest, ElectionId, Pseudonym};
+use crate::ids::{AuthorityIndex, BallotHash, Digest, ElectionId, PartitionId, Pseudonym};
 use crate::preference::MAX_PREFERRED_VIEWS;
 use crate::sealed::ceremony::{CeremonyPhase, CeremonyRefusal};
 use crate::sealed::{BallotRefusal, DecryptionError, OpeningError, PartialRefusal, Point, SealedElectionError, SumError};
@@ -219,6 +219,9 @@ pub enum Refusal {
         /// The voter.
         voter: Pseudonym,
     },
+    /// The election or the change belongs to another chain.
+    #[error("the entry is meant for another chain")]
+    OtherChain,
     /// The signing key is not certified for this election.
     #[error("the key {key} is not certified for this election")]
     NotCertified {
@@ -313,6 +316,20 @@ pub enum Refusal {
         actual: u32,
         /// The expected number.
         expected: u32,
+    },
+    /// The new chain does not have the next number.
+    #[error("the change adds chain {actual}, the next one is {expected}")]
+    ChainNumber {
+        /// The given number.
+        actual: PartitionId,
+        /// The expected number.
+        expected: PartitionId,
+    },
+    /// The new chain would not begin with the current authorities.
+    #[error("a new chain must begin with the authorities of epoch {epoch}")]
+    ChainAuthorities {
+        /// The number of the current epoch.
+        epoch: u32,
     },
     /// The next epoch breaks a rule.
     #[error("the epoch is not acceptable: {0}")]
@@ -505,6 +522,7 @@ impl Refusal {
             Self::Withdrawn { .. } => "option_withdrawn",
             Self::TooFewStand { .. } => "too_few_stand",
             Self::OtherPartition { .. } => "other_partition",
+            Self::OtherChain => "wrong_chain",
             Self::NotCertified { .. } => "key_not_certified",
             Self::KeyReplaced { .. } => "key_replaced",
             Self::KeyStays { .. } => "key_stays",
@@ -534,6 +552,8 @@ impl Refusal {
             Self::PreferredViews { .. } => "preferred_views",
             Self::PreferredTooSoon { .. } => "preferred_too_soon",
             Self::EpochNumber { .. } => "epoch_number",
+            Self::ChainNumber { .. } => "chain_number",
+            Self::ChainAuthorities { .. } => "chain_authorities",
             Self::Epoch(_) => "invalid_epoch",
             Self::Approvals { .. } => "too_few_approvals",
             Self::TooManyChanges => "too_many_changes",

@@ -164,7 +164,9 @@ impl TestChain {
     }
 
     fn verify(&self, entries: &[Entry]) -> Vec<VerifiedEntry> {
-        let verify = |entry: &Entry| VerifiedEntry::verify(entry.to_bytes(), self.chain()).expect("tests sign what they append");
+        let verify = |entry: &Entry| {
+            VerifiedEntry::verify_across_chains(entry.to_bytes(), self.chain()).expect("tests sign what they append")
+        };
         entries.iter().map(verify).collect()
     }
 
@@ -219,10 +221,28 @@ impl TestChain {
         Epoch { number: current.number + 1, authorities, quorum, leader: current.leader, timers: current.timers }
     }
 
-    /// Builds an epoch change, approved by a quorum of the current authorities.
+    /// Builds an epoch change for this chain, approved by a quorum of the current authorities. An added chain takes those of its
+    /// main chain instead.
     #[must_use]
     pub fn change(&self, epoch: Epoch) -> Entry {
-        let mut change = ApprovedChange::new(EpochChange { chain: self.chain(), epoch });
+        self.approve(EpochChange { chain: self.chain(), epoch })
+    }
+
+    /// Adds the next chain to this main chain, and returns it.
+    ///
+    /// # Panics
+    /// If the chain cannot be added.
+    pub fn add_chain(&mut self) -> Self {
+        let number = self.state.added_chains().len() as u16 + 1;
+        let additions: Vec<_> = self.state.chain_additions(number + 1).into_iter().map(|change| self.approve(change)).collect();
+        self.append(&additions).expect("a quorum approves");
+        Self { state: self.state.origin_of(PartitionId(number)).expect("just added"), blocks: Vec::new(), ..self.clone() }
+    }
+
+    /// Lets a quorum of the current authorities approve a proposal.
+    #[must_use]
+    pub fn approve(&self, change: EpochChange) -> Entry {
+        let mut change = ApprovedChange::new(change);
         let quorum = usize::from(self.state.epoch().quorum);
         self.authorities.iter().take(quorum).for_each(|key| change.approve(key));
         Entry::Change(change)
@@ -262,7 +282,7 @@ impl TestChain {
         ended.zip(next).filter_map(|(finalized, (_, epoch))| Handover::of(finalized, epoch)).collect()
     }
 
-    /// The epochs so far, proved from the genesis by their handovers.
+    /// The epochs of a main chain so far, proved from the genesis by their handovers.
     ///
     /// # Panics
     /// If the chain is broken.

@@ -84,8 +84,8 @@ impl<'a> Replay<'a> {
         genesis.check().map_err(|error| wrong(error.to_string()))?;
         let epochs = Epochs::proved(genesis, opening.partition, &opening.handovers).map_err(|error| wrong(error.to_string()))?;
         let names: BTreeSet<_> = epochs.iter().flat_map(|(_, epoch)| &epoch.authorities).map(|authority| authority.key).collect();
-        if opening.partition.0 >= genesis.partitions {
-            return Err(wrong(format!("partition {} does not exist: there are {}", opening.partition, genesis.partitions)));
+        if !genesis.allows_election_on(opening.partition, opening.election) {
+            return Err(wrong(format!("the election {} cannot be on partition {}", opening.election, opening.partition)));
         }
         Ok(Self {
             chain: genesis.chain_id(opening.partition),

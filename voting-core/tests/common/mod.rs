@@ -111,7 +111,8 @@ impl Ledger {
         let mut draft = self.state.begin(place).expect("the next height and a later time");
         let (mut kept, mut applied) = (Vec::new(), Vec::new());
         for entry in entries {
-            let entry = VerifiedEntry::verify(entry.to_bytes(), self.chain()).expect("signed by the key that it names");
+            let entry =
+                VerifiedEntry::verify_across_chains(entry.to_bytes(), self.chain()).expect("signed by the key that it names");
             let before = draft.clone().finish();
             match draft.try_apply(&entry) {
                 Ok(effect) => applied.push(effect),
@@ -256,6 +257,7 @@ pub(crate) fn marks(options: &[u16]) -> Selection {
 /// Dumps the observable state except individual voters, including data that the root covers only through the log.
 pub(crate) fn everything(state: &LedgerState) -> String {
     let mut text = format!("{} {} {} {}", state.chain(), state.height(), state.timestamp(), state.root());
+    text += &format!(" {:?}", state.added_chains());
     for e in state.elections() {
         let counts = (e.phase(), e.roll_size(), e.certified(), e.ballots(), e.voted(), e.closed_height(), e.lot_seed());
         text += &format!("\n{:?} {counts:?} {:?} {:?}", e.definition(), e.acts(), e.cancel_reason());

@@ -6,6 +6,7 @@
 Exits with 1 and a trace at the first vector that violates the specification.
 """
 
+import io
 import json
 import sys
 from pathlib import Path
@@ -13,7 +14,8 @@ from pathlib import Path
 import ed25519
 import encoding as e
 import rules
-from epochs import Epochs, certificate_fault, follows
+from epochs import Epochs, NoHandover, certificate_fault, follows
+from verify_bundle import Verifier
 
 TYPES = {kind.tag: kind for kind in vars(e).values() if getattr(kind, "tag", None)}
 SIGNED_BALLOT = e.Struct([("ballot", e.BALLOT), ("signature", e.SIGNATURE)], "voting/signed-ballot/v1", 61_504)
@@ -195,10 +197,9 @@ def sealed_context(election):
     return e.parts("voting/sealed-context/v1", e.sealed_hash("voting/sealed-election/v1", made, *bound))
 
 
-def check_election_proof(vector):
-    """Checks an election proof (section 16)."""
-    epochs = Epochs(e.decode(e.GENESIS, unhex(vector["genesis"])), 0)
-    proof = e.decode(e.ELECTION_PROOF, unhex(vector["hex"]))
+def proved_summary(encoded, epochs):
+    """Checks an election proof (section 16). Returns the summary and the epoch that certified it."""
+    proof = e.decode(e.ELECTION_PROOF, unhex(encoded))
     summary, headers = proof["summary"], proof["headers"]
     first, last = headers[0], headers[-1]
     epoch = epochs.at(first["height"])
@@ -210,6 +211,13 @@ def check_election_proof(vector):
     assert root == first["state_root"]
     assert proof["certificate"]["statement"] == ("finalize", {"view": last["view"], "block": e.digest(e.HEADER, last)})
     assert certificate_fault(proof["certificate"], epochs.chain, epoch) is None
+    return summary, epoch
+
+
+def check_election_proof(vector):
+    """Checks the proof of a sealed election, and the context that it proves."""
+    epochs = Epochs(e.decode(e.GENESIS, unhex(vector["genesis"])), 0)
+    summary, epoch = proved_summary(vector["hex"], epochs)
     definition = e.digest(e.DEFINITION, e.decode(e.DEFINITION, unhex(vector["definition"])))
     election = vector["sealed_election"]
     assert e.parts("voting/election-context/v1", epochs.chain, definition).hex() == election["context"]
@@ -302,6 +310,37 @@ def check_motions(definition, act, report):
     assert again == said
 
 
+def check_chains(vectors):
+    """Checks the chains that ids name (section 5), and an added chain's proofs from the genesis (section 12)."""
+
+    def named(name):
+        found = [check_typed(vector) if "type" in vector else vector for vector in vectors if vector["name"] == name]
+        assert found, name
+        return found
+
+    for vector in named("chain of an election"):
+        assert rules.chain_of(unhex(vector["election"])) == vector["chain"], vector["case"]
+    [genesis], [added], [addition] = named("genesis"), named("added chain"), named("addition of the chain")
+    number, inherited = rules.chain_of(unhex(added["election"])), named("inherited handover")
+    epochs = Epochs(genesis, number, inherited + named("own handover"))
+    assert (number, epochs.chain.hex()) == (added["number"], added["chain"])
+    assert [[first, epoch["number"]] for first, epoch in epochs.known] == added["epochs"]
+    check_signed_entry(addition)
+    assert addition[1]["content"] == {"chain": epochs.chain, "epoch": epochs.at(1)}
+    for signed, receipt in zip(named("ballot"), named("receipt")):
+        check_receipt(receipt, epochs)
+        assert (receipt["election"].hex(), receipt["ballot"]) == (added["election"], e.digest(e.BALLOT, signed["ballot"]))
+    summary, _ = proved_summary(named("election proof")[0]["hex"], epochs)
+    assert summary["id"].hex() == added["election"]
+    Verifier(e.digest(e.GENESIS, genesis), []).run(io.BytesIO(unhex(added["bundle"])))
+    assert Epochs(genesis, 0, inherited + named("the same change on the main chain")).known[-1][1] == epochs.known[-1][1]
+    try:
+        Epochs(genesis, number, inherited + named("the same change on another added chain"))
+    except NoHandover:
+        return
+    raise AssertionError("the handover of another chain is accepted")
+
+
 def main():
     directory = Path(sys.argv[1])
 
@@ -345,6 +384,7 @@ def main():
             check_receipt(value, epochs)
     known = [[first, epoch["number"]] for first, epoch in epochs.known]
     assert known == next(vector["epochs"] for vector in chain if vector["name"] == "first heights")
+    check_chains(load("chains.json"))
     check_motions(*load("motions.json"))
     for vector in load("sealed.json"):
         check_sealed(vector)

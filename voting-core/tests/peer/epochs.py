@@ -76,20 +76,28 @@ def certificate_fault(certificate, chain, epoch):
 
 
 class Epochs:
-    """A chain's epochs, each with its first height."""
+    """A chain's epochs, each with its first height. An added chain begins where its inherited handovers end."""
 
-    def __init__(self, genesis, partition):
+    def __init__(self, genesis, partition, handovers=()):
         if not genesis_is_usable(genesis):
             raise NoHandover("the genesis is not usable")
         self.chain = parts("voting/chain/v1", digest(GENESIS, genesis), U16.write(partition))
         self.known = [(1, genesis["epoch"])]
+        own = list(handovers)
+        if genesis["partitions"] == 1 and partition != 0:
+            main = Epochs(genesis, 0)
+            while own and own[0]["headers"] and own[0]["headers"][0]["chain"] == main.chain:
+                main.extend(own.pop(0))
+            self.known = [(1, main.known[-1][1])]
+        for handover in own:
+            self.extend(handover)
 
     def extend(self, handover):
         first, before = self.known[-1]
         epoch, headers = handover["epoch"], handover["headers"]
         acceptable = (
             epoch["number"] == before["number"] + 1
-            and len(self.known) <= CHANGES_MAX
+            and epoch["number"] <= CHANGES_MAX
             and epoch_is_usable(epoch)
             and headers
             and headers[0]["chain"] == self.chain

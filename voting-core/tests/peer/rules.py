@@ -17,6 +17,7 @@ EMOJI = [(0x2600, 0x27BF), (0x1F000, 0x1FAFF)]
 WEIGHT_MAX = 1_000_000_000
 SUM_MAX = 2**64 - 1
 SKIPPED = 0x7FFF
+CHAINS_MAX = 256
 
 
 class NotJudged(Exception):
@@ -204,6 +205,18 @@ def check_selection(selection, contest):
 
 def partition_of(pseudonym, partitions):
     return int.from_bytes(parts("voting/partition/v1", pseudonym)[:8], "big") % partitions
+
+
+def chain_of(election_id):
+    """The number of the chain that an election's id names."""
+    mask = parts("voting/election-chain/v1", election_id[:10])[:6]
+    number = int.from_bytes(election_id[10:], "big") ^ int.from_bytes(mask, "big")
+    return number if number < CHAINS_MAX else 0
+
+
+def may_hold(genesis, partition, election_id):
+    """Whether an election may be on this chain."""
+    return partition < genesis["partitions"] if genesis["partitions"] > 1 else partition == chain_of(election_id)
 
 
 # The count, section 15
@@ -447,7 +460,7 @@ class Election:
         voters = certification["voters"]
         if self.definition is None:
             raise Refused("unknown_election")
-        if any(partition_of(voter["pseudonym"], self.partitions) != self.partition for voter in voters):
+        if self.partitions > 1 and any(partition_of(voter["pseudonym"], self.partitions) != self.partition for voter in voters):
             raise Refused("other_partition")
         if self.phase not in ("draft", "ready", "scheduled", "open"):
             raise Refused("wrong_phase")

@@ -17,7 +17,7 @@ from encoding import (
     TRUSTEE_ACT, KEY_REPLACEMENT, Malformed, U16, decode, digest, leaf, merkle_root, node, parts, tagged,
 )
 from epochs import Epochs, NoHandover, certificate_fault, finalizes, follows
-from rules import SUM_MAX, Election, NotJudged, Refused, change_tally, empty_tally, genesis_is_usable, make_report
+from rules import SUM_MAX, Election, NotJudged, Refused, change_tally, empty_tally, genesis_is_usable, make_report, may_hold
 
 CHECKS = [
     (1, "format"), (1, "genesis"), (2, "ceremony"), (3, "election_key"), (4, "election_hash"), (5, "parents"), (5, "certificates"),
@@ -104,12 +104,10 @@ class Verifier:
         genesis_digest = digest(GENESIS, self.genesis)
         require(self.pinned in (None, genesis_digest), "genesis", f"the genesis has digest {genesis_digest.hex()}")
         require(genesis_is_usable(self.genesis), "genesis", "the genesis is not usable")
-        require(opening["partition"] < self.genesis["partitions"], "genesis", "there is no such partition")
+        require(may_hold(self.genesis, opening["partition"], self.election_id), "genesis", "the election cannot be on this chain")
         self.chain = parts("voting/chain/v1", genesis_digest, U16.write(opening["partition"]))
         try:
-            self.epochs = Epochs(self.genesis, opening["partition"])
-            for handover in opening["handovers"]:
-                self.epochs.extend(handover)
+            self.epochs = Epochs(self.genesis, opening["partition"], opening["handovers"])
         except NoHandover as error:
             raise Failed("genesis", str(error)) from None
         self.state = Election(self.genesis, self.chain, opening["partition"], self.election_id)

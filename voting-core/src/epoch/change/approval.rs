@@ -8,13 +8,13 @@ use crate::crypto::{PublicKey, Signature, SigningKey};
 use crate::epoch::{Epoch, MAX_AUTHORITIES};
 use crate::ids::ChainId;
 
-/// A proposal for the next epoch.
+/// A proposal for the next epoch, or for a [new chain](crate::chains).
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct EpochChange {
-    /// The target chain.
+    /// The main chain, to change the authorities of all chains. Or the chain to add.
     pub chain: ChainId,
-    /// The next epoch. Its number is the current one plus one.
+    /// The next epoch, whose number is the current one plus one. A new chain gets the current epoch.
     pub epoch: Epoch,
 }
 

@@ -97,11 +97,20 @@ impl Epochs {
 
     /// Starts with a trusted genesis and verifies each handover in order.
     ///
+    /// The list of an [added chain](crate::chains) begins with the main chain's handovers up to the epoch that it began with.
+    ///
     /// # Errors
     /// [`EpochError`] of the genesis as [`HandoverError::Epoch`], or the first [`HandoverError`].
     pub fn proved(genesis: &Genesis, partition: PartitionId, handovers: &[Handover]) -> Result<Self, HandoverError> {
         let mut epochs = Self::founded(genesis, partition)?;
-        handovers.iter().try_for_each(|handover| epochs.extend(handover))?;
+        let main = genesis.chain_id(PartitionId::MAIN);
+        let is_added = genesis.partitions == 1 && partition != PartitionId::MAIN;
+        let is_inherited = |handover: &&Handover| is_added && handover.headers.first().is_some_and(|header| header.chain == main);
+        let (inherited, own) = handovers.split_at(handovers.iter().take_while(is_inherited).count());
+        if !inherited.is_empty() {
+            epochs.known = vec![(Height(1), Arc::clone(Self::proved(genesis, PartitionId::MAIN, inherited)?.last()))];
+        }
+        own.iter().try_for_each(|handover| epochs.extend(handover))?;
         Ok(epochs)
     }
 
@@ -115,7 +124,7 @@ impl Epochs {
         if handover.epoch.number != expected {
             return Err(HandoverError::Number { actual: handover.epoch.number, expected });
         }
-        if self.known.len() > MAX_CHANGES {
+        if expected as usize > MAX_CHANGES {
             return Err(HandoverError::TooMany);
         }
         handover.epoch.check()?;
