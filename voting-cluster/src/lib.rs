@@ -9,6 +9,7 @@
 mod apply;
 pub mod archive;
 pub mod boards;
+pub mod chains;
 pub mod clock;
 pub mod deploy;
 pub mod embedded;
@@ -41,7 +42,7 @@ pub use handovers::handovers;
 pub use inquiry::MAX_INQUIRY;
 pub use node::{Node, NodeConfig, NodeHooks, NodeSeams, NodeStatus};
 pub use replica::{Committed, EntryStatus, Replica};
-pub use view::NetworkView;
+pub use view::{Chain, NetworkView};
 pub use voting_core::mempool;
 
 #[cfg(doctest)]

@@ -1,5 +1,6 @@
 //! A read-only view of the network's current status.
 
+use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::Arc;
 use std::time::Duration;
@@ -8,13 +9,13 @@ use tokio::sync::watch;
 use tracing::warn;
 use voting_core::board::{CheckpointError, Origin, SignedCheckpoint};
 use voting_core::ids::{AuthorityIndex, ElectionId, EntryHash, PartitionId};
-use voting_core::seams::Store;
+use voting_core::seams::{BallotQueue, Ledger, Store};
 
 use crate::boards::Board;
 use crate::clock::{ClockReport, SyncedClock};
 use crate::deploy::coordinator_of;
 use crate::inquiry::{Authorities, MAX_INQUIRY};
-use crate::membership::Member;
+use crate::membership::{Health, Member};
 use crate::redis::{Redis, RedisError, Topology};
 use crate::replica::Replica;
 
@@ -28,44 +29,99 @@ pub struct NetworkView {
     replica: Arc<Replica>,
     /// The store that names the coordinator, if the network has one.
     coordinator: Option<(Arc<dyn Store>, PartitionId)>,
+    added: ChainDirectory,
+}
+
+/// One chain, as a gateway uses it.
+#[derive(Clone)]
+#[non_exhaustive]
+pub struct Chain {
+    /// Its number.
+    pub partition: PartitionId,
+    /// The local copy of its state.
+    pub replica: Arc<Replica>,
+    /// The source of its final blocks.
+    pub ledger: Arc<dyn Ledger>,
+    /// The queue that carries entries to its authorities.
+    pub queue: Arc<dyn BallotQueue>,
+    /// A live view of its authorities.
+    pub network: NetworkView,
+}
+
+impl Chain {
+    /// Bundles the parts of the chain that `replica` copies.
+    #[must_use]
+    pub fn new(replica: Arc<Replica>, ledger: Arc<dyn Ledger>, queue: Arc<dyn BallotQueue>, network: NetworkView) -> Self {
+        Self { partition: replica.state().partition(), replica, ledger, queue, network }
+    }
+}
+
+impl fmt::Debug for Chain {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Chain").field("partition", &self.partition).finish_non_exhaustive()
+    }
+}
+
+/// The added chains that a process has started. Clones share the list.
+#[derive(Clone, Default)]
+pub(crate) struct ChainDirectory(watch::Sender<BTreeMap<PartitionId, Arc<Chain>>>);
+
+impl ChainDirectory {
+    pub(crate) fn get(&self, partition: PartitionId) -> Option<Arc<Chain>> {
+        self.0.borrow().get(&partition).cloned()
+    }
+
+    pub(crate) fn insert(&self, chain: Chain) {
+        self.0.send_modify(|chains| drop(chains.insert(chain.partition, Arc::new(chain))));
+    }
 }
 
 impl NetworkView {
-    /// A network in one process, which has no coordinator.
-    pub(crate) fn embedded(
+    /// Creates the view of one chain.
+    pub(crate) fn new(
         members: watch::Receiver<Vec<Member>>,
-        clock: Arc<SyncedClock>,
+        clock: &Arc<SyncedClock>,
         authorities: Authorities,
         replica: &Arc<Replica>,
-        redis: Option<Redis>,
     ) -> Self {
-        Self { members, clock, authorities, replica: Arc::clone(replica), redis, coordinator: None }
+        let (clock, replica) = (Arc::clone(clock), Arc::clone(replica));
+        Self { members, clock, authorities, replica, redis: None, coordinator: None, added: ChainDirectory::default() }
     }
 
-    /// A network of processes.
-    pub(crate) fn deployed(
-        members: watch::Receiver<Vec<Member>>,
-        clock: Arc<SyncedClock>,
-        authorities: Authorities,
-        replica: &Arc<Replica>,
-        redis: Redis,
-        store: Arc<dyn Store>,
-        partition: PartitionId,
-    ) -> Self {
-        Self {
-            members,
-            clock,
-            authorities,
-            replica: Arc::clone(replica),
-            redis: Some(redis),
-            coordinator: Some((store, partition)),
-        }
+    /// Widens the view of the main chain to the whole network. `directory` is the store that names the coordinator.
+    pub(crate) fn of_network(self, added: &ChainDirectory, redis: Option<Redis>, directory: Option<Arc<dyn Store>>) -> Self {
+        Self { redis, coordinator: directory.map(|store| (store, PartitionId::MAIN)), added: added.clone(), ..self }
+    }
+
+    /// Returns an added chain, once this process has started it.
+    #[must_use]
+    pub fn added_chain(&self, partition: PartitionId) -> Option<Arc<Chain>> {
+        self.added.get(partition)
+    }
+
+    /// Watches the added chains that this process has started. The sender lives as long as this view.
+    #[must_use]
+    pub fn added_chains(&self) -> watch::Receiver<BTreeMap<PartitionId, Arc<Chain>>> {
+        self.added.0.subscribe()
     }
 
     /// The authorities in the order of the epoch.
     #[must_use]
     pub fn members(&self) -> Vec<Member> {
         self.members.borrow().clone()
+    }
+
+    /// Whether a quorum of the chain's authorities is alive.
+    #[must_use]
+    pub fn has_quorum(&self) -> bool {
+        let alive = self.members.borrow().iter().filter(|member| member.health == Health::Alive).count();
+        alive >= usize::from(self.replica.epoch().borrow().quorum)
+    }
+
+    /// Waits until a quorum of the chain's authorities is alive, or until this process stops hearing of them.
+    pub async fn quorum_alive(&self) {
+        let mut members = self.members.clone();
+        while !self.has_quorum() && members.changed().await.is_ok() {}
     }
 
     /// Returns the status of the local clock.

@@ -3,118 +3,77 @@
 use std::sync::Arc;
 
 use tokio::sync::watch;
-use tokio::task::JoinSet;
-use tracing::{info, warn};
-use voting_core::epoch::{Epoch, Genesis};
-use voting_core::seams::{Ledger as _, NodeName, Store, Transport};
+use tracing::warn;
+use voting_core::epoch::Genesis;
+use voting_core::ids::PartitionId;
+use voting_core::seams::Ledger as _;
 
-use super::config::{NodeSettings, read_genesis};
+use super::added_nodes::AddedNodes;
+use super::chain_record::{ChainRecord, Past};
+use super::chain_settings::ChainSettings;
+use super::config::NodeSettings;
 use super::error::DeployError;
-use super::keys::read_key;
-use super::layout::{FIRST_START, LEDGER_FILE, PARTITION, QUEUE};
-use super::{directory, links};
-use crate::clock::{OffsetClock, SystemClock};
-use crate::leadership::{DEFAULT_LEASE, Leadership, Leading};
-use crate::ledger::RedbLedger;
-use crate::membership::{Announcement, Build, Health, Member};
-use crate::node::{NoHooks, Node, NodeConfig, NodeError, NodeSeams};
-use crate::projection::Projector;
-use crate::queue::Share;
-use crate::redis::RedisBackends;
-use crate::transport::DirectTransport;
+use super::host::{ChainNode, Host};
+use crate::chains::MainChain;
+use crate::leadership::Leading;
+use crate::membership::{Announcement, Build};
+use crate::node::{Node, NodeError, begin_journal};
 
-/// A running authority.
+/// A running authority, with a node on every chain.
 #[derive(Debug)]
 pub struct Authority {
-    name: String,
+    pub(super) host: Arc<Host>,
     genesis: Arc<Genesis>,
-    node: Node,
-    ledger: Arc<RedbLedger>,
-    leading: watch::Receiver<Leading>,
-    redis: RedisBackends,
-    background: JoinSet<()>,
-    _leadership: Leadership,
+    main: ChainNode,
+    pub(super) added: AddedNodes,
 }
 
 impl Authority {
-    /// Starts an authority. Returns once it has recovered from its ledger and its transport is running.
+    /// Starts an authority. Returns once it has recovered from its ledgers and its transports are running.
     ///
     /// # Errors
     /// [`DeployError`] naming the part that failed.
     pub async fn start(settings: &NodeSettings) -> Result<Self, DeployError> {
-        let genesis = Arc::new(read_genesis(&settings.genesis)?);
-        let key = read_key(&settings.key)?;
-        let founder = genesis.epoch.index_of(&key.public()).and_then(|me| genesis.epoch.authority(me));
-        let name = match (&settings.name, founder) {
-            (Some(name), _) => name.clone(),
-            (None, Some(founder)) => founder.name.clone(),
-            (None, None) => return Err(DeployError::NotAnAuthority { path: settings.key.clone(), key: key.public() }),
-        };
-        let mut keys = vec![key.clone()];
-        if let Some(path) = &settings.next_key {
-            keys.push(read_key(path)?);
-        }
-        std::fs::create_dir_all(&settings.data).map_err(|source| DeployError::Folder { path: settings.data.clone(), source })?;
-        let path = settings.data.join(LEDGER_FILE);
-        let opened = RedbLedger::open(&path, genesis.chain_id(PARTITION), &name);
-        let ledger = Arc::new(opened.map_err(|source| DeployError::Ledger { path, source })?);
+        Self::start_on(Arc::new(Host::open(settings, &ChainSettings::default())?)).await
+    }
 
-        // With direct links, consensus does not need Redis, so the authority starts even if Redis is down.
-        let redis = RedisBackends::lazy(settings.redis.to_config()?)?;
-        let transport: Arc<dyn Transport> = match &settings.links {
-            Some(links) => Arc::new(DirectTransport::start(links::of_authority(&genesis, &name, key.clone(), links)?).await?),
-            None => Arc::new(redis.transport(NodeName(name.clone())).await?),
+    pub(super) async fn start_on(host: Arc<Host>) -> Result<Self, DeployError> {
+        let ledger = host.open_ledger(PartitionId::MAIN)?;
+        let is_empty = ledger.head().await.map_err(NodeError::Ledger)?.is_none();
+        let past = if host.is_first_start() {
+            Past::Marked
+        } else if is_empty && ledger.journal().await.map_err(NodeError::Ledger)?.is_empty() {
+            Past::Unknown
+        } else {
+            Past::HasMainLedger
         };
-        let store: Arc<dyn Store> = Arc::new(redis.store());
-        // An authority that joined later owns no queue buckets. It only polls those of the others.
-        let founders = genesis.epoch.len();
-        let index = genesis.epoch.authorities.iter().position(|authority| authority.name == name).unwrap_or(founders);
-        let share = Share { index, of: founders };
-        let seams = NodeSeams {
-            ledger: Arc::clone(&ledger) as _,
-            queue: Arc::new(redis.queue(QUEUE, Some(share))),
-            transport,
-            clock: Arc::new(OffsetClock::new(Arc::new(SystemClock::new()), settings.clock_offset_ms)),
-            hooks: Arc::new(NoHooks),
-        };
-        let marker = settings.data.join(FIRST_START);
-        let first_start = marker.exists();
-        if !first_start && ledger.head().await.map_err(NodeError::Ledger)?.is_none() {
-            warn!(%name, "the ledger is empty, and nothing says that this is the first start: what this authority has voted is lost; \
-                it follows, and votes again when a quorum of the others has said how far they are");
+        let record = ChainRecord::open(&host.settings.data, host.chains.only.as_ref(), past)?;
+        if past == Past::Marked {
+            begin_journal(ledger.as_ref()).await.map_err(NodeError::Ledger)?;
+            host.end_first_start()?;
+        } else if is_empty {
+            warn!(
+                name = host.name,
+                "the ledger is empty, and nothing says that this is the first start: what this authority has voted is lost; \
+                it follows, and votes again when a quorum of the others has said how far they are"
+            );
         }
-        let config =
-            NodeConfig { keys: keys.clone(), first_start, clock: settings.clock, ..NodeConfig::new(Arc::clone(&genesis), key) };
-        let node = Node::start(config, seams).await?;
-        if first_start {
-            // The ledger now records the first start. If the marker stayed, a lost ledger would be mistaken for a new one.
-            let removed = std::fs::remove_file(&marker).and_then(|()| std::fs::File::open(&settings.data)?.sync_all());
-            removed.map_err(|source| DeployError::Folder { path: marker, source })?;
-        }
-
-        let mut background = JoinSet::new();
-        let (fitness, fit) = watch::channel(false);
-        background.spawn(track_fitness(node.members(), node.replica().epoch(), name.clone(), fitness));
-        let leadership = Leadership::run_for(Arc::new(redis.locks()?), "coordinator", DEFAULT_LEASE, fit);
-        let leading = leadership.leading();
-        background.spawn(node.campaign(leadership.leading()));
-        let (blocks, replica) = (Arc::clone(&ledger) as _, Arc::clone(node.replica()));
-        background.spawn(directory::publish(Arc::clone(&store), PARTITION, blocks, replica, keys, node.members(), leading));
-        let replica = Arc::clone(node.replica());
-        background.spawn(Projector { replica, store, partition: PARTITION, leading: leadership.leading() }.run());
-        info!(%name, height = %node.replica().state().height(), "the authority runs");
-        Ok(Self { name, genesis, node, ledger, leading: leadership.leading(), redis, background, _leadership: leadership })
+        let main = host.start_node(PartitionId::MAIN, Arc::clone(&ledger), None).await?;
+        let chain = MainChain::new(Arc::clone(main.node.replica()), ledger);
+        let added = AddedNodes::start(&host, chain, record, main.node.clock()).await?;
+        Ok(Self { genesis: Arc::clone(&host.genesis), host, main, added })
     }
 
     /// Publishes this authority's program version in the store until it stops.
     pub fn announce(&mut self, build: Build) {
-        self.background.spawn(Announcement { name: self.name.clone(), build }.keep(Arc::new(self.redis.store()), PARTITION));
+        let announcement = Announcement { name: self.host.name.clone(), build };
+        self.main.background.spawn(announcement.keep(Arc::new(self.host.redis.store()), PartitionId::MAIN));
     }
 
     /// Its name.
     #[must_use]
     pub fn name(&self) -> &str {
-        &self.name
+        &self.host.name
     }
 
     /// The genesis of the network.
@@ -123,48 +82,24 @@ impl Authority {
         &self.genesis
     }
 
-    /// The node itself.
+    /// Its node on the main chain.
     #[must_use]
     pub const fn node(&self) -> &Node {
-        &self.node
+        &self.main.node
     }
 
-    /// Watches whether this authority is the coordinator.
+    /// Watches whether this authority is the coordinator of the main chain.
     #[must_use]
     pub fn leading(&self) -> watch::Receiver<Leading> {
-        self.leading.clone()
+        self.main.leadership.leading()
     }
 
     /// Stops after the current step is durable.
     ///
     /// # Errors
     /// An earlier fatal error, or an error while closing.
-    pub async fn shutdown(mut self) -> Result<(), DeployError> {
-        self.background.shutdown().await;
-        self.node.shutdown().await?;
-        self.ledger.close().await.map_err(NodeError::Ledger)?;
-        Ok(())
-    }
-}
-
-/// Tracks whether this node may coordinate: it must be an authority and receive heartbeats from a quorum.
-async fn track_fitness(
-    mut members: watch::Receiver<Vec<Member>>,
-    epochs: watch::Receiver<Arc<Epoch>>,
-    name: String,
-    fitness: watch::Sender<bool>,
-) {
-    loop {
-        let quorum = usize::from(epochs.borrow().quorum);
-        let (alive, is_authority) = {
-            let members = members.borrow_and_update();
-            let alive = members.iter().filter(|member| member.health == Health::Alive).count();
-            (alive, members.iter().any(|member| member.name == name))
-        };
-        let quorum = if is_authority { quorum } else { usize::MAX };
-        fitness.send_if_modified(|fit| std::mem::replace(fit, alive >= quorum) != (alive >= quorum));
-        if members.changed().await.is_err() {
-            return;
-        }
+    pub async fn shutdown(self) -> Result<(), DeployError> {
+        let added = self.added.shutdown().await;
+        self.main.shutdown().await.and(added)
     }
 }

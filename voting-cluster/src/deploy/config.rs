@@ -309,7 +309,7 @@ impl NodeSettings {
     /// # Errors
     /// [`ConfigError`] naming the file and the setting.
     pub fn load(path: &Path, overrides: &Overrides) -> Result<Self, ConfigError> {
-        let mut settings: Self = load(path, overrides)?;
+        let mut settings: Self = load_without(path, overrides, &["chains"])?;
         resolve(path, &mut [&mut settings.genesis, &mut settings.key, &mut settings.data]);
         // Released versions looked for it in the working directory: a file that is only there is still found.
         if let Some(next_key) = settings.next_key.as_mut().filter(|key| !key.exists() || path.with_file_name(key).exists()) {
@@ -326,7 +326,7 @@ impl GatewaySettings {
     /// # Errors
     /// [`ConfigError`] naming the file and the setting.
     pub fn load(path: &Path, overrides: &Overrides) -> Result<Self, ConfigError> {
-        let mut settings: Self = load_without(path, overrides, &["sign_in"])?;
+        let mut settings: Self = load_without(path, overrides, &["sign_in", "chains"])?;
         check_clock(path, &settings.clock)?;
         let Self { genesis, data, officer_key, registrar_key, pseudonym_secret, links, .. } = &mut settings;
         resolve(path, &mut [genesis, data, officer_key, registrar_key, pseudonym_secret]);

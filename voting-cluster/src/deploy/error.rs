@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use thiserror::Error;
 use voting_core::crypto::PublicKey;
 use voting_core::epoch::EpochError;
+use voting_core::ids::PartitionId;
 use voting_core::seams::LedgerError;
 
 use super::keys::KeyFileError;
@@ -139,6 +140,30 @@ pub enum DeployError {
     #[error("links.addresses names `{name}`, which is neither an authority of the genesis nor in links.joined")]
     UnknownAuthority {
         /// The name.
+        name: String,
+    },
+    /// An address on an added chain is configured for an unknown authority.
+    #[error("chains.addresses.{chain} names `{name}`, which is neither an authority of the genesis nor in links.joined")]
+    UnknownChainAuthority {
+        /// The chain.
+        chain: PartitionId,
+        /// The name.
+        name: String,
+    },
+    /// The port of an added chain does not follow from an address.
+    #[error(
+        "`{address}` gives chain {chain} no port up to 65535; lower chains.port_step, or give HOST:PORT in chains.addresses.{chain}"
+    )]
+    ChainPort {
+        /// The chain.
+        chain: PartitionId,
+        /// The address.
+        address: String,
+    },
+    /// A process without the main chain has no key to follow it with.
+    #[error("chains.link_key is missing: this process follows the main chain, and links.gateways must list that key as `{name}`")]
+    NoLinkKey {
+        /// The name of the process.
         name: String,
     },
     /// The direct links cannot be set up.

@@ -5,25 +5,26 @@ use std::sync::Arc;
 use voting_core::crypto::SigningKey;
 use voting_core::epoch::Genesis;
 use voting_core::ids::PartitionId;
-use voting_core::seams::{BallotQueue, Clock, Ledger, LockManager, NodeName, Store, Transport};
+use voting_core::seams::{BallotQueue, Ledger, LockManager, Store};
 
+use super::chain_settings::ChainSettings;
 use super::config::{GatewaySettings, read_genesis};
 use super::error::DeployError;
+use super::followed::{AddedFollowers, Following};
 use super::keys::read_key;
-use super::layout::{PARTITION, QUEUE};
-use super::links;
-use crate::clock::{OffsetClock, SyncedClock, SystemClock};
-use crate::follow::{Follower, FollowerConfig, FollowerSeams};
-use crate::ledger::RedbLedger;
+use super::layout::queue_layout;
+use crate::chains::{ChainRunner, MainChain};
+use crate::clock::SyncedClock;
+use crate::follow::{Follower, FollowerError};
 use crate::redis::{Redis, RedisBackends};
-use crate::transport::DirectTransport;
-use crate::view::NetworkView;
+use crate::view::{ChainDirectory, NetworkView};
 
-/// A follower of the authorities, and the seams that a gateway works with.
+/// A follower of the authorities, and the seams that a gateway works with. The fields serve the main chain, and
+/// [`GatewayParts::view`] leads to the added ones.
 pub struct GatewayParts {
     /// The genesis of the network.
     pub genesis: Arc<Genesis>,
-    /// The chain served.
+    /// The number of the main chain.
     pub partition: PartitionId,
     /// Receives final blocks from the authorities.
     pub follower: Follower,
@@ -44,6 +45,8 @@ pub struct GatewayParts {
     /// Secret from which voters' pseudonyms are derived.
     pub pseudonym_secret: [u8; 32],
     redis: Redis,
+    added: ChainRunner<Follower>,
+    directory: ChainDirectory,
 }
 
 impl GatewayParts {
@@ -52,34 +55,35 @@ impl GatewayParts {
     /// # Errors
     /// [`DeployError`] naming the part that failed.
     pub async fn start(settings: &GatewaySettings) -> Result<Self, DeployError> {
+        Self::start_with(settings, &ChainSettings::default()).await
+    }
+
+    /// Like [`GatewayParts::start`], with other ports or addresses for the added chains.
+    ///
+    /// # Errors
+    /// [`DeployError`] naming the part that failed.
+    pub async fn start_with(settings: &GatewaySettings, chains: &ChainSettings) -> Result<Self, DeployError> {
         let genesis = Arc::new(read_genesis(&settings.genesis)?);
         let officer = read_key(&settings.officer_key)?;
         let registrar = read_key(&settings.registrar_key)?;
         let pseudonym_secret = read_key(&settings.pseudonym_secret)?.to_seed();
         std::fs::create_dir_all(&settings.data).map_err(|source| DeployError::Folder { path: settings.data.clone(), source })?;
-        let path = settings.data.join("blocks.redb");
-        let opened = RedbLedger::open(&path, genesis.chain_id(PARTITION), &settings.name);
-        let ledger: Arc<dyn Ledger> = Arc::new(opened.map_err(|source| DeployError::Ledger { path, source })?);
-
         let redis = RedisBackends::connect(settings.redis.to_config()?).await?;
-        let transport: Arc<dyn Transport> = match &settings.links {
-            Some(links) => {
-                let key = read_key(&links.key)?;
-                Arc::new(DirectTransport::start(links::of_gateway(&genesis, &settings.name, key, links)?).await?)
-            }
-            None => Arc::new(redis.transport(NodeName(settings.name.clone())).await?),
-        };
-        let machine: Arc<dyn Clock> = Arc::new(OffsetClock::new(Arc::new(SystemClock::new()), settings.clock_offset_ms));
-        let seams = FollowerSeams { ledger: Arc::clone(&ledger), transport, clock: machine };
-        let config = FollowerConfig { genesis: Arc::clone(&genesis), partition: PARTITION, clock: settings.clock };
+        let following =
+            Following { genesis: Arc::clone(&genesis), settings: settings.clone(), chains: chains.clone(), redis: redis.clone() };
+        let (config, seams) = following.prepare(PartitionId::MAIN).await?;
+        let ledger = Arc::clone(&seams.ledger);
         let follower = Follower::start(config, seams).await?;
-        let clock = Arc::clone(follower.clock());
+        let (clock, directory) = (Arc::clone(follower.clock()), ChainDirectory::default());
+        let main = MainChain::new(Arc::clone(follower.replica()), Arc::clone(&ledger));
+        let followers = AddedFollowers { following, main, directory: directory.clone() };
+        let added = ChainRunner::start(Arc::clone(follower.replica()), followers).await?;
         Ok(Self {
             genesis,
-            partition: PARTITION,
+            partition: PartitionId::MAIN,
             follower,
             ledger,
-            queue: Arc::new(redis.queue(QUEUE, None)),
+            queue: Arc::new(redis.queue(queue_layout(PartitionId::MAIN), None)),
             store: Arc::new(redis.store()),
             locks: Arc::new(redis.locks()?),
             clock,
@@ -87,6 +91,8 @@ impl GatewayParts {
             registrar,
             pseudonym_secret,
             redis: redis.redis().clone(),
+            added,
+            directory,
         })
     }
 
@@ -94,16 +100,37 @@ impl GatewayParts {
     #[must_use]
     pub fn view(&self) -> NetworkView {
         let follower = &self.follower;
-        let (clock, store) = (Arc::clone(&self.clock), Arc::clone(&self.store));
-        NetworkView::deployed(
-            follower.members(),
-            clock,
-            follower.authorities(),
-            follower.replica(),
-            self.redis.clone(),
-            store,
-            self.partition,
-        )
+        let main = NetworkView::new(follower.members(), &self.clock, follower.authorities(), follower.replica());
+        main.of_network(&self.directory, Some(self.redis.clone()), Some(Arc::clone(&self.store)))
+    }
+
+    /// Waits until the gateway follows every chain and has the blocks that the authorities report.
+    pub async fn caught_up(&self) {
+        self.follower.caught_up().await;
+        let count = self.follower.replica().state().added_chains().len();
+        self.added.started(count).await;
+        let waiting: Vec<_> = self.added.running().values().map(Follower::caught_up).collect();
+        for chain in waiting {
+            chain.await;
+        }
+    }
+
+    /// Whether the follower of some chain has stopped by itself.
+    #[must_use]
+    pub fn has_failed(&self) -> bool {
+        self.follower.is_finished() || self.added.running().values().any(Follower::is_finished)
+    }
+
+    /// Stops the followers of all chains.
+    ///
+    /// # Errors
+    /// The first [`FollowerError`] that stopped one earlier.
+    pub async fn shutdown(self) -> Result<(), FollowerError> {
+        let mut result = Ok(());
+        for follower in self.added.finish().await.into_iter().chain([self.follower]) {
+            result = result.and(follower.shutdown().await);
+        }
+        result
     }
 
     /// Returns a health check. It passes while a quorum is alive and the followed authority responds.

@@ -5,6 +5,7 @@ use std::io;
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 
+use serde::Serialize;
 use voting_core::crypto::PublicKey;
 
 use super::config::{AuthorityLinks, NodeSettings};
@@ -41,7 +42,9 @@ impl Newcomer {
         let Self { name, like, listen } = self;
         let refuse = |path: &Path, source: io::Error| PlanError::File { path: path.to_owned(), source };
         let text = fs::read_to_string(like).map_err(|source| refuse(like, source))?;
-        let template: NodeSettings = toml::from_str(&text).map_err(|error| refuse(like, io::Error::other(error)))?;
+        let mut template: toml::Table = toml::from_str(&text).map_err(|error| refuse(like, io::Error::other(error)))?;
+        let chains = template.remove("chains");
+        let template: NodeSettings = template.try_into().map_err(|error| refuse(like, io::Error::other(error)))?;
         let dir = like.parent().unwrap_or(Path::new("."));
         let config = dir.join(format!("{name}.toml"));
         if config.exists() {
@@ -63,9 +66,23 @@ impl Newcomer {
         let key = generate_key()?;
         write_key(&dir.join(&settings.key), &key)?;
         mark_first_start(&dir.join(&settings.data))?;
-        write_settings(dir, name, "node", &settings)?;
+        write_settings(dir, name, "node", &WithChains { settings, chains: chains.and_then(shared_chain_settings) })?;
         Ok(NewcomerFiles { config, key: key.public() })
     }
+}
+
+#[derive(Serialize)]
+struct WithChains {
+    #[serde(flatten)]
+    settings: NodeSettings,
+    chains: Option<toml::Table>,
+}
+
+/// Keeps what the template says about the network's ports and addresses. The newcomer runs all chains in one process.
+fn shared_chain_settings(chains: toml::Value) -> Option<toml::Table> {
+    let mut chains: toml::Table = chains.try_into().ok()?;
+    chains.retain(|key, _| !matches!(key, "only" | "link_key"));
+    Some(chains)
 }
 
 /// Returns the template authority's links, plus one to that authority itself.

@@ -13,7 +13,7 @@ use super::error::ConfigError;
 const PREFIX: &str = "VOTING";
 const SEPARATOR: &str = "__";
 /// Settings that are lists: in the environment they are separated by commas.
-const LISTS: [&str; 4] = ["redis.servers", "allowed_origins", "witnesses", "trusted_proxies"];
+const LISTS: [&str; 5] = ["redis.servers", "chains.only", "allowed_origins", "witnesses", "trusted_proxies"];
 
 /// Settings given on the command line, as `KEY=VALUE`.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

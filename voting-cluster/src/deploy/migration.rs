@@ -3,14 +3,16 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use voting_core::chains::MAX_CHAINS;
 use voting_core::crypto::SigningKey;
 use voting_core::epoch::Authority;
+use voting_core::ids::PartitionId;
 
 use super::error::PlanError;
-use super::layout::{LEDGER_FILE, PARTITION};
+use super::layout::ledger_file;
 use super::plan::{NetworkFiles, NetworkKeys, Plan};
 use crate::embedded::{EmbeddedError, Identity, MOVED_MARKER};
-use crate::ledger::RedbLedger;
+use crate::ledger::{RedbLedger, file_name};
 
 /// The suffixes of the files that make up a ledger.
 const LEDGER_SUFFIXES: [&str; 2] = ["", ".identity"];
@@ -25,7 +27,7 @@ impl Plan {
     /// [`PlanError`] naming the parameter or the file.
     pub fn write_moved(&self, dir: &Path, data: &Path) -> Result<NetworkFiles, PlanError> {
         let migration = Migration::begin(data, dir)?;
-        let written = self.write_network(dir, || Ok(migration.network()), |name, to| migration.copy_ledger(name, to))?;
+        let written = self.write_network(dir, || Ok(migration.network()), |name, to| migration.copy_ledgers(name, to))?;
         migration.finish();
         Ok(written)
     }
@@ -47,7 +49,7 @@ impl Migration {
         // Opening a ledger fails while a running process has it locked.
         let genesis = &migration.identity.genesis;
         for Authority { name, .. } in &genesis.epoch.authorities {
-            let opened = RedbLedger::open(data.join(format!("{name}.redb")), genesis.chain_id(PARTITION), name);
+            let opened = RedbLedger::open(data.join(file_name(name, PartitionId::MAIN)), genesis.chain_id(PartitionId::MAIN), name);
             drop(opened.map_err(|source| EmbeddedError::Ledger { name: name.clone(), source })?);
         }
         Ok(migration)
@@ -60,11 +62,14 @@ impl Migration {
         NetworkKeys { genesis, authorities, officer, registrar, pseudonyms: SigningKey::from_seed(pseudonym_secret) }
     }
 
-    fn copy_ledger(&self, authority: &str, to: &Path) -> Result<(), PlanError> {
-        for suffix in LEDGER_SUFFIXES {
-            let from = self.data.join(format!("{authority}.redb{suffix}"));
-            let copied = fs::copy(&from, to.join(format!("{LEDGER_FILE}{suffix}")));
-            copied.map_err(|source| PlanError::File { path: from, source })?;
+    fn copy_ledgers(&self, authority: &str, to: &Path) -> Result<(), PlanError> {
+        let file_of = |partition| file_name(authority, partition);
+        for partition in (0..MAX_CHAINS).map(PartitionId).filter(|partition| self.data.join(file_of(*partition)).exists()) {
+            for suffix in LEDGER_SUFFIXES {
+                let from = self.data.join(file_of(partition) + suffix);
+                let copied = fs::copy(&from, to.join(ledger_file(partition) + suffix));
+                copied.map_err(|source| PlanError::File { path: from, source })?;
+            }
         }
         Ok(())
     }

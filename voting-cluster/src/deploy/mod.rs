@@ -1,18 +1,23 @@
 //! Runs authorities and gateways as separate processes: configuration, keys, and the wiring of the backends.
 //!
 //! ```text
-//!  voting node     ─▶ Authority: ledger (redb) · node · messages · queue · leadership · read models
-//!  voting gateway  ─▶ GatewayParts: follower with a cache of blocks · queue · store
+//!  voting node     ─▶ AuthorityProcess, for each chain: ledger (redb) · node · messages · queue · leadership · read models
+//!  voting gateway  ─▶ GatewayParts: store; for each chain: follower with a cache of blocks · queue
 //!  voting serve    ─▶ ServeSettings: everything in one process, see [`crate::embedded`]
 //! ```
 
+mod added_nodes;
 mod authority;
 mod backup;
+mod chain_record;
+mod chain_settings;
 mod config;
 pub mod defaults;
 mod directory;
 mod error;
+mod followed;
 mod gateway;
+mod host;
 mod join;
 mod keys;
 mod layout;
@@ -21,6 +26,7 @@ mod loader;
 mod mail;
 mod migration;
 mod plan;
+mod process;
 mod public_url;
 mod serve;
 mod sign_in;
@@ -28,6 +34,7 @@ mod systemd;
 
 pub use authority::Authority;
 pub use backup::BackupSettings;
+pub use chain_settings::ChainSettings;
 pub use config::{
     AuthorityLinks, ClusterSettings, GatewayLinks, GatewaySettings, MailingSettings, NodeSettings, RedisSettings, TrusteesSettings,
     read_genesis,
@@ -40,6 +47,7 @@ pub use keys::{KeyFileError, generate_key, read_key, write_key};
 pub use loader::Overrides;
 pub use mail::{Security, SmtpSettings};
 pub use plan::{Messages, NetworkFiles, Plan};
+pub use process::AuthorityProcess;
 pub use public_url::check_public_url;
 pub use serve::{NewServer, ServeSettings, ServerFiles};
 pub use sign_in::{ProviderSettings, SignInSettings};

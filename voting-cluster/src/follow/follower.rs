@@ -18,6 +18,7 @@ use voting_core::state::LedgerState;
 
 use super::{Blocks, Follow, REQUEST_INTERVAL, RefusedEntries, WINDOW_BLOCKS};
 use crate::apply::apply_block;
+use crate::chains::MainChain;
 use crate::clock::{ClockConfig, ClockMessage, SyncedClock, TICK, handle_time_response, request_time};
 use crate::inquiry::{Authorities, Inquiries};
 use crate::membership::{Member, Membership};
@@ -67,6 +68,9 @@ pub enum FollowerError {
     /// Its ledger failed.
     #[error(transparent)]
     Ledger(#[from] LedgerError),
+    /// The main chain has not added the chain.
+    #[error("the main chain has not added a chain {0}")]
+    UnknownChain(PartitionId),
     /// A quorum certified a block that these rules refuse: the network runs other rules, or a quorum lies.
     #[error("block {hash} at height {height} is certified by a quorum, but not valid by these rules: {reason}")]
     Diverged {
@@ -116,7 +120,19 @@ impl Follower {
     /// # Errors
     /// [`FollowerError::Ledger`].
     pub async fn start(config: FollowerConfig, seams: FollowerSeams) -> Result<Self, FollowerError> {
-        let origin = LedgerState::genesis(&config.genesis, config.partition);
+        Self::start_from(LedgerState::genesis(&config.genesis, config.partition), config, seams).await
+    }
+
+    /// Like [`Follower::start`], for a [chain](voting_core::chains) that `main` has added.
+    ///
+    /// # Errors
+    /// [`FollowerError::UnknownChain`] or [`FollowerError::Ledger`].
+    pub async fn start_added(config: FollowerConfig, seams: FollowerSeams, main: &MainChain) -> Result<Self, FollowerError> {
+        let origin = main.replica.state().origin_of(config.partition).ok_or(FollowerError::UnknownChain(config.partition))?;
+        Self::start_from(origin, config, seams).await
+    }
+
+    async fn start_from(origin: LedgerState, config: FollowerConfig, seams: FollowerSeams) -> Result<Self, FollowerError> {
         let RecoveredState { tip, head, boards, archiver } = replay(&seams.ledger, origin, &crate::node::NoHooks).await?;
         let replica = Arc::new(Replica::new(tip.state.clone(), head, boards));
         let names = names_of(tip.state.epoch());
@@ -182,6 +198,24 @@ impl Follower {
     #[must_use]
     pub fn source(&self) -> watch::Receiver<Source> {
         self.source.clone()
+    }
+
+    /// Returns a future that waits until the replica has every block that the followed authority reports.
+    pub fn caught_up(&self) -> impl Future<Output = ()> + Send + use<> {
+        let (mut source, mut heights) = (self.source(), self.replica.heights());
+        async move {
+            loop {
+                let Source { answers, head, .. } = source.borrow_and_update().clone();
+                if answers && *heights.borrow_and_update() >= head {
+                    return;
+                }
+                tokio::select! {
+                    Ok(()) = source.changed() => {}
+                    Ok(()) = heights.changed() => {}
+                    else => return,
+                }
+            }
+        }
     }
 
     /// Returns a handle for sending inquiries to the authorities.

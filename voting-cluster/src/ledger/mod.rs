@@ -7,3 +7,8 @@ mod rules;
 
 pub use self::redb::RedbLedger;
 pub use memory::MemoryLedger;
+
+/// Returns the name of the file that holds a chain's ledger.
+pub(crate) fn file_name(stem: &str, partition: voting_core::PartitionId) -> String {
+    if partition == voting_core::PartitionId::MAIN { format!("{stem}.redb") } else { format!("{stem}.chain-{partition}.redb") }
+}

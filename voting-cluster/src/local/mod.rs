@@ -5,8 +5,10 @@ mod part;
 mod ports;
 mod process;
 mod redis;
+mod spread;
 
 pub use part::start_part;
 pub use ports::free_ports;
 pub use process::{Process, Spawn};
 pub use redis::{NODE_TIMEOUT, RedisServers, ServerId, redis_server};
+pub use spread::spread_chains;

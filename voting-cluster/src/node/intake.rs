@@ -188,7 +188,8 @@ async fn share(shared: &Shared, entries: &[Arc<VerifiedEntry>]) {
 async fn admit(shared: &Shared, entries: Vec<Arc<VerifiedEntry>>) {
     let now = shared.clock.monotonic();
     let mut settled = Vec::new();
-    let mut refused = Vec::new();
+    let (entries, early): (Vec<_>, Vec<_>) = entries.into_iter().partition(|entry| shared.may_admit(entry));
+    let mut refused: Vec<_> = early.iter().map(|entry| (entry.hash(), Refusal::OtherChain)).collect();
     {
         let tree = shared.tree.lock();
         let mut mempool = shared.mempool();

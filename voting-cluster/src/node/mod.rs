@@ -22,6 +22,7 @@ mod publish;
 mod read_ahead;
 mod receive;
 mod recover;
+mod relay;
 mod seat;
 mod short;
 mod tree;
@@ -34,6 +35,7 @@ use parking_lot::{Mutex, MutexGuard};
 use thiserror::Error;
 use tokio::sync::{Notify, mpsc, watch};
 use tokio::task::{JoinHandle, JoinSet};
+use tracing::Instrument as _;
 use voting_core::crypto::SigningKey;
 use voting_core::epoch::Genesis;
 use voting_core::ids::{AuthorityIndex, BlockHash, ChainId, EntryHash, Height, PartitionId, View};
@@ -48,6 +50,7 @@ pub(crate) use recover::{RecoveredState, replay};
 #[cfg(feature = "testing")]
 pub(crate) use short::ShortMessage;
 
+use crate::chains::MainChain;
 use crate::clock::{ClockConfig, SyncedClock};
 use crate::follow::Server;
 use crate::inquiry::Responder;
@@ -153,6 +156,9 @@ pub enum NodeError {
     /// The configuration has no key.
     #[error("a node needs a key")]
     NoKey,
+    /// The main chain has not added the chain.
+    #[error("the main chain has not added a chain {0}")]
+    UnknownChain(PartitionId),
     /// The ledger failed. Votes may be missing from the journal, so the authority stops.
     #[error(transparent)]
     Ledger(#[from] LedgerError),
@@ -209,6 +215,8 @@ pub struct NodeStatus {
 struct Shared {
     config: NodeConfig,
     chain: ChainId,
+    /// Set on an added chain.
+    main: Option<MainChain>,
     name: NodeName,
     /// This node's role in the current epoch.
     seat: watch::Sender<Arc<Seat>>,
@@ -311,23 +319,40 @@ impl Node {
     /// # Errors
     /// [`NodeError`] if there is no key or the ledger cannot be used.
     pub async fn start(config: NodeConfig, seams: NodeSeams) -> Result<Self, NodeError> {
-        let genesis = Arc::clone(&config.genesis);
+        let origin = LedgerState::genesis(&config.genesis, config.partition);
+        Self::start_from(origin, config, seams, None).await
+    }
+
+    /// Like [`Node::start`], on a [chain](voting_core::chains) that `main` has added. The seams must serve this chain alone.
+    ///
+    /// # Errors
+    /// [`NodeError::UnknownChain`], or as [`Node::start`].
+    pub async fn start_added(config: NodeConfig, seams: NodeSeams, main: MainChain) -> Result<Self, NodeError> {
+        let origin = main.replica.state().origin_of(config.partition).ok_or(NodeError::UnknownChain(config.partition))?;
+        Self::start_from(origin, config, seams, Some(main)).await
+    }
+
+    async fn start_from(
+        origin: LedgerState,
+        config: NodeConfig,
+        seams: NodeSeams,
+        main: Option<MainChain>,
+    ) -> Result<Self, NodeError> {
         if config.keys.is_empty() {
             return Err(NodeError::NoKey);
         }
         let NodeSeams { ledger, queue, transport, clock, hooks } = seams;
-        if config.first_start && ledger.head().await?.is_none() && ledger.journal().await?.is_empty() {
-            let journal = vec![voting_consensus::first_record()];
-            ledger.write(LedgerBatch { journal, ..LedgerBatch::default() }).await?;
+        if config.first_start {
+            begin_journal(ledger.as_ref()).await?;
         }
-        let origin = LedgerState::genesis(&genesis, config.partition);
         let RecoveredState { tip, head, boards, archiver } = recover::replay(&ledger, origin, hooks.as_ref()).await?;
         let replica = Arc::new(Replica::new(tip.state.clone(), head, boards));
         let seat = Arc::new(Seat::take(&tip.state, &config)?);
         let synced = Arc::new(SyncedClock::new(Arc::clone(&clock), config.clock, &seat.epoch, seat.me));
         let (settled, to_settle) = mpsc::channel(MAX_QUEUED_ACKS);
         let shared = Arc::new(Shared {
-            chain: genesis.chain_id(config.partition),
+            chain: tip.state.chain(),
+            main: main.clone(),
             seat: watch::Sender::new(seat),
             name: transport.name().clone(),
             config,
@@ -362,13 +387,16 @@ impl Node {
         background.spawn(intake::run(Arc::clone(&shared)));
         background.spawn(intake::send_acknowledgements(Arc::clone(&shared.queue), to_settle));
         background.spawn(clock::run(Arc::clone(&shared), members.clone(), arrived));
+        if let Some(main) = main {
+            background.spawn(relay::run(Arc::clone(&shared), main));
+        }
         background.spawn(heartbeat::run(shared, status.clone(), heartbeats));
         background.spawn(membership.run(heartbeat_inbox));
         background.spawn(server.run(requests));
         if let Some(archiver) = archiver {
             background.spawn(archiver.run(Arc::clone(&replica)));
         }
-        let task = tokio::spawn(run(driver, background, stopping));
+        let task = tokio::spawn(run(driver, background, stopping).in_current_span());
         Ok(Self { shared: held, replica, clock: synced, status, members, stop, task })
     }
 
@@ -435,6 +463,14 @@ impl Node {
     pub async fn stopped(self) -> Result<(), NodeError> {
         join(self.task).await
     }
+}
+
+/// Records in an empty ledger that its keys have never voted.
+pub(crate) async fn begin_journal(ledger: &dyn Ledger) -> Result<(), LedgerError> {
+    if ledger.head().await?.is_some() || !ledger.journal().await?.is_empty() {
+        return Ok(());
+    }
+    ledger.write(LedgerBatch { journal: vec![voting_consensus::first_record()], ..LedgerBatch::default() }).await
 }
 
 /// Runs the driver until it fails or is stopped, then stops the background tasks.

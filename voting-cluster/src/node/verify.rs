@@ -126,13 +126,19 @@ impl Verifier {
 
 /// Verifies many signatures in batches, and few one by one.
 fn verify_signatures(entries: Vec<EntryBytes>, chain: ChainId) -> Vec<Verdict> {
-    let singly = |bytes: &EntryBytes| VerifiedEntry::verify(bytes.clone(), chain).map(Arc::new);
+    let singly = |bytes: &EntryBytes| VerifiedEntry::verify_across_chains(bytes.clone(), chain).map(Arc::new);
     if entries.len() < MIN_BATCH {
         return entries.par_iter().with_min_len(MIN_ENTRIES_PER_THREAD).map(singly).collect();
     }
     let batches = (entries.len() / MIN_SIGNATURES_PER_THREAD).clamp(1, rayon::current_num_threads());
     let verified = entries.par_chunks(entries.len().div_ceil(batches)).flat_map_iter(|batch| match fresh_rng() {
-        Some(mut rng) => VerifiedEntry::verify_batch(batch, chain, &mut rng).into_iter().map(|entry| entry.map(Arc::new)).collect(),
+        Some(mut rng) => {
+            let verdicts = VerifiedEntry::verify_batch(batch, chain, &mut rng).into_iter().zip(batch);
+            // A change may name another chain.
+            verdicts
+                .map(|(verdict, bytes)| if let Err(EntryError::Chain(_)) = verdict { singly(bytes) } else { verdict.map(Arc::new) })
+                .collect()
+        }
         None => batch.iter().map(singly).collect::<Vec<_>>(),
     });
     verified.collect()

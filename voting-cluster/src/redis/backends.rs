@@ -1,5 +1,6 @@
 //! Creates all Redis backends on one shared connection.
 
+use voting_core::ids::PartitionId;
 use voting_core::seams::NodeName;
 
 use super::{Redis, RedisConfig, RedisError, Subscriber};
@@ -62,11 +63,19 @@ impl RedisBackends {
         RedisLocks::new(self.redis.clone(), self.subscriber.clone())
     }
 
-    /// Creates a node's network endpoint. Returns once its subscriptions work.
+    /// Creates a node's endpoint on the main chain. Returns once its subscriptions work.
     ///
     /// # Errors
     /// [`RedisError`] if they do not work within the timeout.
     pub async fn transport(&self, name: NodeName) -> Result<RedisTransport, RedisError> {
-        RedisTransport::join(self.redis.clone(), &self.subscriber, name).await
+        self.chain_transport(PartitionId::MAIN, name).await
+    }
+
+    /// Like [`Self::transport`], for any chain. Its messages reach only endpoints of the same chain.
+    ///
+    /// # Errors
+    /// [`RedisError`] if the subscriptions do not work within the timeout.
+    pub async fn chain_transport(&self, partition: PartitionId, name: NodeName) -> Result<RedisTransport, RedisError> {
+        RedisTransport::join(self.redis.clone(), &self.subscriber, partition, name).await
     }
 }

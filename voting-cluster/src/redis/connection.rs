@@ -116,7 +116,7 @@ impl Redis {
     /// [`RedisError::Unavailable`] if none does within the timeout.
     pub async fn connect(config: RedisConfig) -> Result<Self, RedisError> {
         let redis = Self::lazy(config);
-        redis.ask(::redis::cmd("EXISTS").arg(redis.keys().nodes())).await?;
+        redis.ask(::redis::cmd("EXISTS").arg(redis.keys().nodes(voting_core::PartitionId::MAIN))).await?;
         Ok(redis)
     }
 

@@ -5,7 +5,7 @@
 //! ```
 //!
 //! The hash tag in braces selects the slot, so keys with one tag can be changed atomically. The store, queue and lock backends
-//! document their internal keys, and [`crate::projection`] the read models. These are the other main keys, where `P` is a partition,
+//! document their internal keys, and [`crate::projection`] the read models. These are the other main keys, where `P` is a chain,
 //! `E` an election and `H` the first digit of a hash:
 //!
 //! | key or channel | content and expiry |
@@ -18,7 +18,7 @@
 //! | `{rolls}:account:election:E` | marker by which backups find a roll |
 //! | `{members:P}:ephemeral:N`, `…:epochs`, `…:coordinator` | signed heartbeat of authority `N`, handovers as JSON, coordinator's index; 5 s |
 //! | `{members:P}:ephemeral:version:HASH` | process name and version; 10 s |
-//! | `{node:NAME}:ephemeral:messages`, `{nodes}:ephemeral:messages` | channels for messages, without direct links |
+//! | `{node:NAME}:ephemeral:messages`, `{nodes}:ephemeral:messages` | channels for messages, without direct links; the tags of an added chain begin with `chain:P:` |
 
 use voting_core::ids::PartitionId;
 use voting_core::seams::{KeyClass, StoreKey};
@@ -86,14 +86,19 @@ impl Keys {
         self.key(&format!("client:{client}"), KeyClass::Ephemeral, "turn")
     }
 
-    /// The channel of messages to one node.
-    pub(crate) fn node(&self, name: &str) -> String {
-        self.key(&format!("node:{name}"), KeyClass::Ephemeral, "messages")
+    /// The channel of a chain's messages to one node.
+    pub(crate) fn node(&self, partition: PartitionId, name: &str) -> String {
+        self.messages(partition, &format!("node:{name}"))
     }
 
-    /// The channel of messages to all nodes.
-    pub(crate) fn nodes(&self) -> String {
-        self.key("nodes", KeyClass::Ephemeral, "messages")
+    /// The channel of a chain's messages to all nodes.
+    pub(crate) fn nodes(&self, partition: PartitionId) -> String {
+        self.messages(partition, "nodes")
+    }
+
+    fn messages(&self, partition: PartitionId, to: &str) -> String {
+        let tag = if partition == PartitionId::MAIN { to.to_owned() } else { format!("chain:{partition}:{to}") };
+        self.key(&tag, KeyClass::Ephemeral, "messages")
     }
 }
 

@@ -94,7 +94,16 @@ impl Deployment {
     /// If something cannot be started.
     #[must_use]
     pub fn start_moved(program: &Path, data: &Path, gateways: u16) -> Self {
-        Self::start_founded(program, 4, gateways, &["--from", &data.display().to_string()], |_| {})
+        Self::start_moved_with(program, data, gateways, &[])
+    }
+
+    /// Like [`Deployment::start_moved`], with extra arguments for `voting cluster init`.
+    ///
+    /// # Panics
+    /// If something cannot be started.
+    #[must_use]
+    pub fn start_moved_with(program: &Path, data: &Path, gateways: u16, init_args: &[&str]) -> Self {
+        Self::start_founded(program, 4, gateways, &[&["--from", &data.display().to_string()], init_args].concat(), |_| {})
     }
 
     fn start_prepared(program: &Path, authorities: u16, gateways: u16, init_args: &[&str], prepare: impl FnOnce(&Path)) -> Self {
@@ -103,11 +112,35 @@ impl Deployment {
         Self::start_founded(program, authorities, gateways, &founding, prepare)
     }
 
+    /// Like [`Deployment::start_with`] for four authorities, with free ports for the links of `chains` chains. Their step is
+    /// [`Self::CHAIN_PORT_STEP`], which `prepare` must write to the configurations in the given folder.
+    ///
+    /// # Panics
+    /// If something cannot be started.
+    #[must_use]
+    pub fn start_for_chains(program: &Path, gateways: u16, chains: u16, init_args: &[&str], prepare: impl FnOnce(&Path)) -> Self {
+        let founding = [&["--demo", "--authorities", "4"], init_args].concat();
+        Self::start_on_ports(program, (4, chains * Self::CHAIN_PORT_STEP), gateways, &founding, prepare)
+    }
+
+    /// `chains.port_step` of [`Deployment::start_for_chains`]. It leaves a port for a fifth authority.
+    pub const CHAIN_PORT_STEP: u16 = 5;
+
     fn start_founded(program: &Path, authorities: u16, gateways: u16, founding: &[&str], prepare: impl FnOnce(&Path)) -> Self {
+        Self::start_on_ports(program, (authorities, authorities), gateways, founding, prepare)
+    }
+
+    fn start_on_ports(
+        program: &Path,
+        (authorities, link_ports): (u16, u16),
+        gateways: u16,
+        founding: &[&str],
+        prepare: impl FnOnce(&Path),
+    ) -> Self {
         let servers = RedisServers::cluster(MASTERS);
         let folder = tempfile::tempdir().expect("a temporary folder");
         let dir = folder.path().join("network");
-        let (port, link_port) = (free_ports(gateways), free_ports(authorities));
+        let (port, link_port) = (free_ports(gateways), free_ports(link_ports));
         let mut init = Command::new(program);
         init.env_clear().args(["cluster", "init"]).arg(&dir).args(founding);
         init.args(["--gateways", &gateways.to_string(), "--port", &port.to_string(), "--link-port", &link_port.to_string()]);

@@ -16,6 +16,7 @@ use parking_lot::Mutex;
 use tokio::sync::{Notify, Semaphore, oneshot};
 use tokio::time::timeout;
 use tracing::debug;
+use voting_core::ids::PartitionId;
 use voting_core::seams::transport::MAX_MESSAGE_BYTES;
 use voting_core::seams::{Envelope, MessageKind, NodeName, Transport, TransportError};
 
@@ -43,6 +44,7 @@ enum Frame {
 /// A [`Transport`] over Redis.
 pub struct RedisTransport {
     name: NodeName,
+    partition: PartitionId,
     redis: Redis,
     shared: Arc<Shared>,
     in_flight: Arc<Semaphore>,
@@ -102,7 +104,12 @@ impl Drop for PendingAck<'_> {
 
 impl RedisTransport {
     /// Joins the network, and returns once the subscriptions work.
-    pub(crate) async fn join(redis: Redis, subscriber: &Subscriber, name: NodeName) -> Result<Self, RedisError> {
+    pub(crate) async fn join(
+        redis: Redis,
+        subscriber: &Subscriber,
+        partition: PartitionId,
+        name: NodeName,
+    ) -> Result<Self, RedisError> {
         let mut start = [0; 8];
         getrandom::fill(&mut start).map_err(|error| RedisError::Unexpected(format!("no randomness: {error}")))?;
         let shared = Arc::new(Shared {
@@ -117,12 +124,12 @@ impl RedisTransport {
             let shared = Arc::clone(&shared);
             subscriber.subscribe(channel, move |published| shared.put(&published))
         };
-        let subscriptions = vec![subscribe(redis.keys().node(&name.0)), subscribe(redis.keys().nodes())];
+        let subscriptions = vec![subscribe(redis.keys().node(partition, &name.0)), subscribe(redis.keys().nodes(partition))];
         for subscription in &subscriptions {
             subscriber.wait_until_live(subscription).await?;
         }
         let in_flight = Arc::new(Semaphore::new(MAX_IN_FLIGHT));
-        Ok(Self { name, redis, shared, in_flight, subscriptions: Mutex::new(subscriptions) })
+        Ok(Self { name, partition, redis, shared, in_flight, subscriptions: Mutex::new(subscriptions) })
     }
 
     /// Leaves the network. Later calls return [`TransportError::Closed`].
@@ -174,7 +181,8 @@ impl RedisTransport {
         bytes: &Bytes,
     ) -> Result<(), TransportError> {
         self.check(bytes)?;
-        let Some(subscribers) = self.publish(self.redis.keys().node(&to.0), &self.message(kind, ack_id, bytes)) else {
+        let Some(subscribers) = self.publish(self.redis.keys().node(self.partition, &to.0), &self.message(kind, ack_id, bytes))
+        else {
             return Err(TransportError::Full(to.clone()));
         };
         // Redis mostly answers at once; if it does not, the message may still arrive.
@@ -197,7 +205,7 @@ impl Transport for RedisTransport {
 
     async fn broadcast(&self, kind: MessageKind, bytes: Bytes) -> Result<(), TransportError> {
         self.check(&bytes)?;
-        self.publish(self.redis.keys().nodes(), &self.message(kind, None, &bytes)); // best effort
+        self.publish(self.redis.keys().nodes(self.partition), &self.message(kind, None, &bytes)); // best effort
         Ok(())
     }
 
@@ -244,7 +252,7 @@ impl Transport for RedisTransport {
             if let Some((envelope, ack_id)) = next {
                 if let Some(number) = ack_id {
                     // Sent in the background, so that cancelling this call cannot lose the message.
-                    let (redis, channel) = (self.redis.clone(), self.redis.keys().node(&envelope.from.0));
+                    let (redis, channel) = (self.redis.clone(), self.redis.keys().node(self.partition, &envelope.from.0));
                     tokio::spawn(async move {
                         let Ok(bytes) = borsh::to_vec(&Frame::Ack(number)) else { return };
                         let _ = redis.ask_within(::redis::cmd("SPUBLISH").arg(channel).arg(bytes), PUBLISH_TIMEOUT).await;

@@ -6,8 +6,11 @@
 //! ```text
 //!  DIR/identity.json      genesis and secret keys (mode 0600)
 //!  DIR/authority-0.redb   ledger of the first authority, and so on
+//!  DIR/authority-0.chain-1.redb   its ledger of an added chain
 //!  DIR/store.redb         accounts, sessions, rolls
 //! ```
+
+mod chain;
 
 use std::fs;
 use std::io::{self, Write as _};
@@ -17,23 +20,24 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
+use voting_core::chains::MAX_CHAINS;
 use voting_core::codec::Canonical as _;
 use voting_core::crypto::{KeyError, SigningKey};
 use voting_core::entry::Entry;
+use voting_core::epoch::change::ApprovedChange;
 use voting_core::epoch::{Authority, Epoch, EpochError, Genesis, LeaderPolicy, Officer, QuorumRule, Timers};
 use voting_core::ids::PartitionId;
-use voting_core::seams::{BallotQueue, Clock, Ledger, LedgerError, NodeName, QueueError, Store, StoreError};
+use voting_core::seams::{BallotQueue, Clock, Ledger, LedgerError, QueueError, Store, StoreError, SubmitOutcome};
 
+use self::chain::{AddedChains, Common, LocalChain};
+use crate::chains::{ChainRunner, MainChain};
 use crate::clock::SystemClock;
-use crate::inquiry::Authorities;
-use crate::ledger::{MemoryLedger, RedbLedger};
-use crate::node::{NoHooks, Node, NodeConfig, NodeError, NodeHooks, NodeSeams};
-use crate::queue::{DEFAULT_BUCKETS, MemoryQueue, QueueLayout, Share};
+use crate::node::{NoHooks, Node, NodeError, NodeHooks};
 use crate::redis::{Namespace, Redis, RedisBackends, RedisConfig, RedisError};
 use crate::replica::{EntryStatus, Replica};
 use crate::store::{MemoryStore, RedbStore};
 use crate::transport::MemoryNetwork;
-use crate::view::NetworkView;
+use crate::view::{Chain, ChainDirectory, NetworkView};
 
 /// The file with genesis and keys.
 const IDENTITY_FILE: &str = "identity.json";
@@ -42,6 +46,9 @@ pub(crate) const MOVED_MARKER: &str = "moved-to";
 
 /// The capacity of the ballot queue: several seconds of work.
 pub const QUEUE_CAPACITY: usize = 20_000;
+
+/// How long the authorities in one process may take to agree on a new chain, and to start it.
+const CATCH_UP_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The smallest network that tolerates one Byzantine authority.
 pub const DEFAULT_AUTHORITIES: usize = 4;
@@ -138,6 +145,14 @@ pub enum EmbeddedError {
         name: String,
         /// The cause.
         source: NodeError,
+    },
+    /// Chains cannot be added.
+    #[error("the network cannot get {count} chains: {reason}")]
+    Chains {
+        /// The requested number.
+        count: u16,
+        /// The cause.
+        reason: String,
     },
     /// The operating system gave no randomness.
     #[error("the operating system gave no randomness: {0}")]
@@ -320,21 +335,20 @@ fn random_key() -> Result<SigningKey, EmbeddedError> {
     random_bytes().map(SigningKey::from_seed)
 }
 
-/// A running network.
+/// A running network. Unless a method says otherwise, it refers to the main chain.
 pub struct Embedded {
     identity: Identity,
-    nodes: Vec<Node>,
-    ledgers: Vec<Arc<dyn Ledger>>,
-    queue: Arc<dyn BallotQueue>,
+    main: LocalChain,
+    added: ChainRunner<LocalChain>,
+    directory: ChainDirectory,
     store: Arc<dyn Store>,
     clock: Arc<dyn Clock>,
     redis: Option<Redis>,
-    network: MemoryNetwork,
 }
 
 impl std::fmt::Debug for Embedded {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("Embedded").field("identity", &self.identity).field("nodes", &self.nodes).finish_non_exhaustive()
+        f.debug_struct("Embedded").field("identity", &self.identity).field("nodes", &self.main.nodes).finish_non_exhaustive()
     }
 }
 
@@ -347,7 +361,7 @@ impl Embedded {
         Self::start_with(config, Arc::new(SystemClock::new()), |_| Arc::new(NoHooks)).await
     }
 
-    /// Like [`Embedded::start`], with a custom clock and hooks for each authority.
+    /// Like [`Embedded::start`], with a custom clock and hooks for each authority on the main chain.
     ///
     /// # Errors
     /// [`EmbeddedError`] naming the part that failed.
@@ -373,50 +387,67 @@ impl Embedded {
             (None, None) => Arc::new(MemoryStore::new(Arc::clone(&clock))),
             (None, Some(dir)) => Arc::new(RedbStore::open(dir.join("store.redb"), Arc::clone(&clock))?),
         };
-        let memory = Arc::new(MemoryQueue::new(QUEUE_CAPACITY, Arc::clone(&clock)));
-        let layout = QueueLayout { partition: PartitionId(0), buckets: DEFAULT_BUCKETS, capacity: QUEUE_CAPACITY };
-        let queue_for = |share: Option<Share>| -> Arc<dyn BallotQueue> {
-            match &redis {
-                Some(redis) => Arc::new(redis.queue(layout, share)),
-                None => Arc::clone(&memory) as _,
+        let connection = redis.as_ref().map(|redis| redis.redis().clone());
+        let common = Common { genesis, keys: identity.authorities.clone(), data: config.data, redis, clock: Arc::clone(&clock) };
+        let main = LocalChain::start(&common, PartitionId::MAIN, &[], hooks).await?;
+        let mains = main.nodes.iter().zip(&main.ledgers);
+        let mains = mains.map(|(node, ledger)| MainChain::new(Arc::clone(node.replica()), Arc::clone(ledger))).collect();
+        let directory = ChainDirectory::default();
+        let starter = AddedChains { common, mains, directory: directory.clone() };
+        let added = ChainRunner::start(Arc::clone(main.nodes[0].replica()), starter).await?;
+        Ok(Self { identity, main, added, directory, store, clock, redis: connection })
+    }
+
+    /// Adds [chains](voting_core::chains) until the network has `count`, and waits until they run. It never removes one.
+    ///
+    /// # Errors
+    /// [`EmbeddedError::Chains`].
+    pub async fn add_chains(&self, count: u16) -> Result<(), EmbeddedError> {
+        let failed = |reason: String| EmbeddedError::Chains { count, reason };
+        if count > MAX_CHAINS {
+            return Err(failed(format!("the limit is {MAX_CHAINS}")));
+        }
+        let state = self.replica().state();
+        if count <= 1 {
+            return Ok(());
+        }
+        for addition in state.chain_additions(count) {
+            let mut change = ApprovedChange::new(addition);
+            let in_office = self.identity.authorities.iter().filter(|key| state.epoch().index_of(&key.public()).is_some());
+            in_office.for_each(|key| change.approve(key));
+            match self.submit(&Entry::Change(change), CATCH_UP_TIMEOUT).await.map_err(|error| failed(error.to_string()))? {
+                EntryStatus::Final(_) => {}
+                EntryStatus::Refused { reason, .. } => return Err(failed(reason)),
+                EntryStatus::Pending | EntryStatus::Unknown => {
+                    return Err(failed("the authorities have not decided in time".to_owned()));
+                }
+            }
+        }
+        let running = async {
+            self.added.started(usize::from(count.saturating_sub(1))).await;
+            for chain in (0..count).filter_map(|number| self.chain(PartitionId(number))) {
+                chain.network.quorum_alive().await;
             }
         };
-        let queue = queue_for(None);
-        let network = MemoryNetwork::new();
-        let (mut nodes, mut ledgers) = (Vec::new(), Vec::new());
-        for name in genesis.epoch.authorities.iter().map(|authority| &authority.name) {
-            let chain = genesis.chain_id(PartitionId(0));
-            let ledger: Arc<dyn Ledger> = match &config.data {
-                None => Arc::new(MemoryLedger::new()),
-                Some(dir) => {
-                    let opened = RedbLedger::open(dir.join(format!("{name}.redb")), chain, name);
-                    Arc::new(opened.map_err(|source| EmbeddedError::Ledger { name: name.clone(), source })?)
-                }
-            };
-            ledgers.push(ledger);
+        tokio::time::timeout(CATCH_UP_TIMEOUT, running)
+            .await
+            .map_err(|_| failed("a chain does not start; the log says why".to_owned()))
+    }
+
+    /// Returns a running chain, as its first authority has it.
+    #[must_use]
+    pub fn chain(&self, partition: PartitionId) -> Option<Arc<Chain>> {
+        if partition != PartitionId::MAIN {
+            return self.directory.get(partition);
         }
-        // The network counts as new if no ledger has a final block.
-        let mut first_start = true;
-        for (ledger, authority) in ledgers.iter().zip(&genesis.epoch.authorities) {
-            let head = ledger.head().await;
-            let head = head.map_err(|source| EmbeddedError::Ledger { name: authority.name.clone(), source })?;
-            first_start &= head.is_none();
-        }
-        for (index, key) in identity.authorities.iter().enumerate() {
-            let name = genesis.epoch.authorities[index].name.clone();
-            let seams = NodeSeams {
-                ledger: Arc::clone(&ledgers[index]),
-                queue: queue_for(Some(Share { index, of: identity.authorities.len() })),
-                transport: Arc::new(network.join(NodeName(name.clone()))),
-                clock: Arc::clone(&clock),
-                hooks: hooks(index),
-            };
-            let config = NodeConfig { first_start, ..NodeConfig::new(Arc::clone(&genesis), key.clone()) };
-            let node = Node::start(config, seams).await;
-            nodes.push(node.map_err(|source| EmbeddedError::Node { name, source })?);
-        }
-        let redis = redis.map(|redis| redis.redis().clone());
-        Ok(Self { identity, nodes, ledgers, queue, store, clock, redis, network })
+        Some(Arc::new(Chain::new(Arc::clone(self.replica()), Arc::clone(&self.main.ledgers[0]), self.queue(), self.view())))
+    }
+
+    /// Returns the name of an authority that has stopped by itself, on any chain.
+    #[must_use]
+    pub fn failed(&self) -> Option<String> {
+        let added = self.added.running();
+        std::iter::once(&self.main).chain(added.values()).find_map(LocalChain::failed).map(str::to_owned)
     }
 
     /// Genesis and keys.
@@ -425,28 +456,34 @@ impl Embedded {
         &self.identity
     }
 
+    /// The network between the authorities of an added chain, to cut and heal in tests.
+    #[must_use]
+    pub fn network_of(&self, partition: PartitionId) -> Option<MemoryNetwork> {
+        self.added.running().get(&partition).map(|chain| chain.network.clone())
+    }
+
     /// The authorities, in the order of the epoch.
     #[must_use]
     pub fn nodes(&self) -> &[Node] {
-        &self.nodes
+        &self.main.nodes
     }
 
     /// The replica of the first authority.
     #[must_use]
     pub fn replica(&self) -> &Arc<Replica> {
-        self.nodes[0].replica()
+        self.main.nodes[0].replica()
     }
 
     /// The authorities' ledgers, in the order of the epoch.
     #[must_use]
     pub fn ledgers(&self) -> &[Arc<dyn Ledger>] {
-        &self.ledgers
+        &self.main.ledgers
     }
 
     /// Returns a health check that passes while a quorum of the authorities is running.
     #[must_use]
     pub fn health(&self) -> Arc<dyn Fn() -> Result<String, String> + Send + Sync> {
-        let status: Vec<_> = self.nodes.iter().map(Node::status).collect();
+        let status: Vec<_> = self.main.nodes.iter().map(Node::status).collect();
         let quorum = usize::from(self.identity.genesis.epoch.quorum);
         Arc::new(move || {
             // A node's status channel closes when its driver ends.
@@ -459,20 +496,13 @@ impl Embedded {
     /// Returns the first authority's view of the network.
     #[must_use]
     pub fn view(&self) -> NetworkView {
-        let authorities = Authorities::Local(self.nodes.iter().map(Node::answers).collect());
-        NetworkView::embedded(
-            self.nodes[0].members(),
-            Arc::clone(self.nodes[0].clock()),
-            authorities,
-            self.replica(),
-            self.redis.clone(),
-        )
+        self.main.view().of_network(&self.directory, self.redis.clone(), None)
     }
 
     /// Where entries are submitted.
     #[must_use]
     pub fn queue(&self) -> Arc<dyn BallotQueue> {
-        Arc::clone(&self.queue)
+        Arc::clone(&self.main.queue)
     }
 
     /// Accounts, sessions, rolls.
@@ -487,7 +517,7 @@ impl Embedded {
         &self.clock
     }
 
-    /// Submits an entry and waits until it is final or refused. After `timeout` it is reported as pending. Submitting the same
+    /// Submits an entry to its election's chain and waits until it is final or refused. After `timeout` it is reported as pending. Submitting the same
     /// entry again is harmless.
     ///
     /// # Errors
@@ -495,18 +525,24 @@ impl Embedded {
     pub async fn submit(&self, entry: &Entry, timeout: Duration) -> Result<EntryStatus, QueueError> {
         let bytes = entry.to_bytes();
         let hash = bytes.hash();
-        let waiter = self.replica().watch(hash);
-        if let known @ (EntryStatus::Final(_) | EntryStatus::Refused { .. }) = self.replica().status(&hash) {
+        let added = entry.election().and_then(|election| self.directory.get(PartitionId::of_election(election)));
+        let (replica, queue) = added.as_ref().map_or((self.replica(), &self.main.queue), |chain| (&chain.replica, &chain.queue));
+        let waiter = replica.watch(hash);
+        let known = replica.status(&hash);
+        if matches!(known, EntryStatus::Final(_)) {
             return Ok(known);
         }
-        self.queue.submit(bytes).await?;
+        // A refused entry may have become valid. But while the queue still lists it, no authority judges it again.
+        if queue.submit(bytes).await? == SubmitOutcome::Present && matches!(known, EntryStatus::Refused { .. }) {
+            return Ok(known);
+        }
         Ok(waiter.wait(timeout).await)
     }
 
     /// The network between the authorities, to cut and heal in tests.
     #[must_use]
     pub const fn network(&self) -> &MemoryNetwork {
-        &self.network
+        &self.main.network
     }
 
     /// Stops every authority, waits until the last step of each is durable, and closes all files.
@@ -514,15 +550,9 @@ impl Embedded {
     /// # Errors
     /// The first fatal error of an authority, or an error while closing.
     pub async fn shutdown(self) -> Result<(), EmbeddedError> {
-        let names: Vec<_> = self.identity.genesis.epoch.authorities.iter().map(|authority| &authority.name).collect();
         let mut result = Ok(());
-        for (node, name) in self.nodes.into_iter().zip(&names) {
-            let stopped = node.shutdown().await;
-            result = result.and(stopped.map_err(|source| EmbeddedError::Node { name: (*name).clone(), source }));
-        }
-        for (ledger, name) in self.ledgers.iter().zip(&names) {
-            let closed = ledger.close().await;
-            result = result.and(closed.map_err(|source| EmbeddedError::Ledger { name: (*name).clone(), source }));
+        for chain in self.added.finish().await.into_iter().chain([self.main]) {
+            result = result.and(chain.shutdown().await);
         }
         result.and(self.store.close().await.map_err(EmbeddedError::Store))
     }

@@ -1,0 +1,168 @@
+//! Tells a chain that an authority has never voted on from one whose ledger it has lost.
+//!
+//! Both have an empty ledger. On a new chain, all authorities must vote at once, because nobody could tell them how far the chain
+//! is. After a loss, an authority must first ask the others (`docs/adr/0012-a-lost-journal-is-learnt-not-assumed.md`).
+//!
+//! A file in the data folder lists the chains that began there. It says nothing about the time before the folder was in use, so
+//! only a chain that was added later counts as new.
+
+use std::collections::BTreeSet;
+use std::fs::{self, File};
+use std::io::{self, Write as _};
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+use voting_core::chains::AddedChain;
+use voting_core::ids::PartitionId;
+use voting_core::time::Timestamp;
+
+use super::error::DeployError;
+
+const FILE: &str = "chains.json";
+
+/// A block's time may be ahead of the agreed time by half a second and by the errors of the clocks.
+const CLOCK_MARGIN: Duration = Duration::from_secs(5);
+
+/// What is known about a data folder at start-up.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Past {
+    /// The first-start marker says that the keys have never voted on the chains of this process.
+    Marked,
+    /// The folder has a ledger of the main chain. Without a record, it is from before the network added chains, or was migrated.
+    HasMainLedger,
+    /// The folder may replace a lost one.
+    Unknown,
+}
+
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Content {
+    /// `begun` lacks no chain that was added after this time. `None` until the authorities have told the time.
+    complete_after: Option<Timestamp>,
+    /// The setting `chains.only`. When it changes, another process may have voted on the chains that it now names.
+    only: Option<BTreeSet<u16>>,
+    begun: BTreeSet<PartitionId>,
+}
+
+/// The record of the added chains that have begun in a data folder.
+#[derive(Debug)]
+pub(super) struct ChainRecord {
+    folder: PathBuf,
+    content: Content,
+}
+
+impl ChainRecord {
+    /// Reads or creates the record. Call this before the process writes to a ledger.
+    pub(super) fn open(folder: &Path, only: Option<&BTreeSet<u16>>, past: Past) -> Result<Self, DeployError> {
+        let path = folder.join(FILE);
+        let stored: Option<Content> = match fs::read(&path) {
+            Err(error) if error.kind() == io::ErrorKind::NotFound => None,
+            read => Some(
+                read.and_then(|bytes| Ok(serde_json::from_slice(&bytes)?))
+                    .map_err(|source| DeployError::Folder { path, source })?,
+            ),
+        };
+        let complete_after = match (&stored, past) {
+            (_, Past::Marked) | (None, Past::HasMainLedger) => Some(Timestamp::default()),
+            (Some(stored), _) if stored.only.as_ref() == only => stored.complete_after,
+            _ => None,
+        };
+        let mut record = Self { folder: folder.to_owned(), content: stored.unwrap_or_default() };
+        record.change(|content| (content.complete_after, content.only) = (complete_after, only.cloned()))?;
+        Ok(record)
+    }
+
+    /// Whether the record still needs [`Self::note_time`].
+    pub(super) const fn lacks_time(&self) -> bool {
+        self.content.complete_after.is_none()
+    }
+
+    /// Notes the time that a quorum agrees on. The machine's own clock might be in the past.
+    pub(super) fn note_time(&mut self, agreed: Timestamp) -> Result<(), DeployError> {
+        self.change(|content| content.complete_after = content.complete_after.or(Some(agreed.saturating_add(CLOCK_MARGIN))))
+    }
+
+    /// Whether the keys have certainly never voted on the chain.
+    pub(super) fn is_new(&self, chain: &AddedChain) -> bool {
+        self.content.complete_after.is_some_and(|time| chain.at > time) && !self.content.begun.contains(&chain.partition)
+    }
+
+    /// Notes on disk that the keys may vote on the chain from now on.
+    pub(super) fn begin(&mut self, partition: PartitionId) -> Result<(), DeployError> {
+        self.change(|content| content.begun.extend([partition]))
+    }
+
+    fn change(&mut self, edit: impl FnOnce(&mut Content)) -> Result<(), DeployError> {
+        let (mut content, path) = (self.content.clone(), self.folder.join(FILE));
+        edit(&mut content);
+        if content != self.content || !path.exists() {
+            self.write(&content, &path).map_err(|source| DeployError::Folder { path, source })?;
+            self.content = content;
+        }
+        Ok(())
+    }
+
+    fn write(&self, content: &Content, path: &Path) -> io::Result<()> {
+        let temporary = path.with_extension("json.new");
+        let mut file = File::create(&temporary)?;
+        file.write_all(&serde_json::to_vec_pretty(content)?)?;
+        file.sync_all()?;
+        fs::rename(&temporary, path)?;
+        File::open(&self.folder)?.sync_all()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use voting_core::testing::TestChain;
+
+    use super::*;
+
+    /// Two chains that were added a minute apart.
+    fn chains() -> [AddedChain; 2] {
+        let mut main = TestChain::new(1);
+        main.add_chain();
+        (0..59).for_each(|_| drop(main.append(&[])));
+        main.add_chain();
+        main.state.added_chains().try_into().unwrap()
+    }
+
+    #[test]
+    fn a_chain_is_new_only_once() {
+        for past in [Past::Marked, Past::HasMainLedger] {
+            let (folder, [first, second]) = (tempfile::tempdir().unwrap(), chains());
+            let mut record = ChainRecord::open(folder.path(), None, past).unwrap();
+            assert!(record.is_new(&first));
+            record.begin(first.partition).unwrap();
+            let again = ChainRecord::open(folder.path(), None, Past::HasMainLedger).unwrap();
+            assert_eq!([again.is_new(&first), again.is_new(&second)], [false, true]);
+        }
+    }
+
+    #[test]
+    fn after_a_loss_only_later_chains_are_new() {
+        let (folder, [first, second]) = (tempfile::tempdir().unwrap(), chains());
+        drop(ChainRecord::open(folder.path(), None, Past::Unknown).unwrap());
+        // By its next start, the folder has fetched the main chain again.
+        let mut record = ChainRecord::open(folder.path(), None, Past::HasMainLedger).unwrap();
+        assert!(record.lacks_time() && !record.is_new(&first) && !record.is_new(&second));
+        let just_before = Timestamp::from_millis(first.at.as_millis() - 1_000).unwrap();
+        record.note_time(just_before).unwrap();
+        assert_eq!([record.is_new(&first), record.is_new(&second)], [false, true]);
+    }
+
+    #[test]
+    fn a_chain_that_another_process_may_have_run_is_not_new() {
+        let (folder, [first, _]) = (tempfile::tempdir().unwrap(), chains());
+        drop(ChainRecord::open(folder.path(), Some(&[0].into()), Past::Marked).unwrap());
+        assert!(!ChainRecord::open(folder.path(), None, Past::HasMainLedger).unwrap().is_new(&first));
+    }
+
+    #[test]
+    fn a_damaged_record_is_named() {
+        let folder = tempfile::tempdir().unwrap();
+        fs::write(folder.path().join(FILE), "{").unwrap();
+        assert!(ChainRecord::open(folder.path(), None, Past::HasMainLedger).unwrap_err().to_string().contains(FILE));
+    }
+}
