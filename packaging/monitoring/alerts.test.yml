@@ -168,3 +168,15 @@ tests:
         expr: count by (alertname) (ALERTS{alertstate="firing"})
         exp_samples: [{labels: '{alertname="VotingAuditLogFails"}', value: 1}]
       - {eval_time: 40m, expr: 'count by (alertname) (ALERTS)', exp_samples: []}
+
+  - name: an added chain without a quorum has its own alert
+    interval: 1m
+    input_series:
+      - {series: 'up{job="voting", instance="a"}', values: 1x10}
+      - {series: 'chain_has_quorum{job="voting", instance="a", chain="0"}', values: 0x10}
+      - {series: 'chain_has_quorum{job="voting", instance="a", chain="1"}', values: 1x10}
+      - {series: 'chain_has_quorum{job="voting", instance="a", chain="2"}', values: 0x10}
+    promql_expr_test:
+      - eval_time: 2m
+        expr: count by (alertname, chain) (ALERTS{alertstate="firing"})
+        exp_samples: [{labels: '{alertname="VotingChainNoQuorum", chain="2"}', value: 1}]

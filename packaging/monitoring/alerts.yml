@@ -14,6 +14,17 @@ groups:
             down. If another gateway hears all of them, this one is cut off: look at its network.
           next: voting cluster status --config /etc/voting/gateway-0.toml
 
+      - alert: VotingChainNoQuorum
+        expr: chain_has_quorum{job="voting"} == 0 unless chain_has_quorum{job="voting", chain="0"}
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: Too few authorities of chain {{ $labels.chain }} are heard of at {{ $labels.instance }}
+          description: >-
+            The elections on this chain record nothing; other chains are not affected. Start the processes that run it. With
+            direct links, check that its ports are open.
+          next: voting cluster chains
+
       - alert: VotingUndecided
         expr: probe_failed_due_to_regex{job="voting-probes", probe="deciding"} == 1
         for: 1m

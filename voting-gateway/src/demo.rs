@@ -77,7 +77,7 @@ pub fn trustees(secret: &[u8; 32]) -> Trustees {
 /// Runs the simulated trustees for every election that names them, until `stop` becomes true.
 pub async fn run_trustees(state: GatewayState, mut stop: watch::Receiver<bool>) {
     loop {
-        let waiting: Vec<_> = state.backend().replica.state().elections().map(|election| election.id()).collect();
+        let waiting: Vec<_> = state.chains.snapshot().elections().map(|election| election.id()).collect();
         for id in waiting {
             if let Err(problem) = trustees_act(&state, id).await {
                 debug!(election = %id, ?problem, "a simulated trustee could not act; it tries again");
@@ -92,7 +92,7 @@ pub async fn run_trustees(state: GatewayState, mut stop: watch::Receiver<bool>) 
 
 /// Submits the simulated trustees' pending steps in one election. Only as many decrypt as the threshold requires.
 async fn trustees_act(state: &GatewayState, id: ElectionId) -> Result<(), Problem> {
-    let snapshot = state.backend().replica.state();
+    let snapshot = state.chains.of(id).replica.state();
     let Some(election) = snapshot.election(id) else { return Ok(()) };
     let Some((trustees, sealed)) = election.definition().secrecy.trustees().zip(election.sealed()) else { return Ok(()) };
     let ceremony = sealed.ceremony();
@@ -142,8 +142,9 @@ async fn trustees_act(state: &GatewayState, id: ElectionId) -> Result<(), Proble
 async fn seed_election(state: &GatewayState, number: u8) -> Result<(), Problem> {
     let chain = state.backend().replica.state().chain();
     let digest = Digest::of_parts("voting/demo-election/v1", &[&chain.0, &[number]]);
-    let mut id = ElectionId([0; 16]);
-    id.0.copy_from_slice(&digest.0[..16]);
+    let id_on = |partition| ElectionId::on_chain(partition, std::array::from_fn(|at| digest.0[at]));
+    let existing = state.chains.all().iter().map(|chain| id_on(chain.partition)).find(|id| state.chains.election(*id).is_some());
+    let id = existing.unwrap_or_else(|| id_on(state.chains.least_busy()));
 
     let voters: Vec<Voter> = ACCOUNTS
         .iter()
@@ -152,7 +153,7 @@ async fn seed_election(state: &GatewayState, number: u8) -> Result<(), Problem> 
         .collect();
     let total = roll::add(state.backend().store.as_ref(), id, &voters).await?.total;
     loop {
-        let snapshot = state.backend().replica.state();
+        let snapshot = state.chains.of(id).replica.state();
         let act = match snapshot.election(id) {
             None => Act::Define(definition(state, id, number)),
             Some(election) => match election.phase() {

@@ -5,16 +5,20 @@
 //! Every step is an officer's act that the ledger accepts once, so concurrent schedulers are harmless. The scheduler has no
 //! state: the due steps follow from the replica and the clock.
 
+use std::collections::BTreeSet;
+use std::sync::Arc;
 use std::time::Duration;
 
+use futures_util::StreamExt as _;
+use futures_util::stream::FuturesUnordered;
 use tokio::sync::watch;
 use tracing::{info, warn};
-use voting_cluster::shutdown;
+use voting_cluster::{Chain, shutdown};
 use voting_core::codec::Canonical;
 use voting_core::election::{Phase, Timing};
 use voting_core::entry::Act;
 use voting_core::ids::{Digest, ElectionId};
-use voting_core::state::{ElectionState, Refusal};
+use voting_core::state::{ElectionState, LedgerState, Refusal};
 use voting_core::time::Timestamp;
 
 use crate::codes::Code;
@@ -29,12 +33,25 @@ const POLL_INTERVAL: Duration = Duration::from_millis(500);
 
 /// Runs the scheduler and the mail sender until `stop` becomes true.
 pub async fn run(state: GatewayState, stop: watch::Receiver<bool>) {
-    tokio::join!(run_due_steps(state.clone(), stop.clone()), mail::run(state, stop));
+    tokio::join!(run_all_chains(state.clone(), stop.clone()), mail::run(state, stop));
 }
 
-async fn run_due_steps(state: GatewayState, mut stop: watch::Receiver<bool>) {
+/// Gives each chain its own loop, so that a chain without a quorum delays no election on another.
+async fn run_all_chains(state: GatewayState, stop: watch::Receiver<bool>) {
+    let (mut added, mut known, mut loops) = (state.chains.added(), BTreeSet::new(), FuturesUnordered::new());
     loop {
-        for (election, step) in due(&state) {
+        let new = state.chains.all().into_iter().filter(|chain| known.insert(chain.partition));
+        loops.extend(new.map(|chain| run_due_steps(&state, chain, stop.clone())));
+        tokio::select! {
+            Ok(()) = added.changed() => {}
+            _ = loops.next() => return loops.collect().await, // a loop ends only when all must
+        }
+    }
+}
+
+async fn run_due_steps(state: &GatewayState, chain: Arc<Chain>, mut stop: watch::Receiver<bool>) {
+    loop {
+        for (election, step) in due(&chain.replica.state(), state.backend.clock.now()) {
             let done = match step {
                 Step::Enter(to) => state.act(election, Act::Advance { to }).await,
                 Step::CertifyResult => state.certify_result(election).await,
@@ -58,9 +75,7 @@ enum Step {
     CertifyResult,
 }
 
-fn due(state: &GatewayState) -> Vec<(ElectionId, Step)> {
-    let now = state.backend.clock.now();
-    let snapshot = state.backend.replica.state();
+fn due(snapshot: &LedgerState, now: Timestamp) -> Vec<(ElectionId, Step)> {
     snapshot.elections().filter_map(|election| Some((election.id(), due_step(election, now)?))).collect()
 }
 
@@ -86,13 +101,14 @@ fn due_step(election: &ElectionState, now: Timestamp) -> Option<Step> {
 impl GatewayState {
     /// Counts a closed election and submits the report's digest. The authorities certify it if their own count agrees.
     pub(crate) async fn certify_result(&self, id: ElectionId) -> Result<(), Problem> {
-        let snapshot = self.backend.replica.state();
+        let chain = self.chains.of(id);
+        let snapshot = chain.replica.state();
         let election = snapshot.election(id).ok_or_else(|| Problem::no_election(id))?;
         let seed = match (election.lot_seed(), election.closed_height()) {
             (Some(seed), _) => seed,
             // The closing block is the newest one. Otherwise its child would have set the seed.
             (None, Some(height)) => {
-                let block = self.backend.ledger.block(height).await.map_err(Problem::internal)?;
+                let block = chain.ledger.block(height).await.map_err(Problem::internal)?;
                 Digest(block.ok_or_else(|| Problem::internal("the closing block is not in the ledger"))?.block.hash().0)
             }
             (None, None) => return Err(Problem::new(Code::WrongPhase, "the election is not closed")),

@@ -2,11 +2,12 @@
 //!
 //! Operations are methods of [`GatewayState`], defined in the module of their topic.
 
+use std::collections::BTreeMap;
 use std::sync::{Arc, Weak};
 
 use metrics_exporter_prometheus::PrometheusHandle;
 use parking_lot::Mutex;
-use voting_cluster::{NetworkView, Replica};
+use voting_cluster::{Chain, NetworkView, Replica};
 use voting_core::crypto::SigningKey;
 use voting_core::epoch::Genesis;
 use voting_core::ids::{ElectionId, PartitionId};
@@ -21,6 +22,7 @@ use crate::auth::teams::Teams;
 use crate::config::Config;
 use crate::elections::visibility::{is_visible, unknown_election};
 use crate::ledger::caches::{Checkpoints, ReceiptCache, SubmittedBallots};
+use crate::ledger::chains::Chains;
 use crate::live::Live;
 use crate::mail::Post;
 use crate::meter::metrics_handle;
@@ -32,12 +34,13 @@ use crate::roll::{Addresses, Directories, Imports};
 /// A readiness check: its name, and a function that returns a description or the reason for failure.
 pub type Check = (&'static str, Arc<dyn Fn() -> Result<String, String> + Send + Sync>);
 
-/// The services and keys that a gateway depends on.
+/// The services and keys that a gateway depends on. Replica, ledger and queue belong to the main chain. The gateway finds the
+/// added chains through [`Backend::network`].
 #[derive(Clone)]
 pub struct Backend {
     /// The genesis of the network.
     pub genesis: Arc<Genesis>,
-    /// The partition whose chain this gateway serves.
+    /// The number of the replica's chain.
     pub partition: PartitionId,
     /// The local copy of the ledger's state.
     pub replica: Arc<Replica>,
@@ -85,6 +88,7 @@ impl WeakState {
 /// The private contents of a [`GatewayState`].
 pub struct Inner {
     pub(crate) backend: Backend,
+    pub(crate) chains: Chains,
     pub(crate) config: Config,
     pub(crate) post: Post,
     pub(crate) sign_in: SignIn,
@@ -95,8 +99,8 @@ pub struct Inner {
     pub(crate) submitted_ballots: SubmittedBallots,
     /// Receipts of the newest blocks.
     pub(crate) receipts: ReceiptCache,
-    /// Serialises this gateway's acts, so that they do not compete for a sequence number.
-    pub(crate) act_lock: tokio::sync::Mutex<()>,
+    /// Serialises this gateway's acts on each chain, so that they do not compete for a sequence number.
+    pub(crate) act_locks: Mutex<BTreeMap<PartitionId, Arc<tokio::sync::Mutex<()>>>>,
     /// Serialises changes to rolls, for the same reason.
     pub(crate) roll_lock: tokio::sync::Mutex<()>,
     pub(crate) directories: Directories,
@@ -104,7 +108,8 @@ pub struct Inner {
     pub(crate) imports: Imports,
     pub(crate) metrics: PrometheusHandle,
     pub(crate) network_status: StatusCache,
-    pub(crate) standstill: Mutex<Standstill>,
+    /// Each chain's detector, and the length of its queue at the last check.
+    pub(crate) standstills: Mutex<BTreeMap<PartitionId, (Standstill, Option<usize>)>>,
     pub(crate) checkpoints: Checkpoints,
     pub(crate) live: Live,
     /// The refusals of the current minute, for the audit log.
@@ -146,8 +151,10 @@ impl GatewayState {
         metrics::gauge!("mail_server_closed").set(0.0); // until a delivery fails
         metrics::counter!("backup_failures_total").increment(0); // start at 0, so that the first failure shows as an increase
         let imports = Imports::new(Arc::clone(&backend.store));
+        let Backend { replica, ledger, queue, network, .. } = backend.clone();
         Self(Arc::new(Inner {
             backend,
+            chains: Chains::new(Chain::new(replica, ledger, queue, network)),
             config,
             post,
             sign_in,
@@ -156,14 +163,14 @@ impl GatewayState {
             rate_limiters: RateLimiters::new(&limits),
             submitted_ballots: SubmittedBallots::new(),
             receipts: ReceiptCache::new(),
-            act_lock: tokio::sync::Mutex::new(()),
+            act_locks: Mutex::default(),
             roll_lock: tokio::sync::Mutex::new(()),
             directories: Directories::default(),
             addresses: Addresses::default(),
             imports,
             metrics,
             network_status: StatusCache::default(),
-            standstill: Mutex::default(),
+            standstills: Mutex::default(),
             checkpoints: Checkpoints::default(),
             live: Live::new(limits.sockets, limits.sockets_per_address),
             refusals: Refusals::default(),
@@ -198,8 +205,7 @@ impl GatewayState {
     /// Looks up an election. [`Self::require_manager`] and [`Self::election_for`] also decide whether the caller may see a draft.
     pub(crate) fn election(&self, id: &str, sees_drafts: bool) -> Result<Arc<ElectionState>, Problem> {
         let known: ElectionId = id.parse().map_err(|_| unknown_election(id))?;
-        let state = self.backend.replica.state();
-        let election = state.election(known).cloned().ok_or_else(|| unknown_election(id))?;
+        let election = self.chains.election(known).ok_or_else(|| unknown_election(id))?;
         if is_visible(&election, sees_drafts) { Ok(election) } else { Err(unknown_election(id)) }
     }
 }

@@ -11,6 +11,7 @@ mod bad_input;
 mod board;
 mod bundles;
 mod cancelled;
+mod chains;
 mod clicks;
 mod factors;
 mod fuzz;

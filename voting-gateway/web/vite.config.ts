@@ -43,7 +43,7 @@ export default defineConfig({
           groups: [
             { name: 'begin', tags: ['$initial'], priority: 3 },
             { name: APPLICATION, test: /\/src\/(app\/start|ui\/|services\/(elections|live)|pages\/elections\/(Grouped|PhaseChip|Turnout))/, priority: 2 },
-            { name: 'ballot', test: /\/src\/(app\/electionUpdates|pages\/elections|ballot\/(key|code|definition|hash|pending)|pages\/vote\/(ContestField|Paper|words)|services\/(votes|receipts|sealing))/, priority: 1 },
+            { name: 'ballot', test: /\/src\/(app\/electionUpdates|pages\/elections|ballot\/(key|chains|code|definition|hash|pending)|pages\/vote\/(ContestField|Paper|words)|services\/(votes|receipts|sealing|trust))/, priority: 1 },
           ],
         },
       },

@@ -87,7 +87,7 @@ impl ElectionsApi {
     #[oai(path = "/elections", method = "post", operation_id = "createElection")]
     async fn create(&self, headers: &HeaderMap, body: Json<NewElection>) -> Result<CreateResponse, Problem> {
         let caller = self.0.require_any(headers, &[Role::Admin, Role::Organiser]).await?;
-        let id = ElectionId(random_bytes().map_err(Problem::internal)?);
+        let id = ElectionId::on_chain(self.0.chains.least_busy(), random_bytes().map_err(Problem::internal)?);
         let definition = self.definition(id, body.0, None)?;
         self.0.set_organiser(id, &caller).await?;
         self.0.act(id, Act::Define(definition)).await?;
@@ -241,11 +241,11 @@ impl ElectionsApi {
         let (caller, election) = self.0.require_confirmed_manager(headers, &id).await?;
         let id = election.id();
         let publishes = body.publish.unwrap_or(true);
-        let phase = || self.0.backend.replica.state().election(id).map(|election| election.phase());
+        let phase = || self.0.chains.election(id).map(|election| election.phase());
         if !matches!(phase(), Some(Phase::Closed | Phase::Tallied)) {
             self.0.advance(id, Phase::Closed).await?;
         }
-        let is_countable = || self.0.backend.replica.state().election(id).is_some_and(|election| election.tally().is_some());
+        let is_countable = || self.0.chains.election(id).is_some_and(|election| election.tally().is_some());
         if phase() == Some(Phase::Closed) && is_countable() {
             self.0.step_to(id, Phase::Tallied, self.0.certify_result(id)).await?;
         }
@@ -336,7 +336,7 @@ impl ElectionsApi {
         caller: Option<&Caller>,
         wanted: impl Fn(&VoterStatus) -> bool,
     ) -> Result<Json<Vec<ElectionListItem>>, Problem> {
-        let state = self.0.backend.replica.state();
+        let state = self.0.chains.snapshot();
         let run = self.0.run_by(caller).await?;
         let mut visible: Vec<_> = state.elections().filter(|election| is_visible(election, run.has(election.id()))).collect();
         visible.sort_by_key(|election| (election.definition().opens_at, &election.definition().title));
@@ -365,7 +365,7 @@ impl ElectionsApi {
     }
 
     async fn show(&self, id: ElectionId, caller: Option<&Caller>) -> Result<Json<Election>, Problem> {
-        let state = self.0.backend.replica.state();
+        let state = self.0.chains.of(id).replica.state();
         let election = state.election(id).ok_or_else(|| Problem::no_election(id))?;
         let status = self.status(caller, election).await?;
         let definition = election.definition();

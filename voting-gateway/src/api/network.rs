@@ -3,14 +3,19 @@
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use poem::http::HeaderMap;
+use poem_openapi::param::Query;
 use poem_openapi::payload::{Binary, Json};
 use poem_openapi::{ApiResponse, OpenApi};
 use voting_core::codec::Canonical;
 use voting_core::election::{Trustee, Trustees};
 use voting_core::epoch::Authority;
+use voting_core::ids::PartitionId;
 
-use super::models::{AuthorityModel, Change, DemoAccount, EpochModel, Epochs, Network, NetworkStatus, NewSealing, NewTrustee};
+use super::models::{
+    AuthorityModel, ChainList, Change, DemoAccount, EpochModel, Epochs, Network, NetworkStatus, NewSealing, NewTrustee,
+};
 use crate::accounts::Role;
+use crate::codes::Code;
 use crate::demo::ACCOUNTS;
 use crate::problem::Problem;
 use crate::state::GatewayState;
@@ -61,34 +66,45 @@ impl NetworkApi {
         Json(self.0.network_status().await.as_ref().clone())
     }
 
+    /// List the chains
+    ///
+    /// Each election lives on the chain that its id names. The data is for monitoring only.
+    #[oai(path = "/network/chains", method = "get", operation_id = "listChains")]
+    async fn chains(&self) -> Json<ChainList> {
+        Json(self.0.chain_list())
+    }
+
     /// List the epochs
     ///
     /// Returns each set of authorities with its first height and, except for the first set, its handover proof. Together with a
-    /// trusted genesis, this is enough to verify receipts.
+    /// trusted genesis, this is enough to verify receipts. `chain` is a chain's number, by default 0. For an added chain, the list
+    /// begins with the main chain's epochs from before it was added; their first height is 1.
     #[oai(path = "/network/epochs", method = "get", operation_id = "listEpochs")]
-    async fn epochs(&self) -> Result<Json<Epochs>, Problem> {
-        let state = self.0.backend().replica.state();
-        let mut handovers = self.0.handovers(&state).await?.into_iter();
-        let shown = state.epochs().iter().map(|(first, epoch)| EpochModel {
+    async fn epochs(&self, chain: Query<Option<u16>>) -> Result<Json<Epochs>, Problem> {
+        let chain = self.0.chains.numbered(PartitionId(chain.unwrap_or_default())).ok_or(Code::UnknownChain)?;
+        let state = chain.replica.state();
+        let handovers = self.0.chains.handovers(&chain, &state).await?;
+        let proved = handovers.iter().map(|handover| (&handover.epoch, Some(STANDARD.encode(handover.to_canonical()))));
+        let shown = std::iter::once((&self.0.backend.genesis.epoch, None)).chain(proved).map(|(epoch, handover)| EpochModel {
             number: epoch.number,
-            first_height: first.0,
+            first_height: state.epochs().iter().find(|(_, own)| own.number == epoch.number).map_or(1, |(first, _)| first.0),
             authorities: epoch.authorities.iter().map(authority).collect(),
             quorum: epoch.quorum,
             leader: epoch.leader.to_string(),
-            handover: if epoch.number == 0 { None } else { handovers.next().map(|proof| STANDARD.encode(proof.to_canonical())) },
+            handover,
         });
         Ok(Json(Epochs { epochs: shown.collect() }))
     }
 
-    /// Change the authorities
+    /// Change the authorities, or add a chain
     ///
     /// For administrators. The change needs the signatures of a quorum of the current authorities. Responds once the new
-    /// authorities have taken over.
+    /// authorities have taken over on all chains, or the new chain exists.
     #[oai(path = "/network/epochs", method = "post", operation_id = "changeAuthorities")]
     async fn change(&self, headers: &HeaderMap, body: Json<Change>) -> Result<ChangeResponse, Problem> {
         self.0.require(headers, Role::Admin).await?.check_confirmed()?;
         self.0.change_authorities(&body.change).await?;
-        Ok(ChangeResponse::Changed(self.epochs().await?))
+        Ok(ChangeResponse::Changed(self.epochs(Query(None)).await?))
     }
 
     /// Get the genesis

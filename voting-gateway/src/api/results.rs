@@ -79,7 +79,7 @@ impl ResultsApi {
         let after = after.as_deref().map(cursor::parse).transpose()?;
         let limit = page_len(limit.0);
         let until = tokio::time::Instant::now() + Duration::from_millis(wait_ms.unwrap_or(0)).min(MAX_EVENT_WAIT);
-        let mut blocks = self.0.backend.replica.subscribe();
+        let mut blocks = self.0.chains.of(election.id()).replica.subscribe();
         loop {
             let found = self.0.events(&election, after, limit).await?;
             // A lagging subscription still tells that there is something new.

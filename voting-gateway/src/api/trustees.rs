@@ -126,7 +126,7 @@ impl TrusteesApi {
     async fn record(&self, id: &str, entry: &str, what: &str, is_kind: fn(&Entry) -> bool) -> Result<EntryResponse, Problem> {
         let malformed = |reason: String| Problem::new(Code::MalformedEntry, format!("entry: {reason}"));
         let bytes = STANDARD.decode(entry).map_err(|error| malformed(format!("not base64: {error}")))?;
-        let chain = self.0.backend.replica.state().chain();
+        let chain = id.parse().map_or_else(|_| self.0.chains.main().clone(), |id| self.0.chains.of(id)).replica.state().chain();
         let verified = VerifiedEntry::verify(EntryBytes::new(bytes), chain).map_err(|error| match error {
             EntryError::Decode(_) => malformed(error.to_string()),
             error => error.into(),

@@ -189,8 +189,7 @@ impl VotersApi {
 impl VotersApi {
     /// Certifies the keys of credentials that are on the roll.
     async fn certify_missing(&self, id: ElectionId, listed: &[ListedVoter]) -> Result<(), Problem> {
-        let state = self.0.backend.replica.state();
-        let Some(election) = state.election(id) else { return Ok(()) };
+        let Some(election) = self.0.chains.election(id) else { return Ok(()) };
         let mut missing = Vec::new();
         for listed in listed {
             let pseudonym = roll::pseudonym(&self.0.backend.pseudonym_secret, id, &listed.label);

@@ -12,11 +12,12 @@ use voting_cluster::EntryStatus;
 use voting_core::ballot::{Selection, SignedBallot};
 use voting_core::codec::Canonical;
 use voting_core::entry::Entry;
-use voting_core::ids::{BallotCode, BallotHash};
+use voting_core::ids::{BallotCode, BallotHash, ElectionId};
 use voting_core::state::{ElectionState, Position, Refusal};
 
 use super::models::{BallotStatus, CastBallot, PendingBallot, ReceiptModel};
 use crate::codes::Code;
+use crate::ledger::caches::SubmittedBallot;
 use crate::problem::Problem;
 use crate::state::GatewayState;
 
@@ -56,9 +57,9 @@ impl VotesApi {
         if let Some(readable) = &body.selections {
             check_readable(readable, &signed.ballot.selections)?;
         }
-        let hash = signed.hash();
+        let (id, hash) = (election.id(), signed.hash());
         if let Some(position) = election.ballot_position(hash) {
-            return Ok(CastResponse::AlreadyRecorded(self.receipt_of(hash, position).await?));
+            return Ok(CastResponse::AlreadyRecorded(self.receipt_of(id, hash, position).await?));
         }
         let election = self.0.check_ballot(&signed.ballot).await?;
         // Verify inline: it takes about 40 µs, and a thread handoff would add half of that.
@@ -71,9 +72,10 @@ impl VotesApi {
         // The proofs take milliseconds to verify. Check them after the signature, so that only the voter can cause that work.
         let signed = if election.sealed().is_some() { check_seal(election, signed).await? } else { signed };
         let entry = Entry::Cast(signed);
-        self.0.submitted_ballots.insert(hash, entry.to_bytes().hash());
-        match self.0.submit(&entry, self.0.config.ballot_wait).await? {
-            EntryStatus::Final(position) => Ok(CastResponse::Recorded(self.receipt_of(hash, position).await?)),
+        let bytes = entry.to_bytes();
+        self.0.submitted_ballots.insert(hash, SubmittedBallot { election: id, entry: bytes.hash() });
+        match self.0.submit_to(&self.0.chains.of(id), bytes, self.0.config.ballot_wait).await? {
+            EntryStatus::Final(position) => Ok(CastResponse::Recorded(self.receipt_of(id, hash, position).await?)),
             EntryStatus::Refused { code, reason } => Err(self.refusal(&entry, &code, reason)),
             EntryStatus::Pending | EntryStatus::Unknown => {
                 let status_url = format!("{}/ballots/{hash}", self.0.post.path());
@@ -123,15 +125,16 @@ impl VotesApi {
     #[oai(path = "/ballots/:hash/receipt", method = "get", operation_id = "getReceipt")]
     async fn receipt(&self, hash: Path<String>) -> Result<Json<ReceiptModel>, Problem> {
         let hash = resolve_ballot(&self.0, &hash)?;
-        let found = self.0.backend.replica.find_ballot(hash);
-        let (_, position) = found.ok_or_else(|| Problem::new(Code::UnknownBallot, format!("no ballot {hash} is recorded")))?;
-        self.receipt_of(hash, position).await
+        let found = self.0.chains.find_ballot(hash);
+        let (election, position) =
+            found.ok_or_else(|| Problem::new(Code::UnknownBallot, format!("no ballot {hash} is recorded")))?;
+        self.receipt_of(election, hash, position).await
     }
 }
 
 impl VotesApi {
-    async fn receipt_of(&self, hash: BallotHash, position: Position) -> Result<Json<ReceiptModel>, Problem> {
-        let (receipt, recorded_at) = self.0.receipt(position).await?;
+    async fn receipt_of(&self, election: ElectionId, hash: BallotHash, position: Position) -> Result<Json<ReceiptModel>, Problem> {
+        let (receipt, recorded_at) = self.0.receipt(election, position).await?;
         Ok(Json(ReceiptModel {
             election_id: receipt.election.to_string(),
             ballot_hash: hash.to_string(),
@@ -146,7 +149,7 @@ impl VotesApi {
     /// Converts the authorities' refusal. For `already_voted`, adds the earlier ballot and its time from the replica.
     fn refusal(&self, entry: &Entry, code: &str, reason: String) -> Problem {
         if let Entry::Cast(signed) = entry
-            && let Some(election) = self.0.backend.replica.state().election(signed.ballot.election)
+            && let Some(election) = self.0.chains.election(signed.ballot.election)
             && let Err(refusal @ Refusal::AlreadyVoted { .. }) = election.check_ballot(&signed.ballot)
         {
             return refusal.into();
@@ -170,7 +173,7 @@ pub(crate) fn resolve_ballot(state: &GatewayState, text: &str) -> Result<BallotH
     let code: BallotCode = text.parse().map_err(|error| {
         Problem::new(Code::InvalidBallotHash, format!("neither 64 hexadecimal digits nor a ballot code: {error}"))
     })?;
-    let found = state.backend.replica.find_code(code);
+    let found = state.chains.all().iter().find_map(|chain| chain.replica.find_code(code));
     let (_, hash, _) = found.ok_or_else(|| Problem::new(Code::UnknownBallot, format!("no ballot {code} is recorded")))?;
     Ok(hash)
 }

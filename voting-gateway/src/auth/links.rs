@@ -149,7 +149,7 @@ impl GatewayState {
         code: AccessCode,
         max_searched: usize,
     ) -> Result<Caller, Problem> {
-        let state = self.backend.replica.state();
+        let state = self.chains.snapshot();
         let mut elections: Vec<_> = state
             .elections()
             .filter(|known| election.is_none_or(|election| election == known.id()) && is_visible(known, false))

@@ -114,9 +114,8 @@ impl Schedule {
         if newest.is_some_and(|newest| now.since(newest) < self.plan.every) {
             return Ok(None);
         }
-        let snapshot = backend.replica.state();
-        let metadata =
-            Metadata { network: backend.genesis.network.clone(), genesis, created_at: now, height: Some(snapshot.height()) };
+        let (height, snapshot) = (backend.replica.state().height(), state.chains.snapshot());
+        let metadata = Metadata { network: backend.genesis.network.clone(), genesis, created_at: now, height: Some(height) };
         let elections: Vec<_> = snapshot.elections().map(|election| election.id()).collect();
         let path = self.plan.folder.join(name_of(genesis, now));
         let made = create(backend.store.as_ref(), &metadata, elections, &path, false).await?;

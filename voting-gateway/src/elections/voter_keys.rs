@@ -30,7 +30,7 @@ impl GatewayState {
         key: PublicKey,
         weight: u64,
     ) -> Result<VoterKey, Problem> {
-        let mut heights = self.backend.replica.heights();
+        let mut heights = self.chains.of(election).replica.heights();
         for attempt in 1.. {
             heights.mark_unchanged();
             let now = self.election(&election.to_string(), false)?;

@@ -89,7 +89,7 @@ impl GatewayState {
 
     /// Withdraws an option, unless that has already happened.
     async fn withdraw(&self, id: ElectionId, withdrawal: &Withdrawal) -> Result<(), Problem> {
-        let is_applied = || self.backend.replica.state().election(id).is_some_and(|election| withdrawal.is_applied(election));
+        let is_applied = || self.chains.election(id).is_some_and(|election| withdrawal.is_applied(&election));
         if is_applied() {
             return Ok(());
         }

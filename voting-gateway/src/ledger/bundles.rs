@@ -7,6 +7,7 @@ use std::time::Duration;
 use futures_util::{StreamExt as _, stream};
 use poem::Body;
 use tracing::warn;
+use voting_cluster::Chain;
 use voting_core::archive::Anchor;
 use voting_core::bundle::BundleWriter;
 use voting_core::ids::{ElectionId, Height};
@@ -52,15 +53,16 @@ impl GatewayState {
     }
 
     async fn begin_bundle(&self, id: ElectionId, is_short: bool) -> Result<Remainder, Problem> {
-        let replica = &self.backend.replica;
+        let chain = self.chains.of(id);
+        let replica = &chain.replica;
         let archive = replica.archive(id).filter(|_| is_short);
         for _ in 0..MAX_ATTEMPTS {
             let state = replica.state();
             let anchor = archive.as_ref().map(|archive| archive.anchor().clone()).or_else(|| Anchor::at(&state, id));
             let (election, anchor) = state.election(id).zip(anchor).ok_or(Refusal::UnknownElection { election: id })?;
-            let last = self.backend.ledger.block(anchor.height).await.map_err(Problem::internal)?;
+            let last = chain.ledger.block(anchor.height).await.map_err(Problem::internal)?;
             if last.ok_or_else(|| Problem::internal("the ledger ends before the state"))?.certificate.is_some() {
-                return self.write_opening(&state, Arc::clone(election), anchor).await;
+                return self.write_opening(&chain, &state, Arc::clone(election), anchor).await;
             }
             if tokio::time::timeout(NEXT_BLOCK_TIMEOUT, replica.reached(state.height().next())).await.is_err() {
                 break;
@@ -69,13 +71,19 @@ impl GatewayState {
         Err(Code::NotCertifiedYet.into())
     }
 
-    async fn write_opening(&self, state: &LedgerState, election: Arc<ElectionState>, anchor: Anchor) -> Result<Remainder, Problem> {
-        let backend = &self.backend;
-        let mut handovers = self.handovers(state).await?;
-        handovers.truncate(state.epochs().iter().skip(1).take_while(|(begins, _)| *begins <= anchor.height.next()).count());
-        let writer = BundleWriter::begin(Vec::new(), &backend.genesis, backend.partition, &handovers, election.id());
+    async fn write_opening(
+        &self,
+        chain: &Chain,
+        state: &LedgerState,
+        election: Arc<ElectionState>,
+        anchor: Anchor,
+    ) -> Result<Remainder, Problem> {
+        let mut handovers = self.chains.handovers(chain, state).await?;
+        let too_late = state.epochs().iter().filter(|(begins, _)| *begins > anchor.height.next()).count();
+        handovers.truncate(handovers.len().saturating_sub(too_late));
+        let writer = BundleWriter::begin(Vec::new(), &self.backend.genesis, chain.partition, &handovers, election.id());
         let next = election.acts().first().map_or(Height(1), |act| act.position.height);
-        Ok(Remainder { ledger: Arc::clone(&backend.ledger), writer: writer.map_err(Problem::internal)?, next, election, anchor })
+        Ok(Remainder { ledger: Arc::clone(&chain.ledger), writer: writer.map_err(Problem::internal)?, next, election, anchor })
     }
 }
 

@@ -8,45 +8,52 @@ use lru::LruCache;
 use parking_lot::Mutex;
 use voting_cluster::replica::REMEMBERED_ENTRIES;
 use voting_core::board::SignedCheckpoint;
-use voting_core::ids::{BallotHash, ElectionId, EntryHash, Height};
+use voting_core::ids::{BallotHash, ElectionId, EntryHash, Height, PartitionId};
 use voting_core::receipt::BlockReceipts;
 
 /// As many as the replica remembers the status of.
 const MAX_SUBMITTED_BALLOTS: NonZeroUsize = NonZeroUsize::new(REMEMBERED_ENTRIES).expect("not zero");
-/// Voters ask for receipts right after their block is final, so a few blocks are enough.
-const MAX_RECEIPT_BLOCKS: NonZeroUsize = NonZeroUsize::new(32).expect("not zero");
+/// Voters ask for receipts right after their block is final, so a few blocks for each busy chain are enough.
+const MAX_RECEIPT_BLOCKS: NonZeroUsize = NonZeroUsize::new(64).expect("not zero");
 
-/// The entry hashes of the newest ballots that this gateway has submitted.
-pub(crate) struct SubmittedBallots(Mutex<LruCache<BallotHash, EntryHash>>);
+/// Where to look for the outcome of a ballot.
+#[derive(Clone, Copy)]
+pub(crate) struct SubmittedBallot {
+    pub(crate) election: ElectionId,
+    pub(crate) entry: EntryHash,
+}
+
+/// The newest ballots that this gateway has submitted.
+pub(crate) struct SubmittedBallots(Mutex<LruCache<BallotHash, SubmittedBallot>>);
 
 impl SubmittedBallots {
     pub(crate) fn new() -> Self {
         Self(Mutex::new(LruCache::sparse(MAX_SUBMITTED_BALLOTS)))
     }
 
-    pub(crate) fn insert(&self, ballot: BallotHash, entry: EntryHash) {
-        self.0.lock().put(ballot, entry);
+    pub(crate) fn insert(&self, ballot: BallotHash, submitted: SubmittedBallot) {
+        self.0.lock().put(ballot, submitted);
     }
 
-    pub(crate) fn get(&self, ballot: &BallotHash) -> Option<EntryHash> {
+    pub(crate) fn get(&self, ballot: &BallotHash) -> Option<SubmittedBallot> {
         self.0.lock().peek(ballot).copied()
     }
 }
 
 /// The data that all receipts of a block share, for the most recently prepared blocks.
-pub(crate) struct ReceiptCache(Mutex<LruCache<Height, Arc<BlockReceipts>>>);
+pub(crate) struct ReceiptCache(Mutex<LruCache<(PartitionId, Height), Arc<BlockReceipts>>>);
 
 impl ReceiptCache {
     pub(crate) fn new() -> Self {
         Self(Mutex::new(LruCache::new(MAX_RECEIPT_BLOCKS)))
     }
 
-    pub(super) fn insert(&self, block: &Arc<BlockReceipts>) {
-        self.0.lock().put(block.header().height, Arc::clone(block));
+    pub(super) fn insert(&self, chain: PartitionId, block: &Arc<BlockReceipts>) {
+        self.0.lock().put((chain, block.header().height), Arc::clone(block));
     }
 
-    pub(super) fn get(&self, height: Height) -> Option<Arc<BlockReceipts>> {
-        self.0.lock().peek(&height).cloned()
+    pub(super) fn get(&self, chain: PartitionId, height: Height) -> Option<Arc<BlockReceipts>> {
+        self.0.lock().peek(&(chain, height)).cloned()
     }
 }
 

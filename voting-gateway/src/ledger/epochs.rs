@@ -1,12 +1,11 @@
-//! Changes of the authorities, and the handovers that prove them.
+//! Submits changes of the authorities and additions of chains.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use tokio::time::{Instant, timeout_at};
 use voting_cluster::EntryStatus;
 use voting_core::codec::Canonical as _;
 use voting_core::entry::{Entry, VerifiedEntry};
-use voting_core::epoch::change::Handover;
-use voting_core::state::LedgerState;
 
 use super::submit::undecided;
 use crate::codes::Code;
@@ -14,24 +13,49 @@ use crate::problem::Problem;
 use crate::state::GatewayState;
 
 impl GatewayState {
-    /// Returns the handovers from the genesis up to `state`.
-    pub(crate) async fn handovers(&self, state: &LedgerState) -> Result<Vec<Handover>, Problem> {
-        voting_cluster::handovers(self.backend.ledger.as_ref(), state).await.map_err(Problem::internal)
-    }
-
-    /// Submits an approved change of the authorities, and waits until it is final.
+    /// Submits an approved change to the main chain, and waits until it has taken effect on all chains.
     pub(crate) async fn change_authorities(&self, encoded: &str) -> Result<(), Problem> {
         let wrong = |reason: String| Problem::new(Code::MalformedEntry, format!("change: {reason}"));
         let bytes = STANDARD.decode(encoded).map_err(|error| wrong(format!("not base64: {error}")))?;
         let entry = Entry::from_canonical(&bytes).map_err(|error| wrong(error.to_string()))?;
-        if !matches!(entry, Entry::Change(_)) {
-            return Err(wrong("an entry of another kind".to_owned()));
-        }
-        let chain = self.backend.replica.state().chain();
-        VerifiedEntry::verify(entry.to_bytes(), chain)?;
+        let Entry::Change(change) = &entry else { return Err(wrong("an entry of another kind".to_owned())) };
+        let main = self.chains.main().replica.state().chain();
+        VerifiedEntry::verify_across_chains(entry.to_bytes(), main)?;
         match self.submit(&entry, self.config.act_wait).await? {
-            EntryStatus::Final(_) => Ok(()),
+            EntryStatus::Final(_) if change.content.chain == main => self.handed_over(change.content.epoch.number).await,
+            EntryStatus::Final(_) => {
+                let _ = timeout_at(Instant::now() + self.config.act_wait, self.follows_all_chains()).await; // the chain exists anyway
+                Ok(())
+            }
             status => Err(undecided(status)),
         }
+    }
+
+    async fn follows_all_chains(&self) {
+        let count = self.chains.main().replica.state().added_chains().len();
+        let _ = self.chains.added().wait_for(|added| added.len() >= count).await; // the view holds the sender
+    }
+
+    /// Waits until every added chain has entered an epoch. Until then, the former authorities must keep running.
+    async fn handed_over(&self, epoch: u32) -> Result<(), Problem> {
+        let until = Instant::now() + self.config.act_wait;
+        let _ = timeout_at(until, self.follows_all_chains()).await; // a missing chain is reported below
+        let mut late = Vec::new();
+        for added in self.chains.main().replica.state().added_chains() {
+            let entered = async {
+                self.chains.numbered(added.partition)?.replica.epoch().wait_for(|now| now.number >= epoch).await.ok().map(drop)
+            };
+            if !matches!(timeout_at(until, entered).await, Ok(Some(()))) {
+                late.push(added.partition.to_string());
+            }
+        }
+        if late.is_empty() {
+            return Ok(());
+        }
+        let late = late.join(", ");
+        let detail = format!(
+            "the change is final, but these chains have not followed yet: {late}; keep the former authorities running until they have"
+        );
+        Err(Problem::new(Code::NoQuorum, detail))
     }
 }

@@ -99,13 +99,14 @@ impl GatewayState {
         limit: usize,
         pick: impl Fn(Position, Timestamp, &Entry) -> Option<T>,
     ) -> Result<Scan<T>, Problem> {
-        let head = self.backend.replica.state().height();
+        let chain = self.chains.of(election.id());
+        let head = chain.replica.state().height();
         let first = election.acts().first().map_or(Height(1), |act| act.position.height);
         let mut height = after.map_or(first, |after| after.height.max(first));
         let mut scan = Scan { found: Vec::new(), until: after.unwrap_or(Position { height: Height(0), index: 0 }) };
         let last = Height(height.0.saturating_add(MAX_BLOCKS)).min(head);
         while height <= last {
-            let blocks = self.backend.ledger.blocks(height, PAGE_LEN).await.map_err(Problem::internal)?;
+            let blocks = chain.ledger.blocks(height, PAGE_LEN).await.map_err(Problem::internal)?;
             if blocks.is_empty() {
                 break;
             }

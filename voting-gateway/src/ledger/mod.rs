@@ -2,6 +2,7 @@
 
 mod bundles;
 pub(crate) mod caches;
+pub(crate) mod chains;
 pub(crate) mod cursor;
 mod epochs;
 pub(crate) mod events;

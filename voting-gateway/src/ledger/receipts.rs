@@ -4,6 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use tokio::time::{Instant, timeout_at};
+use voting_cluster::Chain;
 use voting_core::block::FinalizedBlock;
 use voting_core::ids::{ElectionId, Height};
 use voting_core::receipt::{BlockReceipts, BuildReceiptError, ElectionProof, Receipt};
@@ -23,10 +24,11 @@ const CERTIFICATE_WAIT: Duration = Duration::from_secs(5);
 
 impl GatewayState {
     /// Returns the receipt of the ballot at `position`, and the time when it was recorded.
-    pub(crate) async fn receipt(&self, position: Position) -> Result<(Receipt, Timestamp), Problem> {
-        let block = match self.receipts.get(position.height) {
+    pub(crate) async fn receipt(&self, election: ElectionId, position: Position) -> Result<(Receipt, Timestamp), Problem> {
+        let chain = self.chains.of(election);
+        let block = match self.receipts.get(chain.partition, position.height) {
             Some(block) => block,
-            None => self.prepare(position.height).await?,
+            None => self.prepare(&chain, position.height).await?,
         };
         Ok((block.receipt(position.index).map_err(Problem::internal)?, block.header().timestamp))
     }
@@ -34,13 +36,14 @@ impl GatewayState {
     /// Returns a proof of an election's state at the newest block. If that block has no certificate of its own, waits for one
     /// that has.
     pub(crate) async fn election_proof(&self, election: ElectionId) -> Result<ElectionProof, Problem> {
-        let replica = &self.backend.replica;
+        let chain = self.chains.of(election);
+        let replica = &chain.replica;
         let (mut heights, until) = (replica.heights(), Instant::now() + CERTIFICATE_WAIT);
         loop {
             let state = replica.state();
             let last = match replica.recent(state.height()) {
                 Some(committed) => Some(Arc::clone(&committed.block)),
-                None => self.backend.ledger.block(state.height()).await.map_err(Problem::internal)?.map(Arc::new),
+                None => chain.ledger.block(state.height()).await.map_err(Problem::internal)?.map(Arc::new),
             };
             if let Some(block) = last.filter(|block| block.certificate.is_some()) {
                 let proof = ElectionProof::build(&block, &state, election);
@@ -52,21 +55,21 @@ impl GatewayState {
         }
     }
 
-    async fn prepare(&self, height: Height) -> Result<Arc<BlockReceipts>, Problem> {
-        let recent = self.backend.replica.recent(height).map(|committed| committed.block.as_ref().clone());
+    async fn prepare(&self, chain: &Chain, height: Height) -> Result<Arc<BlockReceipts>, Problem> {
+        let recent = chain.replica.recent(height).map(|committed| committed.block.as_ref().clone());
         let mut blocks: Vec<FinalizedBlock> = recent.into_iter().collect();
         loop {
             match BlockReceipts::new(&blocks, height) {
                 Ok(block) => {
                     let block = Arc::new(block);
-                    self.receipts.insert(&block);
+                    self.receipts.insert(chain.partition, &block);
                     return Ok(block);
                 }
                 Err(BuildReceiptError::NotCertified(_) | BuildReceiptError::NoBlock(_)) if blocks.len() < MAX_BLOCKS => {}
                 Err(error) => return Err(Problem::internal(error)),
             }
             let from = Height(height.0 + blocks.len() as u64);
-            let page = self.backend.ledger.blocks(from, PAGE_LEN).await.map_err(Problem::internal)?;
+            let page = chain.ledger.blocks(from, PAGE_LEN).await.map_err(Problem::internal)?;
             if page.is_empty() {
                 return Err(Problem::internal(format!("the ledger ends before a certificate for block {height}")));
             }

@@ -4,12 +4,12 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use tokio::time::{Instant, timeout, timeout_at};
-use voting_cluster::EntryStatus;
+use voting_cluster::{Chain, EntryStatus};
 use voting_core::ballot::Ballot;
 use voting_core::crypto::PublicKey;
 use voting_core::election::Phase;
 use voting_core::entry::{
-    Act, Certification, CertifiedVoter, Entry, KeyReplacement, MAX_CERTIFIED_PER_ENTRY, OfficerAct, VerifiedEntry,
+    Act, Certification, CertifiedVoter, Entry, EntryBytes, KeyReplacement, MAX_CERTIFIED_PER_ENTRY, OfficerAct, VerifiedEntry,
 };
 use voting_core::ids::{BallotHash, BlockHash, ElectionId};
 use voting_core::sealed::ceremony::CeremonyRefusal;
@@ -32,7 +32,7 @@ impl GatewayState {
     /// Another gateway may already have told the voter that the key is certified or the election is open. In those two cases,
     /// this briefly waits for new blocks before it refuses.
     pub(crate) async fn check_ballot(&self, ballot: &Ballot) -> Result<Arc<ElectionState>, Refusal> {
-        let replica = &self.backend.replica;
+        let replica = &self.chains.of(ballot.election).replica;
         let (mut heights, until) = (replica.heights(), Instant::now() + REPLICA_LAG);
         loop {
             let state = replica.state();
@@ -53,7 +53,7 @@ impl GatewayState {
     /// A ceremony step in the wrong phase passes, because this replica may not have the previous step yet.
     pub(crate) fn check_entry(&self, entry: &VerifiedEntry) -> Result<(), Problem> {
         // The parent's hash only seeds lots, which these entries do not use.
-        match self.backend.replica.state().could_follow(BlockHash::GENESIS, entry) {
+        match self.chain_for(entry.entry()).replica.state().could_follow(BlockHash::GENESIS, entry) {
             Err(Refusal::Ceremony(CeremonyRefusal::Phase { .. })) => Ok(()),
             judged => Ok(judged?),
         }
@@ -61,29 +61,35 @@ impl GatewayState {
 
     /// Returns the status of a ballot, as far as this gateway knows.
     pub(crate) fn ballot_status(&self, ballot: BallotHash) -> EntryStatus {
-        let replica = &self.backend.replica;
-        if let Some((_, position)) = replica.find_ballot(ballot) {
+        if let Some((_, position)) = self.chains.find_ballot(ballot) {
             return EntryStatus::Final(position);
         }
-        match self.submitted_ballots.get(&ballot).map(|entry| replica.status(&entry)) {
+        match self.submitted_ballots.get(&ballot).map(|ballot| self.chains.of(ballot.election).replica.status(&ballot.entry)) {
             Some(EntryStatus::Final(_)) => EntryStatus::Pending, // the state is about to show it
             Some(status) => status,
             None => EntryStatus::Unknown,
         }
     }
 
-    /// Submits an entry and waits until it is final or refused. Returns `Pending` after `wait`.
+    fn chain_for(&self, entry: &Entry) -> Arc<Chain> {
+        entry.election().map_or_else(|| Arc::clone(self.chains.main()), |election| self.chains.of(election))
+    }
+
+    /// Submits an entry to its chain, and waits until it is final or refused. Returns `Pending` after `wait`.
     pub(crate) async fn submit(&self, entry: &Entry, wait: Duration) -> Result<EntryStatus, Problem> {
-        let bytes = entry.to_bytes();
-        let hash = bytes.hash();
-        let replica = &self.backend.replica;
+        self.submit_to(&self.chain_for(entry), entry.to_bytes(), wait).await
+    }
+
+    /// Like [`Self::submit`], for an entry that is already encoded.
+    pub(crate) async fn submit_to(&self, chain: &Chain, bytes: EntryBytes, wait: Duration) -> Result<EntryStatus, Problem> {
+        let (replica, hash) = (&chain.replica, bytes.hash());
         let waiter = replica.watch(hash);
         let known = replica.status(&hash);
         if matches!(known, EntryStatus::Final(_)) {
             return Ok(known);
         }
         // The entry was just refused, but the queue still lists it. No authority will process it again.
-        if self.backend.queue.submit(bytes).await? == SubmitOutcome::Present && matches!(known, EntryStatus::Refused { .. }) {
+        if chain.queue.submit(bytes).await? == SubmitOutcome::Present && matches!(known, EntryStatus::Refused { .. }) {
             return Ok(known);
         }
         replica.note_pending(hash);
@@ -107,12 +113,14 @@ impl GatewayState {
         act: Act,
         check: impl Fn(Option<&ElectionState>) -> Result<(), Problem>,
     ) -> Result<(), Problem> {
-        let _one_at_a_time = self.act_lock.lock().await;
+        let chain = self.chains.of(election);
+        let lock = Arc::clone(self.act_locks.lock().entry(chain.partition).or_default());
+        let _one_at_a_time = lock.lock().await;
         let officer = &self.backend.officer;
-        let mut heights = self.backend.replica.heights();
+        let mut heights = chain.replica.heights();
         for _ in 0..MAX_ACT_ATTEMPTS {
             heights.mark_unchanged();
-            let state = self.backend.replica.state();
+            let state = chain.replica.state();
             let before = state.election(election);
             check(before.map(AsRef::as_ref))?;
             let sequence = before.map_or(0, |election| election.acts().len()) as u32 + 1;
@@ -141,8 +149,8 @@ impl GatewayState {
         phase: Phase,
         step: impl Future<Output = Result<(), Problem>>,
     ) -> Result<(), Problem> {
-        let mut heights = self.backend.replica.heights();
-        let now = || self.backend.replica.state().election(election).map(|election| election.phase());
+        let mut heights = self.chains.of(election).replica.heights();
+        let now = || self.chains.election(election).map(|election| election.phase());
         if now().and_then(Phase::next) != Some(phase) {
             return step.await;
         }
@@ -168,7 +176,7 @@ impl GatewayState {
     pub(crate) async fn certify(&self, election: ElectionId, voters: &[CertifiedVoter]) -> Result<(), Problem> {
         let registrar = &self.backend.registrar;
         for some in voters.chunks(MAX_CERTIFIED_PER_ENTRY) {
-            let chain = self.backend.replica.state().chain();
+            let chain = self.chains.of(election).replica.state().chain();
             let content = Certification { chain, election, voters: some.to_vec(), registrar: registrar.public() };
             match self.submit(&Entry::certify(content, registrar), self.config.act_wait).await? {
                 EntryStatus::Final(_) => {}
@@ -181,7 +189,7 @@ impl GatewayState {
     /// Gives a voter another key and returns once that is final.
     pub(crate) async fn replace_key(&self, election: ElectionId, from: PublicKey, to: PublicKey) -> Result<(), Problem> {
         let registrar = &self.backend.registrar;
-        let chain = self.backend.replica.state().chain();
+        let chain = self.chains.of(election).replica.state().chain();
         let content = KeyReplacement { chain, election, from, to, registrar: registrar.public() };
         match self.submit(&Entry::replace(content, registrar), self.config.act_wait).await? {
             EntryStatus::Final(_) => Ok(()),

@@ -56,6 +56,11 @@ impl Channel {
         !matches!(self, Self::Ballot(_) | Self::Network)
     }
 
+    /// Whether the channel covers the elections of all chains. Its positions have the sum of their heights.
+    pub(super) const fn spans_chains(&self) -> bool {
+        matches!(self, Self::Elections { .. } | Self::Me(_))
+    }
+
     /// Parses a channel name for a viewer with this account id and these drafts.
     pub(super) fn parse(name: &str, account: Option<&str>, drafts: Drafts) -> Result<Self, ChannelError> {
         match name {

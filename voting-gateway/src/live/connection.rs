@@ -225,7 +225,7 @@ impl Connection {
         let known = self.viewer.account().map(|before| before.found_labels.clone()).unwrap_or_default();
         if !account.identities.is_empty() {
             account.found_labels.clone_from(&known);
-            let ledger = self.state.backend.replica.state();
+            let ledger = self.state.chains.snapshot();
             for election in ledger.elections() {
                 if (rereads && election.phase() == Phase::Open) || (election.was_announced() && !known.contains_key(&election.id()))
                 {
@@ -381,13 +381,12 @@ impl Connection {
         if until.height.0 - after.height.0 > MAX_BLOCKS {
             return None;
         }
-        let state = self.state.backend.replica.state();
-        let election = state.election(election)?;
+        let election = self.state.chains.election(election)?;
         let pick = |position, at, entry: &Entry| match entry {
             Entry::Cast(signed) if position <= until => Some((position, BallotEvent::new(position, at, signed.hash()))),
             _ => None,
         };
-        let scan = self.state.scan(election, Some(after), MAX_REPLAYED_BALLOTS + 1, pick).await.ok()?;
+        let scan = self.state.scan(&election, Some(after), MAX_REPLAYED_BALLOTS + 1, pick).await.ok()?;
         (scan.found.len() <= MAX_REPLAYED_BALLOTS).then_some(scan.found)
     }
 

@@ -5,19 +5,18 @@ use std::sync::Arc;
 
 use poem_openapi::types::ToJSON as _;
 use serde_json::Value;
-use tokio::sync::{broadcast, mpsc, watch};
+use tokio::sync::{mpsc, watch};
 use tokio::time::Instant;
-use tracing::debug;
-use voting_cluster::{Committed, Replica, shutdown};
+use voting_cluster::{Committed, shutdown};
 use voting_core::election::Phase;
 use voting_core::entry::{Act, Entry};
-use voting_core::ids::{BallotHash, Height, Pseudonym};
-use voting_core::seams::Ledger;
+use voting_core::ids::{BallotHash, ElectionId, Height, PartitionId, Pseudonym};
 use voting_core::state::{ElectionState, EntryEffect, LedgerState, Position};
 use voting_core::time::Timestamp;
 
 use super::channel::{Aspect, Channel};
 use super::command::{ClientId, Command, DisconnectReason, Outbox, Subscription};
+use super::feed::{Feed, Source, Update};
 use super::frame::{self, LiveError};
 use super::payload::{self, GENESIS_POSITION};
 use super::topic::Topic;
@@ -25,6 +24,7 @@ use crate::accounts::Account;
 use crate::auth::viewer::{Drafts, Viewer};
 use crate::codes::Code;
 use crate::elections::visibility::{Turnout, is_visible};
+use crate::ledger::chains::Snapshot;
 use crate::ledger::events::{self, BallotEvent};
 use crate::limits::MAX_CHANNELS;
 use crate::network::status::block_model;
@@ -61,16 +61,20 @@ pub(super) struct Hub {
     lists: HashSet<Drafts>,
     /// Account ids by pseudonym, for the accounts that subscribe to `me`.
     accounts: HashMap<Pseudonym, String>,
-    state: LedgerState,
+    state: Snapshot,
+    /// The position of each chain's last entry.
+    heads: HashMap<PartitionId, Position>,
+    /// The position of the channels that span chains.
     head: Position,
     /// The sequence number of frames that have no ledger position.
     unplaced: u32,
     demand: Demand,
+    /// The main chain's newest block.
     newest: Option<Arc<Committed>>,
 }
 
 impl Hub {
-    pub(super) fn new(secret: [u8; 32], state: LedgerState) -> (Self, DemandReceivers) {
+    pub(super) fn new(secret: [u8; 32]) -> (Self, DemandReceivers) {
         let demand = Demand { network: watch::Sender::new(false), ballots: watch::Sender::default() };
         let receivers = DemandReceivers { network: demand.network.subscribe(), ballots: demand.ballots.subscribe() };
         let hub = Self {
@@ -80,7 +84,8 @@ impl Hub {
             topics: HashMap::new(),
             lists: HashSet::new(),
             accounts: HashMap::new(),
-            state,
+            state: Snapshot::default(),
+            heads: HashMap::new(),
             head: GENESIS_POSITION,
             unplaced: 0,
             demand,
@@ -90,28 +95,22 @@ impl Hub {
     }
 
     /// Runs until all command senders are dropped or `stop` becomes true.
-    pub(super) async fn run(
-        mut self,
-        replica: Arc<Replica>,
-        ledger: Arc<dyn Ledger>,
-        mut commands: mpsc::Receiver<Command>,
-        mut stop: watch::Receiver<bool>,
-    ) {
-        let mut blocks = replica.subscribe();
-        self.start_from(&replica, ledger.as_ref()).await;
+    pub(super) async fn run(mut self, mut feed: Feed, mut commands: mpsc::Receiver<Command>, mut stop: watch::Receiver<bool>) {
+        for source in feed.sources().cloned().collect::<Vec<_>>() {
+            self.start_from(&source).await;
+        }
         loop {
             let due = self.next_due();
             tokio::select! {
                 biased;
                 () = shutdown::requested(&mut stop) => break,
-                block = blocks.recv() => match block {
-                    Ok(committed) => self.block(committed),
-                    Err(broadcast::error::RecvError::Lagged(missed)) => {
-                        debug!(missed, "live updates start anew");
-                        self.start_from(&replica, ledger.as_ref()).await;
+                update = feed.next() => match update {
+                    Some(Update::Block(committed)) => self.block(committed),
+                    Some(Update::Restart(source)) => {
+                        self.start_from(&source).await;
                         self.reset_all();
                     }
-                    Err(broadcast::error::RecvError::Closed) => break,
+                    None => break,
                 },
                 command = commands.recv() => match command {
                     Some(command) => self.command(command),
@@ -126,18 +125,41 @@ impl Hub {
         }
     }
 
-    /// Adopts the replica's current state and the position of its last entry.
-    async fn start_from(&mut self, replica: &Replica, ledger: &dyn Ledger) {
-        self.state = replica.state();
-        let height = self.state.height();
-        self.newest = replica.recent(height);
-        let entries = match &self.newest {
-            Some(committed) => Some(committed.block.block.header.entries),
-            None => ledger.block(height).await.ok().flatten().map(|finalized| finalized.block.header.entries),
-        };
-        // If the block is unreadable, assume the highest index, so that none of its entries is sent twice.
-        let index = if height == Height(0) { 0 } else { entries.map_or(u32::MAX, |entries| entries.saturating_sub(1)) };
-        self.head = Position { height, index };
+    /// Continues from a chain's current state.
+    async fn start_from(&mut self, source: &Source) {
+        let (state, head) = source.head().await;
+        if state.partition() == PartitionId::MAIN {
+            self.newest = source.replica.recent(head.height);
+        }
+        self.advance(state, head);
+    }
+
+    /// Adopts a chain's state and the position of its last entry.
+    fn advance(&mut self, state: LedgerState, head: Position) {
+        self.heads.insert(state.partition(), head);
+        self.state.insert(state);
+        self.head = Position { height: Height(self.heads.values().map(|head| head.height.0).sum()), ..head };
+    }
+
+    /// Returns the position up to which a new subscriber of the channel is informed.
+    fn position_of(&self, channel: &Channel) -> Position {
+        match channel {
+            Channel::Election(id, _) => {
+                self.state.state_of(*id).and_then(|state| self.heads.get(&state.partition())).map_or(self.head, |head| *head)
+            }
+            _ if channel.is_ledger() => self.head,
+            _ => self.unplaced_position(),
+        }
+    }
+
+    /// Converts a position in the block being handled to a position in the channel.
+    fn place(&self, channel: &Channel, position: Position) -> Position {
+        if channel.spans_chains() { Position { height: self.head.height, ..position } } else { position }
+    }
+
+    /// Returns the time of the newest block of an election's chain.
+    fn time_of(&self, election: ElectionId) -> Timestamp {
+        self.state.state_of(election).map(LedgerState::timestamp).unwrap_or_default()
     }
 
     fn command(&mut self, command: Command) {
@@ -165,6 +187,7 @@ impl Hub {
     fn subscribe(&mut self, id: ClientId, channel: Channel, polled: Option<Value>) -> Result<Subscription, LiveError> {
         // The snapshot includes the pending changes, so send those to the existing subscribers first.
         self.flush(&channel, Instant::now());
+        let at = if let Channel::Election(election, _) = &channel { self.time_of(*election) } else { Timestamp::default() };
         let client = self.clients.get_mut(&id).ok_or_else(|| LiveError::temporary("unavailable", "connect again"))?;
         if client.channels.len() >= MAX_CHANNELS && !client.channels.contains(&channel) {
             return Err(LiveError::new("too_many_subscriptions", format!("a connection has at most {MAX_CHANNELS} channels")));
@@ -176,7 +199,7 @@ impl Hub {
                 let election = election.ok_or_else(|| LiveError::new("unknown_election", "there is no such election"))?;
                 match aspect {
                     Aspect::Status => payload::status(election),
-                    Aspect::Turnout => payload::turnout(election, self.state.timestamp()),
+                    Aspect::Turnout => payload::turnout(election, at),
                     Aspect::Results if client.viewer.sees_results(&self.secret, election) => payload::result(election),
                     Aspect::Results if election.phase() == Phase::Cancelled => {
                         return Err(LiveError::new("cancelled", "the election was cancelled; it has no result"));
@@ -208,7 +231,7 @@ impl Hub {
             Channel::Elections { drafts } => drop(self.lists.insert(drafts.clone())),
             Channel::Election(..) | Channel::Me(_) => {}
         }
-        let position = if channel.is_ledger() { self.head } else { self.unplaced_position() };
+        let position = self.position_of(&channel);
         let topic = self.topics.entry(channel).or_insert_with_key(|channel| {
             let last_progress = matches!(channel, Channel::Ballot(_)).then(|| snapshot.clone());
             Topic::new(position, last_progress)
@@ -278,16 +301,14 @@ impl Hub {
     /// Handles a final block: sends urgent events, and queues the others for coalescing.
     fn block(&mut self, committed: Arc<Committed>) {
         let header = &committed.block.block.header;
-        if header.height <= self.state.height() {
+        let (partition, height, at) = (committed.state.partition(), header.height, header.timestamp);
+        if self.state.state(partition).is_some_and(|state| height <= state.height()) {
             return; // the initial state includes this block
         }
-        self.state = committed.state.clone();
-        let at = header.timestamp;
-        let height = header.height;
-        self.head = Position { height, index: header.entries.saturating_sub(1) };
+        self.advance(committed.state.clone(), Position { height, index: header.entries.saturating_sub(1) });
         for ((index, entry), applied) in (0u32..).zip(committed.entries.iter()).zip(committed.applied.iter()) {
             let position = Position { height, index };
-            let Some(election) = entry.entry().election().and_then(|id| self.state.election(id).cloned()) else { continue };
+            let Some(election) = entry.entry().election().and_then(|id| committed.state.election(id).cloned()) else { continue };
             match entry.entry() {
                 Entry::Cast(_) => self.ballot(&election, applied, position, at),
                 Entry::Certify(certification) => {
@@ -315,6 +336,9 @@ impl Hub {
                 }
                 Entry::Challenge(_) | Entry::Prefer(_) | Entry::Change(_) | Entry::Accuse(_) => {}
             }
+        }
+        if partition != PartitionId::MAIN {
+            return;
         }
         self.newest = Some(committed);
         if let Some(topic) = self.topics.get_mut(&Channel::Network) {
@@ -349,6 +373,7 @@ impl Hub {
         let id = election.id();
         let own = [Aspect::Turnout, Aspect::Results].map(|aspect| Channel::Election(id, aspect));
         for channel in self.lists_with(election).into_iter().chain(own) {
+            let position = self.place(&channel, position);
             if let Some(topic) = self.topics.get_mut(&channel) {
                 topic.pending.figures.insert(id, position);
             }
@@ -391,7 +416,7 @@ impl Hub {
             return;
         }
         self.flush(channel, Instant::now());
-        self.emit(channel, position, kind, data);
+        self.emit(channel, self.place(channel, position), kind, data);
     }
 
     fn next_due(&self) -> Option<Instant> {
@@ -423,9 +448,9 @@ impl Hub {
         for (id, position) in figures {
             let Some(election) = self.state.election(id).cloned() else { continue };
             if *channel == Channel::Election(id, Aspect::Results) {
-                self.emit(channel, position, "tally", &payload::tally(&election, self.state.timestamp()));
+                self.emit(channel, position, "tally", &payload::tally(&election, self.time_of(id)));
             } else {
-                self.emit(channel, position, "turnout", &payload::turnout(&election, self.state.timestamp()));
+                self.emit(channel, position, "turnout", &payload::turnout(&election, self.time_of(id)));
             }
         }
         if pending.block
@@ -512,7 +537,7 @@ impl Hub {
 }
 
 /// Whether a viewer may see a channel. Checked for every frame, because permissions can end.
-fn may_see(state: &LedgerState, secret: &[u8; 32], viewer: &Viewer, channel: &Channel) -> bool {
+fn may_see(state: &Snapshot, secret: &[u8; 32], viewer: &Viewer, channel: &Channel) -> bool {
     match channel {
         Channel::Election(id, aspect) => state
             .election(*id)

@@ -4,6 +4,7 @@ use std::sync::OnceLock;
 
 use serde_json::json;
 use tokio::sync::oneshot;
+use voting_cluster::Replica;
 use voting_cluster::boards::Boards;
 use voting_cluster::ledger::MemoryLedger;
 use voting_cluster::replica::SUBSCRIPTION_BLOCKS;
@@ -35,10 +36,11 @@ impl World {
         let definition = definition(1, &["A", "B"]);
         chain.open_election(&definition, 3).unwrap();
         let replica = Arc::new(Replica::new(chain.state.clone(), chain.head(), Boards::new(chain.chain())));
-        let (hub, _) = Hub::new([7; 32], replica.state());
+        let (hub, _) = Hub::new([7; 32]);
         let (commands, received) = mpsc::channel(MAX_QUEUED_COMMANDS);
         let (stop, stopped) = watch::channel(false);
-        tokio::spawn(hub.run(Arc::clone(&replica), Arc::new(MemoryLedger::new()), received, stopped));
+        let main = Source { replica: Arc::clone(&replica), ledger: Arc::new(MemoryLedger::new()) };
+        tokio::spawn(hub.run(Feed::new(main, watch::Sender::default().subscribe()), received, stopped));
         Self { chain, election: definition.id, replica, commands, _stop: stop }
     }
 

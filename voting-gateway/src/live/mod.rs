@@ -11,6 +11,7 @@
 mod channel;
 mod command;
 mod connection;
+mod feed;
 mod frame;
 mod handle;
 mod hub;

@@ -4,7 +4,7 @@ use poem_openapi::types::ToJSON;
 use serde_json::Value;
 use voting_core::election::Phase;
 use voting_core::ids::BallotHash;
-use voting_core::state::{ElectionState, LedgerState, Position};
+use voting_core::state::{ElectionState, Position};
 use voting_core::tally::ContestTally;
 use voting_core::time::Timestamp;
 
@@ -16,6 +16,7 @@ use crate::accounts::Account;
 use crate::api::result_model;
 use crate::auth::viewer::Viewer;
 use crate::elections::visibility::Turnout;
+use crate::ledger::chains::Snapshot;
 use crate::ledger::cursor;
 use crate::ledger::events::BallotEvent;
 
@@ -35,7 +36,7 @@ pub(super) fn ballots(ballots: &[(Position, BallotEvent)], total: Option<u64>) -
 }
 
 /// The elections that a viewer sees.
-pub(super) fn elections(state: &LedgerState, viewer: &Viewer) -> Value {
+pub(super) fn elections(state: &Snapshot, viewer: &Viewer) -> Value {
     let elections = state.elections().filter(|election| viewer.sees(election)).map(|election| LiveElection {
         id: election.id().to_string(),
         title: election.definition().title.clone(),
@@ -107,7 +108,7 @@ pub(super) fn phase(election: &ElectionState, phase: Phase, position: Position, 
 }
 
 /// The ballots of an account that count.
-pub(super) fn own_votes(state: &LedgerState, secret: &[u8; 32], account: &Account) -> Value {
+pub(super) fn own_votes(state: &Snapshot, secret: &[u8; 32], account: &Account) -> Value {
     let votes = state.elections().filter_map(|election| {
         let counted = election.voter(&account.pseudonym_in(secret, election.id())?)?.counted?;
         Some(own_vote_model(election, counted.position, counted.timestamp, counted.hash))

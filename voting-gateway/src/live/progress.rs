@@ -1,8 +1,10 @@
 //! Polls the progress of pending ballots that have subscribers.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 use std::time::Duration;
 
+use futures_util::future::join_all;
 use serde_json::Value;
 use tokio::sync::{mpsc, watch};
 use tokio::time::{MissedTickBehavior, interval};
@@ -24,7 +26,7 @@ const MAX_POLLED_BALLOTS: usize = 4 * voting_cluster::MAX_INQUIRY;
 
 /// Returns a ballot's progress from local data only.
 pub(super) fn local(state: &GatewayState, ballot: BallotHash) -> Value {
-    show(state.backend.replica.state().epoch(), ballot, &state.ballot_status(ballot), &[])
+    show(&epoch_for(state, ballot), ballot, &state.ballot_status(ballot), &[])
 }
 
 /// Sends the hub the progress of the subscribed ballots.
@@ -46,18 +48,27 @@ pub(super) async fn poll(state: WeakState, hub: mpsc::WeakSender<Command>, mut d
 
 async fn inquire(state: &GatewayState, ballots: BTreeSet<BallotHash>) -> Vec<(BallotHash, Value)> {
     let statuses: Vec<_> = ballots.into_iter().map(|ballot| (ballot, state.ballot_status(ballot))).collect();
-    let waiting = statuses.iter().filter(|(_, status)| *status == EntryStatus::Pending);
-    let (asked, entries): (Vec<_>, Vec<_>) =
-        waiting.filter_map(|(ballot, _)| Some((*ballot, state.submitted_ballots.get(ballot)?))).take(MAX_POLLED_BALLOTS).unzip();
-    let holders = state.backend.network.holders(&entries, INQUIRY_TIMEOUT).await;
-    let holders: BTreeMap<_, _> = asked.into_iter().zip(holders).collect();
-    let ledger = state.backend.replica.state();
-    let epoch = ledger.epoch();
+    let pending = statuses.iter().filter(|(_, status)| *status == EntryStatus::Pending);
+    let submitted =
+        pending.filter_map(|(ballot, _)| Some((*ballot, state.submitted_ballots.get(ballot)?))).take(MAX_POLLED_BALLOTS);
+    let submitted: Vec<_> = submitted.map(|(ballot, at)| (state.chains.of(at.election).partition, ballot, at.entry)).collect();
+    let asked = state.chains.all().into_iter().map(|chain| {
+        let own = submitted.iter().filter(|(partition, ..)| *partition == chain.partition);
+        let (ballots, entries): (Vec<_>, Vec<_>) = own.map(|(_, ballot, entry)| (*ballot, *entry)).unzip();
+        async move { ballots.into_iter().zip(chain.network.holders(&entries, INQUIRY_TIMEOUT).await) }
+    });
+    let holders: BTreeMap<_, _> = join_all(asked).await.into_iter().flatten().collect();
     let shown = statuses.into_iter().map(|(ballot, status)| {
         let agreed = holders.get(&ballot).map_or(&[][..], Vec::as_slice);
-        (ballot, show(epoch, ballot, &status, agreed))
+        (ballot, show(&epoch_for(state, ballot), ballot, &status, agreed))
     });
     shown.collect()
+}
+
+/// Returns the authorities that decide on a ballot. During a change, its chain may still have the former ones.
+fn epoch_for(state: &GatewayState, ballot: BallotHash) -> Arc<Epoch> {
+    let chain = state.submitted_ballots.get(&ballot).map(|submitted| state.chains.of(submitted.election));
+    Arc::clone(chain.as_ref().unwrap_or(state.chains.main()).replica.state().epoch())
 }
 
 fn show(epoch: &Epoch, ballot: BallotHash, status: &EntryStatus, agreed: &[AuthorityIndex]) -> Value {

@@ -13,6 +13,7 @@ use tokio::sync::{mpsc, watch};
 use tokio::time::{MissedTickBehavior, interval};
 
 use super::command::Command;
+use super::feed::{Feed, Source};
 use super::hub::{Hub, MAX_QUEUED_COMMANDS};
 use super::{connection, progress};
 use crate::codes::Code;
@@ -69,8 +70,10 @@ fn running_hub(state: &GatewayState) -> mpsc::Sender<Command> {
     }
     let (commands, received) = mpsc::channel(MAX_QUEUED_COMMANDS);
     let backend = &state.backend;
-    let (new, receivers) = Hub::new(backend.pseudonym_secret, backend.replica.state());
-    tokio::spawn(new.run(Arc::clone(&backend.replica), Arc::clone(&backend.ledger), received, state.live.stop.subscribe()));
+    let (new, receivers) = Hub::new(backend.pseudonym_secret);
+    let feed =
+        Feed::new(Source { replica: Arc::clone(&backend.replica), ledger: Arc::clone(&backend.ledger) }, state.chains.added());
+    tokio::spawn(new.run(feed, received, state.live.stop.subscribe()));
     tokio::spawn(poll_network(state.downgrade(), commands.downgrade(), receivers.network));
     tokio::spawn(progress::poll(state.downgrade(), commands.downgrade(), receivers.ballots));
     *hub = Some(commands.clone());

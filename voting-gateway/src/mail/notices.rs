@@ -150,7 +150,7 @@ impl Sender {
     pub(super) async fn notices(&mut self, stop: &watch::Receiver<bool>) -> Result<bool, StoreError> {
         let mut has_sent = self.send_due(GLOBAL_TAG, stop).await?;
         has_sent |= self.send_due(ALERT_TAG, stop).await?;
-        let state = self.state.backend.replica.state();
+        let state = self.state.chains.snapshot();
         for (key, found) in self.state.backend.store.list(GLOBAL_TAG, KeyClass::Account, CONFIRMING_PREFIX, None, PAGE_LEN).await? {
             let election = key.path().strip_prefix(CONFIRMING_PREFIX).and_then(|id| state.election(id.parse().ok()?));
             let Some(election) = election else { continue };
@@ -266,7 +266,7 @@ impl Sender {
             Notice::Alert(alert) => alert.compose(&self.state).await,
             Notice::Recorded { election, label, language } => {
                 let Some(voter) = roll::find(self.state.backend.store.as_ref(), *election, label).await? else { return Ok(None) };
-                let state = self.state.backend.replica.state();
+                let state = self.state.chains.of(*election).replica.state();
                 let Some(election) = state.election(*election) else { return Ok(None) };
                 let is_reached = voter.mail_address().is_some() && voter.undeliverable.is_none();
                 Ok(is_reached.then(|| compose::letter(&self.state, election, &voter, Kind::Recorded, None, *language)))

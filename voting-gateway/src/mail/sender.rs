@@ -269,7 +269,7 @@ impl Sender {
 
     /// Whether a mailing's start time has come.
     fn is_due(&self, election: ElectionId, mailing: &Mailing) -> bool {
-        let state = self.state.backend.replica.state();
+        let state = self.state.chains.of(election).replica.state();
         let (Some(hours), Some(election)) = (mailing.hours_before_end, state.election(election)) else { return true };
         let before = Duration::from_secs(u64::from(hours) * 3_600);
         self.state.backend.clock.now() >= election.closes_at().saturating_sub(before)
@@ -349,8 +349,7 @@ impl Sender {
 
     /// Finds the next mail and claims it.
     async fn next(&mut self, round: &mut Round) -> Result<NextMail, StoreError> {
-        let state = self.state.backend.replica.state();
-        let Some(election) = state.election(round.id.0).cloned() else { return Ok(NextMail::Nobody) };
+        let Some(election) = self.state.chains.election(round.id.0) else { return Ok(NextMail::Nobody) };
         let asks_for_votes = matches!(round.mailing.kind, Kind::Invitation | Kind::Reminder | Kind::Correction);
         if asks_for_votes && !matches!(election.phase(), Phase::Scheduled | Phase::Open) {
             let end = |mailing: &mut Mailing| {

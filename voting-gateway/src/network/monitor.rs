@@ -9,7 +9,6 @@ use voting_cluster::redis::{ServerStatus, ShardStatus, Topology};
 use voting_core::epoch::Epoch;
 use voting_core::ids::AuthorityIndex;
 use voting_core::state::{Equivocation, LedgerState};
-use voting_core::time::Timestamp;
 
 use super::status::block_model;
 use crate::api::models::{AccusedModel, AuthorityStatus, ClockModel, NetworkStatus, RedisModel, RedisServerModel, RedisShardModel};
@@ -20,9 +19,6 @@ const CACHE_TTL: Duration = Duration::from_millis(900);
 
 /// Timeout for querying Redis, so that a failure appears in the status instead of delaying it.
 const REDIS_TIMEOUT: Duration = Duration::from_secs(1);
-
-/// Timeout for reading the queue's depth.
-const QUEUE_TIMEOUT: Duration = Duration::from_secs(1);
 
 impl GatewayState {
     /// Returns the status of the network. It is collected at most about once a second.
@@ -35,27 +31,6 @@ impl GatewayState {
         let status = Arc::new(self.collect_status().await);
         *cached = Some((Instant::now(), Arc::clone(&status)));
         status
-    }
-
-    /// Updates the standstill detector. Call it about once a second.
-    pub(crate) async fn check_standstill(&self) {
-        let backend = &self.backend;
-        let queued = match timeout(QUEUE_TIMEOUT, backend.queue.depth()).await {
-            Ok(Ok(depth)) => depth.waiting + depth.taken,
-            _ => 0, // readiness reports a failed queue; the authorities may still hold entries
-        };
-        let members = backend.network.members();
-        let alive = |member: &&Member| member.health == Health::Alive;
-        let heartbeats = || members.iter().filter(alive).filter_map(|member| member.heartbeat.as_ref());
-        let height = heartbeats().map(|heartbeat| heartbeat.height).max().unwrap_or_default().max(backend.replica.state().height());
-        let is_waiting = queued > 0 || heartbeats().any(|heartbeat| heartbeat.load.waiting > 0);
-        let at = (backend.clock.monotonic(), backend.clock.now());
-        self.standstill.lock().observe(height, is_waiting, at);
-    }
-
-    /// Returns the start of the current standstill, if there is one.
-    pub(crate) fn undecided_since(&self) -> Option<Timestamp> {
-        self.standstill.lock().since(self.backend.clock.monotonic())
     }
 
     async fn collect_status(&self) -> NetworkStatus {
@@ -86,7 +61,7 @@ impl GatewayState {
             leader,
             clock: ClockModel::from(&backend.network.clock()),
             authorities,
-            accused: accused(&state),
+            accused: self.chains.snapshot().states().flat_map(accused).collect(),
             block: backend.replica.recent(height).map(|committed| block_model(&committed)),
             redis,
         }

@@ -10,6 +10,7 @@ use std::time::Duration;
 use poem::http::{HeaderMap, StatusCode};
 use poem::web::{Data, Path};
 use poem::{IntoResponse as _, Response, handler};
+use voting_cluster::Chain;
 use voting_cluster::boards::Board;
 use voting_core::board::{CheckpointError, EntryBundle, LogProof, Origin, SignedCheckpoint, TileId, TileLevel};
 use voting_core::election::Phase;
@@ -39,14 +40,15 @@ impl GatewayState {
     async fn checkpoint(&self, election: ElectionId) -> Result<SignedCheckpoint, Problem> {
         let slot = self.checkpoints.slot(election);
         let mut known = slot.lock().await;
-        let size = self.backend.replica.boards().get(election).map_or(0, Board::size);
-        let epoch = self.backend.replica.state().epoch().number;
+        let chain = self.chains.of(election);
+        let size = chain.replica.boards().get(election).map_or(0, Board::size);
+        let epoch = chain.replica.state().epoch().number;
         if let Some(CachedCheckpoint { signed, .. }) =
             known.as_ref().filter(|known| known.epoch == epoch && known.signed.checkpoint().size == size)
         {
             return Ok(signed.clone());
         }
-        let signed = self.backend.network.checkpoint(election, CHECKPOINT_TIMEOUT).await.map_err(|error| match error {
+        let signed = chain.network.checkpoint(election, CHECKPOINT_TIMEOUT).await.map_err(|error| match error {
             CheckpointError::Quorum { .. } => Problem::new(Code::CheckpointQuorum, error.to_string()),
             error => Problem::internal(error),
         })?;
@@ -66,7 +68,8 @@ impl GatewayState {
     fn verify_cosigned(&self, election: ElectionId, text: &str) -> Result<SignedCheckpoint, Problem> {
         let malformed = |error: CheckpointError| Problem::new(Code::MalformedCheckpoint, error.to_string());
         let offered: SignedCheckpoint = text.parse().map_err(malformed)?;
-        let ours = self.backend.replica.boards().checkpoint(election, offered.checkpoint().size);
+        let chain = self.chains.of(election);
+        let ours = chain.replica.boards().checkpoint(election, offered.checkpoint().size);
         if ours.as_ref() != Some(offered.checkpoint()) {
             let detail = format!("the log has no checkpoint like this of {} entries", offered.checkpoint().size);
             return Err(Problem::new(Code::WrongCheckpoint, detail));
@@ -78,7 +81,7 @@ impl GatewayState {
             error => Problem::new(Code::NotAWitness, error.to_string()),
         };
         offered.verify_witnesses(&self.config.witnesses, 1).map_err(refused)?;
-        let state = self.backend.replica.state();
+        let state = chain.replica.state();
         let origin = Origin { chain: state.chain(), election };
         let of = |(_, epoch): &&(Height, Arc<Epoch>)| offered.verify(origin, epoch).is_ok();
         let Some((_, epoch)) = state.epochs().iter().rev().find(of) else {
@@ -111,11 +114,11 @@ impl GatewayState {
     }
 
     /// Reads the bytes of the entries at these ledger positions.
-    async fn entries_at(&self, positions: &[Position]) -> Result<Vec<Vec<u8>>, Problem> {
+    async fn entries_at(chain: &Chain, positions: &[Position]) -> Result<Vec<Vec<u8>>, Problem> {
         let mut entries = Vec::with_capacity(positions.len());
         for of_block in positions.chunk_by(|one, next| one.height == next.height) {
             let height = of_block.first().map_or(Height(0), |position| position.height);
-            let block = self.backend.ledger.block(height).await.map_err(Problem::internal)?;
+            let block = chain.ledger.block(height).await.map_err(Problem::internal)?;
             let block = block.ok_or_else(|| Problem::internal(format!("the ledger has no block {height}")))?;
             for position in of_block {
                 let entry = block.block.entries.get(position.index as usize);
@@ -139,12 +142,13 @@ impl GatewayState {
             ));
         }
         let first = id.index().saturating_mul(voting_core::board::TILE_WIDTH as u64);
+        let chain = self.chains.of(election.id());
         let positions = {
-            let boards = self.backend.replica.boards();
+            let boards = chain.replica.boards();
             let Some(board) = boards.get(election.id()).filter(|board| id.exists_at_size(board.size())) else { return Ok(None) };
             board.positions(first, id.width())
         };
-        let bundle = EntryBundle(self.entries_at(&positions).await?);
+        let bundle = EntryBundle(Self::entries_at(&chain, &positions).await?);
         bundle.to_bytes().map(Some).ok_or_else(|| Problem::internal("a ballot is longer than a tile can hold"))
     }
 }
@@ -191,12 +195,13 @@ pub(crate) async fn tile(
     headers: &HeaderMap,
 ) -> Result<Response, Problem> {
     let election = state.election(&id, false)?;
+    let chain = state.chains.of(election.id());
     let unknown = |detail: String| Problem::new(Code::UnknownTile, detail);
     let path = format!("tile/{path}");
     let id: TileId = path.parse().map_err(|error: voting_core::board::TileError| unknown(error.to_string()))?;
     let (bytes, cached) = match id.level() {
         TileLevel::Entries => (state.entries_tile(headers, &election, id).await?, "private, no-cache"),
-        TileLevel::Hashes(_) => (state.backend.replica.boards().get(election.id()).and_then(|board| board.tile(id)), CACHE_FOREVER),
+        TileLevel::Hashes(_) => (chain.replica.boards().get(election.id()).and_then(|board| board.tile(id)), CACHE_FOREVER),
     };
     let bytes = bytes.ok_or_else(|| unknown(format!("the log has not grown to `{path}`")))?;
     Ok(response("application/octet-stream", cached, bytes))
@@ -206,13 +211,14 @@ pub(crate) async fn tile(
 #[handler]
 pub(crate) async fn proof(state: Data<&GatewayState>, Path((id, ballot)): Path<(String, String)>) -> Result<Response, Problem> {
     let election = state.election(&id, false)?;
+    let chain = state.chains.of(election.id());
     let unknown = || Problem::new(Code::UnknownBallot, "no such ballot is recorded in this election");
     let position = election.ballot_position(resolve_ballot(&state, &ballot)?).ok_or_else(unknown)?;
-    let index_of = |position| state.backend.replica.boards().get(election.id()).and_then(|board| board.index_of(position));
+    let index_of = |position| chain.replica.boards().get(election.id()).and_then(|board| board.index_of(position));
     let index = index_of(position).ok_or_else(unknown)?;
     let signed = state.checkpoint(election.id()).await?;
     let size = signed.checkpoint().size;
-    let inclusion = state.backend.replica.boards().get(election.id()).and_then(|board| board.prove(index, size));
+    let inclusion = chain.replica.boards().get(election.id()).and_then(|board| board.prove(index, size));
     let proof = inclusion.and_then(|inclusion| LogProof::new(inclusion, signed));
     let proof = proof.ok_or_else(|| Problem::internal("the log does not reach its own checkpoint"))?;
     Ok(response(TEXT, "no-cache", proof.to_string()))

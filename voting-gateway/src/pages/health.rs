@@ -70,10 +70,15 @@ pub(crate) fn version(state: Data<&GatewayState>) -> Response {
 
 #[handler]
 pub(crate) fn prometheus(state: Data<&GatewayState>) -> Response {
-    let replica = state.backend().replica.state();
-    metrics::gauge!("ledger_height").set(replica.height().0 as f64);
-    metrics::gauge!("elections").set(replica.elections().count() as f64);
-    metrics::gauge!("elections_archived").set(replica.elections().filter(|election| election.is_archived()).count() as f64);
+    let snapshot = state.chains.snapshot();
+    metrics::gauge!("ledger_height").set(state.backend().replica.state().height().0 as f64);
+    metrics::gauge!("elections").set(snapshot.elections().count() as f64);
+    metrics::gauge!("elections_archived").set(snapshot.elections().filter(|election| election.is_archived()).count() as f64);
+    for chain in state.chain_list().chains {
+        let number = chain.number.to_string();
+        metrics::gauge!("chain_height", "chain" => number.clone()).set(chain.height as f64);
+        metrics::gauge!("chain_has_quorum", "chain" => number).set(u8::from(chain.alive >= chain.quorum));
+    }
     clock::measure(&state.config.name, &state.backend().network);
     uncached("text/plain; version=0.0.4; charset=utf-8", state.metrics.render())
 }

@@ -280,15 +280,14 @@ impl GatewayState {
     }
 
     fn current_election(&self, id: ElectionId) -> Result<Arc<ElectionState>, Problem> {
-        let found = self.backend.replica.state().election(id).cloned();
-        found.ok_or_else(|| Problem::no_election(id))
+        self.chains.election(id).ok_or_else(|| Problem::no_election(id))
     }
 
     /// Signs an act that is valid only as the next act of this election state.
     fn next_act(&self, election: &ElectionState, act: Act) -> Entry {
         let officer = &self.backend.officer;
         let sequence = election.acts().len() as u32 + 1;
-        let chain = self.backend.replica.state().chain();
+        let chain = self.chains.of(election.id()).replica.state().chain();
         Entry::act(OfficerAct { chain, election: election.id(), sequence, act, officer: officer.public() }, officer)
     }
 
@@ -297,7 +296,7 @@ impl GatewayState {
         let Entry::Act(act) = entry else { return Err(Problem::internal("what is pending is no act")) };
         let (hash, sequence) = (entry.to_bytes().hash(), act.content.sequence as usize);
         // Watch for any act with this number. The replica shows it even if the refusal never arrives.
-        let mut heights = self.backend.replica.heights();
+        let mut heights = self.chains.of(id).replica.heights();
         let taken = async {
             loop {
                 match self.current_election(id) {

@@ -264,8 +264,9 @@ impl Gateway {
     }
 
     pub(crate) fn unsigned(&self, id: &str, key: &SigningKey, sequence: u32, selections: Vec<Selection>) -> Ballot {
-        let state = self.network.replica().state();
-        let election = state.election(id.parse().unwrap()).unwrap();
+        let id = id.parse().unwrap();
+        let state = self.network.chain(PartitionId::of_election(id)).unwrap().replica.state();
+        let election = state.election(id).unwrap();
         Ballot { election: election.id(), context: election.context(), voter: key.public(), sequence, selections }
     }
 

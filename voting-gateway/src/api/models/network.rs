@@ -53,7 +53,42 @@ impl Epochs {
     }
 }
 
-/// A change of the authorities.
+/// One chain of the network.
+#[derive(Debug, Object, Serialize, Deserialize)]
+#[oai(skip_serializing_if_is_none)]
+#[non_exhaustive]
+pub struct ChainModel {
+    /// Its number. The main chain has 0.
+    pub number: u16,
+    /// Its id.
+    pub chain: String,
+    /// Number of its current epoch. During a change of the authorities, it is below the main chain's.
+    pub epoch: u32,
+    /// Height of its last final block.
+    pub height: u64,
+    /// Number of authorities that send heartbeats on this chain.
+    pub alive: u16,
+    /// Number of authorities that form a quorum.
+    pub quorum: u16,
+    /// Number of its elections.
+    pub elections: u32,
+    /// Number of its elections that are neither published nor cancelled.
+    pub running: u32,
+    /// Entries in its queue. Omitted if the queue does not answer.
+    pub waiting: Option<u64>,
+    /// Present during a standstill: since when entries have waited without a new final block.
+    pub undecided_since: Option<String>,
+}
+
+/// The chains of the network.
+#[derive(Debug, Object, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ChainList {
+    /// All chains, by ascending number.
+    pub chains: Vec<ChainModel>,
+}
+
+/// A change of the authorities, or the addition of a chain.
 #[derive(Debug, Object, Serialize)]
 #[oai(deny_unknown_fields)]
 pub struct Change {
@@ -89,7 +124,7 @@ pub struct Network {
     /// Name of this gateway.
     #[serde(default)]
     pub gateway: String,
-    /// Id of the chain that this gateway serves.
+    /// Id of the main chain.
     #[serde(deserialize_with = "valid::<ChainId, _>")]
     pub chain: String,
     /// Digest of the genesis. Clients should pin it.

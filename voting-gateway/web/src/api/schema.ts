@@ -608,7 +608,8 @@ export interface paths {
         put?: never;
         /**
          * Refresh a session
-         * @description Rotates the refresh token. Using an old one ends the session on all devices that share it.
+         * @description Rotates the refresh token. Using an old one ends the session on all devices that share it. Reuse suggests that the token was
+         *     stolen. A browser's cookie still works for ten seconds after its use, because a page that unloads misses the response.
          */
         post: operations["refresh"];
         delete?: never;
@@ -687,7 +688,8 @@ export interface paths {
         };
         /**
          * Get a ballot's status
-         * @description Works on any gateway. Identify the ballot by its hash or, once it is recorded, by its code.
+         * @description Works on any gateway. Identify the ballot by its hash or, once it is recorded, by its code. If `pending` turns into
+         *     `unknown`, the ballot was lost in a crash: send it again.
          */
         get: operations["getBallot"];
         put?: never;
@@ -922,7 +924,8 @@ export interface paths {
         /**
          * Close an election
          * @description For those who run the election. Also has the result certified, and publishes it unless `publish` is false. Repeat the call
-         *     to resume after an interruption. A sealed election is counted later, once its trustees have decrypted the tally.
+         *     to resume after an interruption. A sealed election is counted later, once its trustees have decrypted the tally. If no
+         *     quorum is available to certify the count, the gateway finishes later by itself.
          */
         post: operations["closeElection"];
         delete?: never;
@@ -961,8 +964,8 @@ export interface paths {
         };
         /**
          * List an election's events
-         * @description Returns the events after a position, in ledger order. Every gateway returns the same ones. With `wait_ms`, the request
-         *     waits for the first new event.
+         * @description Returns the events after a position, in ledger order. Every gateway returns the same ones. With `wait_ms`, the request waits
+         *     for the first new event. It waits at most 20,000 ms. Events never contain choices.
          */
         get: operations["listEvents"];
         put?: never;
@@ -1010,7 +1013,8 @@ export interface paths {
         /**
          * Certify a voter's key
          * @description For voters on the roll. The key then signs the ballot, which needs no session. A voter who moves to another device sends a
-         *     new key. It replaces the old one if no ballot is recorded yet, or if the election lets voters vote again.
+         *     new key. It replaces the old one if no ballot is recorded yet, or if the election lets voters vote again. After 409
+         *     `key_replaced`, generate a new key.
          */
         post: operations["certifyKey"];
         delete?: never;
@@ -1332,7 +1336,8 @@ export interface paths {
          * Publish an election
          * @description For those who run the election. Fixes the definition and the roll. For a sealed election, the first call starts the key
          *     ceremony; a second call after the ceremony fixes the key. `If-Match` works as when replacing a draft, and prevents
-         *     publishing unseen changes.
+         *     publishing unseen changes. An election that cannot work is refused with `too_late`, `empty_roll`, `roll_below_min_ballots`,
+         *     `sealed_weight` or `invalid_definition`.
          */
         post: operations["publishElection"];
         delete?: never;
@@ -1391,8 +1396,8 @@ export interface paths {
         /**
          * Get an election's result
          * @description A published result is public. Before that, the election's `results` setting decides who sees it. A cancelled election has
-         *     none. `final` tells whether the authorities have certified it. `votes` adds the votes of that many ballots, in ledger
-         *     order, starting after the cursor `votes_after`.
+         *     none. `final` tells whether the authorities have certified it. `votes` adds the votes of that many ballots, in ledger order,
+         *     starting after the cursor `votes_after`. It lists at most 1,000 counted ballots, each under its voter's pseudonym.
          */
         get: operations["getResults"];
         put?: never;
@@ -1493,14 +1498,15 @@ export interface paths {
         };
         /**
          * List the roll
-         * @description For those who run the election. Sorted by name and paged.
+         * @description For those who run the election. Sorted by name and paged. A page has at most 1,000 voters.
          */
         get: operations["listVoters"];
         put?: never;
         /**
          * Import voters
          * @description For those who run the election, until it is published. If any line is invalid, nothing is imported and the response names
-         *     each such line. Voters who are already on the roll are updated from the list.
+         *     each such line. Voters who are already on the roll are updated from the list. Send the file with its own content type or as
+         *     `application/octet-stream`. The import is atomic, even if someone publishes the election at the same time.
          */
         post: operations["addVoters"];
         delete?: never;
@@ -1716,6 +1722,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/network/chains": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the chains
+         * @description Each election lives on the chain that its id names. The data is for monitoring only.
+         */
+        get: operations["listChains"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/network/epochs": {
         parameters: {
             query?: never;
@@ -1726,14 +1752,15 @@ export interface paths {
         /**
          * List the epochs
          * @description Returns each set of authorities with its first height and, except for the first set, its handover proof. Together with a
-         *     trusted genesis, this is enough to verify receipts.
+         *     trusted genesis, this is enough to verify receipts. `chain` is a chain's number, by default 0. For an added chain, the list
+         *     begins with the main chain's epochs from before it was added; their first height is 1.
          */
         get: operations["listEpochs"];
         put?: never;
         /**
-         * Change the authorities
+         * Change the authorities, or add a chain
          * @description For administrators. The change needs the signatures of a quorum of the current authorities. Responds once the new
-         *     authorities have taken over.
+         *     authorities have taken over on all chains, or the new chain exists.
          */
         post: operations["changeAuthorities"];
         delete?: never;
@@ -2350,8 +2377,66 @@ export interface components {
             weight: number;
         };
         /**
+         * ChainList
+         * @description The chains of the network.
+         */
+        ChainList: {
+            /** @description All chains, by ascending number. */
+            chains: components["schemas"]["ChainModel"][];
+        };
+        /**
+         * ChainModel
+         * @description One chain of the network.
+         */
+        ChainModel: {
+            /**
+             * Format: uint16
+             * @description Number of authorities that send heartbeats on this chain.
+             */
+            alive: number;
+            /** @description Its id. */
+            chain: string;
+            /**
+             * Format: uint32
+             * @description Number of its elections.
+             */
+            elections: number;
+            /**
+             * Format: uint32
+             * @description Number of its current epoch. During a change of the authorities, it is below the main chain's.
+             */
+            epoch: number;
+            /**
+             * Format: uint64
+             * @description Height of its last final block.
+             */
+            height: number;
+            /**
+             * Format: uint16
+             * @description Its number. The main chain has 0.
+             */
+            number: number;
+            /**
+             * Format: uint16
+             * @description Number of authorities that form a quorum.
+             */
+            quorum: number;
+            /**
+             * Format: uint32
+             * @description Number of its elections that are neither published nor cancelled.
+             */
+            running: number;
+            /** @description Present during a standstill: since when entries have waited without a new final block. */
+            undecided_since?: string;
+            /**
+             * Format: uint64
+             * @description Entries in its queue. Omitted if the queue does not answer.
+             */
+            waiting?: number;
+        };
+        /**
          * Change
-         * @description A change of the authorities.
+         * @description A change of the authorities, or the addition of a chain.
          */
         Change: {
             /** @description Base64 of the canonical bytes of the approved entry. */
@@ -3089,7 +3174,7 @@ export interface components {
             resume?: {
                 [key: string]: string;
             };
-            /** @description An access token. */
+            /** @description An access token. Without one, only public data is visible. */
             token?: string;
             /**
              * @description Version of the protocol.
@@ -3748,7 +3833,7 @@ export interface components {
              * @description Number of dishonest authorities that the network tolerates safely.
              */
             byzantine_safe: number;
-            /** @description Id of the chain that this gateway serves. */
+            /** @description Id of the main chain. */
             chain: string;
             /** @description The demo accounts. Present only in demo mode. */
             demo?: components["schemas"]["DemoAccount"][];
@@ -4891,7 +4976,7 @@ export interface components {
             after?: string;
             /** @description The channel. */
             ch: string;
-            /** @description An id that an error frame echoes. */
+            /** @description An id of at most 64 bytes, which an error frame echoes. */
             id: string;
             /**
              * @description Version of the protocol.
@@ -19786,9 +19871,31 @@ export interface operations {
             };
         };
     };
-    listEpochs: {
+    listChains: {
         parameters: {
             query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Success. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json; charset=utf-8": components["schemas"]["ChainList"];
+                };
+            };
+        };
+    };
+    listEpochs: {
+        parameters: {
+            query?: {
+                chain?: number;
+            };
             header?: never;
             path?: never;
             cookie?: never;

@@ -26,7 +26,7 @@ export interface ChallengedBallot {
 }
 
 export async function findChallengedBallot({ id, code, trusted }: ChallengeRequest, fetchBytes: FetchBytes, onProgress: OnProgress): Promise<ChallengedBallot> {
-  const { genesis } = await trustedEpochs(trusted, 'ledger');
+  const { genesis } = await trustedEpochs(trusted, id, 'ledger');
   await onProgress({ check: 'ledger', done: 0, of: 1 });
   const bytes = await fetchBytes(`/elections/${id}/bundle?short=true`);
   require(bytes !== null, 'ledger', 'no_bundle');

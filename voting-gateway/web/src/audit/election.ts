@@ -318,7 +318,7 @@ export class ElectionReplay {
     require(voters.length >= 1 && voters.length <= MAX_VOTERS_PER_ENTRY, 'voters', 'certification_size');
     require(BigInt(this.voters.size + voters.length) <= this.rollSize, 'voters', 'roll_full');
     for (const { pseudonym, key, weight } of voters) {
-      require(partitionOf(pseudonym, of) === number, 'voters', 'other_partition');
+      require(of === 1 || partitionOf(pseudonym, of) === number, 'voters', 'other_partition');
       require(weight >= 1n && weight <= MAX_WEIGHT, 'voters', 'invalid_weight');
       require(isUsableKey(unhex(key)), 'voters', 'invalid_key');
       require(!this.pseudonyms.has(pseudonym), 'voters', 'already_certified');

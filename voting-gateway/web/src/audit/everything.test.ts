@@ -7,7 +7,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { codeOfHash } from '../ballot/code';
 import { encode, hex, unhex } from '../ballot/codec';
 import { genesis as genesisCodec } from '../ballot/genesis';
-import { trustRootOf } from '../ballot/testing';
+import { addedChain, trustRootOf } from '../ballot/testing';
 import { ballotHash } from '../sealing';
 import { type Bundle, readBundle, writeBundle } from './bundle';
 import { decodeEntry, entryCodec } from './entries';
@@ -406,5 +406,29 @@ describe('an open election of the library’s vectors', () => {
     expect(() => compareReport(bundle.closing.report as never, replay, definition, sums)).toThrow('other_sum');
     const changed = unhex(hex(writeBundle(bundle)));
     expect(hex(changed)).toBe(hex(writeBundle(readBundle(changed))));
+  });
+});
+
+describe('chains side by side', () => {
+  const { election } = addedChain();
+  const challengedIn = (of: World) => {
+    const code = codeOfHash([...of.replay.challenged.keys()][0] ?? '00'.repeat(32));
+    return findChallengedBallot({ ...of.request(), code }, of.gateway(), quiet);
+  };
+
+  it('an election holds on the added chain that its id names', async () => {
+    const added = await countedWorld(new World(definitionOf({ id: election }), 2));
+    expect((await verified({}, {}, added)).verified).toEqual({ ...(await verified()).verified, ledger: expect.objectContaining({ phase: 'tallied' }) });
+    expect((await challengedIn(added)).held).toEqual([{ marks: [0] }]);
+  });
+
+  it.each([
+    [election, 0],
+    [election, 1],
+    [ID, 2],
+  ])('the election %s does not hold on chain %i, though a quorum certifies it', async (id, partition) => {
+    const misplaced = await new World(definitionOf({ id }), partition).open();
+    expect((await faultOf({}, {}, misplaced)).code).toBe('other_network');
+    await expect(challengedIn(misplaced)).rejects.toMatchObject({ code: 'other_election' });
   });
 });

@@ -80,7 +80,7 @@ interface AuditOutcome {
 }
 
 export async function verifyEverything(request: AuditRequest, fetchBytes: FetchBytes, onProgress: OnProgress): Promise<AuditOutcome> {
-  const { genesis, epochs } = await trustedEpochs(request.trusted, 'board');
+  const { genesis, epochs } = await trustedEpochs(request.trusted, request.id, 'board');
   require(epochs.chains.includes(request.chain), 'board', 'other_network');
   const epoch = epochs.at(MAX_HEIGHT);
   const step = (check: Check, done: number, of: number): Promise<void> => onProgress({ check, done, of });

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 
 import { genesis as genesisCodec } from '../ballot/genesis';
+import { addedChain } from '../ballot/testing';
 import { type Bundle, readBundle, writeBundle } from './bundle';
 import { chainOf } from './election';
 import { Fault } from './fault';
@@ -51,5 +52,21 @@ describe.each(['seed-known-0', 'seed-known-1'])('an election through which the a
     const ends = bundle.blocks.findIndex(({ header }) => header.successor !== null);
     expect(ends).toBeGreaterThan(0);
     expect(await found(bundle, ({ blocks }) => blocks[ends]?.certificate?.signatures.splice(1))).toBe('no_quorum');
+  });
+});
+
+describe('an election on a chain that was added after two changes', () => {
+  const bundle = readBundle(addedChain().bundle);
+
+  it('holds, with the inherited handovers and the chain’s own', async () => {
+    const replay = await replayed(bundle);
+    expect([bundle.opening.partition, replay.phase, replay.voters.size, replay.voted.length]).toEqual([2, 'published', 3, 2]);
+  });
+
+  it('does not, where a handover is missing or out of order', async () => {
+    expect(await found(bundle, ({ opening }) => opening.handovers.pop())).toBe('other_chain');
+    expect(await found(bundle, ({ opening }) => opening.handovers.splice(0))).toBe('other_chain');
+    expect(await found(bundle, ({ opening }) => opening.handovers.shift())).toBe('invalid_genesis');
+    expect(await found(bundle, ({ opening }) => opening.handovers.reverse())).toBe('invalid_genesis');
   });
 });

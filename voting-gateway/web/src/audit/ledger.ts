@@ -29,6 +29,7 @@ export async function replayLedger({ opening, blocks, closing }: Bundle, expecte
   require(genesis === expected.genesis, 'ledger', 'other_network');
   require(opening.election === expected.id && chainOf(genesis, opening.partition) === expected.chain, 'ledger', 'other_election');
   const epochs = await verifyEpochs(opening, genesis);
+  require(epochs.chains.includes(expected.chain), 'ledger', 'other_election');
   const officers = new Set(opening.genesis.officers.map(({ key }) => key));
   const replay = new ElectionReplay(expected.id, expected.chain, officers, { number: opening.partition, of: opening.genesis.partitions });
   let last: HashedHeader | null = null;
@@ -55,9 +56,9 @@ interface HashedHeader {
   hash: string;
 }
 
-async function verifyEpochs({ genesis, handovers }: Bundle['opening'], digest: string): Promise<Epochs> {
+async function verifyEpochs({ genesis, handovers, election }: Bundle['opening'], digest: string): Promise<Epochs> {
   try {
-    return await Epochs.verify(genesis, digest, handovers);
+    return await Epochs.verify(genesis, digest, handovers, election);
   } catch (error) {
     if (error instanceof InvalidHandover) throw new Fault('ledger', 'invalid_genesis', { detail: error.message });
     throw error;

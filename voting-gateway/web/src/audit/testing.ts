@@ -60,9 +60,9 @@ export const definitionOf = (change: Partial<Definition> = {}): Definition => ({
 export class World {
   readonly genesis: Genesis = network(4, 3);
   readonly genesisDigest = digestOf('voting/genesis/v1', genesisCodec, this.genesis);
-  readonly chain = chainOf(this.genesisDigest, 0);
+  readonly chain: string;
   readonly blocks: Bundle['blocks'] = [];
-  replay = new ElectionReplay(ID, this.chain, new Set(this.genesis.officers.map(({ key }) => key)), { number: 0, of: 1 });
+  replay: ElectionReplay;
   report: Report | null = null;
   /** Entries that cast ballots, as the board has them. */
   ballots: Uint8Array[] = [];
@@ -70,7 +70,14 @@ export class World {
   private sequences = new Map<number, number>();
   private random = draws('world');
 
-  constructor(readonly definition: Definition = definitionOf()) {}
+  /** The authorities certify the election on this chain, whichever one its id names. */
+  constructor(
+    readonly definition: Definition = definitionOf(),
+    private readonly partition = 0,
+  ) {
+    this.chain = chainOf(this.genesisDigest, partition);
+    this.replay = new ElectionReplay(definition.id, this.chain, new Set(this.genesis.officers.map(({ key }) => key)), { number: partition, of: 1 });
+  }
 
   /** Puts entries into the next block. */
   async append(...entries: Entry[]): Promise<void> {
@@ -104,19 +111,19 @@ export class World {
   }
 
   act(act: Act, officer = OFFICER): Promise<void> {
-    const content = { chain: this.chain, election: ID, sequence: this.replay.acts + 1, act, officer: hex(publicKey(officer)) };
+    const content = { chain: this.chain, election: this.definition.id, sequence: this.replay.acts + 1, act, officer: hex(publicKey(officer)) };
     return this.append(this.signed({ kind: 'act', content } as Entry, officer));
   }
 
   certification(numbers: readonly number[], weight = 1n): Entry {
     const voters = numbers.map((number) => ({ pseudonym: hex(seed(200 + number)), key: hex(publicKey(voterSeed(number))), weight }));
-    return this.signed({ kind: 'certify', content: { chain: this.chain, election: ID, voters, registrar: hex(publicKey(REGISTRAR)) } } as Entry, REGISTRAR);
+    return this.signed({ kind: 'certify', content: { chain: this.chain, election: this.definition.id, voters, registrar: hex(publicKey(REGISTRAR)) } } as Entry, REGISTRAR);
   }
 
   /** Returns an entry that replaces voter key `from` with voter key `to`. */
   replacementEntry(from: number, to: number): Entry {
     const [old, next] = [from, to].map((number) => hex(publicKey(voterSeed(number))));
-    const content = { chain: this.chain, election: ID, from: old, to: next, registrar: hex(publicKey(REGISTRAR)) };
+    const content = { chain: this.chain, election: this.definition.id, from: old, to: next, registrar: hex(publicKey(REGISTRAR)) };
     return this.signed({ kind: 'replace', content } as Entry, REGISTRAR);
   }
 
@@ -167,7 +174,7 @@ export class World {
   }
 
   trusteeEntry(number: number, step: object): Entry {
-    const content = { chain: this.chain, election: ID, step, trustee: hex(publicKey(trusteeSeed(number))) };
+    const content = { chain: this.chain, election: this.definition.id, step, trustee: hex(publicKey(trusteeSeed(number))) };
     return this.signed({ kind: 'trustee', content } as Entry, trusteeSeed(number));
   }
 
@@ -199,7 +206,7 @@ export class World {
     if (!decryption) throw new Error('not decrypted');
     const sums = sumsOf(this.definition, aggregate, decryption);
     this.report = {
-      election: ID,
+      election: this.definition.id,
       seed: this.replay.seed ?? '',
       contests: (this.replay.rules ?? this.definition).contests.map((contest, at) => {
         const { title, method, seats, options } = contest;
@@ -219,7 +226,7 @@ export class World {
   bundle(): Bundle {
     const { replay } = this;
     return {
-      opening: { genesis: this.genesis, partition: 0, handovers: [], election: ID },
+      opening: { genesis: this.genesis, partition: this.partition, handovers: [], election: this.definition.id },
       blocks: [...this.blocks],
       closing: {
         manifest: {
@@ -242,7 +249,7 @@ export class World {
 
   /** A board of these entries, signed by these authorities. */
   checkpoint(entries: readonly Uint8Array[] = this.ballots, signers = [0, 1, 2]): string {
-    const origin = `voting/${this.chain}/${ID}`;
+    const origin = `voting/${this.chain}/${this.definition.id}`;
     const text = `${origin}\n${entries.length}\n${toBase64(rootOf(entries.map(leafOf)))}\n`;
     const lines = signers.map((number) => {
       const secret = seed(number + 1);
@@ -267,13 +274,13 @@ export class World {
   /** Returns a fake gateway. `exchanged` overrides its responses by path. */
   gateway(exchanged: Record<string, Uint8Array | null> = {}): FetchBytes {
     const width = this.ballots.length;
-    const tile = (level: string) => `/board/${ID}/tile/${level}/000.p/${width}`;
+    const tile = (level: string) => `/board/${this.definition.id}/tile/${level}/000.p/${width}`;
     const answers: Record<string, Uint8Array | null> = {
-      [`/board/${ID}/checkpoint`]: new TextEncoder().encode(this.checkpoint()),
+      [`/board/${this.definition.id}/checkpoint`]: new TextEncoder().encode(this.checkpoint()),
       [tile('0')]: concat(...this.ballots.map(leafOf)),
       [tile('entries')]: entriesTile(this.ballots),
-      [`/elections/${ID}/bundle?short=true`]: writeBundle(this.bundle()),
-      [`/elections/${ID}/results`]: new TextEncoder().encode(JSON.stringify(this.published())),
+      [`/elections/${this.definition.id}/bundle?short=true`]: writeBundle(this.bundle()),
+      [`/elections/${this.definition.id}/results`]: new TextEncoder().encode(JSON.stringify(this.published())),
       ...exchanged,
     };
     return async (path) => {
@@ -284,15 +291,15 @@ export class World {
   }
 
   request(): AuditRequest {
-    return { id: ID, chain: this.chain, definition: this.definition, phase: this.replay.phase, trusted: trustRootOf(encode(genesisCodec, this.genesis)) };
+    return { id: this.definition.id, chain: this.chain, definition: this.definition, phase: this.replay.phase, trusted: trustRootOf(encode(genesisCodec, this.genesis)) };
   }
 }
 
 export const entriesTile = (entries: readonly Uint8Array[]): Uint8Array => concat(...entries.flatMap((entry) => [Uint8Array.of(entry.length >> 8, entry.length & 255), entry]));
 
 /** An election that was counted: three ballots, one of them replaced, one opened, one trustee absent at the decryption. */
-export async function countedWorld(): Promise<World> {
-  const world = await new World().open();
+export async function countedWorld(world = new World()): Promise<World> {
+  await world.open();
   await world.append(world.castEntry(1, 0), world.castEntry(2, 1));
   await world.append(world.challengeEntry(3, 0), world.castEntry(3, null));
   await world.append(world.castEntry(2, 0));

@@ -3,11 +3,11 @@ import type { Epochs } from '../ballot/epochs';
 import { InvalidProof, verifyTrustRoot, type TrustRoot } from '../ballot/finality';
 import { type Check, Fault } from './fault';
 
-/** Returns the genesis digest and the verified epochs. Throws a `Fault` if they are invalid. */
-export async function trustedEpochs(trusted: TrustRoot, check: Check): Promise<{ genesis: string; epochs: Epochs }> {
+/** Returns the genesis digest and the verified epochs of an election's chain. Throws a `Fault` if they are invalid. */
+export async function trustedEpochs(trusted: TrustRoot, election: string, check: Check): Promise<{ genesis: string; epochs: Epochs }> {
   let genesis = '';
   try {
-    const epochs = await verifyTrustRoot(trusted, (digest) => (genesis = digest));
+    const epochs = await verifyTrustRoot(trusted, election, (digest) => (genesis = digest));
     return { genesis, epochs };
   } catch (error) {
     if (error instanceof InvalidProof) throw new Fault(check, 'other_network', { detail: error.message });

@@ -6,7 +6,7 @@
 import { PHASES } from '../api/names';
 import { fromBase64 } from './base64';
 import { type Codec, concat, decode, enumeration, fixed, names, struct, u32, u64, unhex, vec } from './codec';
-import { firstAndLast, type FinalityReason, checkHeaderChain, MAX_PROOF_BYTES, decodeOrRefuse, InvalidProof, verifyTrustRoot, verifyCertificate, type TrustRoot, type TrustRootSource } from './finality';
+import { firstAndLast, type FinalityReason, checkHeaderChain, claimedElection, MAX_PROOF_BYTES, decodeOrRefuse, InvalidProof, verifyTrustRoot, verifyCertificate, type TrustRoot, type TrustRootSource } from './finality';
 import { digest } from './hash';
 import { type Certificate, certificate, type Header, header } from './ledger';
 import { leafHash, nodeHash } from './merkle';
@@ -102,7 +102,7 @@ export async function checkElectionWithRefresh(proofBase64: string, trusted: Tru
 
 async function verifyProof(proofBase64: string, trusted: TrustRoot): Promise<Omit<ElectionCheck, 'verdict'>> {
   let genesis = '';
-  const epochs = await verifyTrustRoot(trusted, (digest) => (genesis = digest));
+  const epochs = await verifyTrustRoot(trusted, claimedElection(proofBase64), (digest) => (genesis = digest));
   const proof = decodeOrRefuse(() => decode(electionProof, fromBase64(proofBase64, MAX_PROOF_BYTES), MAX_PROOF_BYTES), 'malformed_proof');
   const { summary: certified, path, headers, certificate } = proof;
   const [first, last] = firstAndLast(headers);

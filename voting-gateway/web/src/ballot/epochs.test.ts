@@ -20,7 +20,7 @@ const handovers = bytesOf('voting/handover/v1');
 const receipts = bytesOf('voting/receipt/v1');
 const proved = async (proofs: Uint8Array[]) => {
   const value = decodeGenesis(genesis);
-  return Epochs.verify(value, await genesisDigest(value), proofs.map(decodeHandover));
+  return Epochs.verify(value, await genesisDigest(value), proofs.map(decodeHandover), '07'.repeat(16));
 };
 
 describe('handovers of the vectors', () => {

@@ -1,4 +1,5 @@
 /** Verifies handovers (docs/SPEC.md, section 12), to determine the authorities at each height from the genesis. */
+import { chainNumberOf, MAIN_CHAIN } from './chains';
 import { type Codec, decode, struct, unhex, vec } from './codec';
 import { chainId, epoch as epochCodec, epochDigest, type Epoch, type Genesis, isUsableEpoch } from './genesis';
 import { blockHash, type Certificate, certificate, follows, type Header, header, isTailOf, voteBytes } from './ledger';
@@ -31,21 +32,26 @@ export class InvalidHandover extends Error {}
 /** The verified epochs of a chain. */
 export class Epochs {
   private constructor(
-    /** The chain of the handovers, or all chains of the network if there are no handovers. */
+    /** The election's chain. If the genesis has several partitions: that of the handovers, or all if there are no handovers. */
     readonly chains: string[],
     private readonly terms: Term[],
   ) {}
 
-  /** Verifies handovers, starting from a genesis that the caller has validated. */
-  static async verify(genesis: Genesis, genesisDigest: string, handovers: Handover[]): Promise<Epochs> {
-    const all: string[] = [];
-    for (let partition = 0; partition < genesis.partitions; partition += 1) {
-      all.push(await chainId(genesisDigest, partition));
-    }
-    const chain = handovers[0]?.headers[0]?.chain;
-    if (handovers.length > 0 && !all.includes(chain ?? '')) throw new InvalidHandover('a handover is of another network');
-    const epochs = new Epochs(chain === undefined ? all : [chain], [{ first: 1n, epoch: genesis.epoch }]);
-    for (const one of handovers) await epochs.extend(one);
+  /** Verifies the handovers of an election's chain, starting from a genesis that the caller has validated. */
+  static async verify(genesis: Genesis, genesisDigest: string, handovers: Handover[], election: string): Promise<Epochs> {
+    const numbers = genesis.partitions > 1 ? Array.from({ length: genesis.partitions }, (_, number) => number) : [await chainNumberOf(election)];
+    const possible = await Promise.all(numbers.map((number) => chainId(genesisDigest, number)));
+    const main = await chainId(genesisDigest, MAIN_CHAIN);
+    // An added chain begins with the authorities that the main chain's handovers lead to.
+    const own = [...handovers];
+    const inherited = new Epochs([main], [{ first: 1n, epoch: genesis.epoch }]);
+    while (!possible.includes(main) && own[0]?.headers[0]?.chain === main) await inherited.extend(own.shift() ?? never());
+
+    const chain = own[0]?.headers[0]?.chain;
+    if (own.length > 0 && !possible.includes(chain ?? '')) throw new InvalidHandover('a handover is of another network or chain');
+    const { epoch } = inherited.terms.at(-1) ?? never();
+    const epochs = new Epochs(chain === undefined ? possible : [chain], [{ first: 1n, epoch }]);
+    for (const one of own) await epochs.extend(one);
     return epochs;
   }
 
@@ -59,7 +65,7 @@ export class Epochs {
     const { first, epoch: before } = this.terms.at(-1) ?? never();
     const [last, ...tail] = headers;
     const wrong = (what: string) => new InvalidHandover(`the change to epoch ${epoch.number}: ${what}`);
-    if (epoch.number !== before.number + 1 || this.terms.length > MAX_CHANGES) throw wrong('not the next one');
+    if (epoch.number !== before.number + 1 || epoch.number > MAX_CHANGES) throw wrong('not the next one');
     if (!(await isUsableEpoch(epoch))) throw wrong('the epoch breaks its own rules');
     if (!last || last.chain !== this.chains[0] || last.epoch !== before.number || last.height < first) {
       throw wrong('its headers are of another chain or epoch');

@@ -3,7 +3,7 @@
  * quorum of that epoch signed the certificate.
  */
 import { fromBase64 } from './base64';
-import { Malformed } from './codec';
+import { hex, Malformed } from './codec';
 import { decodeHandover, Epochs, InvalidHandover, signatureFault } from './epochs';
 import { decodeGenesis, type Epoch, genesisDigest, isUsableGenesis } from './genesis';
 import { blockHash, type Certificate, follows, type Header } from './ledger';
@@ -11,6 +11,7 @@ import { blockHash, type Certificate, follows, type Header } from './ledger';
 /** Longest receipt or proof, in bytes. */
 export const MAX_PROOF_BYTES = 76_296;
 const MAX_HEADERS = 256;
+const ID_BYTES = 16;
 /** Longest handover, in bytes. */
 const MAX_HANDOVER_BYTES = 53_356;
 
@@ -33,7 +34,7 @@ export class InvalidProof<Reason extends string = FinalityReason> extends Error 
   }
 }
 
-/** The root of trust: the genesis, and all later handovers in order. */
+/** The root of trust: the genesis, and the handovers of one election's chain in order. */
 export interface TrustRoot {
   genesis: Uint8Array;
   handovers: string[];
@@ -52,8 +53,18 @@ export function decodeOrRefuse<T, Reason extends string>(attempt: () => T, reaso
   }
 }
 
-/** Verifies the genesis and the handovers. Reports the genesis digest early, even if a handover then fails. */
-export async function verifyTrustRoot({ genesis: bytes, handovers }: TrustRoot, onDigest: (digest: string) => void): Promise<Epochs> {
+/** Returns the election that a receipt or an election proof claims: both begin with its id. Empty if the proof is no base64. */
+export function claimedElection(proofBase64: string): string {
+  try {
+    return hex(fromBase64(proofBase64, MAX_PROOF_BYTES).subarray(0, ID_BYTES));
+  } catch (error) {
+    if (error instanceof Malformed) return '';
+    throw error;
+  }
+}
+
+/** Verifies the genesis and the handovers of an election's chain. Reports the genesis digest early, even if a handover then fails. */
+export async function verifyTrustRoot({ genesis: bytes, handovers }: TrustRoot, election: string, onDigest: (digest: string) => void): Promise<Epochs> {
   const genesis = decodeOrRefuse(() => decodeGenesis(bytes), 'invalid_genesis');
   if (!(await isUsableGenesis(genesis))) throw new InvalidProof('invalid_genesis', 'the genesis breaks its own rules');
   const digest = await genesisDigest(genesis);
@@ -63,7 +74,7 @@ export async function verifyTrustRoot({ genesis: bytes, handovers }: TrustRoot, 
     'invalid_genesis',
   );
   try {
-    return await Epochs.verify(genesis, digest, proofs);
+    return await Epochs.verify(genesis, digest, proofs, election);
   } catch (error) {
     if (error instanceof InvalidHandover) throw new InvalidProof('invalid_genesis', error.message);
     throw error;
@@ -87,7 +98,7 @@ export async function checkHeaderChain(headers: Header[], epochs: Epochs, epoch:
     throw new InvalidProof('other_chain', 'a header belongs to another chain or epoch');
   }
   if (!epochs.chains.includes(chain)) {
-    throw new InvalidProof('other_chain', 'the headers belong to another network or partition');
+    throw new InvalidProof('other_chain', 'the headers belong to another network or chain');
   }
   let before: { header: Header; hash: string } | null = null;
   let hash = '';

@@ -12,7 +12,7 @@ import { fromBase64 } from './base64';
 import { codeOfHash } from './code';
 import { type Codec, decode, fixed, Malformed, struct, u32, u64, unhex, vec } from './codec';
 import type { Epochs } from './epochs';
-import { firstAndLast, type FinalityReason, checkHeaderChain, MAX_PROOF_BYTES, decodeOrRefuse, InvalidProof, verifyTrustRoot, verifyCertificate, type TrustRoot } from './finality';
+import { firstAndLast, type FinalityReason, checkHeaderChain, claimedElection, MAX_PROOF_BYTES, decodeOrRefuse, InvalidProof, verifyTrustRoot, verifyCertificate, type TrustRoot } from './finality';
 import { type Certificate, certificate, type Header, header } from './ledger';
 import { type InclusionProof, inclusionProof, leafHash, proofRoot } from './merkle';
 
@@ -93,7 +93,7 @@ export async function checkReceipt(
     genesis: '',
   };
   try {
-    const epochs = await verifyTrustRoot(trusted, (digest) => (check.genesis = digest));
+    const epochs = await verifyTrustRoot(trusted, claimedElection(proofBase64), (digest) => (check.genesis = digest));
     const claimed = parseClaims(proofBase64, check);
     await verifyClaims(claimed, epochs, check);
     if (signedBallot) await compare(claimed, signedBallot);

@@ -29,6 +29,27 @@ export function genesisBytes(): Uint8Array {
   return unhex(first?.hex ?? '');
 }
 
+/** The vectors of chain 2, which inherits two handovers and has one of its own. Proofs are in base64, as the API sends them. */
+export function addedChain() {
+  const named = (name: string): Vector[] => vectors('chains.json').filter((vector) => vector.name === name);
+  const bytes = (name: string) => named(name).map((vector) => unhex(vector.hex));
+  const texts = (name: string) => bytes(name).map(toBase64);
+  const { election, chain, bundle } = named('added chain')[0] as Vector & Record<'election' | 'chain' | 'bundle', string>;
+  return {
+    election,
+    chain,
+    bundle: unhex(bundle),
+    genesis: bytes('genesis')[0] ?? new Uint8Array(),
+    inherited: texts('inherited handover'),
+    own: texts('own handover')[0] ?? '',
+    ofMain: texts('the same change on the main chain')[0] ?? '',
+    ofSibling: texts('the same change on another added chain')[0] ?? '',
+    ballots: bytes('ballot'),
+    receipts: texts('receipt'),
+    electionProof: texts('election proof')[0] ?? '',
+  };
+}
+
 /** Returns a seeded pseudo-random generator. */
 export function numbers(seed: number): () => number {
   let state = seed;

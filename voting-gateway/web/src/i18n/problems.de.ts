@@ -7,6 +7,7 @@ export default {
     timed_out: 'Der Wahldienst hat nicht rechtzeitig geantwortet.',
     not_understood: 'Der Wahldienst hat etwas geantwortet, das wir nicht verstehen.',
     not_a_receipt: 'Diese Datei ist keine Quittung.',
+    unknown_chain: 'Dieser Wahldienst kennt die Wahl nicht. Vielleicht gehört sie zu einem anderen. Sonst versuchen Sie es gleich noch einmal.',
     invalid_access_code: 'Im Code ist ein Tippfehler. Vergleichen Sie ihn Zeichen für Zeichen mit Ihrem Brief oder Ihrer Mail.',
     unknown_access_code: 'Niemand hat diesen Zugangscode. Fragen Sie, wer Sie zur Wahl eingeladen hat.',
     invalid_voter_key: 'Im Link ist ein Fehler, oder ein Teil fehlt. Öffnen Sie ihn aus der Mail, oder kopieren Sie ihn ganz.',

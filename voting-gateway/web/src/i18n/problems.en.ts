@@ -6,6 +6,7 @@ export default {
     timed_out: 'The voting service did not answer in time.',
     not_understood: 'The voting service answered something that we do not understand.',
     not_a_receipt: 'This file is not a receipt.',
+    unknown_chain: 'This voting service does not know the election. It may belong to another service. Otherwise, try again in a moment.',
     invalid_access_code: 'There is a typing mistake in the code. Compare it with your letter or mail, letter by letter.',
     unknown_access_code: 'Nobody has this access code. Ask whoever invited you to vote.',
     invalid_voter_key: 'There is a mistake in the link, or a part of it is missing. Open it from the mail, or copy all of it.',

@@ -3,7 +3,6 @@ import { queryOptions } from '@tanstack/react-query';
 import { responseBody, publicApi } from '../api/http';
 import { problemFrom, problemOf } from '../api/problem';
 import type { Network } from '../api/types';
-import type { TrustRoot } from '../ballot';
 import { BASE, scopedName } from '../basePath';
 import { browserStorage } from '../storage';
 
@@ -18,12 +17,6 @@ export async function getGenesis(): Promise<Uint8Array> {
   });
   if (!response.ok) throw problemOf(response, await response.json().catch(() => null));
   return new Uint8Array(await response.arrayBuffer());
-}
-
-/** Fetches the root of trust: the genesis and the handovers. */
-export async function getTrustRoot(genesis: () => Promise<Uint8Array> = getGenesis): Promise<TrustRoot> {
-  const [bytes, { epochs }] = await Promise.all([genesis(), responseBody(publicApi.GET('/network/epochs'))]);
-  return { genesis: bytes, handovers: epochs.flatMap(({ handover }) => handover ?? []) };
 }
 
 const PIN = scopedName('voting.genesis');

@@ -2,7 +2,9 @@
 import { queryOptions } from '@tanstack/react-query';
 import type { Receipt } from '../api/types';
 import { checkReceipt, type ReceiptCheck } from '../ballot';
-import { getTrustRoot, isKnownNetwork } from './network';
+import { claimedElection } from '../ballot/finality';
+import { isKnownNetwork } from './network';
+import { getTrustRoot } from './trust';
 
 export interface CheckedReceipt {
   receipt: Receipt;
@@ -12,7 +14,8 @@ export interface CheckedReceipt {
 }
 
 export async function verifyReceipt(receipt: Receipt): Promise<CheckedReceipt> {
-  const check = await checkReceipt(receipt.proof, await getTrustRoot());
+  // The proof names the chain. The other fields of a saved file may say anything.
+  const check = await checkReceipt(receipt.proof, await getTrustRoot(claimedElection(receipt.proof)));
   return { receipt, check, knownNetwork: isKnownNetwork(check.genesis) };
 }
 

@@ -33,8 +33,8 @@ export const freePort = () =>
     });
   });
 
-/** Starts an ephemeral network. */
-export const startGateway = () => start(['dev', '--ephemeral', '--port', '0']);
+/** Starts an ephemeral network, with further options of `voting dev`. */
+export const startGateway = (...options) => start(['dev', '--ephemeral', '--port', '0', ...options]);
 
 /** Starts a network on existing data. */
 export const startOn = (data) => start(['dev', '--data', data, '--port', '0']);
@@ -96,8 +96,8 @@ const startFront = (target) =>
   });
 
 /** Starts a gateway with the application. */
-export async function startApp() {
-  const gateway = await startGateway();
+export async function startApp(...options) {
+  const gateway = await startGateway(...options);
   const { url, stop } = await applicationAt(gateway.url);
   return { url, stop: () => (stop(), gateway.stop()) };
 }

@@ -44,6 +44,7 @@ describe('the network page', () => {
     for (const index of [0, 1, 2, 3]) await health(page, index, 'alive');
     assert.equal(await page.getByText('leads', { exact: false }).filter({ visible: true }).count() > 0, true);
     assert.equal(await page.getByRole('heading', { name: 'Redis' }).count(), 0);
+    assert.equal(await page.getByRole('heading', { name: 'Chains' }).count(), 0);
     const block = page.locator('[data-height]');
     const height = Number(await block.getAttribute('data-height'));
     await vote(app.url, PEOPLE.bob, id);

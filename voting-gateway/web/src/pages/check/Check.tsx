@@ -62,7 +62,8 @@ export default function Check() {
 function Failure({ error, onRetry }: { error: unknown; onRetry: () => void }) {
   const t = useTranslations('check');
   const problem = problemFrom(error);
-  if (problem.status !== 404 && problem.code !== 'invalid_ballot_hash') return <ProblemNotice error={error} onRetry={onRetry} urgent />;
+  const isUnlisted = problem.code === 'invalid_ballot_hash' || (problem.status === 404 && problem.code !== 'unknown_chain');
+  if (!isUnlisted) return <ProblemNotice error={error} onRetry={onRetry} urgent />;
   return (
     <Notice tone="warning" title={t('notListedTitle')} urgent>
       <p>{t('notListedBody')}</p>

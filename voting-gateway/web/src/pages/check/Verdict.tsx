@@ -20,7 +20,7 @@ interface VerdictProps {
 export function Verdict({ checked: { check, receipt, knownNetwork }, onAgain }: VerdictProps) {
   const t = useTranslations('check');
   const holds = check.verdict === 'recorded';
-  const { data: election } = useQuery({ ...electionQuery(receipt.election_id), enabled: holds });
+  const { data: election } = useQuery({ ...electionQuery(check.electionId), enabled: holds });
   return (
     <Page title={t(holds ? 'listedTitle' : 'invalidTitle')} mark={holds ? 'success' : 'danger'} narrow>
       {!holds && <p>{t('invalidBody')}</p>}
@@ -66,7 +66,7 @@ export function Verdict({ checked: { check, receipt, knownNetwork }, onAgain }: 
               <dd className="mono small">{shortHash(check.genesis)}</dd>
             </dl>
             <p>
-              <Link href={`/app/elections/${receipt.election_id}/board`}>{t('toBoard')}</Link>
+              <Link href={`/app/elections/${check.electionId}/board`}>{t('toBoard')}</Link>
             </p>
           </>
         ) : (

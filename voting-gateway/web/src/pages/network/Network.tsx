@@ -11,6 +11,7 @@ import { Page } from '../../ui/Page';
 import { ProblemNotice } from '../../ui/problems';
 import { Skeleton } from '../../ui/Skeleton';
 import { Authorities } from './Authorities';
+import { Chains } from './Chains';
 import { EventLog } from './EventLog';
 import type { History } from './history';
 import { NetworkRing } from './NetworkRing';
@@ -52,6 +53,7 @@ function Dashboard({ history, since }: { history: History; since: number | undef
           </div>
         </div>
         <Authorities authorities={status.authorities} leader={status.leader} />
+        <Chains />
         <div className="net-pair">
           <NewestBlock block={block} authorities={status.authorities.map(({ name }) => name)} />
           <Trends samples={samples} />

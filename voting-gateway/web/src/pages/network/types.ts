@@ -5,5 +5,6 @@ export type Status = Schemas['NetworkStatus'];
 export type Authority = Schemas['AuthorityStatus'];
 export type Health = Schemas['HealthModel'];
 export type Block = Schemas['BlockModel'];
+export type Chain = Schemas['ChainModel'];
 export type Redis = Schemas['RedisModel'];
 export type Shard = Schemas['RedisShardModel'];

@@ -4,8 +4,8 @@ import { useTranslations } from 'use-intl';
 import '../../styles/verify.css';
 import type { Election } from '../../api/types';
 import type { Progress } from '../../audit/everything';
-import { getTrustRoot } from '../../services/network';
 import { postTrusteeStep } from '../../services/sealing';
+import { getTrustRoot } from '../../services/trust';
 import { Button, ButtonLink } from '../../ui/Button';
 import { Notice } from '../../ui/Notice';
 import { areFewBallots, namesOf } from '../sealed/sealing';
@@ -50,7 +50,7 @@ function Decryption({ election, status, keeper }: DecryptCardProps) {
     setState({ at: 'verifying', progress: null });
     try {
       const { chain, definition } = status;
-      const request = { id: definition.id, chain, definition, phase: 'closed', trusted: await getTrustRoot() };
+      const request = { id: definition.id, chain, definition, phase: 'closed', trusted: await getTrustRoot(definition.id) };
       const summary = await keeper.verify(request, (progress) => setState({ at: 'verifying', progress }));
       setState({ at: 'ready', summary });
     } catch (error) {

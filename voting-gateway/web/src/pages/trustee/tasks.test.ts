@@ -6,13 +6,13 @@ import { fromBase64, toBase64 } from '../../ballot/base64';
 import { concat, encode, hex } from '../../ballot/codec';
 import { definition as definitionCodec } from '../../ballot/definition';
 import { publicKey } from '../../ballot/strict';
-import { trustRootOf } from '../../ballot/testing';
+import { addedChain, trustRootOf } from '../../ballot/testing';
 import { genesis as genesisCodec } from '../../ballot/genesis';
 import type { FetchBytes } from '../../audit/board';
 import { decodeEntry, type Entry } from '../../audit/entries';
 import type { AuditRequest } from '../../audit/everything';
 import { Fault } from '../../audit/fault';
-import { entriesTile, World } from '../../audit/testing';
+import { definitionOf, entriesTile, World } from '../../audit/testing';
 import { encodeRecord, writeKeyFile } from '../../sealing/ceremony';
 import { DecryptionError } from '../../sealing/decrypt';
 import { type CeremonyStatus, Keeper, InvalidCeremony, type LoadedKey, type SumsSummary, type Task } from './tasks';
@@ -37,8 +37,7 @@ const ceremonyOf = (world: World, id = world.definition.id) => ({
   trusted: trustRootOf(encode(genesisCodec, world.genesis)),
 });
 
-async function readyWorld(): Promise<World> {
-  const world = new World();
+async function readyWorld(world = new World()): Promise<World> {
   await world.act({ do: 'define', definition: world.definition });
   await world.act({ do: 'roll', size: 4n });
   await world.append(world.certification([1, 2, 3]));
@@ -65,6 +64,16 @@ describe('a ceremony', () => {
   let world: World;
   beforeEach(async () => {
     world = await readyWorld();
+  });
+
+  it('is attended on the chain that the election’s id names, and on no other', async () => {
+    const attend = async (partition: number) => {
+      const there = await readyWorld(new World(definitionOf({ id: addedChain().election }), partition));
+      const { chain } = await keeper()<CeremonyStatus>(ceremonyOf(there));
+      expect(chain).toBe(there.chain);
+    };
+    await attend(2);
+    for (const partition of [0, 1]) await expect(attend(partition)).rejects.toThrow(InvalidCeremony);
   });
 
   it('is carried through by two trustees here and one elsewhere, each from its file alone', async () => {

@@ -199,7 +199,7 @@ const MAX_RECORD_BYTES = 1024 * 1024;
 async function replayCeremony(id: string, encoded: string, record: string, trusted: TrustRoot) {
   let genesis = '';
   try {
-    const { chains } = await verifyTrustRoot(trusted, (digest) => (genesis = digest));
+    const { chains } = await verifyTrustRoot(trusted, id, (digest) => (genesis = digest));
     const definition = decode(definitionCodec, fromBase64(encoded, MAX_DEFINITION_BYTES), MAX_DEFINITION_BYTES);
     const { setup, events } = decodeRecord(fromBase64(record, MAX_RECORD_BYTES));
     const contexts = await Promise.all(chains.map((chain) => contextOf(definition, chain)));

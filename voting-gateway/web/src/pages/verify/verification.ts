@@ -5,7 +5,8 @@ import { runInWorker } from '../../audit/messages';
 import type { Progress, AuditSummary } from '../../audit/everything';
 import { Fault } from '../../audit/fault';
 import type { ChallengedBallot } from '../../audit/challenged';
-import { getTrustRoot, isKnownNetwork } from '../../services/network';
+import { isKnownNetwork } from '../../services/network';
+import { getTrustRoot } from '../../services/trust';
 import type { Task } from './verifier';
 
 /** Throws a `Fault` if this browser has pinned another network. */
@@ -20,12 +21,12 @@ export class Verification {
   /** Verifies an election. The ledger must match the definition that the page shows. */
   async everything(election: Election, onProgress: (progress: Progress) => void): Promise<AuditSummary> {
     const { id, chain, phase } = election;
-    return this.run({ do: 'verify', request: { id, chain, phase, definition: election, trusted: await getTrustRoot() } }, onProgress);
+    return this.run({ do: 'verify', request: { id, chain, phase, definition: election, trusted: await getTrustRoot(id) } }, onProgress);
   }
 
   /** Recomputes the selections of a challenged ballot. */
   async opened(id: string, code: string, onProgress: (progress: Progress) => void): Promise<ChallengedBallot> {
-    return this.run({ do: 'opened', request: { id, code, trusted: await getTrustRoot() } }, onProgress);
+    return this.run({ do: 'opened', request: { id, code, trusted: await getTrustRoot(id) } }, onProgress);
   }
 
   cancel(): void {

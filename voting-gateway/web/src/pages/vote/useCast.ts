@@ -5,10 +5,11 @@ import type { Election, Receipt } from '../../api/types';
 import { BallotError, makeBallot, type Selection } from '../../ballot/ballot';
 import { pending } from '../../ballot/pending';
 import type { TrustRootSource } from '../../ballot/finality';
-import { getGenesis, getTrustRoot, isKnownNetwork } from '../../services/network';
+import { getGenesis, isKnownNetwork } from '../../services/network';
 import { certifiedKey } from '../../services/ownKey';
 import { storeReceipt } from '../../services/receipts';
 import { getElectionProof } from '../../services/sealing';
+import { getTrustRoot } from '../../services/trust';
 import { getBallotStatus, getReceipt, submitVote } from '../../services/votes';
 import type { CastState } from './cast';
 import { CastRun } from './run';
@@ -47,7 +48,7 @@ export function useCast(accountId: string, election: Election, selections: () =>
   const run = useMemo(() => {
     const genesis = () => queries.fetchQuery({ queryKey: ['genesis'], queryFn: getGenesis, staleTime: Infinity });
     const trusted = (staleTime: number) =>
-      queries.fetchQuery({ queryKey: ['trusted'], queryFn: () => getTrustRoot(genesis), staleTime });
+      queries.fetchQuery({ queryKey: ['trusted', election.id], queryFn: () => getTrustRoot(election.id, genesis), staleTime });
     // Load this before casting, so that verifying the receipt needs no further request.
     const loadVerifier = () => import('../../ballot/receipt');
     return new CastRun({

@@ -1,0 +1,71 @@
+//! Watches each chain's queue and progress.
+
+use std::time::Duration;
+
+use futures_util::future::join_all;
+use tokio::time::timeout;
+use voting_cluster::Chain;
+use voting_cluster::membership::{Health, Member};
+use voting_core::time::Timestamp;
+
+use crate::api::models::{ChainList, ChainModel};
+use crate::ledger::chains::unfinished;
+use crate::state::GatewayState;
+
+/// Timeout for reading a queue's depth.
+const QUEUE_TIMEOUT: Duration = Duration::from_secs(1);
+
+impl GatewayState {
+    /// Updates the standstill detectors. Call it about once a second.
+    pub(crate) async fn check_standstill(&self) {
+        join_all(self.chains.all().iter().map(|chain| self.observe(chain))).await;
+    }
+
+    async fn observe(&self, chain: &Chain) {
+        let depth = timeout(QUEUE_TIMEOUT, chain.queue.depth()).await.ok().and_then(Result::ok);
+        let queued = depth.map(|depth| depth.waiting + depth.taken);
+        let members = chain.network.members();
+        let heartbeats = || members.iter().filter(is_alive).filter_map(|member| member.heartbeat.as_ref());
+        let height = heartbeats().map(|heartbeat| heartbeat.height).max().unwrap_or_default().max(chain.replica.state().height());
+        // Readiness reports a failed queue. The authorities may still hold entries.
+        let is_waiting = queued.is_some_and(|queued| queued > 0) || heartbeats().any(|heartbeat| heartbeat.load.waiting > 0);
+        let at = (self.backend.clock.monotonic(), self.backend.clock.now());
+        let mut detectors = self.standstills.lock();
+        let (detector, last_queued) = detectors.entry(chain.partition).or_default();
+        detector.observe(height, is_waiting, at);
+        *last_queued = queued;
+    }
+
+    /// Returns the start of the longest current standstill on any chain.
+    pub(crate) fn undecided_since(&self) -> Option<Timestamp> {
+        let now = self.backend.clock.monotonic();
+        self.standstills.lock().values().filter_map(|(detector, _)| detector.since(now)).min()
+    }
+
+    /// Describes every chain that this gateway follows.
+    pub(crate) fn chain_list(&self) -> ChainList {
+        ChainList { chains: self.chains.all().iter().map(|chain| self.chain_model(chain)).collect() }
+    }
+
+    fn chain_model(&self, chain: &Chain) -> ChainModel {
+        let (state, now) = (chain.replica.state(), self.backend.clock.monotonic());
+        let observed = self.standstills.lock().get(&chain.partition).map(|(detector, queued)| (detector.since(now), *queued));
+        let (since, queued) = observed.unwrap_or_default();
+        ChainModel {
+            number: chain.partition.0,
+            chain: state.chain().to_string(),
+            epoch: state.epoch().number,
+            height: state.height().0,
+            alive: chain.network.members().iter().filter(is_alive).count() as u16,
+            quorum: state.epoch().quorum,
+            elections: state.elections().count() as u32,
+            running: unfinished(&state) as u32,
+            waiting: queued.map(|queued| queued as u64),
+            undecided_since: since.map(|since| since.to_string()),
+        }
+    }
+}
+
+fn is_alive(member: &&Member) -> bool {
+    member.health == Health::Alive
+}

@@ -1,1 +1,0 @@
-import{Bt as e,Wt as t,Y as n}from"./application-Cbek5Ztt.js";import{d as r}from"./ballot-B4iXRPQW.js";var i=t();function a(t){return e({queryKey:[`fingerprint`,t],queryFn:()=>r(t),staleTime:1/0}).data}function o({of:e}){let t=a(e);return(0,i.jsx)(`span`,{className:`mono`,children:t===void 0?`…`:n(t)})}export{a as n,o as t};

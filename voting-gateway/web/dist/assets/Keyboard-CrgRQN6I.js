@@ -1,1 +1,0 @@
-import{Pt as e,V as t,Wt as n,wt as r}from"./application-Cbek5Ztt.js";var i=n();function a(){let n=e(`keyboard`);return(0,i.jsx)(r,{title:n(`title`),lead:n(`lead`),narrow:!0,children:(0,i.jsx)(t,{})})}export{a as default};
