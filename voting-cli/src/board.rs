@@ -10,31 +10,28 @@
 use std::path::{Path, PathBuf};
 
 use voting_core::board::{BoardTree, CheckpointError, CopyError, Origin, SignedCheckpoint, TileId, TileLevel, read_tree, tiles_of};
-use voting_core::epoch::Genesis;
 use voting_core::epoch::change::Epochs;
 use voting_core::{ElectionId, PartitionId};
 
 use crate::client::{Auth, Client};
 use crate::context::Context;
 use crate::exit::{CliError, Result};
-use crate::pinned;
+use crate::pinned::{self, OfflineTrust};
 use crate::state;
 
 /// The subfolder for a board that contradicts the copy.
 const CONFLICT: &str = "conflict";
 
-/// The genesis and epochs that checkpoints are verified against.
-pub(crate) struct TrustedNetwork {
-    pub(crate) genesis: Genesis,
-    pub(crate) epochs: Epochs,
+/// Fetches the epochs that an election's checkpoints are verified against.
+pub(crate) async fn fetch_epochs(client: &Client, election: ElectionId, context: &Context) -> Result<Epochs> {
+    let genesis = pinned::ensure(client, &context.out).await?;
+    pinned::epochs(client, &genesis, PartitionId::of_election(election)).await
 }
 
-impl TrustedNetwork {
-    pub(crate) async fn fetch(client: &Client, context: &Context) -> Result<Self> {
-        let genesis = pinned::ensure(client, &context.out).await?;
-        let epochs = pinned::epochs(client, &genesis, PartitionId(0)).await?;
-        Ok(Self { genesis, epochs })
-    }
+/// Loads the known epochs of the chain that a checkpoint's election is on.
+pub(crate) fn known_epochs(trust: &OfflineTrust<'_>, checkpoint: &SignedCheckpoint) -> Result<Epochs> {
+    let election = checkpoint.checkpoint().origin.rsplit('/').next().and_then(|election| election.parse().ok());
+    trust.epochs(election.map_or(PartitionId::MAIN, PartitionId::of_election))
 }
 
 /// A copy that was brought up to date.
@@ -48,9 +45,8 @@ pub(crate) struct UpdatedCopy {
 }
 
 /// Updates the hashes of a copy, and checks that the board has only grown.
-pub(crate) async fn update(client: &Client, trusted: &TrustedNetwork, election: ElectionId, dir: &Path) -> Result<UpdatedCopy> {
-    let TrustedNetwork { genesis, epochs } = trusted;
-    let origin = Origin { chain: genesis.chain_id(PartitionId(0)), election };
+pub(crate) async fn update(client: &Client, epochs: &Epochs, election: ElectionId, dir: &Path) -> Result<UpdatedCopy> {
+    let origin = Origin { chain: epochs.chain(), election };
     let folder = Folder(dir);
     let text = fetch(client, &format!("/board/{election}/checkpoint")).await?;
     let place = client.address().to_owned();
@@ -188,13 +184,9 @@ pub(crate) fn verify_signers(
     Err(newest.unwrap_or(CheckpointError::Text("no authorities are known")))
 }
 
-/// Like [`verify_signers`], for the log that the checkpoint names. That log must belong to this network.
-pub(crate) fn verify_checkpoint(
-    checkpoint: &SignedCheckpoint,
-    genesis: &Genesis,
-    epochs: &Epochs,
-) -> Result<CheckpointSigners, CheckpointError> {
-    let chain = genesis.chain_id(PartitionId(0));
+/// Like [`verify_signers`], for the log that the checkpoint names. That log must be on the chain of `epochs`.
+pub(crate) fn verify_checkpoint(checkpoint: &SignedCheckpoint, epochs: &Epochs) -> Result<CheckpointSigners, CheckpointError> {
+    let chain = epochs.chain();
     let named = checkpoint.checkpoint().origin.strip_prefix(&format!("voting/{chain}/"));
     let election = named.and_then(|election| election.parse().ok()).ok_or_else(|| CheckpointError::Origin {
         actual: checkpoint.checkpoint().origin.clone(),

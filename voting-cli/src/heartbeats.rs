@@ -13,8 +13,8 @@ use voting_core::seams::Store;
 use crate::exit::{CliError, Exit, Result};
 use crate::server::invalid_config;
 
-/// The one partition that processes work on.
-pub(crate) const PARTITION: PartitionId = PartitionId(0);
+/// The authorities publish their heartbeats and versions for the main chain only.
+pub(crate) const PARTITION: PartitionId = PartitionId::MAIN;
 
 /// Options that select a deployed network.
 #[derive(Debug, clap::Args)]

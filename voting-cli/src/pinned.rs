@@ -10,6 +10,7 @@ use std::sync::Arc;
 use parking_lot::Mutex;
 use reqwest::Method;
 use voting_core::ballot::SignedBallot;
+use voting_core::chains::MAX_CHAINS;
 use voting_core::epoch::Genesis;
 use voting_core::epoch::change::{Epochs, Handover};
 use voting_core::receipt::{ElectionProof, Receipt, ReceiptError, VerifiedReceipt};
@@ -32,7 +33,7 @@ pub(crate) struct OfflineArgs {
     /// Trust the genesis in this file instead of the pinned one
     #[arg(long, value_name = "FILE")]
     genesis: Option<PathBuf>,
-    /// Changes of the authorities since the genesis, as JSON from GET /network/epochs [default: those verified earlier on this
+    /// Changes of the authorities since the genesis, as JSON from GET /network/epochs?chain=N [default: those verified earlier on this
     /// machine]
     #[arg(long, value_name = "FILE")]
     epochs: Option<PathBuf>,
@@ -111,7 +112,7 @@ pub(crate) fn pin(dir: &ServerDir, genesis: &Genesis) -> Result<()> {
 
 /// Removes the pinned genesis and its handovers.
 pub(crate) fn forget(dir: &ServerDir) -> Result<()> {
-    state::remove(&dir.join("handovers.json"))?;
+    (0..MAX_CHAINS).try_for_each(|number| state::remove(&handovers_file(dir, PartitionId(number))))?;
     state::remove(&dir.join("genesis.bin"))
 }
 
@@ -169,35 +170,45 @@ impl ProofVerifier {
     }
 }
 
-/// Fetches, verifies and stores the epochs of a partition. If the server knows fewer than are stored, returns the stored ones.
+/// Fetches, verifies and stores the epochs of a chain. If the server knows fewer than are stored, returns the stored ones.
 pub(crate) async fn epochs(client: &Client, genesis: &Genesis, partition: PartitionId) -> Result<Epochs> {
-    let (known, num_stored) = stored_epochs(client.dir(), genesis, partition)?;
-    let response = client.call_with_retries(Method::GET, "/network/epochs", Body::Empty, Auth::None).await;
+    let (known, stored) = stored_epochs(client.dir(), genesis, partition)?;
+    let route =
+        if partition == PartitionId::MAIN { "/network/epochs".to_owned() } else { format!("/network/epochs?chain={partition}") };
+    let response = client.call_with_retries(Method::GET, &route, Body::Empty, Auth::None).await;
     let listed: api::Epochs = response.and_then(|response| response.json()).map_err(|error| client.explain(error))?;
     let handovers = listed.handovers().map_err(|reason| not_proved(client.address(), reason))?;
-    if handovers.len() <= num_stored {
+    if handovers.len() <= stored.len() {
         return Ok(known);
     }
     let proved = Epochs::proved(genesis, partition, &handovers).map_err(|error| not_proved(client.address(), error))?;
-    let (before, now) = (known.iter(), proved.iter());
-    if before.zip(now).any(|(before, now)| before != now) {
+    // Certificates and tails may differ between gateways. The epochs and their last blocks may not.
+    if stored
+        .iter()
+        .zip(&handovers)
+        .any(|(before, now)| (&before.epoch, before.headers.first()) != (&now.epoch, now.headers.first()))
+    {
         return Err(not_proved(client.address(), "it proves others than were proved before"));
     }
-    let path = client.dir().join("handovers.json");
+    let path = handovers_file(client.dir(), partition);
     let text = serde_json::to_vec_pretty(&handovers).map_err(|error| state::damaged(&path, error.to_string()))?;
     state::write(&path, &text)?;
     Ok(proved)
 }
 
-/// Loads the stored epochs and the number of their handovers.
-fn stored_epochs(dir: &ServerDir, genesis: &Genesis, partition: PartitionId) -> Result<(Epochs, usize)> {
-    let path = dir.join("handovers.json");
+fn handovers_file(dir: &ServerDir, partition: PartitionId) -> PathBuf {
+    if partition == PartitionId::MAIN { dir.join("handovers.json") } else { dir.join(format!("handovers-{partition}.json")) }
+}
+
+/// Loads the stored epochs and their handovers.
+fn stored_epochs(dir: &ServerDir, genesis: &Genesis, partition: PartitionId) -> Result<(Epochs, Vec<Handover>)> {
+    let path = handovers_file(dir, partition);
     let handovers: Vec<Handover> = match state::read(&path)? {
         None => Vec::new(),
         Some(bytes) => serde_json::from_slice(&bytes).map_err(|error| state::damaged(&path, error.to_string()))?,
     };
     let proved = Epochs::proved(genesis, partition, &handovers);
-    Ok((proved.map_err(|error| state::damaged(&path, error.to_string()))?, handovers.len()))
+    Ok((proved.map_err(|error| state::damaged(&path, error.to_string()))?, handovers))
 }
 
 /// Reads and verifies a saved response of `GET /network/epochs`.
@@ -205,7 +216,7 @@ fn read_epochs(path: &Path, genesis: &Genesis, partition: PartitionId) -> Result
     let bytes = std::fs::read(path).map_err(|error| state::io_error("read", path, &error))?;
     let wrong = |reason: String| {
         let what = format!("{} proves no authorities: {reason}", path.display());
-        CliError::usage(what, "give the JSON that GET /network/epochs of a gateway serves")
+        CliError::usage(what, format!("give the JSON that GET /network/epochs?chain={partition} of a gateway serves"))
     };
     let listed: api::Epochs = serde_json::from_slice(&bytes).map_err(|error| wrong(error.to_string()))?;
     let handovers = listed.handovers().map_err(|error| wrong(error.to_string()))?;
@@ -230,7 +241,7 @@ fn read_file(path: &Path) -> Result<Genesis> {
 
 /// Returns the partition of the pinned network that has this chain id.
 pub(crate) fn partition(genesis: &Genesis, chain: ChainId) -> Result<PartitionId> {
-    (0..genesis.partitions).map(PartitionId).find(|partition| genesis.chain_id(*partition) == chain).ok_or_else(|| {
+    PartitionId::of_chain(genesis, chain).ok_or_else(|| {
         let digest = genesis.digest();
         CliError::verification(
             format!("the server speaks for another network than the one pinned here, genesis {digest}"),

@@ -101,7 +101,7 @@ pub(crate) fn backend(network: &Embedded, data: Option<&Path>) -> Result<Backend
     };
     Ok(Backend {
         genesis: Arc::new(identity.genesis.clone()),
-        partition: PartitionId(0),
+        partition: PartitionId::MAIN,
         replica: Arc::clone(network.replica()),
         ledger: Arc::clone(&network.ledgers()[0]),
         queue: network.queue(),
@@ -145,10 +145,8 @@ pub(crate) fn start_error(error: &EmbeddedError, data: &str) -> CliError {
 /// Waits until an authority stops, and returns its name.
 async fn authority_stopped(network: &Embedded) -> String {
     loop {
-        for (node, authority) in network.nodes().iter().zip(&network.identity().genesis.epoch.authorities) {
-            if node.is_finished() {
-                return authority.name.clone();
-            }
+        if let Some(name) = network.failed() {
+            return name;
         }
         tokio::time::sleep(Duration::from_millis(200)).await;
     }

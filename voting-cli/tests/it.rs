@@ -8,6 +8,7 @@ mod assembly;
 mod audit;
 mod backup;
 mod board;
+mod chains;
 mod change;
 mod cli;
 mod clock;

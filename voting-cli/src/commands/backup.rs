@@ -267,7 +267,7 @@ impl NetworkStore {
 
     /// Returns the ledger's height from the read models, if they have it.
     async fn height(&self) -> std::result::Result<Option<Height>, StoreError> {
-        match HeadModel::read(self.store.as_ref(), PartitionId(0)).await {
+        match HeadModel::read(self.store.as_ref(), PartitionId::MAIN).await {
             // The height is only a note in the backup, so a damaged read model must not prevent one.
             Err(StoreError::Damaged(_)) => Ok(None),
             head => Ok(head?.map(|head| head.height)),

@@ -6,11 +6,11 @@ use clap::Subcommand;
 use serde::Serialize;
 use voting_core::board::{BoardTree, Cosigner, Origin, SignedCheckpoint, TileLevel, VerifierKey, read_entries, tiles_of};
 use voting_core::epoch::change::Epochs;
-use voting_core::{Digest, ElectionId, PartitionId, Timestamp};
+use voting_core::{Digest, ElectionId, Timestamp};
 
 use crate::board::{
-    CheckpointSigners, Folder, TrustedNetwork, UpdatedCopy, extends, fetch, invalid_checkpoint, invalid_copy, read_checkpoint,
-    update, verify_checkpoint, verify_signers,
+    CheckpointSigners, Folder, UpdatedCopy, extends, fetch, fetch_epochs, invalid_checkpoint, invalid_copy, known_epochs,
+    read_checkpoint, update, verify_checkpoint, verify_signers,
 };
 use crate::client::{Auth, CallError, Client};
 use crate::context::Context;
@@ -124,13 +124,13 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
 
 async fn copy(args: &CopyArgs, context: &Context) -> Result<CopySummary> {
     let client = context.client()?;
-    let trusted = TrustedNetwork::fetch(&client, context).await?;
     let election = resolve(&client, &args.election).await?;
+    let epochs = fetch_epochs(&client, election, context).await?;
     let folder = Folder(&args.dir);
     let keys = &args.witnesses.keys;
     // Fetch this first, so that the board fetched next is at least as long.
     let cosigned = if keys.is_empty() { None } else { Some(fetch(&client, &format!("/board/{election}/witnessed")).await?) };
-    let UpdatedCopy { checkpoint, origin, signers, tree, extends } = update(&client, &trusted, election, &args.dir).await?;
+    let UpdatedCopy { checkpoint, origin, signers, tree, extends } = update(&client, &epochs, election, &args.dir).await?;
     let (size, root) = (checkpoint.checkpoint().size, checkpoint.checkpoint().root);
     let ballots = fetch_entries(&client, folder, election, size, context).await?;
     if ballots {
@@ -140,7 +140,7 @@ async fn copy(args: &CopyArgs, context: &Context) -> Result<CopySummary> {
         None => None,
         Some(text) => {
             let cosigned = read_checkpoint(&text, client.address())?;
-            let found = verify_cosignatures(&cosigned, origin, &trusted.epochs, &tree, keys, client.address())?;
+            let found = verify_cosignatures(&cosigned, origin, &epochs, &tree, keys, client.address())?;
             state::write(&folder.witnessed(), &text)?;
             Some(found)
         }
@@ -189,9 +189,9 @@ fn verify(args: &VerifyArgs, context: &Context) -> Result<CopySummary> {
         return Err(CliError::usage(format!("{place} is not there"), "make a copy first: voting board copy ELECTION DIR"));
     };
     let checkpoint = read_checkpoint(&text, &place)?;
-    let epochs = trust.epochs(PartitionId(0))?;
+    let epochs = known_epochs(&trust, &checkpoint)?;
     let CheckpointSigners { origin, signers } =
-        verify_checkpoint(&checkpoint, &trust.genesis, &epochs).map_err(|error| invalid_checkpoint(&error, &place))?;
+        verify_checkpoint(&checkpoint, &epochs).map_err(|error| invalid_checkpoint(&error, &place))?;
     let (size, root) = (checkpoint.checkpoint().size, checkpoint.checkpoint().root);
     let tree = folder.tree(&checkpoint).map_err(|error| invalid_copy(&error, &args.dir))?;
     let ballots = tiles_of(size).find(|id| id.level() == TileLevel::Entries).is_none_or(|id| folder.path(id).exists());

@@ -9,6 +9,7 @@ use voting_cluster::deploy::defaults;
 use voting_cluster::embedded::{Embedded, EmbeddedConfig};
 use voting_core::Canonical as _;
 use voting_core::board::VerifierKey;
+use voting_core::chains::MAX_CHAINS;
 use voting_core::epoch::QuorumRule;
 use voting_gateway::mail::Post;
 use voting_gateway::{GatewayState, demo};
@@ -55,6 +56,9 @@ pub(crate) struct Args {
     /// How many authorities make a quorum: byzantine (the default), majority, or a number
     #[arg(long, value_name = "RULE")]
     quorum: Option<QuorumRule>,
+    /// Add chains until the network has this many; elections are spread over them
+    #[arg(long, default_value_t = 1, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=i64::from(MAX_CHAINS)))]
+    chains: u16,
     /// Use Redis for queue and store: `auto` starts a temporary cluster of three masters and three replicas, and a URL selects an
     /// existing server or cluster; may be given several times
     #[arg(long, value_name = "auto|URL")]
@@ -92,6 +96,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         ..EmbeddedConfig::default()
     };
     let network = Embedded::start(config).await.map_err(|error| standalone::start_error(&error, "--data"))?;
+    network.add_chains(args.chains).await.map_err(|error| standalone::start_error(&error, "--data"))?;
     let url = standalone::url_of(address);
     let backend = standalone::backend(&network, data.as_deref())?;
     let post = Post::to_outbox(url.clone(), Arc::clone(&backend.store), Arc::clone(&backend.clock));

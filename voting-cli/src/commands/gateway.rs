@@ -8,7 +8,7 @@ use std::time::Duration;
 use serde::Serialize;
 use tokio::net::TcpListener;
 use tokio::sync::watch;
-use voting_cluster::deploy::{GatewayParts, GatewaySettings, Overrides, TrusteesSettings};
+use voting_cluster::deploy::{ChainSettings, GatewayParts, GatewaySettings, Overrides, TrusteesSettings};
 use voting_cluster::leadership::{DEFAULT_LEASE, Leadership};
 use voting_cluster::lock::LockGuard;
 use voting_cluster::membership::Announcement;
@@ -74,7 +74,8 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     })?;
     let address = listener.local_addr().map_err(|error| CliError::failure(error, "try again"))?;
     let proxies = server::proxies(&settings.trusted_proxies, settings.proxy_protocol)?;
-    let parts = GatewayParts::start(&settings).await.map_err(deploy_error)?;
+    let chains = ChainSettings::load(&args.config, &overrides).map_err(invalid_config)?;
+    let parts = GatewayParts::start_with(&settings, &chains).await.map_err(deploy_error)?;
     tokio::spawn(Announcement { name: settings.name.clone(), build: build() }.keep(Arc::clone(&parts.store), parts.partition));
     catch_up(&parts, context).await;
     let post = server::post(settings.public_url.as_ref(), settings.mail.as_ref())?;
@@ -98,41 +99,24 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     };
     context.out.line(&started, || format!("{} of {} serves {}", started.gateway, started.network, started.url))?;
 
-    let mut heights = parts.follower.replica().heights();
     let follower_ended = tokio::select! {
         () = stop_requested() => false,
-        () = follower_ended(&parts, &mut heights) => true,
+        () = follower_ended(&parts) => true,
     };
     context.out.note("stopping …");
     let _ = stop.send(true); // the server may have stopped already
     let _ = tokio::time::timeout(SHUTDOWN_TIMEOUT, async { tokio::join!(server, scheduler) }).await;
-    match parts.follower.shutdown().await {
+    match parts.shutdown().await {
         Ok(()) if follower_ended => Err(CliError::failure("following the authorities has ended", "see the log for the reason")),
         Ok(()) => Ok(()),
         Err(error) => Err(CliError::failure(error, "delete its data folder, which is only a cache, and start it again")),
     }
 }
 
-/// Waits until the replica has caught up with the authorities, or until the timeout.
+/// Waits until every chain has caught up with the authorities, or until the timeout.
 async fn catch_up(parts: &GatewayParts, context: &Context) {
-    let (mut source, mut heights) = (parts.follower.source(), parts.follower.replica().heights());
-    let caught_up = async {
-        loop {
-            let (answers, head) = {
-                let source = source.borrow_and_update();
-                (source.answers, source.head)
-            };
-            if answers && *heights.borrow_and_update() >= head {
-                return;
-            }
-            tokio::select! {
-                _ = source.changed() => {}
-                _ = heights.changed() => {}
-            }
-        }
-    };
-    if tokio::time::timeout(CATCH_UP_TIMEOUT, caught_up).await.is_err() {
-        context.out.note("no authority has answered yet; the gateway starts with what it has");
+    if tokio::time::timeout(CATCH_UP_TIMEOUT, parts.caught_up()).await.is_err() {
+        context.out.note("on some chain, no authority has answered yet; the gateway starts with what it has");
     }
 }
 
@@ -226,8 +210,8 @@ async fn schedule(
     }
 }
 
-async fn follower_ended(parts: &GatewayParts, heights: &mut watch::Receiver<Height>) {
-    while !parts.follower.is_finished() {
-        let _ = tokio::time::timeout(Duration::from_secs(1), heights.changed()).await; // check at least once a second
+async fn follower_ended(parts: &GatewayParts) {
+    while !parts.has_failed() {
+        tokio::time::sleep(Duration::from_millis(200)).await;
     }
 }

@@ -3,8 +3,7 @@
 use std::path::PathBuf;
 
 use serde::Serialize;
-use voting_cluster::Node;
-use voting_cluster::deploy::{Authority, NodeSettings, Overrides};
+use voting_cluster::deploy::{AuthorityProcess, ChainSettings, NodeSettings, Overrides};
 use voting_core::Height;
 
 use crate::context::Context;
@@ -24,7 +23,8 @@ Examples:
   voting cluster init ./network               write keys and configurations first
   voting node --config ./network/authority-0.toml
   VOTING__REDIS__SERVERS=redis://10.0.0.5:6379 voting node --config authority-0.toml
-  voting node --config authority-0.toml --set data=/var/lib/voting")]
+  voting node --config authority-0.toml --set data=/var/lib/voting
+  voting node --config authority-0.toml --set chains.only=0,1      other processes run the other chains")]
 pub(crate) struct Args {
     /// The configuration, as `voting cluster init` writes it
     #[arg(long, value_name = "FILE")]
@@ -46,20 +46,20 @@ struct StartupInfo {
 pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     let overrides = Overrides::parse(&args.set).map_err(invalid_config)?;
     let settings = NodeSettings::load(&args.config, &overrides).map_err(invalid_config)?;
-    let mut authority = Authority::start(&settings).await.map_err(deploy_error)?;
+    let chains = ChainSettings::load(&args.config, &overrides).map_err(invalid_config)?;
+    let mut authority = AuthorityProcess::start(&settings, &chains).await.map_err(deploy_error)?;
     authority.announce(build());
     let started = StartupInfo {
         authority: authority.name().to_owned(),
         network: authority.genesis().network.clone(),
-        height: authority.node().replica().state().height(),
+        height: authority.main_replica().state().height(),
         process: std::process::id(),
     };
     context.out.line(&started, || format!("{} of {} runs, at height {}", started.authority, started.network, started.height))?;
-    let mut status = authority.node().status();
     let stopped_by_itself = tokio::select! {
         () = stop_requested() => false,
-        () = step_clock_on_signal(authority.node(), context) => false,
-        () = async { while status.changed().await.is_ok() {} } => true,
+        () = step_clock_on_signal(&authority, context) => false,
+        () = authority.failed() => true,
     };
     context.out.note("stopping …");
     match authority.shutdown().await {
@@ -72,14 +72,16 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     }
 }
 
-/// Steps the clock on each signal, so that an operator can correct it without a restart.
-async fn step_clock_on_signal(node: &Node, context: &Context) {
+/// Steps the clock of every chain on each signal, so that an operator can correct it without a restart.
+async fn step_clock_on_signal(authority: &AuthorityProcess, context: &Context) {
     let mut signals = StepSignals::new();
     loop {
         signals.next().await;
-        match node.clock().step() {
-            Ok(moved_us) => context.out.note(format!("the clock was stepped by {:+.1} ms", moved_us as f64 / 1_000.0)),
-            Err(error) => context.out.note(format!("the clock was not stepped: {error}")),
+        for clock in authority.clocks() {
+            match clock.step() {
+                Ok(moved_us) => context.out.note(format!("the clock was stepped by {:+.1} ms", moved_us as f64 / 1_000.0)),
+                Err(error) => context.out.note(format!("the clock was not stepped: {error}")),
+            }
         }
     }
 }

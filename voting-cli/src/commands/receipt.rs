@@ -5,13 +5,14 @@ use std::path::{Path, PathBuf};
 
 use clap::Subcommand;
 use serde::Serialize;
-use voting_core::board::{LogProof, LogProofError};
+use voting_core::board::{LogProof, LogProofError, SignedCheckpoint};
 use voting_core::entry::Entry;
+use voting_core::epoch::change::Epochs;
 use voting_core::receipt::{Receipt, ReceiptError, VerifiedReceipt};
 use voting_core::{BallotHash, Canonical as _, ElectionId, Height, PartitionId, Timestamp};
 use voting_gateway::api::ReceiptModel;
 
-use crate::board::{self, CheckpointSigners, TrustedNetwork};
+use crate::board::{self, CheckpointSigners};
 use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::files;
@@ -174,8 +175,8 @@ fn verify(args: &VerifyArgs, server: &ServerDir, context: &Context) -> Result<()
         Some(path) => {
             let bytes = std::fs::read(path).map_err(|error| state::io_error("read", path, &error))?;
             if LogProof::has_header(&bytes) {
-                let trusted = TrustedNetwork { epochs: trust.epochs(PartitionId(0))?, genesis: trust.genesis };
-                let found = BoardPosition::find(&bytes, &path.display(), &trusted, server)?;
+                let found =
+                    BoardPosition::find(&bytes, &path.display(), |checkpoint| board::known_epochs(&trust, checkpoint), server)?;
                 return context.out.result(&found, || found.describe());
             }
             vec![verify_file(path, &bytes, &trust, server)?]
@@ -237,15 +238,13 @@ fn read_receipt(bytes: &[u8]) -> Result<Receipt, String> {
     }
 }
 
-/// Verifies a receipt in the partition of its first header. The outer error means that the epochs could not be loaded.
+/// Verifies a receipt on the chain of its first header. The outer error means that the epochs could not be loaded.
 fn check(
     receipt: &Receipt,
     trust: &OfflineTrust<'_>,
     stored: Option<&StoredBallot>,
 ) -> Result<std::result::Result<VerifiedReceipt, ReceiptError>> {
-    let genesis = &trust.genesis;
-    let chain = receipt.headers.first().map(|header| header.chain);
-    let partition = (0..genesis.partitions).map(PartitionId).find(|partition| Some(genesis.chain_id(*partition)) == chain);
+    let partition = receipt.headers.first().and_then(|header| PartitionId::of_chain(&trust.genesis, header.chain));
     let epochs = trust.epochs(partition.unwrap_or_default())?;
     Ok(receipt.verify(&epochs, stored.map(|stored| &stored.ballot)))
 }
@@ -291,9 +290,9 @@ async fn save_proof(args: &ProofArgs, server: &ServerDir, context: &Context) -> 
         }
     };
     let client = context.client()?;
-    let trusted = TrustedNetwork::fetch(&client, context).await?;
+    let epochs = board::fetch_epochs(&client, ballot.ballot.election, context).await?;
     let bytes = board::fetch(&client, &format!("/board/{}/proof/{}", ballot.ballot.election, ballot.hash())).await?;
-    let found = BoardPosition::find(&bytes, &client.address(), &trusted, server)?;
+    let found = BoardPosition::find(&bytes, &client.address(), |_| Ok(epochs), server)?;
     if found.ballot_hash != ballot.hash() {
         let what = format!("{} answered with the proof of another ballot, {}", client.address(), found.code);
         return Err(CliError::verification(what, "ask another gateway"));
@@ -318,7 +317,12 @@ struct BoardPosition {
 
 impl BoardPosition {
     /// Verifies a proof's signatures, and finds the stored ballot that it includes.
-    fn find(text: &[u8], place: &impl fmt::Display, trusted: &TrustedNetwork, server: &ServerDir) -> Result<Self> {
+    fn find(
+        text: &[u8],
+        place: &impl fmt::Display,
+        epochs_for: impl FnOnce(&SignedCheckpoint) -> Result<Epochs>,
+        server: &ServerDir,
+    ) -> Result<Self> {
         let wrong = |error: LogProofError| {
             CliError::verification(
                 format!("the proof in {place} does not hold: {error}"),
@@ -327,7 +331,7 @@ impl BoardPosition {
         };
         let text = std::str::from_utf8(text).map_err(|_| wrong(LogProofError::Text("it is not UTF-8")))?;
         let proof: LogProof = text.parse().map_err(wrong)?;
-        let signed = board::verify_checkpoint(&proof.checkpoint, &trusted.genesis, &trusted.epochs);
+        let signed = board::verify_checkpoint(&proof.checkpoint, &epochs_for(&proof.checkpoint)?);
         let CheckpointSigners { origin, signers } = signed.map_err(|error| wrong(error.into()))?;
         let ballots = stored_ballots(server, Some(&origin.election.to_string()))?;
         if ballots.is_empty() {

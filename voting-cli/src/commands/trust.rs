@@ -1,9 +1,12 @@
 //! `voting trust`: the network that proofs are checked against.
 
 use serde::Serialize;
+use voting_core::chains::MAX_CHAINS;
 use voting_core::epoch::{Epoch, Genesis};
 use voting_core::{Canonical as _, Digest, PartitionId, Timestamp};
+use voting_gateway::api::ChainList;
 
+use crate::client::Auth;
 use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::output::{fields, table};
@@ -74,7 +77,12 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         }
         (None, _) => pinned::ensure(&client, &context.out).await?,
     };
-    let epochs = pinned::epochs(&client, &genesis, PartitionId(0)).await?;
+    let epochs = pinned::epochs(&client, &genesis, PartitionId::MAIN).await?;
+    // Offline checks need each chain's handovers. An older server has no list, and no other chain.
+    let chains = client.get::<ChainList>("/network/chains", Auth::None).await.map(|list| list.chains).unwrap_or_default();
+    for chain in chains.iter().skip(1).take(MAX_CHAINS.into()) {
+        pinned::epochs(&client, &genesis, PartitionId(chain.number)).await?;
+    }
     let summary = describe(&genesis, epochs.last());
     context.out.result(&summary, || {
         let NetworkSummary { network, genesis, founded_at, changes, quorum, authorities } = &summary;

@@ -12,6 +12,7 @@ use clap::Subcommand;
 use serde::Serialize;
 use serde_json::json;
 use voting_cluster::deploy::{generate_key, read_key, write_key};
+use voting_core::chains::MAX_CHAINS;
 use voting_core::crypto::{HashRng, SigningKey};
 use voting_core::election::{ElectionDefinition, Phase, Trustees};
 use voting_core::entry::{Entry, TrusteeAct, TrusteeStep};
@@ -371,7 +372,8 @@ impl VerifiedCeremony {
         let definition = answer.definition().map_err(|error| invalid(error.to_string()))?;
         definition.check_acceptable().map_err(|error| invalid(error.to_string()))?;
         let record = answer.record().map_err(|error| invalid(error.to_string()))?;
-        let chains = (0..genesis.partitions).map(|partition| genesis.chain_id(PartitionId(partition)));
+        let chains = (0..MAX_CHAINS).map(PartitionId).filter(|chain| genesis.allows_election_on(*chain, id));
+        let chains = chains.map(|partition| genesis.chain_id(partition));
         let fits = |chain: &ChainId| {
             let setup =
                 definition.secrecy.trustees().map(|trustees| trustees.ceremony(definition.context(*chain), record.setup.attempt));

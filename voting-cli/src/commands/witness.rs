@@ -13,7 +13,7 @@ use voting_core::board::{SignatureKind, SignedCheckpoint, VerifierKey};
 use voting_core::crypto::SigningKey;
 use voting_gateway::api::{CosignRequest, ParsedListItem};
 
-use crate::board::{TrustedNetwork, update};
+use crate::board::{fetch_epochs, update};
 use crate::client::{Auth, Client};
 use crate::context::Context;
 use crate::exit::{CliError, Result};
@@ -146,7 +146,6 @@ impl Witness {
 
     /// Checks every board once. A failure is reported and does not stop the other boards from being checked.
     async fn check_boards(&self, client: &Client, elections: &[String], context: &Context) -> Result<Vec<CosignedBoard>> {
-        let trusted = TrustedNetwork::fetch(client, context).await?;
         let mut ids = Vec::new();
         for typed in elections {
             ids.push(resolve(client, typed).await?);
@@ -157,7 +156,7 @@ impl Witness {
         }
         let (mut cosigned, mut first_error) = (Vec::new(), None);
         for election in ids {
-            match self.check_board(client, &trusted, election).await {
+            match self.check_board(client, election, context).await {
                 Ok(size) => cosigned.push(CosignedBoard { election, size }),
                 Err(error) => {
                     context.out.note(format!("election {election} is not cosigned: {}", error.what));
@@ -169,9 +168,10 @@ impl Witness {
     }
 
     /// Cosigns a board if it extends the stored copy.
-    async fn check_board(&self, client: &Client, trusted: &TrustedNetwork, election: ElectionId) -> Result<u64> {
+    async fn check_board(&self, client: &Client, election: ElectionId, context: &Context) -> Result<u64> {
+        let epochs = fetch_epochs(client, election, context).await?;
         let dir = self.dir.join(election.to_string());
-        let mut checkpoint = update(client, trusted, election, &dir).await?.checkpoint;
+        let mut checkpoint = update(client, &epochs, election, &dir).await?.checkpoint;
         let size = checkpoint.checkpoint().size;
         if size > 0 {
             self.cosign(&mut checkpoint, &dir)?;

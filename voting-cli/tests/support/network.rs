@@ -54,6 +54,12 @@ impl Network {
         Self::spawn_with(Some(home.path("network")), "0", home, &["--witness", key])
     }
 
+    /// Starts a durable network with this many chains.
+    pub(crate) fn on_chains(count: u16) -> Self {
+        let home = Person::at(&nobody());
+        Self::spawn_with(Some(home.path("network")), "0", home, &["--chains", &count.to_string()])
+    }
+
     fn spawn(data: Option<PathBuf>, port: &str, home: Person) -> Self {
         Self::spawn_with(data, port, home, &[])
     }

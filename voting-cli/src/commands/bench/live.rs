@@ -19,8 +19,8 @@ use voting_core::ids::ElectionId;
 use voting_core::time::Timestamp;
 use voting_gateway::hello_frame;
 
-use super::deployed::{Network, failed};
 use super::load::{Endpoint, put_all};
+use super::network::{Network, failed};
 use super::{Args, BallotKind, Machine, TIMEOUT, prepare, request_bodies, wait_for_gateways};
 use crate::context::Context;
 use crate::exit::{CliError, Result};

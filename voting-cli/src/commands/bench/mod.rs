@@ -3,11 +3,14 @@
 //! By default four authorities run with ledgers on disk, and each verifies every signature. Ballots are signed in advance.
 //! Latency is the time from submission to finality.
 
+mod chains;
+mod cores;
 mod deployed;
 mod etcd;
 mod figures;
 mod live;
 mod load;
+mod network;
 
 use std::fs::OpenOptions;
 use std::io::Write as _;
@@ -68,6 +71,7 @@ Examples:
   voting bench --votes 50000 --in-flight 512 --output json
   voting bench --runs 3 --etcd                medians, beside three members of etcd; needs etcd
   voting bench --deployed                     processes on a Redis Cluster; needs redis-server
+  taskset -c 0-7 voting bench --deployed --chains 2
   voting bench --live 2000 --pace 500         who follows an election live, and what it costs; needs redis-server
 
 The network runs in this process with its ledgers in a temporary folder. Figures of a debug build mean nothing.")]
@@ -91,6 +95,10 @@ pub(crate) struct Args {
     /// three replicas
     #[arg(long)]
     deployed: bool,
+    /// Spread the deployed network's votes over this many chains. Each chain gets its own authority processes, and each process is
+    /// limited to one core. Run under `taskset` to vary the cores
+    #[arg(long, value_name = "N", requires = "deployed", value_parser = clap::value_parser!(u16).range(1..=32))]
+    chains: Option<u16>,
     /// Repeat all parts on new networks, and show the medians
     #[arg(long, default_value_t = 1, value_name = "N", conflicts_with = "live", value_parser = clap::value_parser!(u32).range(1..=25))]
     runs: u32,
@@ -242,6 +250,7 @@ fn measure_machine(folder: &Path) -> Result<Machine> {
 }
 
 /// Direct access to the network being measured: its replica, its queue and the office's keys.
+#[derive(Clone)]
 struct Testbed {
     replica: Arc<Replica>,
     queue: Arc<dyn BallotQueue>,
@@ -340,7 +349,7 @@ impl BallotKind {
 async fn prepare(testbed: &Testbed, number: u8, voters: usize, kind: BallotKind) -> Result<(ElectionId, Vec<SignedBallot>)> {
     let now = testbed.clock.now();
     let definition = ElectionDefinition {
-        id: ElectionId([number; 16]),
+        id: ElectionId::on_chain(testbed.replica.state().partition(), [number; 16]),
         title: format!("Benchmark {number}"),
         description: String::new(),
         contests: vec![Contest {
@@ -459,14 +468,18 @@ async fn cast_over_http(
     let bodies = request_bodies(&ballots)?;
     let failed = |error: &dyn std::fmt::Display| CliError::failure(format!("over HTTP: {error}"), "use a smaller --http-in-flight");
     wait_for_gateways(gateways, id, votes).await?;
-    let address = |url: &String| url.strip_prefix("http://").unwrap_or(url).trim_end_matches('/').to_owned();
-    let servers: Vec<_> = gateways.iter().map(|url| Endpoint { address: address(url), path: format!("/votes/{id}") }).collect();
+    let servers = endpoints(gateways, id);
 
     let first_block = testbed.replica.state().height().0;
     let started = Instant::now();
     let latencies = put_all(&servers, bodies, in_flight, pace).await.map_err(|error| failed(&error))?;
     let took = started.elapsed();
     summarize(&testbed.replica, name, id, in_flight, took, first_block, latencies).await
+}
+
+fn endpoints(gateways: &[String], election: ElectionId) -> Vec<Endpoint> {
+    let address = |url: &String| url.strip_prefix("http://").unwrap_or(url).trim_end_matches('/').to_owned();
+    gateways.iter().map(|url| Endpoint { address: address(url), path: format!("/votes/{election}") }).collect()
 }
 
 fn request_bodies(ballots: &[SignedBallot]) -> Result<Vec<String>> {

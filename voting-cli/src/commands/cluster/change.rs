@@ -1,4 +1,4 @@
-//! `voting cluster change`: hand over to other authorities.
+//! `voting cluster change`: hand over to other authorities, or add chains.
 //!
 //! ```text
 //!  new ──▶ change.json ──approve, by each authority──▶ change.json ──submit──▶ ledger
@@ -11,11 +11,13 @@ use reqwest::Method;
 use serde::Serialize;
 use voting_cluster::deploy::read_key;
 use voting_core::Height;
+use voting_core::chains::MAX_CHAINS;
 use voting_core::crypto::PublicKey;
 use voting_core::epoch::change::{ApprovedChange, EpochChange, Epochs};
-use voting_core::epoch::{Authority, Epoch, LeaderPolicy, QuorumRule};
+use voting_core::epoch::{Authority, Epoch, Genesis, LeaderPolicy, QuorumRule};
 use voting_gateway::api::Change;
 
+use super::chains::Additions;
 use crate::client::{Auth, Client};
 use crate::consent::Consent;
 use crate::context::Context;
@@ -25,7 +27,7 @@ use crate::keys::key_file_error;
 use crate::output::{fields, table};
 use crate::{pinned, state};
 
-/// Add or remove authorities, or replace their keys
+/// Add or remove authorities, replace their keys, or add chains
 ///
 /// A change is a file. Each authority approves it with its own key, wherever that key is stored. Once a quorum of the current
 /// authorities has approved, the change can be submitted. It takes effect with the block that contains it, and anyone who trusts
@@ -37,6 +39,7 @@ Examples:
   voting cluster change new change.json --add authority-4=55c6571e…
   voting cluster change new change.json --remove authority-0 --quorum byzantine
   voting cluster change new change.json --rekey authority-1=0f3a…
+  voting cluster change new change.json --chains 4
   voting cluster change approve change.json --key keys/authority-0.key
   voting cluster change show change.json
   voting cluster change submit change.json")]
@@ -87,6 +90,9 @@ struct New {
     /// Leader policy [default: unchanged]
     #[arg(long, value_name = "POLICY")]
     leader: Option<LeaderPolicy>,
+    /// Leave the authorities as they are, and add chains until the network has this many. A chain cannot be removed
+    #[arg(long, value_name = "N", conflicts_with_all = ["add", "remove", "rekey", "quorum", "leader"], value_parser = clap::value_parser!(u16).range(2..=i64::from(MAX_CHAINS)))]
+    chains: Option<u16>,
 }
 
 /// Approve a change as an authority in office
@@ -149,38 +155,95 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     let client = context.client()?;
     let genesis = pinned::ensure(&client, &context.out).await?;
     let epochs = pinned::epochs(&client, &genesis, PARTITION).await?;
+    let current = epochs.last();
     match args.command {
         Command::New(new) => {
-            let change = ApprovedChange::new(EpochChange { chain: epochs.chain(), epoch: next_epoch(epochs.last(), &new)? });
-            if !state::write_new(&new.file, &to_json(&change)?)? {
+            let proposal = match new.chains {
+                Some(count) => Proposal::Chains(Additions::new(&client, &genesis, current, count).await?),
+                None => Proposal::Authorities(ApprovedChange::new(EpochChange {
+                    chain: epochs.chain(),
+                    epoch: next_epoch(current, &new)?,
+                })),
+            };
+            if !state::write_new(&new.file, &proposal.to_json()?)? {
                 return Err(CliError::usage(format!("{} exists already", new.file.display()), "choose another name"));
             }
-            print(&change, &epochs, None, context)
+            proposal.print(&epochs, context)
         }
         Command::Approve(Approve { file, key }) => {
-            let (mut change, key) = (read(&file, &epochs)?, read_key(&key).map_err(key_file_error)?);
-            if epochs.last().index_of(&key.public()).is_none() {
+            let (mut proposal, key) = (Proposal::read(&file, &genesis, &epochs)?, read_key(&key).map_err(key_file_error)?);
+            if current.index_of(&key.public()).is_none() {
                 return Err(CliError::usage(
                     format!("{} is not the key of an authority in office", key.public()),
                     "approve with the key that the authority votes with now",
                 ));
             }
-            change.approve(&key);
-            state::write(&file, &to_json(&change)?)?;
-            print(&change, &epochs, None, context)
-        }
-        Command::Show(File { file }) => print(&read(&file, &epochs)?, &epochs, None, context),
-        Command::Submit(Submit { file, consent }) => {
-            let change = read(&file.file, &epochs)?;
-            if consent.needs_prompt(&context.out) {
-                let change = describe(&ChangeSummary::new(&change, &epochs, None), &change.content.epoch);
-                let question = format!("{change}\n\nHand over to these authorities at {}?", client.address());
-                consent.confirm(&context.out, &question, "the authorities stay in office")?;
+            match &mut proposal {
+                Proposal::Authorities(change) => change.approve(&key),
+                Proposal::Chains(additions) => additions.approve(&key),
             }
-            submit(&client, &change).await?;
-            let now = pinned::epochs(&client, &genesis, PARTITION).await?;
-            let first = now.iter().find(|(_, epoch)| epoch.number == change.content.epoch.number).map(|(first, _)| *first);
-            print(&change, &epochs, first, context)
+            state::write(&file, &proposal.to_json()?)?;
+            proposal.print(&epochs, context)
+        }
+        Command::Show(File { file }) => Proposal::read(&file, &genesis, &epochs)?.print(&epochs, context),
+        Command::Submit(Submit { file, consent }) => match Proposal::read(&file.file, &genesis, &epochs)? {
+            Proposal::Authorities(change) => {
+                if consent.needs_prompt(&context.out) {
+                    let change = describe(&ChangeSummary::new(&change, &epochs, None), &change.content.epoch);
+                    let question = format!("{change}\n\nHand over to these authorities at {}?", client.address());
+                    consent.confirm(&context.out, &question, "the authorities stay in office")?;
+                }
+                submit(&client, &change).await?;
+                let now = pinned::epochs(&client, &genesis, PARTITION).await?;
+                let first = now.iter().find(|(_, epoch)| epoch.number == change.content.epoch.number).map(|(first, _)| *first);
+                print(&change, &epochs, first, context)
+            }
+            Proposal::Chains(additions) => {
+                let summary = additions.summary(current);
+                if consent.needs_prompt(&context.out) {
+                    let question = format!("{}\n\nAdd these chains at {}, for good?", summary.describe(), client.address());
+                    consent.confirm(&context.out, &question, "no chain was added")?;
+                }
+                additions.submit(&client).await?;
+                context.out.result(&summary, || {
+                    format!("{}\nThe chains exist. `voting cluster chains` shows when they work.", summary.describe())
+                })
+            }
+        },
+    }
+}
+
+/// The content of a change's file.
+enum Proposal {
+    Authorities(ApprovedChange),
+    Chains(Additions),
+}
+
+impl Proposal {
+    /// Reads a proposal, and checks that it fits the current epoch and that its approvals are valid.
+    fn read(path: &Path, genesis: &Genesis, epochs: &Epochs) -> Result<Self> {
+        let bytes = std::fs::read(path).map_err(|error| state::io_error("read", path, &error))?;
+        match serde_json::from_slice(&bytes) {
+            Ok(changes) => Additions::checked(changes, genesis, epochs.last(), path).map(Self::Chains),
+            Err(_) => read_change(&bytes, path, epochs).map(Self::Authorities),
+        }
+    }
+
+    fn to_json(&self) -> Result<Vec<u8>> {
+        let text = match self {
+            Self::Authorities(change) => serde_json::to_string_pretty(change),
+            Self::Chains(additions) => serde_json::to_string_pretty(&additions.changes()),
+        };
+        Ok((text.map_err(|error| CliError::failure(error, "this is a fault of the program"))? + "\n").into_bytes())
+    }
+
+    fn print(&self, epochs: &Epochs, context: &Context) -> Result<()> {
+        match self {
+            Self::Authorities(change) => print(change, epochs, None, context),
+            Self::Chains(additions) => {
+                let summary = additions.summary(epochs.last());
+                context.out.result(&summary, || summary.describe())
+            }
         }
     }
 }
@@ -212,23 +275,15 @@ fn next_epoch(current: &Epoch, new: &New) -> Result<Epoch> {
     let epoch = Epoch { number: current.number + 1, authorities, quorum, leader, timers: current.timers };
     epoch.check().map_err(|error| impossible(&error))?;
     if (&epoch.authorities, epoch.quorum, epoch.leader) == (&current.authorities, current.quorum, current.leader) {
-        return Err(CliError::usage("nothing would change", "say what: --add, --remove, --rekey, --quorum or --leader"));
+        return Err(CliError::usage("nothing would change", "say what: --add, --remove, --rekey, --quorum, --leader or --chains"));
     }
     Ok(epoch)
 }
 
-fn to_json(change: &ApprovedChange) -> Result<Vec<u8>> {
-    let mut text = serde_json::to_vec_pretty(change).map_err(|error| CliError::failure(error, "this is a fault of the program"))?;
-    text.push(b'\n');
-    Ok(text)
-}
-
-/// Reads a change, and checks that it follows the current epoch and that its approvals are valid.
-fn read(path: &Path, epochs: &Epochs) -> Result<ApprovedChange> {
-    let bytes = std::fs::read(path).map_err(|error| state::io_error("read", path, &error))?;
+fn read_change(bytes: &[u8], path: &Path, epochs: &Epochs) -> Result<ApprovedChange> {
     let wrong =
         |reason: String| CliError::usage(format!("{}: {reason}", path.display()), "write it anew with `voting cluster change new`");
-    let change: ApprovedChange = serde_json::from_slice(&bytes).map_err(|error| wrong(format!("not a change: {error}")))?;
+    let change: ApprovedChange = serde_json::from_slice(bytes).map_err(|error| wrong(format!("not a change: {error}")))?;
     if change.content.chain != epochs.chain() {
         return Err(wrong("the change is for another network".to_owned()));
     }

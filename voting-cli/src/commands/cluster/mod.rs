@@ -1,5 +1,6 @@
 //! `voting cluster`: sets up and inspects a network of separate processes.
 
+mod chains;
 mod change;
 mod clock;
 
@@ -32,6 +33,7 @@ enum Command {
     Init(Init),
     Status(Status),
     Clock(clock::Args),
+    Chains(chains::Args),
     Join(Join),
     Change(change::Args),
 }
@@ -117,6 +119,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         Command::Init(init) => create_network(init, context),
         Command::Status(status) => show(status, context).await,
         Command::Clock(clock) => clock::run(clock, context).await,
+        Command::Chains(chains) => chains::run(chains, context).await,
         Command::Join(join) => prepare(join, context),
         Command::Change(change) => change::run(change, context).await,
     }

@@ -7,7 +7,8 @@ use reqwest::Url;
 use serde::Serialize;
 use sysinfo::Disks;
 use voting_cluster::deploy::{
-    BackupSettings, ConfigError, GatewaySettings, NodeSettings, Overrides, RedisSettings, ServeSettings, SmtpSettings, read_key,
+    BackupSettings, ChainSettings, ConfigError, GatewaySettings, NodeSettings, Overrides, RedisSettings, ServeSettings,
+    SmtpSettings, read_key,
 };
 use voting_cluster::redis::Redis;
 use voting_gateway::mail::SmtpPostman;
@@ -41,8 +42,10 @@ impl Settings {
         Ok(if has("organisation") {
             Self::Serve(Box::new(ServeSettings::load(path, &overrides)?))
         } else if has("officer_key") {
+            ChainSettings::load(path, &overrides)?;
             Self::Gateway(Box::new(GatewaySettings::load(path, &overrides)?))
         } else {
+            ChainSettings::load(path, &overrides)?;
             Self::Node(Box::new(NodeSettings::load(path, &overrides)?))
         })
     }
