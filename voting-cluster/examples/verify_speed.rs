@@ -96,16 +96,17 @@ fn open(ballots: u64, file: &Path) {
         chain.append(&[entry]).unwrap();
     }
     let numbers: Vec<u64> = (0..ballots).collect();
-    for some in numbers.chunks(MAX_CERTIFIED_PER_ENTRY) {
-        let entry = chain.certification(id, some.iter().map(|number| (pseudonym(*number), 1, *number)));
-        chain.append(&[entry]).unwrap();
+    let certify =
+        |some: &[u64]| unverified(chain.certification(id, some.iter().map(|number| (pseudonym(*number), 1, *number))).to_bytes());
+    for entry in numbers.par_chunks(MAX_CERTIFIED_PER_ENTRY).map(certify).collect::<Vec<_>>() {
+        chain.append_verified(&[entry]).unwrap();
     }
     for to in [Phase::Ready, Phase::Scheduled, Phase::Open] {
         let entry = chain.act(id, Act::Advance { to });
         chain.append(&[entry]).unwrap();
     }
     let of = chain.chain();
-    cast(&mut chain, ballots, |voter| Entry::Cast(ballot(of, &election, &key(voter), &[(voter % 5) as u16])).to_bytes(), |_| {});
+    cast(&mut chain, ballots, |voter| Entry::Cast(ballot(of, &election, &key(voter), &[(voter % 5) as u16])).to_bytes());
     chain.finish_election(id).unwrap();
     write(&chain, id, file);
 }
@@ -113,17 +114,12 @@ fn open(ballots: u64, file: &Path) {
 fn sealed(ballots: u64, file: &Path) {
     let mut sealed = SealedChain::open(&rules(), 3, 5, ballots).unwrap();
     let (id, sealer) = (sealed.id, sealed.sealer());
-    let seal = Arc::clone(sealed.sealed().seal().unwrap());
     let made = |voter: u64| {
         let mut rng = HashRng::new(&voter.to_le_bytes());
         let chosen = [Selection::Marks(vec![(voter % 5) as u16])];
         Entry::Cast(sealer.seal(key(voter).public(), 1, &chosen, &mut rng).unwrap().cast(&key(voter))).to_bytes()
     };
-    cast(&mut sealed.chain, ballots, made, |entries| {
-        entries.par_chunks(64).enumerate().for_each(|(at, batch)| {
-            VerifiedEntry::check_seals(batch, seal.verifier(), &mut HashRng::new(&at.to_le_bytes()));
-        });
-    });
+    cast(&mut sealed.chain, ballots, made);
     sealed.advance(Phase::Closed).unwrap();
     for trustee in [1, 2, 3] {
         let entry = sealed.trustee(trustee, TrusteeStep::Decrypt(sealed.part(trustee)));
@@ -134,14 +130,17 @@ fn sealed(ballots: u64, file: &Path) {
 }
 
 /// Casts all ballots block by block, generating the entries on all cores.
-fn cast(chain: &mut TestChain, ballots: u64, made: impl Fn(u64) -> EntryBytes + Sync, checked: impl Fn(&[VerifiedEntry])) {
-    let of = chain.chain();
+fn cast(chain: &mut TestChain, ballots: u64, made: impl Fn(u64) -> EntryBytes + Sync) {
     let numbers: Vec<u64> = (0..ballots).collect();
     for block in numbers.chunks(BLOCK as usize) {
-        let entries: Vec<_> = block.par_iter().map(|voter| VerifiedEntry::verify(made(*voter), of).unwrap()).collect();
-        checked(&entries);
+        let entries: Vec<_> = block.par_iter().map(|voter| unverified(made(*voter))).collect();
         chain.append_verified(&entries).unwrap();
     }
+}
+
+/// Generating skips the checks, because the measured verification makes them all.
+fn unverified(bytes: EntryBytes) -> VerifiedEntry {
+    VerifiedEntry::from_certified(bytes).unwrap()
 }
 
 fn write(chain: &TestChain, id: ElectionId, file: &Path) {
