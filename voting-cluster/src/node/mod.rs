@@ -17,6 +17,7 @@ mod driver;
 mod finalize;
 mod heartbeat;
 mod intake;
+mod pace;
 mod propose;
 mod publish;
 mod read_ahead;
@@ -237,6 +238,7 @@ struct Shared {
     mempool: Mutex<Mempool>,
     /// The start of the current period with work but no new final block.
     waiting_since: Mutex<Option<Duration>>,
+    pace: Mutex<pace::Pace>,
     /// Wakes the proposer.
     work: Notify,
     /// Tells the driver whether some entry is ready.
@@ -369,6 +371,7 @@ impl Node {
             tree: Mutex::new(Tree::new(tip)),
             mempool: Mutex::default(),
             waiting_since: Mutex::new(None),
+            pace: Mutex::default(),
             work: Notify::new(),
             has_work: watch::Sender::new(false),
             load: LoadMeter::new(),

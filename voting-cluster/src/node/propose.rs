@@ -1,8 +1,8 @@
 //! Second stage: the leader builds a block from ready entries, and the others validate it.
 //!
 //! A block is built as soon as an entry is ready and [`super::NodeConfig::block_interval`] has passed since its parent. So a
-//! ballot does not wait at light load, and blocks grow under heavy load. If the parent is not final, an empty block is built
-//! after a while, because its finality makes the parent final.
+//! ballot does not wait at light load. Under steady load, the leader first [gathers](super::pace) more. If the parent is not final,
+//! an empty block is built after a while, because its finality makes the parent final.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -17,6 +17,7 @@ use voting_core::seams::Clock as _;
 use voting_core::state::{ApplyError, BlockContext};
 
 use super::Shared;
+use super::pace::LARGE_BLOCK_ENTRIES;
 use super::seat::Seat;
 use super::tree::Candidate;
 use crate::mempool::Tip;
@@ -54,6 +55,8 @@ pub(super) async fn build(shared: Arc<Shared>, view: View, parent: Parent, empty
         tokio::time::sleep(rest).await;
     }
     let empty_at = tokio::time::Instant::now() + seat.epoch.leader_timeout() / 2;
+    let (pace, large) = (*shared.pace.lock(), LARGE_BLOCK_ENTRIES.min(shared.config.block_entries));
+    pace.gather(parent_age(&shared, &tip), seat.epoch.leader_timeout(), &shared.work, || shared.mempool().ready() >= large).await;
     if tip.state.epoch().number != seat.epoch.number {
         tokio::time::sleep_until(empty_at).await; // the epoch's last block may become final meanwhile
         return blocking(move || assemble_tail(&shared, &seat, view, parent, &tip)).await;

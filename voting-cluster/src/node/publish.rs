@@ -7,6 +7,7 @@
 use std::sync::Arc;
 
 use voting_core::block::FinalizedBlock;
+use voting_core::seams::Clock as _;
 
 use super::intake::{acknowledge, refuse};
 use super::tree::Candidate;
@@ -16,6 +17,8 @@ use crate::replica::Committed;
 /// Publishes a block that the ledger has on disk.
 pub(super) async fn publish(shared: &Shared, finalized: Arc<FinalizedBlock>, candidate: &Candidate) {
     let now = shared.clock.monotonic();
+    let header = &finalized.block.header;
+    shared.pace.lock().note_final(header.entries, shared.synced.now().since(header.timestamp));
     let refused = {
         let mut tree = shared.tree.lock();
         tree.finalize(candidate);
