@@ -96,11 +96,19 @@ impl Membership {
         }
     }
 
-    /// Resets the member list for a new epoch.
+    /// Starts the member list of a new epoch. Whoever was alive stays so, or every change would look like a lost quorum for a moment.
     fn begin_epoch(&mut self) {
+        let now = self.clock.monotonic();
         self.epoch = Arc::clone(&self.epochs.borrow_and_update());
-        self.detector = Detector::new(self.epoch.len(), self.clock.monotonic());
-        self.members.send_replace(self.epoch.authorities.iter().map(unknown).collect());
+        self.detector = Detector::new(self.epoch.len(), now);
+        let mut members: Vec<_> = self.epoch.authorities.iter().map(unknown).collect();
+        for before in self.members.borrow().iter().filter(|before| before.health == Health::Alive) {
+            if let Some(index) = members.iter().position(|member| member.name == before.name) {
+                self.detector.record_heartbeat(index, now);
+                (members[index].health, members[index].heard) = (Health::Alive, before.heard);
+            }
+        }
+        self.members.send_replace(members);
     }
 
     fn receive(&mut self, envelope: &Envelope) {
@@ -155,5 +163,25 @@ fn unknown(authority: &Authority) -> Member {
 impl std::fmt::Debug for Membership {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.debug_struct("Membership").field("detector", &self.detector).finish_non_exhaustive()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use voting_core::testing::TestChain;
+
+    use super::*;
+    use crate::clock::SystemClock;
+
+    #[test]
+    fn authorities_who_stay_in_office_stay_alive() {
+        let chain = TestChain::new(3);
+        let (epochs, watched) = watch::channel(Arc::clone(chain.state.epoch()));
+        let (mut membership, members) = Membership::new(chain.chain(), watched, Arc::new(SystemClock::new()));
+        membership.members.send_modify(|members| members[..2].iter_mut().for_each(|member| member.health = Health::Alive));
+        epochs.send_replace(Arc::new(chain.next_epoch(&[1, 2, 3])));
+        membership.begin_epoch();
+        let health: Vec<_> = members.borrow().iter().map(|member| member.health).collect();
+        assert_eq!(health, [Health::Alive, Health::Unknown, Health::Unknown]);
     }
 }
