@@ -1,10 +1,11 @@
 //! Adds chains to a network of processes, and kills its parts while people vote on them.
 
 use std::cell::Cell;
+use std::net::TcpListener;
 use std::path::Path;
 
 use serde_json::Value;
-use voting_cluster::deploy::{ClusterSettings, Overrides};
+use voting_cluster::deploy::{ClusterSettings, NodeSettings, Overrides};
 use voting_cluster::local::{Process, spread_chains, start_part};
 use voting_cluster::projection::{ElectionModel, HeadModel};
 use voting_cluster::redis::RedisBackends;
@@ -30,6 +31,12 @@ fn until_all_work(network: &Deployment, count: usize, epoch: u64, alive: u64) {
     network.until("all chains to work", |network| {
         let chains = chains(network);
         chains.len() == count && chains.iter().all(|chain| chain["epoch"] == epoch && chain["alive"] == alive)
+    });
+}
+
+fn until_alive(network: &Deployment, chain: usize, alive: u64) {
+    network.until("a number of authorities to be alive", |network| {
+        chains(network).get(chain).is_some_and(|chain| chain["alive"] == alive)
     });
 }
 
@@ -132,6 +139,16 @@ fn a_chain_runs_in_processes_of_its_own_and_survives_a_lost_disk() {
     vote(&alice, &election);
     let has_ledger = |folder: &str| network.folder().join(format!("data/{folder}/ledger.chain-1.redb")).exists();
     assert_eq!([has_ledger("authority-2"), has_ledger("authority-2@1")], [false, true]);
+
+    // A process starts although a chain's port is taken, and runs the chain once it is free.
+    side[3].kill();
+    let links = NodeSettings::load(&configs[3], &Overrides::default()).unwrap().links.unwrap();
+    let taken = TcpListener::bind((links.listen.ip(), links.listen.port() + Deployment::CHAIN_PORT_STEP)).unwrap();
+    until_alive(&network, 1, 3);
+    side[3] = start(3);
+    network.until("it to name the port", |_| log(3).contains("cannot be listened on"));
+    drop(taken);
+    until_alive(&network, 1, 4);
 
     side[2].kill();
     std::fs::remove_dir_all(network.folder().join("data/authority-2@1")).unwrap();

@@ -1,6 +1,6 @@
 //! Starts a process's part of each chain, as soon as the main chain adds it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Display;
 use std::sync::Arc;
 use std::time::Duration;
@@ -27,6 +27,11 @@ pub(crate) trait ChainStarter: Send + Sync + 'static {
 
     /// Returns `None` if the process has no part in this chain.
     async fn start(&self, chain: AddedChain) -> Result<Option<Self::Running>, Self::Error>;
+
+    /// Whether a process should start without the chain that failed so.
+    fn is_tolerable(_error: &Self::Error) -> bool {
+        false
+    }
 }
 
 type Running<T> = watch::Sender<BTreeMap<PartitionId, T>>;
@@ -39,8 +44,8 @@ pub(crate) struct ChainRunner<T> {
 }
 
 impl<T: Send + Sync + 'static> ChainRunner<T> {
-    /// Starts the known chains in parallel, and fails if one of them does. A chain that is added later must not stop the running
-    /// ones, so its failure is logged and the start is repeated.
+    /// Starts the known chains in parallel, and fails if one of them does so intolerably. A chain that is added later must not stop
+    /// the running ones, so each of its failures is tolerated: it is logged, and the start is repeated.
     pub(crate) async fn start<S: ChainStarter<Running = T>>(main: Arc<Replica>, starter: S) -> Result<Self, S::Error> {
         let (starter, known) = (Arc::new(starter), main.state().added_chains().to_vec());
         let mut starting = JoinSet::new();
@@ -48,12 +53,15 @@ impl<T: Send + Sync + 'static> ChainRunner<T> {
             let starter = Arc::clone(&starter);
             starting.spawn(async move { (chain.partition, start_one(starter.as_ref(), chain).await) });
         }
-        let mut running = BTreeMap::new();
+        let (mut running, mut settled) = (BTreeMap::new(), BTreeSet::new());
         for (partition, started) in starting.join_all().await {
-            running.extend(started?.map(|part| (partition, part)));
+            if !started.as_ref().is_err_and(S::is_tolerable) {
+                running.extend(started?.map(|part| (partition, part)));
+                settled.insert(partition);
+            }
         }
         let (running, (stop, stopping)) = (Running::new(running), watch::channel(false));
-        let task = tokio::spawn(start_later_chains(main, starter, known.len(), running.clone(), stopping));
+        let task = tokio::spawn(start_later_chains(main, starter, settled, running.clone(), stopping));
         Ok(Self { running, stop, task })
     }
 
@@ -88,15 +96,14 @@ async fn start_one<S: ChainStarter>(starter: &S, chain: AddedChain) -> Result<Op
 async fn start_later_chains<S: ChainStarter>(
     main: Arc<Replica>,
     starter: Arc<S>,
-    mut known: usize,
+    mut known: BTreeSet<PartitionId>,
     running: Running<S::Running>,
     mut stopping: watch::Receiver<bool>,
 ) {
     let (mut heights, mut starting) = (main.heights(), JoinSet::new());
     loop {
-        for chain in main.state().added_chains().iter().skip(known) {
+        for chain in main.state().added_chains().iter().filter(|chain| known.insert(chain.partition)) {
             starting.spawn(start_until_it_runs(Arc::clone(&starter), *chain, running.clone()));
-            known += 1;
         }
         tokio::select! {
             () = shutdown::requested(&mut stopping) => return starting.shutdown().await,
@@ -109,7 +116,7 @@ async fn start_until_it_runs<S: ChainStarter>(starter: Arc<S>, chain: AddedChain
     loop {
         match start_one(starter.as_ref(), chain).await {
             Ok(part) => return running.send_modify(|running| running.extend(part.map(|part| (chain.partition, part)))),
-            Err(error) => error!(chain = %chain.partition, %error, "a new chain does not start; that is tried again"),
+            Err(error) => error!(chain = %chain.partition, %error, "a chain does not start; that is tried again"),
         }
         tokio::time::sleep(RETRY_DELAY).await;
     }

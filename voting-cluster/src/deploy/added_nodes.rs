@@ -85,6 +85,10 @@ impl ChainStarter for Starter {
         }
         self.host.start_node(chain.partition, ledger, Some(self.main.clone())).await.map(Some)
     }
+
+    fn is_tolerable(error: &DeployError) -> bool {
+        error.is_about_a_port()
+    }
 }
 
 async fn note_agreed_time(record: Arc<Mutex<ChainRecord>>, clock: Arc<SyncedClock>) {

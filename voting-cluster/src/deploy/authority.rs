@@ -6,7 +6,8 @@ use tokio::sync::watch;
 use tracing::warn;
 use voting_core::epoch::Genesis;
 use voting_core::ids::PartitionId;
-use voting_core::seams::Ledger as _;
+use voting_core::seams::{Ledger as _, LedgerError};
+use voting_core::time::Timestamp;
 
 use super::added_nodes::AddedNodes;
 use super::chain_record::{ChainRecord, Past};
@@ -16,6 +17,7 @@ use super::error::DeployError;
 use super::host::{ChainNode, Host};
 use crate::chains::MainChain;
 use crate::leadership::Leading;
+use crate::ledger::RedbLedger;
 use crate::membership::{Announcement, Build};
 use crate::node::{Node, NodeError, begin_journal};
 
@@ -39,19 +41,12 @@ impl Authority {
 
     pub(super) async fn start_on(host: Arc<Host>) -> Result<Self, DeployError> {
         let ledger = host.open_ledger(PartitionId::MAIN)?;
-        let is_empty = ledger.head().await.map_err(NodeError::Ledger)?.is_none();
-        let past = if host.is_first_start() {
-            Past::Marked
-        } else if is_empty && ledger.journal().await.map_err(NodeError::Ledger)?.is_empty() {
-            Past::Unknown
-        } else {
-            Past::HasMainLedger
-        };
+        let past = if host.is_first_start() { Past::Marked } else { past_of(&ledger).await.map_err(NodeError::Ledger)? };
         let record = ChainRecord::open(&host.settings.data, host.chains.only.as_ref(), past)?;
         if past == Past::Marked {
             begin_journal(ledger.as_ref()).await.map_err(NodeError::Ledger)?;
             host.end_first_start()?;
-        } else if is_empty {
+        } else if ledger.head().await.map_err(NodeError::Ledger)?.is_none() {
             warn!(
                 name = host.name,
                 "the ledger is empty, and nothing says that this is the first start: what this authority has voted is lost; \
@@ -102,4 +97,12 @@ impl Authority {
         let added = self.added.shutdown().await;
         self.main.shutdown().await.and(added)
     }
+}
+
+async fn past_of(main: &RedbLedger) -> Result<Past, LedgerError> {
+    Ok(match main.head().await? {
+        Some(head) => main.block(head.height).await?.map_or(Past::Unknown, |last| Past::HasMainLedger(last.block.header.timestamp)),
+        None if main.journal().await?.is_empty() => Past::Unknown,
+        None => Past::HasMainLedger(Timestamp::default()),
+    })
 }

@@ -29,8 +29,9 @@ const CLOCK_MARGIN: Duration = Duration::from_secs(5);
 pub(super) enum Past {
     /// The first-start marker says that the keys have never voted on the chains of this process.
     Marked,
-    /// The folder has a ledger of the main chain. Without a record, it is from before the network added chains, or was migrated.
-    HasMainLedger,
+    /// The folder has a ledger of the main chain, whose last block has this time. The keys have voted on no chain that was added
+    /// later. Without a record, nothing is known about earlier ones: someone may have copied only that ledger.
+    HasMainLedger(Timestamp),
     /// The folder may replace a lost one.
     Unknown,
 }
@@ -40,7 +41,7 @@ pub(super) enum Past {
 struct Content {
     /// `begun` lacks no chain that was added after this time. `None` until the authorities have told the time.
     complete_after: Option<Timestamp>,
-    /// The setting `chains.only`. When it changes, another process may have voted on the chains that it now names.
+    /// The setting `chains.only`. When it gains a chain, another process may have voted on that one.
     only: Option<BTreeSet<u16>>,
     begun: BTreeSet<PartitionId>,
 }
@@ -63,13 +64,16 @@ impl ChainRecord {
                     .map_err(|source| DeployError::Folder { path, source })?,
             ),
         };
-        let complete_after = match (&stored, past) {
-            (_, Past::Marked) | (None, Past::HasMainLedger) => Some(Timestamp::default()),
-            (Some(stored), _) if stored.only.as_ref() == only => stored.complete_after,
-            _ => None,
+        let has_no_further_chains =
+            |stored: &Content| stored.only.as_ref().is_none_or(|before| only.is_some_and(|now| now.is_subset(before)));
+        let (complete_after, begun) = match (stored.clone(), past) {
+            (_, Past::Marked) => (Some(Timestamp::default()), BTreeSet::new()),
+            (None, Past::HasMainLedger(time)) => (Some(time), BTreeSet::new()),
+            (None, Past::Unknown) => (None, BTreeSet::new()),
+            (Some(stored), _) => (stored.complete_after.filter(|_| has_no_further_chains(&stored)), stored.begun),
         };
         let mut record = Self { folder: folder.to_owned(), content: stored.unwrap_or_default() };
-        record.change(|content| (content.complete_after, content.only) = (complete_after, only.cloned()))?;
+        record.change(|content| *content = Content { complete_after, only: only.cloned(), begun })?;
         Ok(record)
     }
 
@@ -119,6 +123,8 @@ mod tests {
 
     use super::*;
 
+    const FOUNDED: Past = Past::HasMainLedger(TestChain::FOUNDED);
+
     /// Two chains that were added a minute apart.
     fn chains() -> [AddedChain; 2] {
         let mut main = TestChain::new(1);
@@ -130,12 +136,12 @@ mod tests {
 
     #[test]
     fn a_chain_is_new_only_once() {
-        for past in [Past::Marked, Past::HasMainLedger] {
+        for past in [Past::Marked, FOUNDED] {
             let (folder, [first, second]) = (tempfile::tempdir().unwrap(), chains());
             let mut record = ChainRecord::open(folder.path(), None, past).unwrap();
             assert!(record.is_new(&first));
             record.begin(first.partition).unwrap();
-            let again = ChainRecord::open(folder.path(), None, Past::HasMainLedger).unwrap();
+            let again = ChainRecord::open(folder.path(), None, FOUNDED).unwrap();
             assert_eq!([again.is_new(&first), again.is_new(&second)], [false, true]);
         }
     }
@@ -145,7 +151,7 @@ mod tests {
         let (folder, [first, second]) = (tempfile::tempdir().unwrap(), chains());
         drop(ChainRecord::open(folder.path(), None, Past::Unknown).unwrap());
         // By its next start, the folder has fetched the main chain again.
-        let mut record = ChainRecord::open(folder.path(), None, Past::HasMainLedger).unwrap();
+        let mut record = ChainRecord::open(folder.path(), None, FOUNDED).unwrap();
         assert!(record.lacks_time() && !record.is_new(&first) && !record.is_new(&second));
         let just_before = Timestamp::from_millis(first.at.as_millis() - 1_000).unwrap();
         record.note_time(just_before).unwrap();
@@ -156,13 +162,34 @@ mod tests {
     fn a_chain_that_another_process_may_have_run_is_not_new() {
         let (folder, [first, _]) = (tempfile::tempdir().unwrap(), chains());
         drop(ChainRecord::open(folder.path(), Some(&[0].into()), Past::Marked).unwrap());
-        assert!(!ChainRecord::open(folder.path(), None, Past::HasMainLedger).unwrap().is_new(&first));
+        assert!(!ChainRecord::open(folder.path(), None, FOUNDED).unwrap().is_new(&first));
+    }
+
+    #[test]
+    fn giving_chains_away_leaves_the_others_new() {
+        let (folder, [first, _]) = (tempfile::tempdir().unwrap(), chains());
+        drop(ChainRecord::open(folder.path(), None, Past::Marked).unwrap());
+        assert!(ChainRecord::open(folder.path(), Some(&[0, 1].into()), FOUNDED).unwrap().is_new(&first));
+    }
+
+    #[test]
+    fn a_main_ledger_alone_says_nothing_about_the_chains_in_it() {
+        let (folder, [first, second]) = (tempfile::tempdir().unwrap(), chains());
+        let record = ChainRecord::open(folder.path(), None, Past::HasMainLedger(first.at)).unwrap();
+        assert_eq!([record.is_new(&first), record.is_new(&second)], [false, true]);
+    }
+
+    #[test]
+    fn a_forgotten_marker_can_be_added_later() {
+        let (folder, [first, _]) = (tempfile::tempdir().unwrap(), chains());
+        ChainRecord::open(folder.path(), None, Past::Unknown).unwrap().begin(first.partition).unwrap();
+        assert!(ChainRecord::open(folder.path(), None, Past::Marked).unwrap().is_new(&first));
     }
 
     #[test]
     fn a_damaged_record_is_named() {
         let folder = tempfile::tempdir().unwrap();
         fs::write(folder.path().join(FILE), "{").unwrap();
-        assert!(ChainRecord::open(folder.path(), None, Past::HasMainLedger).unwrap_err().to_string().contains(FILE));
+        assert!(ChainRecord::open(folder.path(), None, FOUNDED).unwrap_err().to_string().contains(FILE));
     }
 }

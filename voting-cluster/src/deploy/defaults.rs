@@ -34,8 +34,8 @@ pub const BACKUP_EVERY_HOURS: u32 = 24;
 /// `backup.keep`: two weeks of daily backups.
 pub const BACKUP_KEEP: usize = 14;
 
-/// `chains.port_step`: leaves room for the most authorities that one machine can hold.
-pub const CHAIN_PORT_STEP: u16 = 100;
+/// `chains.port_step`: from the default link port 7100, it steps over the gateways' ports from 8000.
+pub const CHAIN_PORT_STEP: u16 = 200;
 
 /// The Redis server of a new network. A settings file must state `redis.servers`.
 pub const REDIS_SERVER: &str = "redis://127.0.0.1:6379";

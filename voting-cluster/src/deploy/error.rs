@@ -179,3 +179,10 @@ pub enum DeployError {
     #[error(transparent)]
     Follow(#[from] crate::follow::FollowerError),
 }
+
+impl DeployError {
+    /// Whether a port is taken or out of range. That affects one chain, so the others can run.
+    pub(super) const fn is_about_a_port(&self) -> bool {
+        matches!(self, Self::Links(DirectError::Listen { .. }) | Self::ChainPort { .. })
+    }
+}

@@ -71,4 +71,8 @@ impl ChainStarter for AddedFollowers {
         self.directory.insert(Chain::new(Arc::clone(follower.replica()), ledger, queue, network));
         Ok(Some(follower))
     }
+
+    fn is_tolerable(error: &DeployError) -> bool {
+        error.is_about_a_port()
+    }
 }

@@ -117,8 +117,8 @@ mod tests {
     fn each_chain_has_its_own_ports_or_its_own_addresses() {
         let moved = [("a0", "here:9000"), ("a1", "there:9001")];
         assert_eq!(on(0, &moved), Ok((7100, vec!["one.example.org:7101".to_owned(), "[::1]:65000".to_owned()])));
-        assert_eq!(on(1, &moved), Ok((7200, vec!["one.example.org:7201".to_owned(), "[::1]:65100".to_owned()])));
-        assert_eq!(on(2, &moved), Ok((9000, vec!["there:9001".to_owned(), "[::1]:65200".to_owned()])));
+        assert_eq!(on(1, &moved), Ok((7300, vec!["one.example.org:7301".to_owned(), "[::1]:65200".to_owned()])));
+        assert_eq!(on(2, &moved), Ok((9000, vec!["there:9001".to_owned(), "[::1]:65400".to_owned()])));
     }
 
     #[test]
