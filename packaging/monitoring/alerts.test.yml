@@ -180,3 +180,15 @@ tests:
       - eval_time: 2m
         expr: count by (alertname, chain) (ALERTS{alertstate="firing"})
         exp_samples: [{labels: '{alertname="VotingChainNoQuorum", chain="2"}', value: 1}]
+
+  - name: a silent authority of an added chain is told before the quorum is lost
+    interval: 1m
+    input_series:
+      - {series: 'up{job="voting", instance="a"}', values: 1x10}
+      - {series: 'chain_authorities_silent{job="voting", instance="a", chain="0"}', values: 1x10}
+      - {series: 'chain_authorities_silent{job="voting", instance="a", chain="1"}', values: 0x10}
+      - {series: 'chain_authorities_silent{job="voting", instance="a", chain="2"}', values: 1x10}
+    promql_expr_test:
+      - eval_time: 3m
+        expr: count by (alertname, chain) (ALERTS{alertstate="firing"})
+        exp_samples: [{labels: '{alertname="VotingChainAuthoritySilent", chain="2"}', value: 1}]

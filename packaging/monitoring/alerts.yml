@@ -36,6 +36,16 @@ groups:
             clocks are apart. What waits becomes final by itself once a quorum agrees again.
           next: voting doctor --url http://{{ $labels.instance }}
 
+      - alert: VotingChainAuthoritySilent
+        expr: chain_authorities_silent{job="voting"} > 0 unless chain_authorities_silent{job="voting", chain="0"}
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: An authority of chain {{ $labels.chain }} is not heard of at {{ $labels.instance }}
+          description: >-
+            The chain goes on as long as the others are a quorum. Look at the processes that run it.
+          next: voting cluster chains
+
       - alert: VotingAuthoritySilent
         expr: probe_failed_due_to_regex{job="voting-probes", probe="heard"} == 1
         for: 2m

@@ -144,7 +144,7 @@ async fn seed_election(state: &GatewayState, number: u8) -> Result<(), Problem> 
     let digest = Digest::of_parts("voting/demo-election/v1", &[&chain.0, &[number]]);
     let id_on = |partition| ElectionId::on_chain(partition, std::array::from_fn(|at| digest.0[at]));
     let existing = state.chains.all().iter().map(|chain| id_on(chain.partition)).find(|id| state.chains.election(*id).is_some());
-    let id = existing.unwrap_or_else(|| id_on(state.chains.least_busy()));
+    let id = existing.unwrap_or_else(|| id_on(state.least_busy_chain()));
 
     let voters: Vec<Voter> = ACCOUNTS
         .iter()

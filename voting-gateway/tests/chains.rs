@@ -1,5 +1,8 @@
 //! A gateway serves elections on several chains as if they were on one.
 
+use std::sync::Arc;
+use std::time::Duration;
+
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
@@ -9,11 +12,11 @@ use voting_core::epoch::Epoch;
 use voting_core::epoch::change::{ApprovedChange, EpochChange, Epochs};
 use voting_core::ids::PartitionId;
 use voting_core::receipt::Receipt;
-use voting_core::seams::NodeName;
+use voting_core::seams::{ManualClock, NodeName};
 use voting_core::verify::{Options, verify};
 
 use crate::support::live::{Client, position};
-use crate::support::{Gateway, PATIENCE, key_of, marks, roomy};
+use crate::support::{Gateway, PATIENCE, key_of, marks, new_election, roomy};
 
 fn chain_of(id: &str) -> u16 {
     PartitionId::of_election(id.parse().unwrap()).0
@@ -135,7 +138,7 @@ async fn live_channels_cover_chains_that_are_added_later() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_chain_without_a_quorum_gets_no_elections_and_holds_back_a_change() {
-    let gateway = Gateway::with(voting_gateway::Config { act_wait: std::time::Duration::from_secs(5), ..roomy() }, |_| {}).await;
+    let gateway = Gateway::with(voting_gateway::Config { act_wait: Duration::from_secs(5), ..roomy() }, |_| {}).await;
     let admin = gateway.login("admin").await;
     gateway.network.add_chains(2).await.unwrap();
     gateway.draft(&admin, |_| {}).await;
@@ -143,18 +146,49 @@ async fn a_chain_without_a_quorum_gets_no_elections_and_holds_back_a_change() {
     let chain = gateway.network.chain(PartitionId(1)).unwrap();
     let missed = async {
         while chain.network.has_quorum() {
-            tokio::time::sleep(std::time::Duration::from_millis(20)).await; // poll interval
+            tokio::time::sleep(Duration::from_millis(20)).await; // poll interval
         }
     };
     tokio::time::timeout(PATIENCE, missed).await.unwrap();
     assert_eq!(chain_of(&gateway.draft(&admin, |_| {}).await), 0);
     let metrics = gateway.http.get(gateway.url("/metrics")).send().await.unwrap().text().await.unwrap();
     assert!(metrics.contains("chain_has_quorum{chain=\"1\"} 0"), "{metrics}");
+    assert!(metrics.contains("chain_authorities_silent{chain=\"0\"} "), "{metrics}");
 
     let (status, problem) = submit(&gateway, &admin, next_epoch(&gateway)).await;
     assert!(status == 503 && problem["detail"].as_str().unwrap().contains("not followed yet: 1;"), "{problem}");
     gateway.network.network_of(PartitionId(1)).unwrap().heal_all();
     let mut epochs = chain.replica.epoch();
     tokio::time::timeout(PATIENCE, epochs.wait_for(|epoch| epoch.number == 1)).await.unwrap().unwrap();
+    gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_chain_that_sends_heartbeats_and_decides_nothing_gets_no_more_elections() {
+    let mut clock = None;
+    let gateway = Gateway::with(voting_gateway::Config { act_wait: Duration::from_secs(5), ..roomy() }, |backend| {
+        backend.clock = Arc::clone(clock.insert(Arc::new(ManualClock::new(backend.clock.now())))) as _;
+    })
+    .await;
+    let (admin, clock) = (gateway.login("admin").await, clock.unwrap());
+    gateway.network.add_chains(2).await.unwrap();
+    gateway.draft(&admin, |_| {}).await;
+    // The gateway's authority hears all others, but they hear nobody.
+    let (links, name) = (gateway.network.network_of(PartitionId(1)).unwrap(), |number| NodeName(format!("authority-{number}")));
+    (0..4).for_each(|from| (1..4).for_each(|to| links.cut_one_way(&name(from), &name(to))));
+    assert_eq!(gateway.post("/elections", Some(&admin), new_election()).await.1["code"], "no_quorum");
+    let noticed = async {
+        let mut looks = tokio::time::interval(Duration::from_millis(200));
+        loop {
+            looks.tick().await;
+            let chains = gateway.get("/network/chains", None).await.1["chains"].clone();
+            if chains[1]["undecided_since"].is_string() && chains[1]["alive"] == 4 {
+                break;
+            }
+            clock.advance(Duration::from_secs(2));
+        }
+    };
+    tokio::time::timeout(PATIENCE, noticed).await.unwrap();
+    assert_eq!(chain_of(&gateway.draft(&admin, |_| {}).await), 0);
     gateway.stop().await;
 }

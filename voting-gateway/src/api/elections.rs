@@ -87,7 +87,7 @@ impl ElectionsApi {
     #[oai(path = "/elections", method = "post", operation_id = "createElection")]
     async fn create(&self, headers: &HeaderMap, body: Json<NewElection>) -> Result<CreateResponse, Problem> {
         let caller = self.0.require_any(headers, &[Role::Admin, Role::Organiser]).await?;
-        let id = ElectionId::on_chain(self.0.chains.least_busy(), random_bytes().map_err(Problem::internal)?);
+        let id = ElectionId::on_chain(self.0.least_busy_chain(), random_bytes().map_err(Problem::internal)?);
         let definition = self.definition(id, body.0, None)?;
         self.0.set_organiser(id, &caller).await?;
         self.0.act(id, Act::Define(definition)).await?;

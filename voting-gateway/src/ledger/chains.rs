@@ -58,12 +58,6 @@ impl Chains {
         self.all().iter().find_map(|chain| chain.replica.find_ballot(ballot))
     }
 
-    /// Chooses the chain for a new election: the working one with the fewest unfinished elections.
-    pub(crate) fn least_busy(&self) -> PartitionId {
-        let working = self.all().into_iter().filter(|chain| chain.network.has_quorum());
-        working.min_by_key(|chain| unfinished(&chain.replica.state())).map_or(PartitionId::MAIN, |chain| chain.partition)
-    }
-
     /// Returns the handovers from the genesis up to a state of a chain.
     pub(crate) async fn handovers(&self, chain: &Chain, state: &LedgerState) -> Result<Vec<Handover>, Problem> {
         let main = MainChain::new(Arc::clone(&self.main.replica), Arc::clone(&self.main.ledger));

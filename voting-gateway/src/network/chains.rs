@@ -6,6 +6,7 @@ use futures_util::future::join_all;
 use tokio::time::timeout;
 use voting_cluster::Chain;
 use voting_cluster::membership::{Health, Member};
+use voting_core::ids::PartitionId;
 use voting_core::time::Timestamp;
 
 use crate::api::models::{ChainList, ChainModel};
@@ -40,6 +41,28 @@ impl GatewayState {
     pub(crate) fn undecided_since(&self) -> Option<Timestamp> {
         let now = self.backend.clock.monotonic();
         self.standstills.lock().values().filter_map(|(detector, _)| detector.since(now)).min()
+    }
+
+    /// Chooses the chain for a new election: the working one with the fewest unfinished elections. Heartbeats alone do not show
+    /// that a chain works, because authorities that may not vote send them too.
+    pub(crate) fn least_busy_chain(&self) -> PartitionId {
+        let now = self.backend.clock.monotonic();
+        let stands_still = |chain: &Chain| {
+            self.standstills.lock().get(&chain.partition).is_some_and(|(detector, _)| detector.since(now).is_some())
+        };
+        let working = self.chains.all().into_iter().filter(|chain| chain.network.has_quorum() && !stands_still(chain));
+        working.min_by_key(|chain| unfinished(&chain.replica.state())).map_or(PartitionId::MAIN, |chain| chain.partition)
+    }
+
+    /// Sets each chain's gauges.
+    pub(crate) fn measure_chains(&self) {
+        for chain in self.chains.all() {
+            let (number, members) = (chain.partition.to_string(), chain.network.members());
+            let silent = members.len() - members.iter().filter(is_alive).count();
+            metrics::gauge!("chain_height", "chain" => number.clone()).set(chain.replica.state().height().0 as f64);
+            metrics::gauge!("chain_authorities_silent", "chain" => number.clone()).set(silent as f64);
+            metrics::gauge!("chain_has_quorum", "chain" => number).set(u8::from(chain.network.has_quorum()));
+        }
     }
 
     /// Describes every chain that this gateway follows.

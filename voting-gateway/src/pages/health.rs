@@ -74,11 +74,7 @@ pub(crate) fn prometheus(state: Data<&GatewayState>) -> Response {
     metrics::gauge!("ledger_height").set(state.backend().replica.state().height().0 as f64);
     metrics::gauge!("elections").set(snapshot.elections().count() as f64);
     metrics::gauge!("elections_archived").set(snapshot.elections().filter(|election| election.is_archived()).count() as f64);
-    for chain in state.chain_list().chains {
-        let number = chain.number.to_string();
-        metrics::gauge!("chain_height", "chain" => number.clone()).set(chain.height as f64);
-        metrics::gauge!("chain_has_quorum", "chain" => number).set(u8::from(chain.alive >= chain.quorum));
-    }
+    state.measure_chains();
     clock::measure(&state.config.name, &state.backend().network);
     uncached("text/plain; version=0.0.4; charset=utf-8", state.metrics.render())
 }
