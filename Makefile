@@ -138,9 +138,9 @@ docs: tools ## API documentation without warnings
 bench: test-tools web-tools ## Votes per second, time to finality, counts, sealed ballots, lists, mails and the way to a vote, beside the machine's own limits
 	$(CARGO) run --release --bin voting -- bench --runs 3 --etcd
 	$(CARGO) run --release --bin voting -- bench --runs 3 --etcd --deployed
-	taskset -c 0 target/release/voting bench --runs 3 --deployed --chains 1
-	taskset -c 0,1 target/release/voting bench --runs 3 --deployed --chains 1
-	taskset -c 0,1 target/release/voting bench --runs 3 --deployed --chains 2
+	taskset -c 0 target/release/voting bench --runs 3 --deployed --chains 1 --votes 8000
+	taskset -c 0,1 target/release/voting bench --runs 3 --deployed --chains 1 --votes 8000
+	taskset -c 0,1 target/release/voting bench --runs 3 --deployed --chains 2 --votes 8000
 	$(CARGO) run --release --bin voting -- bench --live 2000 --pace 500
 	$(CARGO) run --release --package voting-core --features testing --example count_speed
 	$(CARGO) run --release --package voting-core --features testing --example reading_speed
