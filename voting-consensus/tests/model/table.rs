@@ -233,7 +233,9 @@ impl Table {
     }
 
     fn block(&self, view: View, parent: Parent, salt: u8) -> Block {
-        let below = self.names.read().by_hash.get(&parent.hash).map_or(Height(0), |name| self.height(name));
+        // `height` takes the lock again. Holding it meanwhile would deadlock with a waiting writer.
+        let name = self.names.read().by_hash.get(&parent.hash).copied();
+        let below = name.map_or(Height(0), |name| self.height(&name));
         peer::block(view, parent, below.next(), salt)
     }
 
