@@ -41,6 +41,7 @@ const TABLE: &[Row] = &[
     ("getNetworkStatus", EVERYONE, EVERYONE, nothing),
     ("getGenesis", EVERYONE, EVERYONE, nothing),
     ("listEpochs", EVERYONE, EVERYONE, nothing),
+    ("listChains", EVERYONE, EVERYONE, nothing),
     ("getBallot", EVERYONE, EVERYONE, nothing),
     ("getReceipt", EVERYONE, EVERYONE, nothing),
     ("login", EVERYONE, EVERYONE, || json!({"email": "nobody@example.com", "password": "wrong"})),
