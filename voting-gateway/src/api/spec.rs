@@ -26,6 +26,7 @@ const WITHOUT_SESSION: &[&str] = &[
     "getNetworkStatus",
     "getGenesis",
     "listEpochs",
+    "listChains",
     "getCeremony",
     "postChallenge",
     "postTrusteeStep",
