@@ -1,5 +1,6 @@
 //! `voting witness`: cosigns public boards as an independent party.
 
+use std::collections::btree_map::{BTreeMap, Entry};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -8,9 +9,10 @@ use reqwest::Method;
 use serde::Serialize;
 use serde_json::json;
 use voting_cluster::deploy::read_key;
-use voting_core::ElectionId;
 use voting_core::board::{SignatureKind, SignedCheckpoint, VerifierKey};
 use voting_core::crypto::SigningKey;
+use voting_core::epoch::change::Epochs;
+use voting_core::{ElectionId, PartitionId};
 use voting_gateway::api::{CosignRequest, ParsedListItem};
 
 use crate::board::{fetch_epochs, update};
@@ -154,9 +156,9 @@ impl Witness {
             let listed: Vec<ParsedListItem> = client.get("/elections", Auth::None).await?;
             ids = listed.into_iter().map(|election| election.id).collect();
         }
-        let (mut cosigned, mut first_error) = (Vec::new(), None);
+        let (mut cosigned, mut first_error, mut known) = (Vec::new(), None, BTreeMap::new());
         for election in ids {
-            match self.check_board(client, election, context).await {
+            match self.check_board(client, election, &mut known, context).await {
                 Ok(size) => cosigned.push(CosignedBoard { election, size }),
                 Err(error) => {
                     context.out.note(format!("election {election} is not cosigned: {}", error.what));
@@ -167,11 +169,20 @@ impl Witness {
         first_error.map_or(Ok(cosigned), Err)
     }
 
-    /// Cosigns a board if it extends the stored copy.
-    async fn check_board(&self, client: &Client, election: ElectionId, context: &Context) -> Result<u64> {
-        let epochs = fetch_epochs(client, election, context).await?;
+    /// Cosigns a board if it extends the stored copy. `known` has the epochs that this round has fetched for each chain.
+    async fn check_board(
+        &self,
+        client: &Client,
+        election: ElectionId,
+        known: &mut BTreeMap<PartitionId, Epochs>,
+        context: &Context,
+    ) -> Result<u64> {
+        let epochs = match known.entry(PartitionId::of_election(election)) {
+            Entry::Occupied(known) => known.into_mut(),
+            Entry::Vacant(unknown) => unknown.insert(fetch_epochs(client, election, context).await?),
+        };
         let dir = self.dir.join(election.to_string());
-        let mut checkpoint = update(client, &epochs, election, &dir).await?.checkpoint;
+        let mut checkpoint = update(client, epochs, election, &dir).await?.checkpoint;
         let size = checkpoint.checkpoint().size;
         if size > 0 {
             self.cosign(&mut checkpoint, &dir)?;
