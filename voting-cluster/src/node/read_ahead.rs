@@ -1,5 +1,6 @@
 //! Reads a ledger for a replay. Only applying the blocks is sequential, so other cores check and decode the next page meanwhile.
 
+use std::cmp::Reverse;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
@@ -20,14 +21,18 @@ pub(super) type Page = Vec<(FinalizedBlock, Option<DecodedEntries>)>;
 /// The pages of a ledger, from its first block. At most one is ahead of the caller.
 pub(super) struct Pages {
     ledger: Arc<dyn Ledger>,
-    archived: Arc<[RangeInclusive<Height>]>,
+    /// The heights of the archived elections that begin after the blocks read so far, the next one last.
+    archived: Vec<RangeInclusive<Height>>,
+    /// The last height of those that have begun.
+    archived_through: Height,
     from: Height,
     ahead: Option<JoinHandle<Page>>,
 }
 
 impl Pages {
-    pub(super) fn read(ledger: Arc<dyn Ledger>, archived: Arc<[RangeInclusive<Height>]>) -> Self {
-        Self { ledger, archived, from: Height(1), ahead: None }
+    pub(super) fn read(ledger: Arc<dyn Ledger>, mut archived: Vec<RangeInclusive<Height>>) -> Self {
+        archived.sort_by_key(|heights| Reverse(*heights.start()));
+        Self { ledger, archived, archived_through: Height(0), from: Height(1), ahead: None }
     }
 
     /// Returns the next page, or `None` at the end.
@@ -43,12 +48,42 @@ impl Pages {
     async fn start_decoding(&mut self) -> Result<Option<JoinHandle<Page>>, LedgerError> {
         let blocks = self.ledger.blocks(self.from, PAGE_BLOCKS).await?;
         self.from = Height(self.from.0 + blocks.len() as u64);
-        let archived = Arc::clone(&self.archived);
-        let decode = move |finalized: FinalizedBlock| {
-            let is_archived = archived.iter().any(|heights| heights.contains(&finalized.block.header.height));
+        let blocks: Vec<_> =
+            blocks.into_iter().map(|finalized| (self.is_archived(finalized.block.header.height), finalized)).collect();
+        let decode = |(is_archived, finalized): (bool, FinalizedBlock)| {
             let entries = (!is_archived).then(|| decode_entries(&finalized.block));
             (finalized, entries)
         };
         Ok((!blocks.is_empty()).then(|| tokio::task::spawn_blocking(move || blocks.into_par_iter().map(decode).collect())))
+    }
+
+    /// The heights must ascend from call to call.
+    fn is_archived(&mut self, height: Height) -> bool {
+        while let Some(heights) = self.archived.pop_if(|heights| *heights.start() <= height) {
+            self.archived_through = self.archived_through.max(*heights.end());
+        }
+        height <= self.archived_through
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use voting_core::seams::LedgerBatch;
+    use voting_core::testing::TestChain;
+
+    use super::*;
+    use crate::ledger::MemoryLedger;
+
+    #[tokio::test]
+    async fn all_blocks_come_in_order_and_only_those_outside_archives_are_decoded() {
+        let (mut chain, ledger) = (TestChain::new(1), Arc::new(MemoryLedger::new()));
+        (0..40).for_each(|_| drop(chain.append(&[])));
+        ledger.write(LedgerBatch { blocks: chain.blocks, ..LedgerBatch::default() }).await.unwrap();
+        let archived = [(30, 38), (3, 20), (5, 9)].map(|(first, last)| Height(first)..=Height(last));
+        let (mut pages, mut seen) = (Pages::read(ledger, archived.into()), Vec::new());
+        while let Some(page) = pages.next().await.unwrap() {
+            seen.extend(page.iter().map(|(finalized, entries)| (finalized.block.header.height.0, entries.is_some())));
+        }
+        assert_eq!(seen, (1..=40).map(|height| (height, !matches!(height, 3..=20 | 30..=38))).collect::<Vec<_>>());
     }
 }
