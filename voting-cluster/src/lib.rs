@@ -12,6 +12,7 @@ pub mod boards;
 pub mod chains;
 pub mod clock;
 pub mod deploy;
+mod durable;
 pub mod embedded;
 pub mod follow;
 mod handovers;

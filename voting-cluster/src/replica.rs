@@ -14,10 +14,10 @@ use parking_lot::Mutex;
 use tokio::sync::{broadcast, oneshot, watch};
 use voting_core::archive::Archive;
 use voting_core::block::FinalizedBlock;
-use voting_core::entry::VerifiedEntry;
+use voting_core::entry::{EntryBytes, VerifiedEntry};
 use voting_core::epoch::Epoch;
 use voting_core::ids::{BallotCode, BallotHash, ElectionId, EntryHash, Height};
-use voting_core::seams::LedgerHead;
+use voting_core::seams::{BallotQueue, LedgerHead, QueueError, SubmitOutcome};
 use voting_core::state::{EntryEffect, LedgerState, Position};
 
 use crate::boards::Boards;
@@ -111,6 +111,15 @@ impl EntryTracker {
 /// Waits for one entry's outcome. Create it before submitting the entry, so that the outcome cannot be missed.
 #[derive(Debug)]
 pub struct Waiter(oneshot::Receiver<EntryStatus>);
+
+/// The result of [`Replica::submit`].
+#[derive(Debug)]
+pub enum Submitted {
+    /// The entry is already final or refused.
+    Decided(EntryStatus),
+    /// The entry is in the queue.
+    Waiting(Waiter),
+}
 
 impl Waiter {
     /// Returns the entry's outcome, or [`EntryStatus::Pending`] on timeout.
@@ -258,6 +267,23 @@ impl Replica {
         waiting.retain(|waiter| !waiter.is_closed());
         waiting.push(sender);
         Waiter(receiver)
+    }
+
+    /// Puts an entry into this chain's queue, unless its outcome is known.
+    ///
+    /// # Errors
+    /// [`QueueError`] if the queue does not take it.
+    pub async fn submit(&self, queue: &dyn BallotQueue, entry: EntryBytes) -> Result<Submitted, QueueError> {
+        let hash = entry.hash();
+        let (waiter, known) = (self.watch(hash), self.status(&hash));
+        if matches!(known, EntryStatus::Final(_)) {
+            return Ok(Submitted::Decided(known));
+        }
+        // A refused entry may have become valid. But while the queue still lists it, no authority judges it again.
+        if queue.submit(entry).await? == SubmitOutcome::Present && matches!(known, EntryStatus::Refused { .. }) {
+            return Ok(Submitted::Decided(known));
+        }
+        Ok(Submitted::Waiting(waiter))
     }
 
     /// Finds a ballot's election and position.

@@ -7,8 +7,8 @@
 //! only a chain that was added later counts as new.
 
 use std::collections::BTreeSet;
-use std::fs::{self, File};
-use std::io::{self, Write as _};
+use std::fs::{self, OpenOptions};
+use std::io;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -18,6 +18,7 @@ use voting_core::ids::PartitionId;
 use voting_core::time::Timestamp;
 
 use super::error::DeployError;
+use crate::durable::replace_json;
 
 const FILE: &str = "chains.json";
 
@@ -101,19 +102,11 @@ impl ChainRecord {
         let (mut content, path) = (self.content.clone(), self.folder.join(FILE));
         edit(&mut content);
         if content != self.content || !path.exists() {
-            self.write(&content, &path).map_err(|source| DeployError::Folder { path, source })?;
+            replace_json(&self.folder, FILE, &content, &mut OpenOptions::new())
+                .map_err(|source| DeployError::Folder { path, source })?;
             self.content = content;
         }
         Ok(())
-    }
-
-    fn write(&self, content: &Content, path: &Path) -> io::Result<()> {
-        let temporary = path.with_extension("json.new");
-        let mut file = File::create(&temporary)?;
-        file.write_all(&serde_json::to_vec_pretty(content)?)?;
-        file.sync_all()?;
-        fs::rename(&temporary, path)?;
-        File::open(&self.folder)?.sync_all()
     }
 }
 

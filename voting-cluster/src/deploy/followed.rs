@@ -6,18 +6,17 @@ use async_trait::async_trait;
 use voting_core::chains::AddedChain;
 use voting_core::epoch::Genesis;
 use voting_core::ids::PartitionId;
-use voting_core::seams::{Ledger, NodeName, Transport};
+use voting_core::seams::{NodeName, Transport};
 
 use super::chain_settings::ChainSettings;
 use super::config::GatewaySettings;
 use super::error::DeployError;
 use super::keys::read_key;
-use super::layout::{cache_file, queue_layout};
+use super::layout::{open_cache, queue_layout};
 use super::links;
 use crate::chains::{ChainStarter, MainChain};
 use crate::clock::{OffsetClock, SystemClock};
 use crate::follow::{Follower, FollowerConfig, FollowerSeams};
-use crate::ledger::RedbLedger;
 use crate::redis::RedisBackends;
 use crate::transport::DirectTransport;
 use crate::view::{Chain, ChainDirectory, NetworkView};
@@ -34,9 +33,7 @@ impl Following {
     /// Returns the configuration and the seams of a chain's follower.
     pub(super) async fn prepare(&self, partition: PartitionId) -> Result<(FollowerConfig, FollowerSeams), DeployError> {
         let Self { genesis, settings, chains, redis } = self;
-        let path = settings.data.join(cache_file(partition));
-        let opened = RedbLedger::open(&path, genesis.chain_id(partition), &settings.name);
-        let ledger: Arc<dyn Ledger> = Arc::new(opened.map_err(|source| DeployError::Ledger { path, source })?);
+        let ledger = open_cache(&settings.data, genesis, partition, &settings.name)?;
         let transport: Arc<dyn Transport> = match &settings.links {
             Some(links) => {
                 let main = links::of_gateway(genesis, &settings.name, read_key(&links.key)?, links)?;

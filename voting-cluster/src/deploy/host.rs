@@ -14,7 +14,7 @@ use super::chain_settings::ChainSettings;
 use super::config::{NodeSettings, read_genesis};
 use super::error::DeployError;
 use super::keys::read_key;
-use super::layout::{FIRST_START, ledger_file, queue_layout};
+use super::layout::{FIRST_START, open_ledger, queue_layout};
 use super::{directory, links};
 use crate::chains::MainChain;
 use crate::clock::{OffsetClock, SystemClock};
@@ -83,9 +83,7 @@ impl Host {
     }
 
     pub(super) fn open_ledger(&self, partition: PartitionId) -> Result<Arc<RedbLedger>, DeployError> {
-        let path = self.settings.data.join(ledger_file(partition));
-        let opened = RedbLedger::open(&path, self.genesis.chain_id(partition), &self.name);
-        opened.map(Arc::new).map_err(|source| DeployError::Ledger { path, source })
+        open_ledger(&self.settings.data, &self.genesis, partition, &self.name)
     }
 
     /// Starts the node of a chain. An added chain needs `main`.

@@ -1,8 +1,15 @@
 //! The queue layout and file names that all parts of a deployment must agree on.
 
-use voting_core::ids::PartitionId;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
+use voting_core::epoch::Genesis;
+use voting_core::ids::{ChainId, PartitionId};
+use voting_core::seams::Ledger;
+
+use super::error::DeployError;
 use crate::embedded::QUEUE_CAPACITY;
+use crate::ledger::{RedbLedger, file_name};
 use crate::queue::{DEFAULT_BUCKETS, QueueLayout};
 
 /// The marker file in the data folder of an authority whose key has never voted. `voting cluster init` creates it, and the first
@@ -16,10 +23,29 @@ pub(super) const fn queue_layout(partition: PartitionId) -> QueueLayout {
 
 /// Returns the name of a chain's ledger in the data folder of an authority.
 pub(super) fn ledger_file(partition: PartitionId) -> String {
-    crate::ledger::file_name("ledger", partition)
+    file_name("ledger", partition)
 }
 
-/// Returns the name of a follower's cache of a chain's blocks.
-pub(super) fn cache_file(partition: PartitionId) -> String {
-    crate::ledger::file_name("blocks", partition)
+/// Opens a chain's ledger in the data folder of an authority.
+pub(super) fn open_ledger(
+    data: &Path,
+    genesis: &Genesis,
+    partition: PartitionId,
+    owner: &str,
+) -> Result<Arc<RedbLedger>, DeployError> {
+    open(data.join(ledger_file(partition)), genesis.chain_id(partition), owner)
+}
+
+/// Opens a follower's cache of a chain's blocks.
+pub(super) fn open_cache(
+    data: &Path,
+    genesis: &Genesis,
+    partition: PartitionId,
+    owner: &str,
+) -> Result<Arc<dyn Ledger>, DeployError> {
+    Ok(open(data.join(file_name("blocks", partition)), genesis.chain_id(partition), owner)?)
+}
+
+fn open(path: PathBuf, chain: ChainId, owner: &str) -> Result<Arc<RedbLedger>, DeployError> {
+    RedbLedger::open(&path, chain, owner).map(Arc::new).map_err(|source| DeployError::Ledger { path, source })
 }

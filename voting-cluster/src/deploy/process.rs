@@ -9,7 +9,7 @@ use std::time::Duration;
 use tokio::task::JoinSet;
 use voting_core::epoch::Genesis;
 use voting_core::ids::PartitionId;
-use voting_core::seams::{Ledger, NodeName, Transport};
+use voting_core::seams::{NodeName, Transport};
 
 use super::added_nodes::AddedNodes;
 use super::authority::Authority;
@@ -19,12 +19,11 @@ use super::config::{GatewayLinks, NodeSettings};
 use super::error::DeployError;
 use super::host::Host;
 use super::keys::read_key;
-use super::layout::cache_file;
+use super::layout::open_cache;
 use super::links;
 use crate::chains::MainChain;
 use crate::clock::SyncedClock;
 use crate::follow::{Follower, FollowerConfig, FollowerSeams};
-use crate::ledger::RedbLedger;
 use crate::membership::{Announcement, Build};
 use crate::replica::Replica;
 use crate::transport::DirectTransport;
@@ -126,9 +125,7 @@ impl AuthorityProcess {
 
 async fn start_side(host: &Arc<Host>, name: String) -> Result<Role, DeployError> {
     let (genesis, data) = (Arc::clone(&host.genesis), &host.settings.data);
-    let path = data.join(cache_file(PartitionId::MAIN));
-    let opened = RedbLedger::open(&path, genesis.chain_id(PartitionId::MAIN), &host.name);
-    let ledger: Arc<dyn Ledger> = Arc::new(opened.map_err(|source| DeployError::Ledger { path, source })?);
+    let ledger = open_cache(data, &genesis, PartitionId::MAIN, &host.name)?;
     let transport = follower_transport(host, name).await?;
     let past = if host.is_first_start() { Past::Marked } else { Past::Unknown };
     let record = ChainRecord::open(data, host.chains.only.as_ref(), past)?;

@@ -13,7 +13,7 @@
 mod chain;
 
 use std::fs;
-use std::io::{self, Write as _};
+use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
@@ -27,14 +27,15 @@ use voting_core::entry::Entry;
 use voting_core::epoch::change::ApprovedChange;
 use voting_core::epoch::{Authority, Epoch, EpochError, Genesis, LeaderPolicy, Officer, QuorumRule, Timers};
 use voting_core::ids::PartitionId;
-use voting_core::seams::{BallotQueue, Clock, Ledger, LedgerError, QueueError, Store, StoreError, SubmitOutcome};
+use voting_core::seams::{BallotQueue, Clock, Ledger, LedgerError, QueueError, Store, StoreError};
 
 use self::chain::{AddedChains, Common, LocalChain};
 use crate::chains::{ChainRunner, MainChain};
 use crate::clock::SystemClock;
+use crate::durable::replace_json;
 use crate::node::{NoHooks, Node, NodeError, NodeHooks};
 use crate::redis::{Namespace, Redis, RedisBackends, RedisConfig, RedisError};
-use crate::replica::{EntryStatus, Replica};
+use crate::replica::{EntryStatus, Replica, Submitted};
 use crate::store::{MemoryStore, RedbStore};
 use crate::transport::MemoryNetwork;
 use crate::view::{Chain, ChainDirectory, NetworkView};
@@ -239,7 +240,7 @@ impl Identity {
             }
             Err(error) if error.kind() == io::ErrorKind::NotFound => {
                 let identity = Self::generate(config, clock)?;
-                identity.write(dir, &path).map_err(|source| EmbeddedError::File { path, source })?;
+                identity.write(dir).map_err(|source| EmbeddedError::File { path, source })?;
                 Ok(identity)
             }
             Err(source) => Err(EmbeddedError::File { path, source }),
@@ -291,8 +292,7 @@ impl Identity {
         })
     }
 
-    /// Writes atomically: to a temporary file, which is flushed and then renamed.
-    fn write(&self, dir: &Path, path: &Path) -> io::Result<()> {
+    fn write(&self, dir: &Path) -> io::Result<()> {
         let hex = |seed: [u8; 32]| seed.iter().map(|byte| format!("{byte:02x}")).collect::<String>();
         let file = IdentityFile {
             warning: WARNING.to_owned(),
@@ -302,16 +302,10 @@ impl Identity {
             registrar: hex(self.registrar.to_seed()),
             pseudonym_secret: hex(self.pseudonym_secret),
         };
-        let temporary = path.with_extension("json.new");
         let mut options = fs::OpenOptions::new();
-        options.write(true).create(true).truncate(true);
         #[cfg(unix)]
         std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
-        let mut out = options.open(&temporary)?;
-        out.write_all(&serde_json::to_vec_pretty(&file)?)?;
-        out.sync_all()?;
-        fs::rename(&temporary, path)?;
-        fs::File::open(dir)?.sync_all()
+        replace_json(dir, IDENTITY_FILE, &file, &mut options)
     }
 }
 
@@ -407,10 +401,10 @@ impl Embedded {
         if count > MAX_CHAINS {
             return Err(failed(format!("the limit is {MAX_CHAINS}")));
         }
-        let state = self.replica().state();
         if count <= 1 {
             return Ok(());
         }
+        let state = self.replica().state();
         for addition in state.chain_additions(count) {
             let mut change = ApprovedChange::new(addition);
             let in_office = self.identity.authorities.iter().filter(|key| state.epoch().index_of(&key.public()).is_some());
@@ -523,20 +517,12 @@ impl Embedded {
     /// # Errors
     /// [`QueueError`] if the queue does not take it.
     pub async fn submit(&self, entry: &Entry, timeout: Duration) -> Result<EntryStatus, QueueError> {
-        let bytes = entry.to_bytes();
-        let hash = bytes.hash();
         let added = entry.election().and_then(|election| self.directory.get(PartitionId::of_election(election)));
         let (replica, queue) = added.as_ref().map_or((self.replica(), &self.main.queue), |chain| (&chain.replica, &chain.queue));
-        let waiter = replica.watch(hash);
-        let known = replica.status(&hash);
-        if matches!(known, EntryStatus::Final(_)) {
-            return Ok(known);
-        }
-        // A refused entry may have become valid. But while the queue still lists it, no authority judges it again.
-        if queue.submit(bytes).await? == SubmitOutcome::Present && matches!(known, EntryStatus::Refused { .. }) {
-            return Ok(known);
-        }
-        Ok(waiter.wait(timeout).await)
+        Ok(match replica.submit(queue.as_ref(), entry.to_bytes()).await? {
+            Submitted::Decided(status) => status,
+            Submitted::Waiting(waiter) => waiter.wait(timeout).await,
+        })
     }
 
     /// The network between the authorities, to cut and heal in tests.

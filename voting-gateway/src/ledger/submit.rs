@@ -4,6 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use tokio::time::{Instant, timeout, timeout_at};
+use voting_cluster::replica::Submitted;
 use voting_cluster::{Chain, EntryStatus};
 use voting_core::ballot::Ballot;
 use voting_core::crypto::PublicKey;
@@ -13,7 +14,6 @@ use voting_core::entry::{
 };
 use voting_core::ids::{BallotHash, BlockHash, ElectionId};
 use voting_core::sealed::ceremony::CeremonyRefusal;
-use voting_core::seams::SubmitOutcome;
 use voting_core::state::{ElectionState, Refusal};
 
 use crate::codes::Code;
@@ -83,15 +83,10 @@ impl GatewayState {
     /// Like [`Self::submit`], for an entry that is already encoded.
     pub(crate) async fn submit_to(&self, chain: &Chain, bytes: EntryBytes, wait: Duration) -> Result<EntryStatus, Problem> {
         let (replica, hash) = (&chain.replica, bytes.hash());
-        let waiter = replica.watch(hash);
-        let known = replica.status(&hash);
-        if matches!(known, EntryStatus::Final(_)) {
-            return Ok(known);
-        }
-        // The entry was just refused, but the queue still lists it. No authority will process it again.
-        if chain.queue.submit(bytes).await? == SubmitOutcome::Present && matches!(known, EntryStatus::Refused { .. }) {
-            return Ok(known);
-        }
+        let waiter = match replica.submit(chain.queue.as_ref(), bytes).await? {
+            Submitted::Decided(status) => return Ok(status),
+            Submitted::Waiting(waiter) => waiter,
+        };
         replica.note_pending(hash);
         let status = waiter.wait(wait).await;
         // `note_pending` may have overwritten a refusal that arrived just before it.
