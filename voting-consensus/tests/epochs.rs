@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use voting_consensus::{Engine, EngineConfig, Input, Message, OBSERVER, Output, TimerId, first_record};
+use voting_consensus::{Engine, EngineConfig, Input, Message, OBSERVER, Output, RecoverError, TimerId, first_record};
 use voting_core::block::{Block, BlockHeader, FinalizedBlock, payload_root};
 use voting_core::certificate::{Certificate, Vote};
 use voting_core::codec::Canonical;
@@ -248,6 +248,25 @@ fn an_observer_follows_and_says_nothing() {
     for timer in [TimerId::Leader, TimerId::View, TimerId::Standstill] {
         assert_eq!(own_statements(&peer.give(Input::Timer(timer)), OBSERVER.0), []);
     }
+}
+
+#[test]
+fn an_authority_that_loses_its_key_in_the_middle_of_a_view_goes_on_as_an_observer() {
+    let mut peer = Peer::new();
+    let block = peer.notarize_first();
+    let other = Engine::recover(config(&peer.epoch, &peer.keys, 2), None, &peer.journal);
+    assert!(
+        matches!(other, Err(RecoverError::Foreign { authority: AuthorityIndex(1), .. })),
+        "no other authority takes the journal"
+    );
+
+    let observer = EngineConfig::observer(CHAIN, Arc::clone(&peer.epoch), voting_core::testing::key(99));
+    peer.engine = Engine::recover(observer, None, &peer.journal).unwrap();
+    peer.me = OBSERVER.0;
+    peer.give(Input::Start);
+    let proof = peer.certificate(finalize(&block), &QUORUM);
+    let outputs = peer.hear(3, Message::Blocks(vec![FinalizedBlock::new(block.clone(), Some(proof)).unwrap()]));
+    assert_eq!(committed(&outputs), [block.hash()]);
 }
 
 #[test]

@@ -11,7 +11,7 @@ use voting_core::ids::AuthorityIndex;
 use voting_core::seams::JournalRecord;
 
 use super::Engine;
-use crate::config::EngineConfig;
+use crate::config::{EngineConfig, OBSERVER};
 use crate::journal::Record;
 use crate::view::{BlockState, Validity};
 
@@ -73,6 +73,8 @@ impl Engine {
     fn replay(&mut self, index: usize, record: Record) -> Result<(), RecoverError> {
         match record {
             Record::Vote(vote) if vote.authority == self.config.me => self.replay_vote(vote),
+            // An authority that has lost its key observes until it gets a new one. It signs nothing, so its old votes do not matter.
+            Record::Vote(_) if self.config.me == OBSERVER => {}
             Record::Vote(vote) => return Err(RecoverError::Foreign { index, authority: vote.authority }),
             Record::Block(block) => {
                 let state = BlockState { block: Arc::new(block), validity: Validity::AwaitingParent, durable: true };
