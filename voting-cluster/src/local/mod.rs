@@ -9,6 +9,8 @@ mod spread;
 
 pub use part::start_part;
 pub use ports::free_ports;
+#[cfg(feature = "testing")]
+pub(crate) use process::log_tail;
 pub use process::{Process, Spawn};
 pub use redis::{NODE_TIMEOUT, RedisServers, ServerId, redis_server};
 pub use spread::spread_chains;

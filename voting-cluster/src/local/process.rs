@@ -5,7 +5,7 @@
 
 use std::fs::File;
 use std::io::{BufRead as _, BufReader};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::{Child, ChildStdin, Command, Stdio};
 use std::time::{Duration, Instant};
 
@@ -30,6 +30,15 @@ kill "$guard"
 const EXIT_TIMEOUT: Duration = Duration::from_secs(10);
 /// How long to wait for a process to pause. A write to a busy disk must finish first.
 const PAUSE_TIMEOUT: Duration = Duration::from_secs(60);
+/// Lines of a log that a failure shows.
+const LOG_TAIL_LINES: usize = 12;
+
+/// Returns the last lines of a log, which say why a process ended.
+pub(crate) fn log_tail(path: &Path) -> String {
+    let log = std::fs::read_to_string(path).unwrap_or_default();
+    let lines: Vec<_> = log.lines().collect();
+    lines[lines.len().saturating_sub(LOG_TAIL_LINES)..].join("\n")
+}
 
 /// A program to start.
 #[derive(Debug)]
@@ -50,6 +59,7 @@ pub struct Spawn<'a> {
 #[derive(Debug)]
 pub struct Process {
     name: String,
+    log: PathBuf,
     pid: Pid,
     supervisor: Child,
     _pipe: ChildStdin,
@@ -79,7 +89,7 @@ impl Process {
         BufReader::new(output).read_line(&mut pid_line).expect("the shell tells the number of its child");
         let number: i32 = pid_line.trim().parse().unwrap_or_else(|_| panic!("{}: the shell said `{pid_line}`", spawn.name));
         let pid = Pid::from_raw(number).expect("a process has a number");
-        Self { name: spawn.name, pid, supervisor, _pipe: pipe }
+        Self { name: spawn.name, log: spawn.log.to_owned(), pid, supervisor, _pipe: pipe }
     }
 
     /// The process id.
@@ -99,7 +109,7 @@ impl Process {
     /// # Panics
     /// If it does not end, or had ended before.
     pub fn kill(&mut self) {
-        assert!(self.is_alive(), "{} had ended before it was killed", self.name);
+        assert!(self.is_alive(), "{} had ended before it was killed\n{}", self.name, log_tail(&self.log));
         self.signal(Signal::KILL);
         self.wait();
     }
@@ -151,7 +161,8 @@ impl Process {
     }
 
     fn signal(&self, signal: Signal) {
-        kill_process(self.pid, signal).unwrap_or_else(|error| panic!("{} takes no signal: {error}", self.name));
+        kill_process(self.pid, signal)
+            .unwrap_or_else(|error| panic!("{} takes no signal: {error}\n{}", self.name, log_tail(&self.log)));
     }
 
     /// Waits until it has ended by itself.

@@ -16,7 +16,7 @@ use super::http::get;
 use super::readdress::readdress;
 use super::schedule::{Fault, Targets};
 use crate::ledger::RedbLedger;
-use crate::local::{Process, RedisServers, free_ports, start_part};
+use crate::local::{Process, RedisServers, free_ports, log_tail, start_part};
 
 /// Longest wait for a process to be ready, and for any other condition.
 const WAIT_TIMEOUT: Duration = Duration::from_secs(60);
@@ -24,8 +24,6 @@ const WAIT_TIMEOUT: Duration = Duration::from_secs(60);
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
 /// Masters of Redis, each with a replica.
 const MASTERS: usize = 3;
-/// Lines of each log that a failure shows.
-const LOG_TAIL_LINES: usize = 12;
 /// How long an authority is paused: long enough to be considered down.
 const PAUSE_DURATION: Duration = Duration::from_millis(3_500);
 
@@ -386,13 +384,7 @@ impl Deployment {
     #[must_use]
     pub fn logs(&self) -> String {
         let parts = (0..self.nodes.len()).map(Part::Authority).chain((0..self.gateways.len()).map(Part::Gateway));
-        let mut all = String::new();
-        for part in parts {
-            let log = self.log(part);
-            let lines: Vec<_> = log.lines().collect();
-            all.push_str(&format!("== {part:?}\n{}\n", lines[lines.len().saturating_sub(LOG_TAIL_LINES)..].join("\n")));
-        }
-        all
+        parts.map(|part| format!("== {part:?}\n{}\n", log_tail(&self.config(part).with_extension("log")))).collect()
     }
 
     /// Injects a fault, checks that it took effect, and repairs it.
