@@ -39,7 +39,12 @@ enum Disk {
     Works,
     Fails,
     Hangs,
+    /// Every write takes [`SLOW_WRITE`].
+    Slow,
 }
+
+/// Longer than the interval between blocks, so that a leader starts on a block before its parent is final.
+const SLOW_WRITE: Duration = Duration::from_millis(20);
 
 /// A ledger with injectable write faults. Earlier data is preserved.
 struct FaultyLedger {
@@ -68,6 +73,9 @@ impl Ledger for FaultyLedger {
         }
         if now == Disk::Fails {
             return Err(LedgerError::Io("no space left on device".to_owned()));
+        }
+        if now == Disk::Slow {
+            tokio::time::sleep(SLOW_WRITE).await;
         }
         disk.wait_for(|disk| *disk != Disk::Hangs).await.unwrap();
         self.inner.write(batch).await
@@ -303,6 +311,24 @@ async fn an_authority_whose_disk_hangs_is_passed_over_and_catches_up_when_it_goe
         cluster.assert_agreement(1, 0).await;
         assert_eq!(cluster.voted(0), 40);
     }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_idle_network_stops_making_blocks() {
+    let cluster = Cluster::start(LeaderPolicy::RoundRobin { term: 1 }, QuorumRule::Byzantine, 1).await;
+    for ledger in &cluster.ledgers {
+        ledger.disk.send_replace(Disk::Slow);
+    }
+    cluster.must(0, &cluster.votes(0..1)).await;
+    // A busy machine may need a few empty blocks to make the last one final.
+    let replica = cluster.node(0).replica();
+    for _ in 0..10 {
+        let next = replica.reached(replica.state().height().next());
+        if tokio::time::timeout(cluster.genesis.epoch.leader_timeout() * 2, next).await.is_err() {
+            return;
+        }
+    }
+    panic!("every empty block leads to another");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -73,17 +73,15 @@ pub(super) async fn build(shared: Arc<Shared>, view: View, parent: Parent, empty
                 return Some(block);
             }
         }
-        let parent_is_final = shared.tree.lock().finalized().hash == parent.hash;
-        if parent_is_final {
+        let parent_is_final = || shared.tree.lock().finalized().hash == parent.hash;
+        if parent_is_final() {
             work.await;
             continue;
         }
-        tokio::select! {
-            () = work => {}
-            () = tokio::time::sleep_until(empty_at) => {
-                let (building, tip) = (Arc::clone(&shared), tip.clone());
-                return blocking(move || assemble(&building, view, parent, &tip, Contents::Any)).await;
-            }
+        // The parent usually becomes final during the wait. An empty block would then only lead to the next one.
+        if tokio::time::timeout_at(empty_at, work).await.is_err() && !parent_is_final() {
+            let building = Arc::clone(&shared);
+            return blocking(move || assemble(&building, view, parent, &tip, Contents::Any)).await;
         }
     }
 }
