@@ -29,6 +29,15 @@ pub(crate) fn decode_entries(block: &Block) -> DecodedEntries {
     entries.collect::<Result<_, _>>().map_err(|error| damaged(block, error))
 }
 
+/// The election of each entry of a block, or why the entries are damaged.
+pub(crate) type EntryElections = Result<Vec<Option<ElectionId>>, LedgerError>;
+
+/// Finds the election of each entry. Like [`decode_entries`], it needs no state, but it hashes nothing.
+pub(crate) fn elections_of(block: &Block) -> EntryElections {
+    let elections = block.entries.iter().map(|bytes| Entry::from_canonical(bytes.as_slice()).map(|entry| entry.election()));
+    elections.collect::<Result<_, _>>().map_err(|error| damaged(block, error))
+}
+
 /// Applies a final block on top of `tip`. The caller must verify the certificate.
 pub(crate) fn apply_block(tip: Tip, finalized: FinalizedBlock) -> Result<Committed, LedgerError> {
     let entries = decode_entries(&finalized.block);
@@ -49,12 +58,13 @@ pub(crate) fn apply_skipping(
     tip: Tip,
     boards: &mut Boards,
     block: &Block,
+    elections: EntryElections,
     skips: impl Fn(ElectionId) -> bool,
 ) -> Result<Tip, LedgerError> {
     check_parent(&tip, block)?;
     let mut draft = tip.state.into_draft(BlockContext::of(&block.header)).map_err(|error| damaged(block, error))?;
-    for (index, bytes) in (0..).zip(&block.entries) {
-        if Entry::from_canonical(bytes.as_slice()).map_err(|error| damaged(block, error))?.election().is_some_and(&skips) {
+    for ((index, bytes), election) in (0..).zip(&block.entries).zip(elections?) {
+        if election.is_some_and(&skips) {
             continue;
         }
         let entry = VerifiedEntry::from_certified(bytes.clone()).map_err(|error| damaged(block, error))?;

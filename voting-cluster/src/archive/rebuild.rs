@@ -7,7 +7,7 @@ use voting_core::ids::BlockHash;
 use voting_core::seams::{Ledger, LedgerError};
 use voting_core::state::{ElectionState, LedgerState};
 
-use crate::apply::{PAGE_BLOCKS, apply_skipping};
+use crate::apply::{PAGE_BLOCKS, apply_skipping, elections_of};
 use crate::boards::{Board, Boards};
 use crate::mempool::Tip;
 use crate::task::blocking;
@@ -27,7 +27,7 @@ pub(super) async fn replay_election(
         }
         (tip, boards) = blocking(move || {
             for finalized in &page {
-                tip = apply_skipping(tip, &mut boards, &finalized.block, |other| other != id)?;
+                tip = apply_skipping(tip, &mut boards, &finalized.block, elections_of(&finalized.block), |other| other != id)?;
             }
             Ok::<_, LedgerError>((tip, boards))
         })

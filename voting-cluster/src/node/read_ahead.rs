@@ -10,13 +10,20 @@ use voting_core::block::FinalizedBlock;
 use voting_core::ids::Height;
 use voting_core::seams::{Ledger, LedgerError};
 
-use crate::apply::{DecodedEntries, decode_entries};
+use crate::apply::{DecodedEntries, EntryElections, decode_entries, elections_of};
 
 /// Two pages are in memory, each as bytes and decoded. With full blocks of sealed ballots, that is about 130 MB.
 const PAGE_BLOCKS: usize = 16;
 
-/// Consecutive blocks. Those among the heights of an archived election are not decoded, because a replay skips most of them.
-pub(super) type Page = Vec<(FinalizedBlock, Option<DecodedEntries>)>;
+/// Consecutive blocks.
+pub(super) type Page = Vec<(FinalizedBlock, Prepared)>;
+
+/// What is known of a block's entries before its turn.
+pub(super) enum Prepared {
+    Decoded(DecodedEntries),
+    /// The block is among the heights of an archived election, so a replay skips most of its entries.
+    Archived(EntryElections),
+}
 
 /// The pages of a ledger, from its first block. At most one is ahead of the caller.
 pub(super) struct Pages {
@@ -51,8 +58,10 @@ impl Pages {
         let blocks: Vec<_> =
             blocks.into_iter().map(|finalized| (self.is_archived(finalized.block.header.height), finalized)).collect();
         let decode = |(is_archived, finalized): (bool, FinalizedBlock)| {
-            let entries = (!is_archived).then(|| decode_entries(&finalized.block));
-            (finalized, entries)
+            let block = &finalized.block;
+            let prepared =
+                if is_archived { Prepared::Archived(elections_of(block)) } else { Prepared::Decoded(decode_entries(block)) };
+            (finalized, prepared)
         };
         Ok((!blocks.is_empty()).then(|| tokio::task::spawn_blocking(move || blocks.into_par_iter().map(decode).collect())))
     }
@@ -82,7 +91,10 @@ mod tests {
         let archived = [(30, 38), (3, 20), (5, 9)].map(|(first, last)| Height(first)..=Height(last));
         let (mut pages, mut seen) = (Pages::read(ledger, archived.into()), Vec::new());
         while let Some(page) = pages.next().await.unwrap() {
-            seen.extend(page.iter().map(|(finalized, entries)| (finalized.block.header.height.0, entries.is_some())));
+            seen.extend(
+                page.iter()
+                    .map(|(finalized, prepared)| (finalized.block.header.height.0, matches!(prepared, Prepared::Decoded(_)))),
+            );
         }
         assert_eq!(seen, (1..=40).map(|height| (height, !matches!(height, 3..=20 | 30..=38))).collect::<Vec<_>>());
     }

@@ -18,8 +18,8 @@ use voting_core::seams::{Ledger, LedgerError, LedgerHead};
 use voting_core::state::LedgerState;
 
 use super::NodeHooks;
-use super::read_ahead::Pages;
-use crate::apply::{DecodedEntries, apply_decoded, apply_skipping, damaged, decode_entries};
+use super::read_ahead::{Pages, Prepared};
+use crate::apply::{apply_decoded, apply_skipping, damaged};
 use crate::archive::Archiver;
 use crate::boards::Boards;
 use crate::mempool::Tip;
@@ -53,10 +53,10 @@ pub(crate) async fn replay(
     let mut pages = Pages::read(Arc::clone(ledger), archived);
     let (mut replay, mut writing) = (Replay::new(genesis, archives), archiver.as_ref());
     while let Some(page) = pages.next().await? {
-        for (finalized, entries) in page {
+        for (finalized, prepared) in page {
             let is_certified = finalized.certificate.is_some();
             let committed;
-            (replay, committed) = replay.apply_next(finalized, entries)?;
+            (replay, committed) = replay.apply_next(finalized, prepared)?;
             if let Some(committed) = committed.filter(|committed| is_delivered(committed.state.height())) {
                 hooks.finalized(&Arc::new(committed));
             }
@@ -99,23 +99,21 @@ impl Replay {
     }
 
     /// Applies the next block. Returns no block if it is within the heights of an archived election.
-    fn apply_next(
-        mut self,
-        finalized: FinalizedBlock,
-        entries: Option<DecodedEntries>,
-    ) -> Result<(Self, Option<Committed>), LedgerError> {
+    fn apply_next(mut self, finalized: FinalizedBlock, prepared: Prepared) -> Result<(Self, Option<Committed>), LedgerError> {
         let (block, height) = (&finalized.block, finalized.block.header.height);
         while let Some(archive) = self.ahead.pop_if(|archive| *archive.heights().start() <= height) {
             self.skipped.insert(archive.election().id(), archive);
         }
-        if self.skipped.is_empty() {
-            let entries = entries.unwrap_or_else(|| decode_entries(block));
-            let committed = apply_decoded(self.tip, finalized, entries)?;
-            self.boards.extend(height, committed.entries.iter().map(AsRef::as_ref));
-            self.tip = Tip { hash: committed.block.block.hash(), state: committed.state.clone() };
-            return Ok((self, Some(committed)));
-        }
-        self.tip = apply_skipping(self.tip, &mut self.boards, block, |election| self.skipped.contains_key(&election))?;
+        let elections = match prepared {
+            Prepared::Archived(elections) => elections,
+            Prepared::Decoded(entries) => {
+                let committed = apply_decoded(self.tip, finalized, entries)?;
+                self.boards.extend(height, committed.entries.iter().map(AsRef::as_ref));
+                self.tip = Tip { hash: committed.block.block.hash(), state: committed.state.clone() };
+                return Ok((self, Some(committed)));
+            }
+        };
+        self.tip = apply_skipping(self.tip, &mut self.boards, block, elections, |election| self.skipped.contains_key(&election))?;
         for (_, archive) in self.skipped.extract_if(.., |_, archive| *archive.heights().end() <= height) {
             self.tip.state.restore(&archive);
             self.boards.read_from(archive);
