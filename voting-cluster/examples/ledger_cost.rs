@@ -1,8 +1,8 @@
 //! Measures the disk space, start-up time and memory of a long ledger:
 //! `cargo run --release -p voting-cluster --features testing --example ledger_cost [BALLOTS]`.
 //!
-//! The ledger has 100 consecutive open elections with full turnout and 100 ballots per block. A child process starts from it as
-//! authorities and gateways do: after ten elections (with and without archives) and after all of them. Signatures are fake,
+//! The ledger has 100 consecutive open elections with full turnout and 100 ballots per block. A child process starts from it and
+//! computes the read models: after ten elections (with and without archives) and after all of them. Signatures are fake,
 //! because start-up checks none and real ones take minutes to generate.
 
 #![allow(clippy::print_stdout, clippy::unwrap_used, reason = "it prints figures, and ends where something is wrong")]
@@ -15,18 +15,16 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::Instant;
 
-use voting_cluster::clock::{ClockConfig, SystemClock};
 use voting_cluster::ledger::RedbLedger;
-use voting_cluster::transport::MemoryNetwork;
-use voting_cluster::{Follower, FollowerConfig, FollowerSeams};
 use voting_core::archive::Archive;
 use voting_core::ballot::{Ballot, Selection, SignedBallot};
 use voting_core::election::Phase;
 use voting_core::entry::{Act, Certification, CertifiedVoter, Entry, MAX_CERTIFIED_PER_ENTRY, VerifiedEntry};
-use voting_core::ids::PartitionId;
-use voting_core::seams::{Ledger, LedgerBatch, NodeName};
+use voting_core::seams::{Ledger, LedgerBatch};
 use voting_core::testing::chain::pseudonym;
 use voting_core::testing::{TestChain, ballot, definition, key};
+
+use measure::open_ledger;
 
 const ELECTIONS: u8 = 100;
 const PER_BLOCK: usize = 100;
@@ -49,17 +47,13 @@ async fn run(ballots: u64) {
     let mut chain = TestChain::new(4);
     println!("  ballots  finished elections     ledger   archives     start     memory  start : reading the ledger's file");
     for (numbers, ways) in [(1..=ELECTIONS / 10, &["in memory", "archived"][..]), (ELECTIONS / 10 + 1..=ELECTIONS, &["archived"])] {
-        let (ledger, ballots) = (open(&path), u64::from(*numbers.end()) * each);
+        let (ledger, ballots) = (open_ledger(&path), u64::from(*numbers.end()) * each);
         for number in numbers {
             hold(&mut chain, number, &voters, &ledger).await;
         }
         drop(ledger);
         ways.iter().for_each(|finished| print_cost(&path, ballots, finished));
     }
-}
-
-fn open(path: &Path) -> RedbLedger {
-    RedbLedger::open(path, TestChain::new(4).chain(), "a0").unwrap()
 }
 
 /// Runs an election, writes its blocks and archives it.
@@ -104,11 +98,8 @@ fn print_cost(path: &Path, ballots: u64, finished: &str) {
 
 async fn start(path: &Path, has_archives: bool) {
     let started = Instant::now();
-    let ledger = Arc::new(if has_archives { open(path) } else { open(path).with_archives(None) });
-    let config =
-        FollowerConfig { genesis: Arc::new(TestChain::new(4).genesis), partition: PartitionId(0), clock: ClockConfig::default() };
-    let transport = Arc::new(MemoryNetwork::new().join(NodeName::from("follower")));
-    let follower = Follower::start(config, FollowerSeams { ledger, transport, clock: Arc::new(SystemClock::new()) }).await.unwrap();
+    let ledger = if has_archives { open_ledger(path) } else { open_ledger(path).with_archives(None) };
+    let follower = measure::start(Arc::new(ledger)).await;
     measure::report(started);
     for election in follower.replica().state().elections() {
         assert_eq!(election.is_archived(), has_archives);

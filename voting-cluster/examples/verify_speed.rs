@@ -1,8 +1,9 @@
-//! Measures the time and memory needed to verify a bundle:
+//! Measures the time and memory needed to export and verify one large election:
 //! `cargo run --release -p voting-cluster --features testing --example verify_speed [open|sealed] [BALLOTS]`.
 //!
-//! It generates an election with five options and full turnout. A child process verifies the bundle on all cores, as `voting
-//! verify` does. Two runs, with a tenth of the ballots and with all, separate the fixed cost from the cost per ballot.
+//! It generates an election with five options and full turnout, with its ledger and archive. One child process starts from them and
+//! writes the bundle, as a gateway does. Another verifies it on all cores, as `voting verify` does. Two runs, with a tenth of the
+//! ballots and with all, separate the fixed cost from the cost per ballot.
 
 #![allow(clippy::print_stdout, clippy::unwrap_used, reason = "it prints figures, and ends where something is wrong")]
 
@@ -22,8 +23,8 @@ use voting_core::bundle::BundleWriter;
 use voting_core::crypto::HashRng;
 use voting_core::election::{Contest, CountMethodId, ElectionDefinition, Phase};
 use voting_core::entry::{Act, Entry, MAX_CERTIFIED_PER_ENTRY, TrusteeStep, VerifiedEntry};
-use voting_core::ids::{ElectionId, PartitionId};
-use voting_core::seams::Scratch;
+use voting_core::ids::{Height, PartitionId};
+use voting_core::seams::{Ledger as _, LedgerBatch, Scratch};
 use voting_core::testing::chain::pseudonym;
 use voting_core::testing::sealed::SealedChain;
 use voting_core::testing::{TestChain, ballot, definition, key};
@@ -31,53 +32,92 @@ use voting_core::verify::{Options, verify_with};
 
 /// Ballots in a block.
 const BLOCK: u64 = 500;
+/// Blocks that are read or written at a time.
+const PAGE_BLOCKS: usize = 16;
+const LEDGER: &str = "ledger.redb";
+const BUNDLE: &str = "bundle";
 const OPTIONS: [&str; 5] = ["Ada", "Bob", "Cyd", "Dee", "Eve"];
 const MEGABYTE: f64 = 1_048_576.0;
 
-fn main() {
+#[tokio::main(flavor = "current_thread")]
+async fn main() {
     let args: Vec<String> = std::env::args().skip(1).collect();
     let args: Vec<&str> = args.iter().map(String::as_str).collect();
     match args.as_slice() {
-        ["verify", file] => verify_alone(Path::new(file)),
-        [] => ["open", "sealed"].into_iter().for_each(|kind| measure(kind, 10_000)),
-        [kind] => measure(kind, 10_000),
-        [kind, ballots, ..] => measure(kind, ballots.parse().expect("BALLOTS is a number")),
+        ["export", folder] => export_alone(Path::new(folder)).await,
+        ["verify", folder] => verify_alone(Path::new(folder)),
+        [] => {
+            measure("open", 10_000).await;
+            measure("sealed", 10_000).await;
+        }
+        [kind] => measure(kind, 10_000).await,
+        [kind, ballots, ..] => measure(kind, ballots.parse().expect("BALLOTS is a number")).await,
     }
 }
 
-fn measure(kind: &str, ballots: u64) {
-    let seen = [ballots / 10, ballots].map(|ballots| {
-        let file = std::env::temp_dir().join(format!("verify-speed-{}-{kind}-{ballots}", std::process::id()));
-        let started = Instant::now();
-        match kind {
-            "open" => open(ballots, &file),
-            "sealed" => sealed(ballots, &file),
-            _ => panic!("`{kind}` is neither open nor sealed"),
-        }
-        let made = started.elapsed().as_secs_f64();
-        let [seconds, peak] = measure::in_child_process("verify", &file);
-        let size = std::fs::metadata(&file).unwrap().len() as f64 / MEGABYTE;
-        std::fs::remove_file(&file).unwrap();
+async fn measure(kind: &str, ballots: u64) {
+    let (few, many) = (ballots / 10, ballots);
+    let (low, high) = (measure_once(kind, few).await, measure_once(kind, many).await);
+    let each = (high - low) / (many - few) as f64;
+    println!(
+        "verifying takes {each:.0} bytes for each ballot and {:.0} MiB whatever their number",
+        (low - few as f64 * each) / MEGABYTE
+    );
+}
+
+/// Returns the verifier's peak memory.
+async fn measure_once(kind: &str, ballots: u64) -> f64 {
+    // Avoid `/tmp`, which is often a RAM disk.
+    let folder = tempfile::tempdir_in(std::env::current_exe().unwrap().parent().unwrap()).unwrap();
+    let chain = match kind {
+        "open" => open(ballots),
+        "sealed" => sealed(ballots),
+        _ => panic!("`{kind}` is neither open nor sealed"),
+    };
+    store(chain, folder.path()).await;
+    let steps = ["export", "verify"].map(|step| (step, measure::in_child_process(step, folder.path())));
+    println!(
+        "{ballots} {kind} ballots, a bundle of {:.0} MiB",
+        folder.path().join(BUNDLE).metadata().unwrap().len() as f64 / MEGABYTE
+    );
+    for (step, [seconds, peak]) in steps {
         println!(
-            "{ballots} {kind} ballots, made in {made:.0} s: a bundle of {size:.0} MiB, verified in {seconds:.1} s, {:.0} ballots/s, \
-             with {:.0} MiB of memory at the peak",
+            "  {step}: {seconds:.1} s, {:.0} ballots/s, {:.0} MiB of memory at the peak",
             ballots as f64 / seconds,
             peak / MEGABYTE
         );
-        (ballots as f64, peak)
-    });
-    let [(few, low), (many, high)] = seen;
-    let each = (high - low) / (many - few);
-    println!("that is {each:.0} bytes for each ballot and {:.0} MiB whatever their number", (low - few * each) / MEGABYTE);
+    }
+    let [_, (_, [_, peak])] = steps;
+    peak
 }
 
-/// Verifies a file, and prints how many seconds and how many bytes of memory that took.
-fn verify_alone(file: &Path) {
+async fn store(chain: TestChain, folder: &Path) {
+    let ledger = measure::open_ledger(&folder.join(LEDGER));
+    chain.archive(rules().id, ledger.archives().unwrap().as_ref()).unwrap();
+    for blocks in chain.blocks.chunks(PAGE_BLOCKS) {
+        ledger.write(LedgerBatch { blocks: blocks.to_vec(), ..LedgerBatch::default() }).await.unwrap();
+    }
+}
+
+/// Writes the bundle. The time is that of the export alone; the memory includes the start.
+async fn export_alone(folder: &Path) {
+    let ledger = Arc::new(measure::open_ledger(&folder.join(LEDGER)));
+    let state = measure::start(Arc::clone(&ledger)).await.replica().state();
+    let (started, output) = (Instant::now(), BufWriter::new(File::create(folder.join(BUNDLE)).unwrap()));
+    let mut writer = BundleWriter::begin(output, &TestChain::new(4).genesis, PartitionId::MAIN, &[], rules().id).unwrap();
+    for first in (1..=state.height().0).step_by(PAGE_BLOCKS) {
+        ledger.blocks(Height(first), PAGE_BLOCKS).await.unwrap().iter().for_each(|block| writer.block(block).unwrap());
+    }
+    drop(writer.finish(&state).unwrap());
+    measure::report(started);
+}
+
+fn verify_alone(folder: &Path) {
     let runner = |jobs: usize, job: &(dyn Fn(usize) + Sync)| (0..jobs).into_par_iter().for_each(job);
     let scratch: Arc<dyn Scratch> = Arc::new(ScratchFile::default());
     let options = Options { randomness: Some([9; 32]), scratch: Some(scratch), ..Options::default() };
     let started = Instant::now();
-    let verified = verify_with(BufReader::new(File::open(file).unwrap()), &options, &runner, &mut |_| {});
+    let verified = verify_with(BufReader::new(File::open(folder.join(BUNDLE)).unwrap()), &options, &runner, &mut |_| {});
     measure::report(started);
     assert!(verified.holds(), "{:?}", verified.failure);
 }
@@ -88,7 +128,7 @@ fn rules() -> ElectionDefinition {
     election
 }
 
-fn open(ballots: u64, file: &Path) {
+fn open(ballots: u64) -> TestChain {
     let (mut chain, election) = (TestChain::new(4), rules());
     let id = election.id;
     for act in [Act::Define(election.clone()), Act::SetRoll { size: ballots }] {
@@ -108,10 +148,10 @@ fn open(ballots: u64, file: &Path) {
     let of = chain.chain();
     cast(&mut chain, ballots, |voter| Entry::Cast(ballot(of, &election, &key(voter), &[(voter % 5) as u16])).to_bytes());
     chain.finish_election(id).unwrap();
-    write(&chain, id, file);
+    chain
 }
 
-fn sealed(ballots: u64, file: &Path) {
+fn sealed(ballots: u64) -> TestChain {
     let mut sealed = SealedChain::open(&rules(), 3, 5, ballots).unwrap();
     let (id, sealer) = (sealed.id, sealed.sealer());
     let made = |voter: u64| {
@@ -126,7 +166,7 @@ fn sealed(ballots: u64, file: &Path) {
         sealed.chain.append(&[entry]).unwrap();
     }
     sealed.chain.certify_and_publish(id).unwrap();
-    write(&sealed.chain, id, file);
+    sealed.chain
 }
 
 /// Casts all ballots block by block, generating the entries on all cores.
@@ -141,11 +181,4 @@ fn cast(chain: &mut TestChain, ballots: u64, made: impl Fn(u64) -> EntryBytes + 
 /// Generating skips the checks, because the measured verification makes them all.
 fn unverified(bytes: EntryBytes) -> VerifiedEntry {
     VerifiedEntry::from_certified(bytes).unwrap()
-}
-
-fn write(chain: &TestChain, id: ElectionId, file: &Path) {
-    let output = BufWriter::new(File::create(file).unwrap());
-    let mut writer = BundleWriter::begin(output, &chain.genesis, PartitionId(0), &[], id).unwrap();
-    chain.blocks.iter().for_each(|block| writer.block(block).unwrap());
-    drop(writer.finish(&chain.state).unwrap());
 }

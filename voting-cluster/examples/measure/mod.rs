@@ -1,8 +1,17 @@
-//! Measures work in a child process, so that set-up does not count towards its memory.
+//! What the benchmarks of ledgers share. They measure in a child process, so that set-up does not count towards the memory.
 
 use std::path::Path;
 use std::process::Command;
+use std::sync::Arc;
 use std::time::Instant;
+
+use voting_cluster::clock::{ClockConfig, SystemClock};
+use voting_cluster::ledger::RedbLedger;
+use voting_cluster::projection::read_models;
+use voting_cluster::transport::MemoryNetwork;
+use voting_cluster::{Follower, FollowerConfig, FollowerSeams};
+use voting_core::ids::PartitionId;
+use voting_core::testing::TestChain;
 
 /// Runs this program again with a mode and a path. Returns the seconds and bytes of memory that it [`report`]s.
 pub(crate) fn in_child_process(word: &str, path: &Path) -> [f64; 2] {
@@ -18,4 +27,19 @@ pub(crate) fn report(started: Instant) {
     let status = std::fs::read_to_string("/proc/self/status").expect("a system that tells of memory in /proc");
     let line = status.lines().find_map(|line| line.strip_prefix("VmHWM:")).unwrap();
     println!("{seconds} {}", line.trim().trim_end_matches("kB").trim().parse::<u64>().unwrap() * 1_024);
+}
+
+/// Opens the ledger of an authority of [`TestChain::new(4)`](TestChain::new).
+pub(crate) fn open_ledger(path: &Path) -> RedbLedger {
+    RedbLedger::open(path, TestChain::new(4).chain(), "a0").unwrap()
+}
+
+/// Starts from a ledger as authorities and gateways do, and computes the read models.
+pub(crate) async fn start(ledger: Arc<RedbLedger>) -> Follower {
+    let (genesis, partition) = (Arc::new(TestChain::new(4).genesis), PartitionId::MAIN);
+    let transport = Arc::new(MemoryNetwork::new().join("follower".into()));
+    let seams = FollowerSeams { ledger, transport, clock: Arc::new(SystemClock::new()) };
+    let follower = Follower::start(FollowerConfig { genesis, partition, clock: ClockConfig::default() }, seams).await.unwrap();
+    read_models(&follower.replica().state(), follower.replica().head(), partition).unwrap();
+    follower
 }
