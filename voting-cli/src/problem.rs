@@ -48,6 +48,7 @@ const ADVICE: &[(&str, &str)] = &[
         "too_early",
         "nothing to do: with fixed times an election opens and closes by itself; `voting elections cancel` ends it without a result",
     ),
+    ("too_few_approvals", "have more authorities run `voting cluster change approve FILE --key KEY`, then submit it again"),
     ("unknown_election", "find the election with `voting elections list`"),
     (
         "wrong_code",

@@ -5,12 +5,13 @@ use std::net::TcpListener;
 use std::path::Path;
 
 use serde_json::Value;
-use voting_cluster::deploy::{ClusterSettings, NodeSettings, Overrides};
+use voting_cluster::deploy::{ChainSettings, ClusterSettings, NodeSettings, Overrides};
 use voting_cluster::local::{Process, spread_chains, start_part};
 use voting_cluster::projection::{ElectionModel, HeadModel};
 use voting_cluster::redis::RedisBackends;
 use voting_cluster::testing::{Deployment, Part, http};
 use voting_core::PartitionId;
+use voting_core::epoch::change::ApprovedChange;
 
 use crate::support::Person;
 use crate::support::deployment::{person, voting};
@@ -68,17 +69,33 @@ fn vote(voter: &Person, election: &str) {
     voter.run(&["vote", election, "--choice", "Ada"]).exits(0);
 }
 
+/// `file` has the approved additions of two chains.
+fn edited_additions_are_refused(admin: &Person, file: &str) {
+    let refused = |reason: &str, edit: fn(&mut Vec<ApprovedChange>)| {
+        let (mut changes, edited) = (serde_json::from_slice(&std::fs::read(file).unwrap()).unwrap(), admin.path("edited.json"));
+        edit(&mut changes);
+        std::fs::write(&edited, serde_json::to_vec(&changes).unwrap()).unwrap();
+        admin.run(&["cluster", "change", "submit", text(&edited)]).exits(2).says(reason);
+    };
+    refused("the list is empty", Vec::clear);
+    refused("adds no chain to this network", |changes| changes[0].content.chain.0[0] ^= 1);
+    refused("do not follow each other", |changes| changes.reverse());
+    refused("authorities in office", |changes| changes[1].content.epoch.quorum = 4);
+    refused("an approval does not hold", |changes| changes[1].approvals = changes[0].approvals.clone());
+}
+
 #[test]
 fn a_running_network_adds_chains_and_changes_its_authorities_through_a_crash() {
     let mut network = Deployment::start_with(voting(), 4, 1, &["--messages", "redis"]);
     let [admin, alice, bob, carol] =
         ["admin", "alice", "bob", "carol"].map(|name| person(&network, 0, &format!("{name}@example.com"), &format!("{name}pass")));
     let few = approved(&admin, &network, &["--chains", "2"], &[0, 1]);
-    admin.run(&["cluster", "change", "submit", &few]).exits(3).says("2 authorities approve");
+    admin.run(&["cluster", "change", "submit", &few]).exits(3).says("2 authorities approve").says("cluster change approve");
 
     // An authority that is down meanwhile must know the chains as new, or it would never vote on them without the others.
     network.kill(Part::Authority(3));
     let file = approved(&admin, &network, &["--chains", "3"], &[0, 1, 2]);
+    edited_additions_are_refused(&admin, &file);
     for _ in 0..2 {
         assert_eq!(admin.json(&["cluster", "change", "submit", &file])["added_chains"], serde_json::json!([1, 2]));
     }
@@ -167,6 +184,24 @@ fn a_chain_runs_in_processes_of_its_own_and_survives_a_lost_disk() {
     admin.run(&["cluster", "change", "submit", &approved(&admin, &network, &["--remove", "authority-0"], &[1, 2, 3])]).exits(0);
     until_all_work(&network, 2, 1, 3);
     assert_eq!(finished(&admin, &election), 2);
+
+    // Nothing waits on the idle chain, so only its heartbeats show that it has lost the quorum.
+    assert_eq!(admin.finding("chains", &[])["ok"], true);
+    side[1..3].iter_mut().for_each(Process::kill);
+    until_alive(&network, 1, 1);
+    let found = admin.finding("chains", &[]);
+    assert!(found["ok"] == false && found["detail"].as_str().unwrap().starts_with("chain 1 needs"), "{found}");
+
+    // A process does not go on without one of its chains.
+    std::fs::write(network.folder().join("data/authority-1@1/ledger.chain-1.redb"), "damaged").unwrap();
+    start(1).wait();
+    assert!(log(1).lines().any(|line| line.starts_with("error") && line.contains("ledger.chain-1.redb")), "{}", log(1));
+
+    // A newcomer gets the network's ports, and runs all chains.
+    let like = network.config(Part::Authority(1));
+    admin.run(&["cluster", "join", "authority-4", "--like", text(&like), "--listen", "127.0.0.1:7104"]).exits(0);
+    let joined = ChainSettings::load(&network.config(Part::Authority(4)), &Overrides::default()).unwrap();
+    assert_eq!((joined.port_step, joined.only), (Deployment::CHAIN_PORT_STEP, None));
 }
 
 #[test]

@@ -14,7 +14,7 @@ use time::OffsetDateTime;
 use time::format_description::FormatItem;
 use time::macros::format_description;
 use voting_core::Canonical as _;
-use voting_gateway::api::{Network, NetworkStatus, Readiness, User, Version};
+use voting_gateway::api::{ChainList, Network, NetworkStatus, Readiness, User, Version};
 
 use self::configured::Settings;
 use self::network::Processes;
@@ -246,6 +246,7 @@ async fn check_server(client: &Client, findings: &mut Vec<Finding>) -> bool {
     findings.extend(check_clock(&response));
     findings.push(check_readiness(client).await);
     findings.push(check_progress(client).await);
+    findings.extend(check_chains(client).await);
     findings.push(genesis(client).await);
     findings.push(check_session(client).await);
     true
@@ -321,6 +322,22 @@ async fn check_progress(client: &Client) -> Finding {
         ),
         Err(error) => Finding::bad("deciding", error.what, error.next),
     }
+}
+
+/// Checks the quorum of every chain, if there are several. Readiness covers only the main chain, and an idle one never stalls.
+async fn check_chains(client: &Client) -> Option<Finding> {
+    let chains = client.get::<ChainList>("/network/chains", Auth::None).await.ok()?.chains; // older servers have no such route
+    let short = chains.iter().filter(|chain| chain.alive < chain.quorum);
+    let short: Vec<_> =
+        short.map(|chain| format!("chain {} needs {} authorities and has {}", chain.number, chain.quorum, chain.alive)).collect();
+    (chains.len() > 1).then(|| match short.as_slice() {
+        [] => Finding::good("chains", format!("all {} have a quorum", chains.len())),
+        _ => Finding::bad(
+            "chains",
+            short.join("; "),
+            "start the authorities' processes for them, and check their ports (docs/chains.md)",
+        ),
+    })
 }
 
 fn check_pinned_genesis(client: &Client) -> Finding {
