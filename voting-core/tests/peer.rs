@@ -13,7 +13,7 @@ use voting_core::block::{Block, BlockHeader, EntryBytes, FinalizedBlock, Parent,
 use voting_core::bundle::{BundleBlock, BundleItem, BundleWriter, Closing, Opening};
 use voting_core::certificate::Statement;
 use voting_core::codec::Canonical;
-use voting_core::count::{Majority, QuorumOf, Thresholds, Ties};
+use voting_core::count::{EarlierStages, Majority, QuorumOf, Settings, Thresholds, Ties, Unranked};
 use voting_core::crypto::{Signature, SigningKey};
 use voting_core::election::{Contest, CountMethodId, ElectionDefinition, Phase, RevoteRule};
 use voting_core::entry::{Act, Challenge, Entry, KeyReplacement, OfficerAct, TrusteeAct, TrusteeStep};
@@ -351,6 +351,29 @@ fn motions_are_decided_alike() {
         ["Elected", "NoQuorum", "NoMajority", "Tied"].iter().all(|decision| decisions.get(*decision) > Some(&3)),
         "{decisions:?}"
     );
+}
+
+/// Every method with every setting that it accepts. Few voters make many ties.
+#[test]
+fn settings_are_applied_alike() {
+    for number in 0..6u8 {
+        let mut numbers = Numbers::new(300 + u64::from(number));
+        let mut contests = Vec::new();
+        for (method, flags) in CountMethodId::ALL.into_iter().flat_map(|method| (1..8).map(move |flags| (method, flags))) {
+            let contest = Contest { title: format!("{}", contests.len()), ..numbers.contest(method) };
+            let settings = Settings {
+                unranked: (flags & 1 != 0).then_some(Unranked::NoOpinion),
+                earlier_stages: (flags & 2 != 0).then_some(EarlierStages::Ignore),
+                tie_order: if flags & 4 != 0 { numbers.order((0..5).collect()) } else { Vec::new() },
+                ..Settings::default()
+            };
+            contests.extend(contest.with_settings(&settings));
+        }
+        assert_eq!(contests.len(), 22, "twelve methods take a tie order, and five one more setting");
+        let voters = 3 + u64::from(number);
+        let (mut chain, election) = weighed(number, contests, &vec![1; voters as usize]);
+        counted_alike(&format!("settings-{number}"), &mut chain, &election, voters, &mut numbers);
+    }
 }
 
 /// With few voters, most victories are equal. This tests the locking order and the use of lots.

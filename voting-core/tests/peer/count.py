@@ -8,7 +8,10 @@ EQUAL, SKIPPED = 0x8000, 0x7FFF
 
 
 class Lot:
-    def __init__(self, seed, contest):
+    """Breaks ties, by lot or by the listed order."""
+
+    def __init__(self, seed, contest, thresholds):
+        self.as_listed, self.stages_ignored = thresholds["ties_as_listed"], thresholds["stages_ignored"]
         self.seed, self.contest, self.decided, self.first = seed, contest, set(), None
 
     def decides(self, tied, elected, totals=None):
@@ -20,7 +23,10 @@ class Lot:
         return parts("voting/lot/v1", self.seed, U16.write(self.contest), U16.write(option))
 
     def order(self, options):
-        return sorted(options, key=self.rank)
+        return sorted(options, key=None if self.as_listed else self.rank)
+
+    def excluded(self, options):
+        return self.order(options)[0 if self.as_listed else -1]
 
 
 def tiers_of(ranking):
@@ -111,8 +117,11 @@ def preferences(contest, sums):
     def place(tiers, option):
         return next((at for at, tier in enumerate(tiers) if option in tier), len(tiers))
 
+    def prefers(tiers, a, b):
+        return place(tiers, a) < place(tiers, b) and not (contest["thresholds"]["no_opinion"] and place(tiers, b) == len(tiers))
+
     standing = standing_of(contest)
-    table = {(a, b): sum(weight for tiers, weight in papers if place(tiers, a) < place(tiers, b))
+    table = {(a, b): sum(weight for tiers, weight in papers if prefers(tiers, a, b))
              for a in standing for b in standing if a != b}
     return table, bool(papers)
 
@@ -182,11 +191,11 @@ def ranked_pairs(contest, sums, lot):
 def tie_break(tied, stages, lowest, lot):
     """Breaks a tie by the most recent stage in which the options differed, then by lot."""
     left = list(tied)
-    for votes in reversed(stages[:-1]):
+    for votes in [] if lot.stages_ignored else reversed(stages[:-1]):
         best = (min if lowest else max)(votes[option] for option in left)
         left = [option for option in left if votes[option] == best]
     if len(left) > 1:
-        return lot.order(left)[-1 if lowest else 0], True
+        return lot.excluded(left) if lowest else lot.order(left)[0], True
     return left[0], False
 
 
@@ -303,7 +312,7 @@ def meek(contest, sums, lot):
                 tied = [option for option in hopeful if votes[option] <= least + surplus]
                 if len(tied) > 1:
                     lot.decides(tied, elected, votes)
-                last = lot.order(tied)[-1]
+                last = lot.excluded(tied)
                 hopeful.remove(last)
                 out.append(last)
                 keep[last] = 0
@@ -379,7 +388,7 @@ def without_withdrawn(contest, sums):
 
 
 def contest_report(at, contest, sums, seed, roll):
-    lot = Lot(seed, at)
+    lot = Lot(seed, at, contest["thresholds"])
     method = contest["method"][0]
     counting = without_withdrawn(contest, sums)
     order, won, totals = METHODS[method](contest, counting, lot)
@@ -392,4 +401,4 @@ def contest_report(at, contest, sums, seed, roll):
             for option in order + contest["withdrawn"]]
     return {"title": contest["title"], "method": contest["method"], "seats": contest["seats"], "options": line,
             "counts": {**{name: sums[name] for name in counted}, "rankings": len(sums["rankings"])},
-            "decided_by_lot": sorted(lot.decided), "verdict": judged}
+            "decided_by_lot": [] if lot.as_listed else sorted(lot.decided), "verdict": judged}

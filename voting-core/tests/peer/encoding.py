@@ -210,19 +210,18 @@ def merkle_root(leaves):
 
 
 class Thresholds:
-    """A contest's thresholds (section 8): four rules in one byte, then the quorum in percent."""
+    """A contest's thresholds (section 8): the majority and six flags in one byte, then the quorum in percent."""
+
+    FLAGS = {"no_opinion": 0x04, "stages_ignored": 0x08, "ties_fail": 0x10, "quorum_of_weight": 0x20, "order_drawn": 0x40,
+             "ties_as_listed": 0x80}
 
     def read(self, reader):
         rules, percent = reader.take(2)
-        majority, beside = rules % 16, rules // 16
-        if majority >= len(MAJORITIES) or beside > 7:
-            raise Malformed(f"there is no rule {rules}")
-        return {"majority": MAJORITIES[majority], "ties_fail": beside % 2 == 1, "quorum_of_weight": beside // 2 % 2 == 1,
-                "order_drawn": beside >= 4, "quorum_percent": percent}
+        return {"majority": MAJORITIES[rules % 4], "quorum_percent": percent, **{name: rules & bit > 0 for name, bit in self.FLAGS.items()}}
 
     def write(self, value):
-        beside = value["ties_fail"] + 2 * value["quorum_of_weight"] + 4 * value["order_drawn"]
-        return bytes([MAJORITIES.index(value["majority"]) + 16 * beside, value["quorum_percent"]])
+        flags = sum(bit for name, bit in self.FLAGS.items() if value[name])
+        return bytes([MAJORITIES.index(value["majority"]) + flags, value["quorum_percent"]])
 
 
 U8, U16, U32, U64, U128 = Int(1), Int(2), Int(4), Int(8), Int(16)

@@ -119,6 +119,9 @@ def contest_is_acceptable(contest):
         and (1 <= contest["max_score"] <= 100 if form == "scores" else contest["max_score"] == 0)
         and (not demands or method in ("plurality", "approval", "score"))
         and not (thresholds["ties_fail"] and method in OF_LISTS)
+        and not (thresholds["ties_fail"] and thresholds["ties_as_listed"])
+        and (not thresholds["no_opinion"] or method in ("schulze", "ranked-pairs"))
+        and (not thresholds["stages_ignored"] or method in ("instant-runoff", "scottish-stv", "wigm-stv"))
         and thresholds["quorum_percent"] <= 100
         and all(left < right for left, right in zip(withdrawn, withdrawn[1:]))
         and all(place < len(options) for place in withdrawn)
