@@ -1,6 +1,15 @@
 //! Sealed ballots, pinned byte for byte: `tests/vectors/sealed.json` has everything that another implementation needs to make the
 //! same hashes, ceremonies, ballots, sums and decryptions, and ballots that it must refuse, with the codes.
 //!
+//! To reproduce the ballots, draw randomness as follows:
+//!
+//! * Random bytes come from a seed: block i is `SHA-512(seed in UTF-8 ‖ u64 i)`, for i = 0, 1 …
+//! * A scalar is `le(64 random bytes) mod ℓ`.
+//! * Go contest by contest. For each ciphertext, draw r and then the scalars of its proof. The limit's proof comes last; its m and
+//!   r are the weighted sums.
+//! * A proof over n values draws `s_low … s_high` and then n − 1 challenges, ascending, for the values other than m. Then
+//!   `a_j = s_j G`, `b_j = s_j K + c_j (m − j) G` and `v_j = s_j − c_j r` for every j.
+//!
 //! To change the format deliberately, regenerate the file:
 //! `VOTING_BLESS=1 cargo test -p voting-core --all-features --test it sealed_vectors::`.
 
