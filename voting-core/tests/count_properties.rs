@@ -1,6 +1,6 @@
 //! Social choice criteria: those that a method satisfies, on random elections, and those that it violates, by counter-example.
 //!
-//! All methods are anonymous and neutral.
+//! All methods are anonymous and neutral. Schulze, ranked pairs and Borda also have reversal symmetry.
 //!
 //! | method | satisfies | violates |
 //! |---|---|---|
@@ -8,8 +8,8 @@
 //! | approval, score | monotonicity, participation | majority (of first preferences) |
 //! | instant runoff | majority, Condorcet loser, clones, later-no-harm | monotonicity, Condorcet winner, participation |
 //! | single transferable vote | proportionality for solid coalitions | monotonicity |
-//! | Schulze, ranked pairs | majority, Condorcet winner and loser, monotonicity, clones, reversal symmetry | participation, later-no-harm |
-//! | Borda | Condorcet loser, monotonicity, participation, reversal symmetry | majority, Condorcet winner, clones |
+//! | Schulze, ranked pairs | majority, Condorcet winner and loser, monotonicity, clones | participation, later-no-harm |
+//! | Borda | Condorcet loser, monotonicity, participation | majority, Condorcet winner, clones |
 //!
 //! Definitions and proofs: D. R. Woodall, Properties of preferential election rules (1994); M. Schulze (2011); T. N. Tideman
 //! (1987). Criteria about winners skip elections that needed a lot.
