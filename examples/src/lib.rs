@@ -6,8 +6,3 @@
 //! cargo run -p voting-examples --example own_store
 //! cargo run -p voting-examples --example turnout REDIS_URL NAMESPACE ELECTION
 //! ```
-
-/// Runs the examples in docs/testing.md, which is not part of the `voting-cluster` package.
-#[cfg(doctest)]
-#[doc = include_str!("../../docs/testing.md")]
-struct TestingGuide;

@@ -2,6 +2,19 @@
 //!
 //! Faults are placed at fractions of the test's progress rather than at times. Fast and slow machines then see the same faults at
 //! about the same points of the work.
+//!
+//! ```
+//! use voting_cluster::testing::schedule::{Kind, Schedule, Targets};
+//!
+//! let targets = Targets { authorities: 4, gateways: 2, masters: 3 };
+//! let kinds = [Kind::KillAuthority, Kind::KillMaster, Kind::CutOffMaster, Kind::KillGateway];
+//! let schedule = Schedule::new(7, targets, &kinds);
+//! assert_eq!(schedule, Schedule::new(7, targets, &kinds), "the seed determines the schedule");
+//! for planned in schedule.faults() {
+//!     println!("after {} of 1,000 ballots: {}", planned.moment(1_000), planned.fault);
+//! }
+//! println!("{schedule}");
+//! ```
 
 use std::fmt;
 use std::time::Duration;

@@ -8,6 +8,39 @@
 //!
 //! Votes are tallied again by a second implementation of the rules: phase, certified key, one vote per voter, weight. Only the
 //! tally arithmetic is shared with the product. Violations are returned, so that a test can add context before it fails.
+//!
+//! [`check`] requires that all ledgers agree, hold every acknowledged ballot at its position, and count each eligible vote once.
+//!
+//! ```
+//! use voting_cluster::testing::history::{Notes, Record, Violation, check};
+//! use voting_core::PartitionId;
+//! use voting_core::entry::{Entry, VerifiedEntry};
+//! use voting_core::state::Position;
+//! use voting_core::testing::{TestChain, ballot, definition, key};
+//!
+//! // An in-memory chain stands in for real authorities.
+//! let mut chain = TestChain::new(4);
+//! let election = definition(1, &["Ada", "Bob"]);
+//! chain.open_election(&election, 3)?;
+//! let vote = Entry::Cast(ballot(chain.chain(), &election, &key(0), &[1]));
+//! let height = chain.append(&[vote.clone()])?.block.header.height;
+//!
+//! // Note every acknowledgement that a client receives.
+//! let hash = VerifiedEntry::from_certified(vote.to_bytes())?.ballot_hash().ok_or("it casts a ballot")?;
+//! let mut notes = Notes::new();
+//! notes.note(hash, Position { height, index: 0 })?;
+//!
+//! let record = Record::new("a0", chain.blocks.clone(), &chain.state);
+//! let summary = check(&chain.genesis, PartitionId(0), &[record.clone()], &notes)?;
+//! assert_eq!((summary.acknowledged, summary.counts[&election.id].voters), (1, 1));
+//!
+//! // A ledger that lost an acknowledged ballot fails the check.
+//! let shorter = chain.blocks[..chain.blocks.len() - 1].to_vec();
+//! let forgetful = Record::replayed(&chain.genesis, PartitionId(0), "a0", shorter)?;
+//! let found = check(&chain.genesis, PartitionId(0), &[forgetful], &notes);
+//! assert!(matches!(found, Err(Violation::Lost { ballot, .. }) if ballot == hash));
+//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! ```
 
 mod violation;
 mod walk;
