@@ -1,4 +1,43 @@
 //! Checks that the simulator detects every mutation. `simulation.rs` shows that the same seeds pass without one.
+//!
+//! `REGENERATE_DOCS=1 make test-consensus ONLY=mutations::` rewrites the last two columns of this table.
+//!
+//! | mutation | seeds needed | violated invariant |
+//! |---|---|---|
+//! | `FsyncDropped` | 1 | an acknowledged entry is never lost |
+//! | `SkipAfterFinalize` | 2 | honest authorities never contradict themselves |
+//! | `GapsIgnored` | 5 | parents skip only views with Skip certificates |
+//! | `QuorumTooSmall` | 1 | no view has both a Skip and a Finalize certificate |
+//! | `AncestorsForgotten` | 1 | honest authorities vote for valid blocks only |
+//! | `FinalizeAfterSkip` | 2 | honest authorities never contradict themselves |
+//! | `QuorumOffByOne` | 1 | honest authorities hold true certificates only |
+//! | `VotesCountedTwice` | 11 | honest authorities hold true certificates only |
+//! | `SignatureUnchecked` | 11 | evidence names only the guilty |
+//! | `CertificateUnchecked` | 1 | honest authorities hold true certificates only |
+//! | `EpochIgnored` | 17 | honest authorities hold true certificates only |
+//! | `ParentUnchecked` | 8 | parents are notarized |
+//! | `LeaderUnchecked` | 3 | only the leader's blocks are voted for |
+//! | `InvalidNotarized` | 27 | honest authorities vote for valid blocks only |
+//! | `TimeUnchecked` | 2 | no final block is of the future |
+//! | `CatchUpUnverified` | 13 | honest authorities hold true certificates only |
+//! | `TimerNeverRearmed` | 2 | after the trouble, a healthy quorum agrees and makes new entries final |
+//! | `StandstillSilent` | 2 | after the trouble, a healthy quorum agrees and makes new entries final |
+//! | `ReplayForgetsNotarize` | 1 | honest authorities never contradict themselves |
+//! | `ReplayForgetsSkip` | 2 | honest authorities never contradict themselves |
+//! | `ReplayForgetsFinalize` | 32 | honest authorities never contradict themselves |
+//! | `FinalizeUnwritten` | 1 | nothing is sent before it is durable |
+//! | `PayloadUnwritten` | 1 | nothing is sent before it is durable |
+//! | `PrunedTooFar` | 1 | nothing is sent before it is durable |
+//! | `InnocentAccused` | 1 | evidence names only the guilty |
+//! | `VotesUnbounded` | 11 | queues stay bounded |
+//! | `LearnerVotesAtOnce` | 9 | views go forward |
+//! | `EpochGoesOn` | 1 | after the trouble, a healthy quorum agrees and makes new entries final |
+//! | `TailFinal` | 14 | finalized prefixes agree |
+//! | `ReplayMixesEpochs` | 1 | a node recovers from its disk |
+//! | `PreferenceOutlivesEpoch` | 20 | only the leader proposes |
+//! | `FurtherUnasked` | 1 | after the trouble, a healthy quorum agrees and makes new entries final |
+//! | `EarlyActsWait` | 2 | after the trouble, a healthy quorum agrees and makes new entries final |
+//! | `EntriesUnchecked` | 20 | a committed block has the entries of its header |
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::Path;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -7,8 +46,8 @@ use voting_consensus::sim::{Mutation, Options, run};
 
 /// Each mutation must be detected within this many seeds.
 const SEEDS_MAX: u64 = 100;
-/// The page with the table of mutations.
-const DOCUMENT: &str = "../docs/testing.md";
+/// The file with the table of mutations: this one.
+const DOCUMENT: &str = "tests/mutations.rs";
 /// Set this variable to update the table instead of checking it.
 const REGENERATE: &str = "REGENERATE_DOCS";
 /// The table's text for a mutation that makes the engine panic.
@@ -56,7 +95,7 @@ fn is_documented(noticed: &[(Mutation, (u64, &'static str))]) {
         let Some(name) = mutation_row(line) else { return line.to_owned() };
         let (mutation, (seed, rule)) = left.next().unwrap_or_else(|| panic!("{DOCUMENT}: there is no mutation {name}"));
         assert_eq!(format!("{mutation:?}"), name, "{DOCUMENT} lists the mutations in their order");
-        format!("| `{name}` | {} | {rule} |", seed + 1)
+        format!("//! | `{name}` | {} | {rule} |", seed + 1)
     };
     let fresh = text.lines().map(measured).collect::<Vec<_>>().join("\n") + "\n";
     assert_eq!(left.next(), None, "{DOCUMENT} lists every mutation");
@@ -71,7 +110,7 @@ fn is_documented(noticed: &[(Mutation, (u64, &'static str))]) {
 
 /// Returns the mutation's name if the line is a row of the table.
 fn mutation_row(line: &str) -> Option<&str> {
-    let (name, _) = line.strip_prefix("| `")?.split_once("` | ")?;
+    let (name, _) = line.strip_prefix("//! | `")?.split_once("` | ")?;
     let is_name = name.starts_with(char::is_uppercase) && name.chars().all(char::is_alphanumeric);
     is_name.then_some(name)
 }
