@@ -12,6 +12,9 @@
 //!   happens when redb falls back from a damaged commit, or when someone restores an old copy.
 //! * Each value has a checksum over table, key and value, verified on every read; redb verifies its own on opening. A redb panic
 //!   on a damaged file is caught and reported as damage.
+//!
+//! Two promises of redb 4.6 have no test here. A commit with `Durability::Immediate` is durable when it returns: tests kill
+//! processes, but do not cut power. After a disk error, the file must be reopened (`StorageError::PreviousIo`), which takes a restart.
 
 use std::any::Any;
 use std::fs::{self, File, OpenOptions, TryLockError};
@@ -95,6 +98,7 @@ impl DatabaseFile {
             _ if !exists => Self::create(path, identity, create)?,
             _ => {}
         }
+        // By default, redb does not check a cleanly closed file. The check reads all of it.
         let database =
             catch_damage(path, || Builder::new().set_cache_size(CACHE_BYTES).set_check_integrity_on_open(true).open(path))?;
         let open = RwLock::new(Some(OpenDatabase { database, marker: Mutex::new(marker) }));

@@ -2,6 +2,8 @@
 //!
 //! A subscription can die silently when its slot moves. So the subscriber publishes an echo on each channel every second, and
 //! reconnects when the echoes stop. Messages sent meanwhile are lost: treat them as hints, or resend them.
+//!
+//! Redis also disconnects a subscriber that is 32 MB behind (its manual, *Client handling*). No test provokes that.
 
 use std::collections::HashMap;
 use std::fmt;

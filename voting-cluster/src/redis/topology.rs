@@ -168,6 +168,7 @@ fn server(value: Value) -> Result<ServerStatus, RedisError> {
             "id" => server.id = text(&value)?,
             "ip" if server.host.is_empty() => server.host = text(&value)?,
             "endpoint" => {
+                // The manual of `CLUSTER SHARDS` allows null, an empty text and `?`.
                 let endpoint = text(&value).unwrap_or_default();
                 if !endpoint.is_empty() && endpoint != "?" {
                     server.host = endpoint;

@@ -166,7 +166,7 @@ impl Identity {
             .with_client_cert_verifier(Arc::clone(&self.pinned) as _)
             .with_cert_resolver(Arc::new(AlwaysResolvesServerRawPublicKeys::new(Arc::clone(&self.own))));
         config.alpn_protocols = vec![PROTOCOL.to_vec()];
-        // No resumption: every connection must prove its key.
+        // Without tickets, rustls resumes no session, so every connection must prove its key.
         config.send_tls13_tickets = 0;
         Ok(Arc::new(config))
     }
