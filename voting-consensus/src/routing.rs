@@ -12,7 +12,8 @@ const ALL_TO_ALL_MAX: usize = 7;
 pub enum Routing {
     /// Everything goes to everyone. A block is final two message delays after its proposal, and costs about 4n² messages.
     AllToAll,
-    /// A block's leader collects its votes and broadcasts its certificates. That takes four delays, and at most 7n messages.
+    /// A block's leader collects its votes and broadcasts its certificates. That takes four delays, and at most 7n messages
+    /// without faults. Skip votes still go to all.
     Collector,
 }
 

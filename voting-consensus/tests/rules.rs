@@ -13,5 +13,7 @@ fn the_page_lists_every_rule_in_order() {
     let section = PAGE.split("\n## ").find(|section| section.starts_with("Rules\n")).expect("the page has a section `Rules`");
     let implemented = names(SOURCE, "    fn ", '(');
     assert!(!implemented.is_empty());
-    assert_eq!(names(section, "| `", '`'), implemented, "left: docs/consensus.md; right: engine/rules.rs");
+    let rows = section.lines().filter(|line| line.starts_with('|'));
+    let listed: Vec<&str> = rows.flat_map(|row| row.split('`').skip(1).step_by(2)).collect();
+    assert_eq!(listed, implemented, "left: docs/consensus.md; right: engine/rules.rs");
 }

@@ -145,12 +145,13 @@ pub(crate) trait Rules: Debug + Sync {
         own.notarize.is_none() && own.skip.is_none()
     }
 
-    /// An authority votes Notarize once per view, never after its Skip, and only for a valid and timely block.
+    /// An authority votes Notarize once per view, for a valid and timely block; never after its Skip or evidence against the leader.
     fn may_notarize(&self, own: OwnVotes, validity: Validity, leader_is_accused: bool) -> bool {
         own.notarize.is_none() && own.skip.is_none() && validity == Validity::Valid { timely: true } && !leader_is_accused
     }
 
-    /// An authority votes Finalize for a notarized block once it has validated the block, and never after its Skip.
+    /// An authority votes Finalize for a notarized block once per view, when it has validated the block; never after its Skip or
+    /// evidence against the leader.
     fn may_finalize(&self, own: OwnVotes, validity: Validity, leader_is_accused: bool) -> bool {
         own.finalize.is_none() && own.skip.is_none() && matches!(validity, Validity::Valid { .. }) && !leader_is_accused
     }
@@ -199,7 +200,8 @@ pub(crate) trait Rules: Debug + Sync {
         chain
     }
 
-    /// A final block above the head must not bypass it. If one does, more authorities lie than the quorum tolerates.
+    /// A final block above the head must not bypass it. If one does, more authorities lie than the quorum tolerates,
+    /// and the engine stops.
     fn conflicts_with_head(&self, head: LedgerHead, parent: Parent) -> bool {
         parent.view < head.view || (parent.view == head.view && parent.hash != head.hash)
     }
@@ -270,7 +272,7 @@ pub(crate) trait Rules: Debug + Sync {
         height_at_last_tick == Some(head.height)
     }
 
-    /// A peer that announces a greater height is asked for its blocks.
+    /// Peers that announce a greater height are asked for their blocks, in turn.
     fn peer_is_ahead(&self, head: LedgerHead, announced: Height) -> bool {
         announced > head.height
     }
