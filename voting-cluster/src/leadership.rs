@@ -2,6 +2,8 @@
 //!
 //! The coordinator writes the read models and asks consensus to prefer it as leader. Safety does not depend on there being only
 //! one: a coordinator that overruns its lease merely duplicates work.
+//!
+//! By default, the lease lasts 3 s and is renewed every second. An authority loses it when it dies or reaches no quorum.
 
 use std::sync::Arc;
 use std::time::Duration;
