@@ -24,8 +24,8 @@ pub struct ClockConfig {
     pub poll_ms_min: u32,
     /// The longest interval between requests, used for stable sources. Default: 16 000.
     pub poll_ms_max: u32,
-    /// How long to wait at startup for disagreeing clocks to agree. Default: 3000. After that, nodes adopt the midpoint: a common
-    /// time that may be wrong is better than different times.
+    /// How long to wait at startup for disagreeing clocks to agree. Default: 3000. After that, nodes raise an alarm and adopt the
+    /// trimmed midpoint: a common time that may be wrong is better than different times.
     pub founding_ms: u32,
 }
 
