@@ -205,6 +205,10 @@ crates: tools ## The crates as packages, each compiled from what its package hol
 
 FUZZ_TARGETS = $(patsubst fuzz/fuzz_targets/%.rs,%,$(wildcard fuzz/fuzz_targets/*.rs))
 
+# Failing inputs land in fuzz/artifacts/TARGET/. Commit them with the fix, as fuzz/corpus/TARGET/regression-WHAT.
+# `make test` replays the corpus and deterministic variants of each file; VOTING_FUZZ_VARIANTS=20000 tries more.
+# A new target needs a function, a line in its crate's `TARGETS`, a file in fuzz/fuzz_targets/, an entry in fuzz/Cargo.toml, and a
+# seed. The crate's tests/fuzz.rs says how to regenerate seeds.
 .PHONY: fuzz
 fuzz: tools ## Every fuzz target for FUZZ_SECONDS each; needs nightly and cargo-fuzz
 	@$(CARGO) +nightly --version >/dev/null 2>&1 || { echo "a nightly compiler is missing; install it with: rustup toolchain install nightly" >&2; exit 1; }
