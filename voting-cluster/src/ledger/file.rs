@@ -14,7 +14,8 @@
 //!   on a damaged file is caught and reported as damage.
 //!
 //! Two promises of redb 4.6 have no test here. A commit with `Durability::Immediate` is durable when it returns: tests kill
-//! processes, but do not cut power. After a disk error, the file must be reopened (`StorageError::PreviousIo`), which takes a restart.
+//! processes, but do not cut power. After a disk error, the file must be reopened (`StorageError::PreviousIo`), which takes a
+//! restart.
 
 use std::any::Any;
 use std::fs::{self, File, OpenOptions, TryLockError};

@@ -145,7 +145,8 @@ pub(crate) trait Rules: Debug + Sync {
         own.notarize.is_none() && own.skip.is_none()
     }
 
-    /// An authority votes Notarize once per view, for a valid and timely block; never after its Skip or evidence against the leader.
+    /// An authority votes Notarize once per view, for a valid and timely block; never after its Skip or evidence against the
+    /// leader.
     fn may_notarize(&self, own: OwnVotes, validity: Validity, leader_is_accused: bool) -> bool {
         own.notarize.is_none() && own.skip.is_none() && validity == Validity::Valid { timely: true } && !leader_is_accused
     }
@@ -201,7 +202,7 @@ pub(crate) trait Rules: Debug + Sync {
     }
 
     /// A final block above the head must not bypass it. If one does, more authorities lie than the quorum tolerates,
-    /// and the engine stops.
+    /// and the node must stop.
     fn conflicts_with_head(&self, head: LedgerHead, parent: Parent) -> bool {
         parent.view < head.view || (parent.view == head.view && parent.hash != head.hash)
     }
