@@ -16,10 +16,6 @@ use crate::middleware::schemas::Schemas;
 use crate::pages::{assets, board, docs, health};
 use crate::state::GatewayState;
 
-/// The introduction of the API reference.
-const DESCRIPTION: &str =
-    "Verifiable elections that need no trusted server. Errors are application/problem+json with a stable code.";
-
 /// The routes outside the API: each one's path pattern and handler.
 const PAGES: &[(&str, MakeHandler)] = &[
     ("/", application),
@@ -56,7 +52,7 @@ struct PageData {
 /// Builds the whole service as a poem endpoint, for embedding and tests.
 #[must_use]
 pub fn build(state: &GatewayState) -> BoxEndpoint<'static> {
-    let service = OpenApiService::new(api::all(state), "Voting gateway", env!("CARGO_PKG_VERSION")).description(DESCRIPTION);
+    let service = OpenApiService::new(api::all(state), "Voting gateway", env!("CARGO_PKG_VERSION")).description(spec::INTRODUCTION);
     let spec = spec::complete(&service.spec(), &live::schemas());
     // The API is nested at the root, where it would hide the pages. So each has its own router.
     let routers = Arc::new((page_routes(state, &spec).boxed(), Route::new().nest("/", service).boxed()));

@@ -5,6 +5,42 @@ use serde_json::{Value, json};
 
 use crate::auth::scopes::TokenScope;
 
+/// The introduction of the API reference. `/docs` renders only paragraphs, `##` headings, `-` lists and backticks.
+pub(crate) const INTRODUCTION: &str = "\
+Verifiable elections that need no trusted server. Errors are application/problem+json with a stable code.
+
+## Conventions
+
+- Request bodies are uncompressed UTF-8 JSON without unknown or duplicate fields. An empty `POST` body means `{}`.
+- Times are RFC 3339 in UTC. Ids, hashes and keys are lower-case hexadecimal. Numbers are integers.
+- An access token lasts 10 minutes. A refresh token lasts 12 hours and works once. Signed requests, such as ballots and
+  trustees' steps, need no session.
+- Every request is safe to retry, except `POST /elections`, which creates a second draft. A repeated step returns the current
+  state or 409.
+- A request may still take effect after a proxy's 502 or 504, and after 503 `no_quorum`, `queue_unavailable` or `timeout`.
+- Every response has an `x-request-id`. Quote it when you report a problem.
+- Codes and fields are stable within a major version. New fields may appear; field order, `title` and `detail` may change.
+- `/healthz` shows that the gateway is alive. `/readyz` returns 503 if its store, queue, clock or authorities fail a check.
+- Unlike the standards, `If-Match` accepts neither `*` nor a list (RFC 9110 §13.1.1), and `Host` is optional (RFC 9112 §3.2).
+
+## Limits
+
+These are the defaults. Operators can change the numbers of connections and WebSockets, and programs that embed the gateway
+configure it with `voting_gateway::Limits`.
+
+- A body may have 64 KiB, a ballot 192 KiB and a voter list 32 MiB. Bounces and other bodies under `/elections` may have 4 MiB.
+  Larger ones get 413. JSON that is nested deeper than 32 levels gets 400.
+- Request headers may have 16 KiB, or they get 431. A client that does not send them within 10 s is disconnected.
+- The body must arrive within 15 s, or the request gets 408. After 30 s of handling, it gets 503 `timeout`.
+- A gateway takes 2,000 connections, and 1,000 from one address unless that is a trusted proxy. It closes further ones, and
+  keeps none alive above half the limit.
+- A connection is closed when it is idle for 150 s, which is longer than proxies keep theirs, or when a response stays unread
+  for 120 s.
+- A gateway takes 10,000 WebSockets, and 1,000 from one address. Further ones get 429.
+- Each minute, a voter's key may send 10 ballots. Sign-ins may fail 5 times per account and 20 times per address. Further
+  requests get 429.
+- When the queue of entries is full, requests get 503 `queue_full`.";
+
 /// Operations that ignore the session.
 const WITHOUT_SESSION: &[&str] = &[
     "getSignInMethods",

@@ -36,17 +36,35 @@ pub(super) fn page(spec: &str) -> String {
         model_html(&mut models, name, schema);
     }
     let errors = errors_html();
+    let introduction = spec["info"]["description"].as_str().unwrap_or_default();
+    let (lead, rules) = introduction.split_once("\n\n").unwrap_or((introduction, ""));
+    let (lead, rules) = (blocks_html(lead), blocks_html(rules));
     format!(
         "<!doctype html><html lang=\"en\"><head><meta charset=\"utf-8\"><meta name=\"viewport\" content=\"width=device-width\">\
          <title>API – Voting gateway</title><link rel=\"stylesheet\" href=\"style.css\"></head><body><main>\
-         <p><a href=\"./\">Start</a></p><h1>API</h1><p>{}</p>\
+         <p><a href=\"./\">Start</a></p><h1>API</h1>{lead}\
          <p>A session is the access token that <code>POST /auth/login</code> gives, sent as \
          <code>Authorization: Bearer …</code>. For programs: <a href=\"openapi.json\">/openapi.json</a>.</p>\
          <nav aria-label=\"Contents\"><ul>{contents}<li><a href=\"#errors\">Errors</a></li>\
          <li><a href=\"#models\">Models</a></li></ul></nav>\
-         {operations}<h2 id=\"errors\">Errors</h2>{errors}<h2 id=\"models\">Models</h2>{models}</main></body></html>",
-        prose(&spec["info"]["description"])
+         {rules}{operations}<h2 id=\"errors\">Errors</h2>{errors}<h2 id=\"models\">Models</h2>{models}</main></body></html>"
     )
+}
+
+/// Renders paragraphs, `##` headings and `-` lists, which empty lines separate.
+fn blocks_html(text: &str) -> String {
+    let mut html = String::new();
+    for block in text.split_terminator("\n\n") {
+        if let Some(title) = block.strip_prefix("## ") {
+            let _ = write!(html, "<h2>{}</h2>", escape(title));
+        } else if let Some(list) = block.strip_prefix("- ") {
+            let items: Vec<String> = list.split("\n- ").map(|item| prose(&Value::from(item))).collect();
+            let _ = write!(html, "<ul><li>{}</li></ul>", items.join("</li><li>"));
+        } else {
+            let _ = write!(html, "<p>{}</p>", prose(&Value::from(block)));
+        }
+    }
+    html
 }
 
 /// Renders the table of error codes.
@@ -199,6 +217,12 @@ mod tests {
     fn text_cannot_become_markup() {
         assert_eq!(prose(&Value::from("a `b<c` & \"d\"")), "a <code>b&lt;c</code> &amp; &quot;d&quot;");
         assert_eq!(prose(&Value::from("odd `x")), "odd <code>x</code>");
+    }
+
+    #[test]
+    fn the_introduction_has_headings_paragraphs_and_lists() {
+        let html = blocks_html("## A\n\nb\nc\n\n- `d`\n- e<");
+        assert_eq!(html, "<h2>A</h2><p>b c</p><ul><li><code>d</code></li><li>e&lt;</li></ul>");
     }
 
     /// A path outside every section would be missing from the page.

@@ -35,7 +35,7 @@ pub struct MailWords {
     pub language: MailLanguage,
     /// Subject.
     pub subject: String,
-    /// Text.
+    /// Text. That of an invitation or a reminder must contain `{link}`.
     pub text: String,
 }
 
