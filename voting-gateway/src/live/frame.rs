@@ -49,7 +49,8 @@ pub(super) struct SubscribeFrame {
     pub id: String,
     /// The channel.
     pub ch: String,
-    /// The last position received.
+    /// The last position received. Only a `board` channel then skips the snapshot: it replays up to 1,000 ballots, possibly
+    /// ending with an empty event. A longer gap causes `reset`.
     pub after: Option<String>,
 }
 
@@ -126,6 +127,8 @@ struct EventFrame {
 }
 
 /// A channel cannot resume. A snapshot follows.
+///
+/// On a `board` channel, more than 1,000 ballots were missed. Read them with `GET /elections/{id}/events`.
 #[derive(Debug, Object)]
 struct ResetFrame {
     /// The channel.
@@ -140,7 +143,8 @@ struct ErrorFrame {
     id: Option<String>,
     /// The channel.
     ch: Option<String>,
-    /// Stable code for programs.
+    /// Stable code for programs: `unknown_channel`, `unknown_election`, `results_hidden`, `cancelled`, `not_signed_in`,
+    /// `too_many_subscriptions` (over 32), `invalid_cursor` or `unavailable`.
     code: String,
     /// An explanation for people.
     detail: String,

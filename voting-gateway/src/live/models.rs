@@ -53,6 +53,8 @@ pub(super) struct LiveElection {
 }
 
 /// The snapshot of an election's `status` channel, and the `status` event.
+///
+/// The event follows a trustee's step, a prolongation, late voters or a withdrawal.
 #[derive(Debug, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub(super) struct LiveStatus {
@@ -75,6 +77,8 @@ pub(super) struct LiveStatus {
 }
 
 /// The `phase` event: an election entered a phase.
+///
+/// A cancellation also sets the turnout to zero and ends the `results` channel.
 #[derive(Debug, Object)]
 #[oai(skip_serializing_if_is_none)]
 pub(super) struct LivePhase {
@@ -188,6 +192,8 @@ pub(super) struct LiveOwnVote {
 }
 
 /// The snapshot of a ballot's channel, and the `progress` event.
+///
+/// It reports only ballots cast at this gateway, at most every 150 ms. Subscribe before casting. Only the receipt is proof.
 #[derive(Debug, Object)]
 pub(super) struct LiveProgress {
     /// Hash of the ballot.
