@@ -1,4 +1,4 @@
-//! Request metrics.
+//! Request metrics, and the help texts of the gateway's metrics.
 //!
 //! The recorder buffers every duration until its upkeep runs, and `/metrics` may never be scraped. So requests trigger the upkeep
 //! themselves, which also works in a program that embeds the service without our listener.
@@ -7,6 +7,7 @@ use std::sync::OnceLock;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
+use metrics::{describe_counter, describe_gauge, describe_histogram};
 use metrics_exporter_prometheus::{PrometheusBuilder, PrometheusHandle};
 use poem::http::{Method, StatusCode};
 
@@ -44,9 +45,30 @@ pub(crate) fn metrics_handle() -> PrometheusHandle {
             let handle = recorder.handle();
             // This fails if an embedding program has its own recorder. That one then gets the metrics, and /metrics is empty.
             let _ = metrics::set_global_recorder(recorder);
+            describe_metrics();
             handle
         })
         .clone()
+}
+
+/// Gives the metrics their `HELP` lines. `docs/clock.md` explains those of clocks.
+fn describe_metrics() {
+    describe_gauge!("ledger_height", "This gateway's height of the main chain.");
+    describe_gauge!("elections", "Elections on all chains.");
+    describe_gauge!("elections_archived", "Archived elections on all chains.");
+    describe_gauge!("chain_height", "This gateway's height of each chain.");
+    describe_gauge!("chain_authorities_silent", "Authorities that are not heard on the chain.");
+    describe_gauge!("chain_has_quorum", "1 while a quorum of authorities is alive on the chain.");
+    describe_counter!("http_requests_total", "HTTP responses, including scrapes.");
+    describe_histogram!("http_request_seconds", "Latency: quantiles of the last minute, sum and count since the start.");
+    describe_gauge!("http_connections", "Open HTTP connections, without WebSockets.");
+    describe_gauge!("live_sockets", "Open WebSockets.");
+    describe_counter!("live_clients_too_slow_total", "WebSockets that were closed for lagging.");
+    describe_gauge!("backup_last_success_timestamp_seconds", "Time of this gateway's last successful backup.");
+    describe_counter!("backup_failures_total", "Backups that this gateway failed to write.");
+    describe_gauge!("mail_server_closed", "1 while the mail server accepts nothing.");
+    describe_counter!("mails_total", "Attempts to send a mail, by outcome: sent, refused, later or closed.");
+    describe_counter!("audit_log_failures_total", "Failed writes to the audit log.");
 }
 
 /// Returns the metrics label of a method. Unknown methods share one, because callers can invent any number.

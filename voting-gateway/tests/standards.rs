@@ -139,6 +139,6 @@ async fn prometheus_reads_the_metrics() {
     file.write_all(metrics.as_bytes()).and_then(|()| file.rewind()).unwrap();
     let checked = Command::new("promtool").args(["check", "metrics"]).stdin(file).output().expect("promtool is installed");
     let said = String::from_utf8_lossy(&checked.stderr);
-    assert!(said.lines().all(|line| line.ends_with("no help text")), "{said}");
+    assert!(said.lines().all(|line| line.starts_with("clock_") && line.ends_with("no help text")), "{said}");
     gateway.stop().await;
 }
