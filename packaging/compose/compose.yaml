@@ -1,5 +1,10 @@
 # A whole network on one machine: Redis Cluster, four authorities, two gateways, and a proxy that speaks TLS.
 # docs/monitoring.md says how to set it up. `network` is the folder that `voting cluster init` writes; each process sees its own part of it.
+#
+# Settings:    after editing network/gateway-*.toml, restart both gateways.
+# Data:        network/office is the gateways' folder `data`, for audit logs, backups and `password_file = "data/mail.password"`.
+# Monitoring:  `--profile monitoring` adds Prometheus at 127.0.0.1:9090; Caddy hides /metrics from the public. Set ALERTMANAGER=HOST:PORT
+#              in .env. Prefix the commands that alerts suggest with `docker compose exec gateway-0`.
 name: voting
 
 x-redis: &redis

@@ -1,4 +1,6 @@
 # The Secret with the files of `voting cluster init`. docs/monitoring.md shows how to create it.
+# To change settings, edit those files before you create it, or use gatewayEnv. For a mail login, add mail.password to the Secret and
+# name it in `password_file`.
 network: voting-network
 
 image:
@@ -8,11 +10,14 @@ image:
 
 # Must match the arguments of `voting cluster init`.
 authorities: 4
+# Prometheus finds the gateways if you replace `static_configs` in prometheus.yml with
+#   dns_sd_configs: [{names: [voting-gateway.NAMESPACE.svc], type: A, port: 8000}]
 gateways: 2
 
 # The public address of the gateways, and the host of the Ingress.
 publicUrl: https://vote.example.org
 
+# Let the controller accept bodies of 32 MB, for voter lists, and list its proxies in trustedProxies.
 ingress:
   enabled: true
   className: ""
