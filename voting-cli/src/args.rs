@@ -21,10 +21,23 @@ Examples:
   voting receipt verify                             check that receipt, offline
   voting export \"Board 2026\" -o board.bundle && voting verify board.bundle";
 
+/// The rules that all commands follow. Shown under `voting --help`.
+const CONVENTIONS: &str = "\
+In every command:
+  You may shorten an election's title or id to a unique prefix, of an id at least four characters.
+  Case is ignored.
+
+  Results go to stdout, everything else to stderr. With --output json, a result is one JSON value
+  and an error is one line: {\"error\": {\"exit_code\", \"kind\", \"code\", \"what\", \"next\"}}. The kinds
+  follow the exit codes below. After a refusal, `code` is the server's error code.
+
+  What cannot be undone asks for confirmation if stdin and stderr are terminals. --yes skips the
+  question, and declining exits with 2. Passwords are never arguments, and never stored.";
+
 /// Run elections, vote, and verify them without trusting a server.
 #[derive(Debug, Parser)]
 #[command(name = "voting", version = env!("VOTING_VERSION"), after_help = "`voting COMMAND --help` shows a command's options and examples.")]
-#[command(after_long_help = format!("{EXAMPLES}\n\n{}", Exit::help()))]
+#[command(after_long_help = format!("{EXAMPLES}\n\n{CONVENTIONS}\n\n{}", Exit::help()))]
 #[command(arg_required_else_help = true, max_term_width = 110)]
 pub(crate) struct Cli {
     #[command(flatten)]

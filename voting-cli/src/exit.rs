@@ -15,7 +15,7 @@ macro_rules! exit_codes {
         impl Exit {
             /// Returns the list of exit codes for `voting --help`.
             pub(crate) const fn help() -> &'static str {
-                concat!("Exit codes:\n  0  done", $("\n  ", $code, "  ", $meaning),+)
+                concat!("Exit codes:\n  0  done", $("\n  ", $code, "  ", $meaning, " (", $kind, ")"),+)
             }
 
             const fn kind(self) -> &'static str {
@@ -30,7 +30,7 @@ exit_codes! {
     Usage        = 2, "usage",               "the command line, or a file given on it, is wrong";
     Refused      = 3, "refused",             "the server refuses";
     Unreachable  = 4, "unreachable",         "no server answers; nothing was changed";
-    Verification = 5, "verification_failed", "a proof does not hold";
+    Verification = 5, "verification_failed", "a proof or a backup does not hold, or the genesis is unexpected";
     Unknown      = 6, "outcome_unknown",     "sent, but the outcome is not known yet: run the same command again";
 }
 

@@ -62,7 +62,7 @@ const ADVICE: &[(&str, &str)] = &[
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct Problem {
     pub(crate) body: ProblemBody,
-    /// From the header `Retry-After`.
+    /// From the header `Retry-After`. A date there (RFC 9110 §10.2.3) is ignored.
     pub(crate) retry_after: Option<Duration>,
 }
 

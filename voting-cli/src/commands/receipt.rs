@@ -51,8 +51,9 @@ struct ShowArgs {
 /// Verify receipts against the pinned network, without a server.
 ///
 /// A receipt proves that a quorum of the authorities recorded a ballot. If this machine has the ballot, the two are checked
-/// against each other. A receipt does not reveal the choice. You can also give a file: the bytes of a receipt, the JSON from GET
-/// /ballots/{hash}/receipt, or a proof from `voting receipt proof`.
+/// against each other; without it, the receipt proves only that some entry is recorded. A receipt does not reveal the choice. You
+/// can also give a file: the bytes of a receipt, the JSON from GET /ballots/{hash}/receipt, or a proof from `voting receipt
+/// proof`.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:

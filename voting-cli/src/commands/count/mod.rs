@@ -32,9 +32,38 @@ Examples:
   voting count shares.csv --method plurality --majority absolute --weighted --roll-weight 10000
   voting count lists.blt --method dhondt --seats 12 --seed 'drawn in public: 4 8 15 16 23 42'
 
-Where all candidates are answers, such as Yes and No, a tie fails; between people and lists a lot decides. --ties chooses.
-The lots of ties are drawn from the hash of the file unless --seed says otherwise. Where that matters, agree on a seed
-that nobody can know or choose before the file is fixed, or draw an order with --tie-order.")]
+Ties:
+  Where all candidates are answers, such as Yes and No, a tie fails; between people and lists a lot
+  decides. --ties chooses. Lots are drawn from the file's SHA-256, so anyone can reproduce them, but
+  the file's author could vary it until the lot suits them. Where that matters, agree on a --seed
+  that nobody can know or choose before the file is fixed, such as a future lottery draw, or draw an
+  order with --tie-order.
+
+Fields of --output json:
+  Votes and ballots are decimal strings, to preserve precision. Indices start at 0. The parameters
+  title, method, seats, rules, roll, roll_weight and max_score appear where they apply.
+
+  version    1; changes only for incompatible changes
+  file       name, sha256, format (blt, csv-ranks, …)
+  settings   if set: overvote, skipped_ranks, unranked, earlier_stages, tie_order (names)
+  ballots    total, valid, blank, invalid; with --weighted they are weights, and heads is the number
+  lots       seed, and its source in from: file, seed or text. A given text becomes the seed by
+             SHA-256 with the tag voting/count-seed/v1
+  ties       lot or fail
+  decision   elected, no_quorum, no_majority, tied or no_votes
+  share_of   the votes that equal 100%
+  elected    names, in order of election
+  options[]  option (index), name, total, share (percent), seats, elected, withdrawn, place (from 1)
+  verdict    majority, quorum_percent, quorum_of, votes_needed (null: unreachable), ballots_needed,
+             quorate
+  outcome    totals and seats per option; order, best first; and:
+    rounds[] step, votes, exhausted, lost, quota, keep (Meek), elected. A step's kind is first,
+             surplus (option, value), exclude (options), adjust, fill or seat (option, votes,
+             divisor)
+    pairs    preferences and paths (64-bit numbers, a against b at a·n+b); locked (winner, loser)
+    ties[]   round, purpose, options, picked, and by, whose kind is lot, order, fails or
+             earlier-round (round)
+  command    repeats the count")]
 pub(crate) struct Args {
     /// The file of ballots
     file: PathBuf,

@@ -56,7 +56,7 @@ const STEPS_MAX: u32 = 20;
 /// Each ballot in the file becomes a voter with their own key, who casts it over HTTP: its first preference, or with --method its
 /// whole ranking. Repeated ballots are cast once for each occurrence. The command then closes the election and compares the
 /// server's result with its own count of the file. It waits for a server that goes down. To resume an interrupted import, run the
-/// same command again.
+/// same command again. That needs the file `seed` in the state directory, the secret behind the import's keys.
 ///
 /// Every receipt is verified and listed in a file, whose name is printed at the end. The exit code is 5 if the server's result
 /// differs. Without --method, ballots that have no clear first preference are skipped.

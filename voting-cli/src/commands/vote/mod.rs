@@ -47,9 +47,9 @@ const NOTHING_CAST: &str = "no ballot was cast";
 /// Vote.
 ///
 /// The ballot is signed on this machine with a key that never leaves it, written to the state directory,
-/// and only then sent. If the connection breaks, the same bytes are sent again until the outcome is known;
-/// if it stays unknown, run the same command again. The receipt is verified against the network pinned
-/// at first contact before the vote is called recorded.
+/// and only then sent, without the session. If the connection breaks, the same bytes are sent again until the outcome is known;
+/// if it stays unknown, run the same command again. No other ballot is signed meanwhile. The receipt is verified against the
+/// network pinned at first contact before the vote is called recorded.
 ///
 /// A choice is the name of an option, or its number as `voting elections show` prints it.
 #[derive(Debug, clap::Args)]
@@ -66,7 +66,17 @@ Examples:
   voting vote \"Board 2026\" --choice Ada --credential 0017.key     with a key that was handed out
   voting vote 'https://vote.example.org/vote/3f9a…#…' --choice Ada  with the link from a mail, without an account
   voting vote \"Board 2026\"                                  settle a ballot whose outcome is unknown
-  voting vote 3f9a --choice 2 --sign-only > ballot.json     to be sent from elsewhere: PUT /votes/ELECTION")]
+  voting vote 3f9a --choice 2 --sign-only > ballot.json     to be sent from elsewhere: PUT /votes/ELECTION
+
+Files:
+  Each election has a folder in the state directory, which you can delete once the election is over.
+  These files in it cannot be recreated:
+
+  key            your certified key; if you lose it, it must be replaced before you can vote
+  N.ballot       your signed ballot; an open one reveals your vote
+  N.receipt      the proof that the ballot is recorded
+  N.refused      why it was refused; without this file or a receipt, the ballot is sent again
+  N.bad-receipt  an invalid receipt, kept as evidence")]
 pub(crate) struct Args {
     /// The election: its title, its id, or a prefix of either; or the link from a mail or letter, in single quotes
     election: String,
