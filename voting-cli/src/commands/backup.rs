@@ -48,7 +48,7 @@ struct StoreArgs {
     /// The configuration of any gateway of the network
     #[arg(long, value_name = "FILE", required_unless_present = "data", conflicts_with = "data")]
     config: Option<PathBuf>,
-    /// The folder of a `voting dev` that is not running
+    /// The data folder of a `voting serve` or `voting dev` that is not running
     #[arg(long, value_name = "DIR")]
     data: Option<PathBuf>,
     /// Override one setting of the file or the environment; may be given several times
@@ -244,7 +244,7 @@ impl NetworkStore {
         if let Some(path) = missing {
             return Err(CliError::usage(
                 format!("{} is missing: {} holds no network with accounts of its own", path.display(), dir.display()),
-                "give the folder of a `voting dev` without --redis; for a network on Redis give --config",
+                "give the data folder of `voting serve`, or of a `voting dev` without --redis; for a network on Redis give --config",
             ));
         }
         let clock = Arc::new(SystemClock::new());
@@ -252,7 +252,7 @@ impl NetworkStore {
         let genesis = found.map_err(|error| CliError::failure(error, "restore that file from your own copy of it"))?.genesis;
         let store = RedbStore::open(&store, clock).map_err(|error| {
             let next = match error {
-                StoreError::Unavailable(_) => "if `voting dev` runs on this folder, stop it first",
+                StoreError::Unavailable(_) => "if `voting serve` or `voting dev` runs on this folder, stop it first",
                 _ => "move the damaged store away, its file .identity as well, then restore a backup",
             };
             CliError::failure(format!("{}: {error}", store.display()), next)
