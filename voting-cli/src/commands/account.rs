@@ -71,6 +71,16 @@ Examples:
 /// script. It takes your second factor, or your password if you have none. For scripts that run alone, see `voting tokens`.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
+If you have a second factor, you confirm before you:
+  - publish, open, prolong, close or cancel an election, exclude trustees, or publish the result
+  - import, freeze or export a roll, correct voters, or register credentials
+  - read or replace voting links
+  - approve late voters or withdrawals
+  - change helpers, accounts or authorities
+
+Everyone confirms before changing their password or factors, creating a token or approving a device.
+Without a factor, the password or the sign-in provider confirms.
+
 Examples:
   voting account confirm && ./open-elections.sh > log 2>&1
   voting account confirm --code 123456

@@ -53,6 +53,8 @@ Scopes:
   run      publish, open, prolong, close and cancel elections, and freeze rolls
   audit    read the audit log
 
+Tokens need no confirmation. None can withdraw candidates or manage people.
+
 Examples:
   voting tokens create \"Member database\" --scope drafts,rolls --days 90
   token=$(voting tokens create \"Nightly copy\" --scope audit)

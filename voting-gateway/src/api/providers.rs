@@ -30,6 +30,9 @@ impl ProvidersApi {
     ///
     /// The first sign-in links the account that has the verified address, or creates a voter's account. An account's second
     /// factor is still needed. The session ends after twelve hours at the latest.
+    ///
+    /// The provider's clock may differ by two minutes. Its new keys are fetched when needed, and a withdrawn one is trusted for up
+    /// to ten minutes.
     #[oai(path = "/auth/providers/finish", method = "post", operation_id = "finishProviderSignIn")]
     async fn finish(&self, device: Device, cookies: &CookieJar, body: Json<ProviderFinish>) -> Result<Json<SignInStep>, Problem> {
         let (account, admission) = self.0.finish_at_provider(&body.ticket, &body.query, &device).await?;
