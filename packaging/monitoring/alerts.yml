@@ -232,7 +232,7 @@ groups:
           summary: No backup has ever been made
           description: >-
             Accounts and rolls are lost with Redis or this machine. Name a folder in the section [backup] of the gateways' configurations
-            (docs/deployment.md, "Backups").
+            (docs/backups.md).
           next: voting backup create --config /etc/voting/gateway-0.toml -o accounts.backup
 
       - alert: VotingBackupFails

@@ -39,8 +39,8 @@ enum Command {
 /// Copy a board to a folder, or update the copy.
 ///
 /// Only new data is fetched, all of it is verified, and the new checkpoint must extend the stored one. If the authorities changed
-/// or removed a ballot, both checkpoints are stored as evidence. The copy includes the ballots if you may see the result, and
-/// otherwise only their hashes.
+/// or removed a ballot, the new checkpoint goes into a second folder: two valid folders prove that a quorum signed conflicting
+/// histories. The copy includes the ballots if you may see the result, and otherwise only their hashes.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:

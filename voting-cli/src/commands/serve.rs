@@ -30,7 +30,8 @@ Examples:
   voting serve --config /srv/voting/voting.toml
   voting people add secretary@example.org --role admin --config /srv/voting/voting.toml
 
-`--init` writes the settings, each explained, and a service for systemd. It starts nothing.")]
+`--init` writes the settings, each explained, and a service for systemd. It starts nothing and
+overwrites nothing. SIGTERM stops a running server gracefully.")]
 pub(crate) struct Args {
     /// The settings, as --init writes them
     #[arg(long, value_name = "FILE", required_unless_present = "init")]

@@ -39,7 +39,8 @@ const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// Act as a trustee of a sealed election: create its key with the others, and decrypt the sums.
 ///
 /// Neither the other trustees nor the servers ever learn your share of the key. You need no account, because you sign each step
-/// with the key that the election names.
+/// with the key that the election names. A key file from the browser works too, after `chmod 600`. The commands check the pinned
+/// network, the election's definition and every message of the ceremony. They are listed in the order in which you need them.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
     #[command(subcommand)]

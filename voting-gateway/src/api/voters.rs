@@ -69,8 +69,9 @@ impl VotersApi {
     /// Import voters
     ///
     /// For those who run the election, until it is published. If any line is invalid, nothing is imported and the response names
-    /// each such line. Voters who are already on the roll are updated from the list. Send the file with its own content type or as
-    /// `application/octet-stream`. The import is atomic, even if someone publishes the election at the same time.
+    /// each such line. Voters who are already on the roll are updated from the list. Send the file with its own content type or
+    /// as `application/octet-stream`. Text that is not in UTF-8, UTF-16 or Windows-1252 needs a `charset`. The import is atomic,
+    /// even if someone publishes the election at the same time.
     #[oai(path = "/elections/:id/voters", method = "post", operation_id = "addVoters")]
     async fn add(
         &self,

@@ -38,7 +38,16 @@ enum Command {
     Show(ElectionArg),
     Create(Box<create::Args>),
     /// Announce an election: its text and its roll are fixed from then on (organisers)
-    #[command(after_long_help = "Examples:\n  voting elections publish \"Board 2026\"")]
+    #[command(after_long_help = "\
+Examples:
+  voting elections publish \"Board 2026\"
+
+A sealed election, from start to end:
+  voting elections publish Shed     starts the key ceremony
+  voting elections publish Shed     afterwards: fixes the key
+  voting elections open Shed
+  voting elections close Shed       the trustees now decrypt; certification is automatic
+  voting elections close Shed       publishes the result")]
     Publish(StepArgs),
     /// Continue the key ceremony without the trustees that it waits for (organisers)
     ///

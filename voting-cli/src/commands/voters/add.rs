@@ -20,11 +20,17 @@ const POLL_INTERVAL: std::time::Duration = std::time::Duration::from_millis(400)
 
 /// Add a membership list to an election's roll (organisers).
 ///
-/// The list is an Excel or LibreOffice workbook, or text separated by commas, semicolons or tabs, in any common encoding. Columns
-/// are recognised by their English or German headings; --dry-run shows how. Either all lines are accepted or none. Voters who are
-/// already on the roll are updated from the list.
+/// The list is an Excel or LibreOffice workbook, or text separated by commas, semicolons or tabs. Columns are recognised by their
+/// English or German headings; --dry-run shows how. Either all lines are accepted or none. Voters who are already on the roll are
+/// updated from the list.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
+Files:
+  Of a workbook, the first sheet with content is read; visible sheets come first. Text in UTF-8,
+  UTF-16 or Windows-1252 is recognised, and other encodings need --encoding. A file may have up to
+  32 MiB, 256 MiB unpacked, and 8 million cells. The import removes the apostrophe that spreadsheets
+  put before names that start with =, +, - or @.
+
 Examples:
   voting voters add \"Board 2026\" members.xlsx --dry-run
   voting voters add \"Board 2026\" members.xlsx
