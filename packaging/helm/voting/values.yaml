@@ -10,8 +10,6 @@ image:
 
 # Must match the arguments of `voting cluster init`.
 authorities: 4
-# Prometheus finds the gateways if you replace `static_configs` in prometheus.yml with
-#   dns_sd_configs: [{names: [voting-gateway.NAMESPACE.svc], type: A, port: 8000}]
 gateways: 2
 
 # The public address of the gateways, and the host of the Ingress.
@@ -47,3 +45,6 @@ resources:
 
 # More settings of the gateways, as VOTING__OFFICE: City of Example
 gatewayEnv: {}
+
+# Prometheus finds the gateways if you replace `static_configs` in prometheus.yml with
+#   dns_sd_configs: [{names: [voting-gateway.NAMESPACE.svc], type: A, port: 8000}]

@@ -244,7 +244,7 @@ impl NetworkStore {
         if let Some(path) = missing {
             return Err(CliError::usage(
                 format!("{} is missing: {} holds no network with accounts of its own", path.display(), dir.display()),
-                "give the data folder of `voting serve`, or of a `voting dev` without --redis; for a network on Redis give --config",
+                "give the data folder of `voting serve` or `voting dev`; for a network on Redis give --config",
             ));
         }
         let clock = Arc::new(SystemClock::new());

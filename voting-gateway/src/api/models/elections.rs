@@ -41,7 +41,8 @@ pub struct NewElection {
     pub timing: Option<TimingRule>,
     /// The rule for voters who cast more than one ballot. Default: `first-counts`.
     pub revote: Option<Revote>,
-    /// The people who may see results before they are published. Default: `after-close`.
+    /// The people who may see results before they are published: `public`, `voters` (those who have voted), or the default
+    /// `after-close` (only those who run the election, after the count).
     pub results: Option<Visibility>,
     /// Whether ballots are encrypted. Default: `sealed`.
     pub secrecy: Option<SecrecyRule>,
