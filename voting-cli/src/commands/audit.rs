@@ -25,6 +25,16 @@ const PAGE_SIZE: u64 = 1_000;
 /// authorities going up or down. Each line contains the hash of the previous one, and the gateway signs the head of the log.
 /// Every gateway has its own log, which auditors and administrators can read.
 #[derive(Debug, clap::Args)]
+#[command(after_long_help = "\
+Fields of a line:
+  previous  SHA-256 of the previous line without its newline; zeros at first
+  at        the gateway's time
+  what      the request, or started, stopped, authority, epoch, deciding (consensus stalled or
+            resumed)
+  who       the account id, or `office` for a command on the server
+  about     the affected account or authority
+  outcome   `done`, an error code, or the new state
+  times     occurrences in the preceding minute, if several")]
 pub(crate) struct Args {
     #[command(subcommand)]
     command: Command,
