@@ -35,7 +35,7 @@ pub struct MailWords {
     pub language: MailLanguage,
     /// Subject.
     pub subject: String,
-    /// Text. That of an invitation or a reminder must contain `{link}`.
+    /// Text. That of an invitation, a reminder or a correction must contain `{link}`.
     pub text: String,
 }
 
