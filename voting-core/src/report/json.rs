@@ -1,4 +1,4 @@
-//! The report as JSON. docs/formats.md describes every field. Numbers of votes are decimal strings.
+//! The report as JSON. `voting count --help` describes every field. Numbers of votes are decimal strings.
 
 use crate::count::{Amount, Outcome, QuorumOf, Setting, Ties, Verdict};
 use crate::tally::Decision;

@@ -44,7 +44,7 @@ impl FileCount {
         html::page(self)
     }
 
-    /// Renders the report as JSON. docs/formats.md describes every field.
+    /// Renders the report as JSON. `voting count --help` describes every field.
     ///
     /// # Errors
     /// [`CountError`] if serialization fails, which no known input causes.

@@ -549,6 +549,9 @@ export interface paths {
          * Finish signing in at a provider
          * @description The first sign-in links the account that has the verified address, or creates a voter's account. An account's second
          *     factor is still needed. The session ends after twelve hours at the latest.
+         *
+         *     The provider's clock may differ by two minutes. Its new keys are fetched when needed, and a withdrawn one is trusted for up
+         *     to ten minutes.
          */
         post: operations["finishProviderSignIn"];
         delete?: never;
@@ -1505,8 +1508,9 @@ export interface paths {
         /**
          * Import voters
          * @description For those who run the election, until it is published. If any line is invalid, nothing is imported and the response names
-         *     each such line. Voters who are already on the roll are updated from the list. Send the file with its own content type or as
-         *     `application/octet-stream`. The import is atomic, even if someone publishes the election at the same time.
+         *     each such line. Voters who are already on the roll are updated from the list. Send the file with its own content type or
+         *     as `application/octet-stream`. Text that is not in UTF-8, UTF-16 or Windows-1252 needs a `charset`. The import is atomic,
+         *     even if someone publishes the election at the same time.
          */
         post: operations["addVoters"];
         delete?: never;
@@ -3028,7 +3032,10 @@ export interface components {
         ErrorFrame: {
             /** @description The channel. */
             ch?: string;
-            /** @description Stable code for programs. */
+            /**
+             * @description Stable code for programs: `unknown_channel`, `unknown_election`, `results_hidden`, `cancelled`, `not_signed_in`,
+             *     `too_many_subscriptions` (over 32), `invalid_cursor` or `unavailable`.
+             */
             code: string;
             /** @description An explanation for people. */
             detail: string;
@@ -3486,6 +3493,8 @@ export interface components {
         /**
          * LivePhase
          * @description The `phase` event: an election entered a phase.
+         *
+         *     A cancellation also sets the turnout to zero and ends the `results` channel.
          */
         LivePhase: {
             /** @description Time of the block. */
@@ -3506,6 +3515,8 @@ export interface components {
         /**
          * LiveProgress
          * @description The snapshot of a ballot's channel, and the `progress` event.
+         *
+         *     It reports only ballots cast at this gateway, at most every 150 ms. Subscribe before casting. Only the receipt is proof.
          */
         LiveProgress: {
             /** @description Names of the authorities that have checked the ballot and hold it. */
@@ -3530,6 +3541,8 @@ export interface components {
         /**
          * LiveStatus
          * @description The snapshot of an election's `status` channel, and the `status` event.
+         *
+         *     The event follows a trustee's step, a prolongation, late voters or a withdrawal.
          */
         LiveStatus: {
             /** @description The reason, if the election was cancelled. */
@@ -3724,7 +3737,7 @@ export interface components {
             language: components["schemas"]["MailLanguage"] & unknown;
             /** @description Subject. */
             subject: string;
-            /** @description Text. */
+            /** @description Text. That of an invitation, a reminder or a correction must contain `{link}`. */
             text: string;
         };
         /**
@@ -4030,7 +4043,10 @@ export interface components {
             description: string;
             /** @description When voting closes, RFC 3339. */
             end_date: string;
-            /** @description The people who may see results before they are published. Default: `after-close`. */
+            /**
+             * @description The people who may see results before they are published: `public`, `voters` (those who have voted), or the default
+             *     `after-close` (only those who run the election, after the count).
+             */
             results?: components["schemas"]["Visibility"] & unknown;
             /** @description The rule for voters who cast more than one ballot. Default: `first-counts`. */
             revote?: components["schemas"]["Revote"] & unknown;
@@ -4598,6 +4614,8 @@ export interface components {
         /**
          * ResetFrame
          * @description A channel cannot resume. A snapshot follows.
+         *
+         *     On a `board` channel, more than 1,000 ballots were missed. Read them with `GET /elections/{id}/events`.
          */
         ResetFrame: {
             /** @description The channel. */
@@ -4972,7 +4990,10 @@ export interface components {
          * @description Subscribes to a channel.
          */
         SubscribeFrame: {
-            /** @description The last position received. */
+            /**
+             * @description The last position received. Only a `board` channel then skips the snapshot: it replays up to 1,000 ballots, possibly
+             *     ending with an empty event. A longer gap causes `reset`.
+             */
             after?: string;
             /** @description The channel. */
             ch: string;

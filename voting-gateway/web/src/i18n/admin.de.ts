@@ -363,7 +363,7 @@ export default {
   trustees,
   ceremony: {
     next: 'Die Treuhänder machen den Schlüssel der Wahl gemeinsam, alle mit ihrer Schlüsseldatei unter der Adresse unten. Diese Seite folgt ihnen.',
-    done: 'Der Schlüssel ist gemacht. Kündigen Sie die Wahl an: Dann ist sie öffentlich, und nichts lässt sich mehr ändern.',
+    done: 'Der Schlüssel ist gemacht. Kündigen Sie die Wahl an: Dann ist sie öffentlich, und Sie können sie nicht mehr bearbeiten.',
     address: 'Adresse für die Treuhänder',
     copyAddress: 'Adresse kopieren',
     announce: 'Wahl ankündigen',
@@ -381,7 +381,7 @@ export default {
     leftOut: 'Sie sind ausgeschlossen.',
   },
   check: {
-    lead: 'Nach dem Veröffentlichen lässt sich nichts mehr ändern: nicht die Fragen, nicht die Termine, nicht das Verzeichnis.',
+    lead: 'Nach dem Veröffentlichen stehen Fragen, Termine und Verzeichnis fest. Sie können noch das Ende verschieben, eine Kandidatur zurückziehen oder Vergessene nachtragen. Das sehen alle.',
     readyTitle: 'Alles ist da',
     readyBody: 'Lesen Sie es noch einmal, dann veröffentlichen Sie.',
     missingTitle: '{count, plural, one {Eines fehlt} other {# Dinge fehlen}}',

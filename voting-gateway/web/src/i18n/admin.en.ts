@@ -362,7 +362,7 @@ export default {
   trustees,
   ceremony: {
     next: 'The trustees make the key of the election together, each with their key file at the address below. This page follows them.',
-    done: 'The key is made. Announce the election: from then on it is public, and nothing can be changed any more.',
+    done: 'The key is made. Announce the election: from then on it is public, and you cannot edit it.',
     address: 'Address for the trustees',
     copyAddress: 'Copy the address',
     announce: 'Announce the election',
@@ -380,7 +380,7 @@ export default {
     leftOut: 'They are left out.',
   },
   check: {
-    lead: 'After publishing nothing can be changed: not the questions, not the dates, not the roll.',
+    lead: 'After publishing, the questions, the dates and the roll are fixed. You can still set a later end, withdraw a candidate or add a forgotten voter, and everyone sees that.',
     readyTitle: 'Everything is there',
     readyBody: 'Read it once more, then publish.',
     missingTitle: '{count, plural, one {One thing is missing} other {# things are missing}}',

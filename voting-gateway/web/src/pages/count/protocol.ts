@@ -11,7 +11,7 @@ export type { Answer, FileSummary, Refusal, Report, SampleBallot } from './progr
 /** The counter's options as the form holds them. `optionsToSend` removes `usual`. */
 export type CountOptions = Omit<CounterOptions, 'ties'> & { ties?: CounterOptions['ties'] | 'usual' };
 
-/** The fields of the JSON report that the page uses (docs/formats.md). */
+/** The fields of the JSON report that the page uses (`voting count --help`). */
 export interface JsonReport {
   title: string;
   method: Method;
