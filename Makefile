@@ -19,6 +19,8 @@ MODEL_STEPS ?= 15000000
 SOAK_SEEDS ?= 200000
 # Tests at a time: more than there are processors, as those that kill and restart processes mostly wait.
 TEST_THREADS ?= $(shell echo $$((2 * $$(nproc))))
+# The election that `make bench` exports and verifies. Ten million take half an hour and 16 GB of memory to generate.
+BENCH_BALLOTS ?= 1000000
 # For each fuzz target.
 FUZZ_SECONDS ?= 60
 # Limits `make test-NAME` to the tests or test files whose names contain this.
@@ -134,25 +136,26 @@ screenshots: web-tools ## Every page at desktop and phone size, in voting-gatewa
 docs: tools ## API documentation without warnings
 	RUSTDOCFLAGS="-D warnings" $(CARGO) doc --workspace --all-features --no-deps --locked
 
+BENCHES := target/release/examples
+
 .PHONY: bench
 bench: test-tools web-tools ## Votes per second, time to finality, counts, sealed ballots, lists, mails and the way to a vote, beside the machine's own limits
-	$(CARGO) run --release --bin voting -- bench --runs 3 --etcd
-	$(CARGO) run --release --bin voting -- bench --runs 3 --etcd --deployed
-	taskset -c 0 target/release/voting bench --runs 3 --deployed --chains 1 --votes 8000
-	taskset -c 0,1 target/release/voting bench --runs 3 --deployed --chains 1 --votes 8000
-	taskset -c 0,1 target/release/voting bench --runs 3 --deployed --chains 2 --votes 8000
-	$(CARGO) run --release --bin voting -- bench --live 2000 --pace 500
-	$(CARGO) run --release --package voting-core --features testing --example count_speed
-	$(CARGO) run --release --package voting-core --features testing --example reading_speed
-	$(CARGO) run --release --package voting-core --features testing --example signature_speed
-	$(CARGO) run --release --package voting-consensus --features sim --example consensus_speed
-	$(CARGO) run --release --package voting-core --example sealed_speed
-	$(CARGO) run --release --package voting-core --features testing --example sealed_election
-	$(CARGO) run --release --package voting-cluster --features testing --example verify_speed open 100000
-	$(CARGO) run --release --package voting-cluster --features testing --example verify_speed sealed 20000
-	$(CARGO) run --release --package voting-cluster --features testing --example replay_speed
-	$(CARGO) run --release --package voting-cluster --features testing --example ledger_cost
-	$(CARGO) run --release --package voting-gateway --features testing --example office_speed
+	$(CARGO) build --release --locked --workspace --exclude voting-examples --features voting-cluster/testing,voting-gateway/testing --bins --examples
+	target/release/voting bench --runs 3 --etcd
+	target/release/voting bench --runs 3 --etcd --deployed
+	for chains in 1 2; do for cores in 0 0,1; do taskset -c $$cores target/release/voting bench --runs 3 --deployed --chains $$chains --votes 8000; done; done
+	target/release/voting bench --live 2000 --pace 500
+	$(BENCHES)/count_speed
+	$(BENCHES)/reading_speed
+	$(BENCHES)/signature_speed
+	$(BENCHES)/consensus_speed
+	$(BENCHES)/sealed_speed
+	$(BENCHES)/sealed_election
+	$(BENCHES)/verify_speed open $(BENCH_BALLOTS)
+	$(BENCHES)/verify_speed sealed 10000
+	$(BENCHES)/replay_speed
+	$(BENCHES)/ledger_cost
+	$(BENCHES)/office_speed
 	cd $(WEB) && VOTING_BIN=$(CURDIR)/target/release/voting CHROMIUM="$$(command -v chromium-headless-shell)" npm run --silent way-to-a-vote
 
 .PHONY: model
