@@ -18,7 +18,7 @@ use super::host::{ChainNode, Host};
 use crate::chains::MainChain;
 use crate::leadership::Leading;
 use crate::ledger::RedbLedger;
-use crate::membership::{Announcement, Build};
+use crate::membership::Build;
 use crate::node::{Node, NodeError, begin_journal};
 
 /// A running authority, with a node on every chain.
@@ -61,8 +61,7 @@ impl Authority {
 
     /// Publishes this authority's program version in the store until it stops.
     pub fn announce(&mut self, build: Build) {
-        let announcement = Announcement { name: self.host.name.clone(), build };
-        self.main.background.spawn(announcement.keep(Arc::new(self.host.redis.store()), PartitionId::MAIN));
+        self.main.background.spawn(self.host.announce(self.host.name.clone(), build));
     }
 
     /// Its name.

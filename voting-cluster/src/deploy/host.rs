@@ -20,7 +20,7 @@ use crate::chains::MainChain;
 use crate::clock::{OffsetClock, SystemClock};
 use crate::leadership::{DEFAULT_LEASE, Leadership};
 use crate::ledger::RedbLedger;
-use crate::membership::{Health, Member};
+use crate::membership::{Announcement, Build, Health, Member};
 use crate::node::{NoHooks, Node, NodeConfig, NodeError, NodeSeams};
 use crate::projection::Projector;
 use crate::queue::Share;
@@ -64,6 +64,11 @@ impl Host {
         // With direct links, consensus does not need Redis, so the authority starts even if Redis is down.
         let redis = RedisBackends::lazy(settings.redis.to_config()?)?;
         Ok(Self { name, genesis, settings: settings.clone(), chains: chains.clone(), redis, key, next_key })
+    }
+
+    /// Publishes the version of the process `name` in the store, until the future is dropped.
+    pub(super) fn announce(&self, name: String, build: Build) -> impl Future<Output = ()> + use<> {
+        Announcement { name, build }.keep(Arc::new(self.redis.store()), PartitionId::MAIN)
     }
 
     /// Whether the data folder has the first-start marker.

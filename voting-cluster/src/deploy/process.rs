@@ -24,7 +24,7 @@ use super::links;
 use crate::chains::MainChain;
 use crate::clock::SyncedClock;
 use crate::follow::{Follower, FollowerConfig, FollowerSeams};
-use crate::membership::{Announcement, Build};
+use crate::membership::Build;
 use crate::replica::Replica;
 use crate::transport::DirectTransport;
 
@@ -96,8 +96,7 @@ impl AuthorityProcess {
 
     /// Publishes the program's version in the store until the process stops.
     pub fn announce(&mut self, build: Build) {
-        let announcement = Announcement { name: self.name.clone(), build };
-        self.background.spawn(announcement.keep(Arc::new(self.host.redis.store()), PartitionId::MAIN));
+        self.background.spawn(self.host.announce(self.name.clone(), build));
     }
 
     /// Waits until a chain stops by itself. [`Self::shutdown`] then returns the cause.

@@ -239,7 +239,11 @@ impl Deployment {
     /// Returns a part's log.
     #[must_use]
     pub fn log(&self, part: Part) -> String {
-        std::fs::read_to_string(self.config(part).with_extension("log")).unwrap_or_default()
+        std::fs::read_to_string(self.log_path(part)).unwrap_or_default()
+    }
+
+    fn log_path(&self, part: Part) -> PathBuf {
+        self.config(part).with_extension("log")
     }
 
     /// Returns the numbers of targets for a [`Schedule`](super::schedule::Schedule).
@@ -384,7 +388,7 @@ impl Deployment {
     #[must_use]
     pub fn logs(&self) -> String {
         let parts = (0..self.nodes.len()).map(Part::Authority).chain((0..self.gateways.len()).map(Part::Gateway));
-        parts.map(|part| format!("== {part:?}\n{}\n", log_tail(&self.config(part).with_extension("log")))).collect()
+        parts.map(|part| format!("== {part:?}\n{}\n", log_tail(&self.log_path(part)))).collect()
     }
 
     /// Injects a fault, checks that it took effect, and repairs it.
