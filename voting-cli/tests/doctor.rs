@@ -6,7 +6,7 @@ use serde_json::Value;
 use voting_cluster::local::free_ports;
 
 use crate::support::server::Server;
-use crate::support::{PATIENCE, Person, nobody};
+use crate::support::{PATIENCE, Person, Stub, nobody};
 
 fn findings(person: &Person, config: &str) -> Vec<Value> {
     let ended = person.run(&["doctor", "--config", config, "--output", "json"]);
@@ -51,4 +51,13 @@ fn whoever_runs_a_server_is_told_what_is_wrong_with_it() {
     fs::write(&nowhere, settings.replace("every_hours = 24", "every_hours = 0")).unwrap();
     let found = findings(&Person::at(&nobody()), nowhere.to_str().unwrap());
     assert!(found.iter().any(|finding| finding["detail"].as_str().unwrap().contains("backup.every_hours is 0")), "{found:#?}");
+}
+
+#[test]
+fn a_server_that_cannot_list_its_chains_is_at_fault_unless_it_is_older_than_chains() {
+    let stub = Stub::start();
+    let person = Person::at(&stub.url);
+    assert_eq!(person.finding("chains", &[]), Value::Null);
+    stub.state().broken_path = Some("/network/chains");
+    assert_eq!(person.finding("chains", &[])["ok"], false);
 }

@@ -78,6 +78,8 @@ pub(crate) struct State {
     pub(crate) refreshed: Vec<String>,
     /// Lifetime of the access tokens handed out, in seconds.
     pub(crate) token_life: i64,
+    /// A path that is answered with 500.
+    pub(crate) broken_path: Option<&'static str>,
     recorded: Vec<(BallotHash, Position)>,
     my_key: Option<PublicKey>,
     tokens: u32,
@@ -110,6 +112,7 @@ impl Stub {
             puts: Vec::new(),
             refreshed: Vec::new(),
             token_life: 600,
+            broken_path: None,
             recorded: Vec::new(),
             my_key: None,
             tokens: 0,
@@ -279,6 +282,7 @@ fn answer(line: &str, token: Option<&str>, body: &[u8], state: &mut State) -> Re
     let json_body = || serde_json::from_slice::<Value>(body).unwrap();
     let parts: Vec<&str> = path.trim_start_matches('/').split('/').collect();
     match (method, parts.as_slice()) {
+        _ if state.broken_path == Some(path) => problem(500, "internal"),
         ("GET", ["genesis"]) => Reply::Bytes(state.chain.genesis.to_canonical()),
         ("GET", ["network", "status"]) => Reply::Json(200, json!({ "height": 1 })),
         ("GET", ["network", "epochs"]) => Reply::Json(200, json!({ "epochs": [{}] })),

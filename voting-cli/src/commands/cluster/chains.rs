@@ -32,7 +32,7 @@ pub(crate) async fn run(_: Args, context: &Context) -> Result<()> {
         let newest = list.chains.iter().map(|chain| chain.epoch).max();
         let rows = list.chains.iter().map(|chain| {
             let state = match &chain.undecided_since {
-                _ if chain.alive < chain.quorum => format!("no quorum: {} are needed", chain.quorum),
+                _ if !chain.has_quorum() => format!("no quorum: {} are needed", chain.quorum),
                 Some(since) => format!("nothing decided since {since}"),
                 None if Some(chain.epoch) < newest => "still has the former authorities".to_owned(),
                 None => "works".to_owned(),

@@ -326,8 +326,12 @@ async fn check_progress(client: &Client) -> Finding {
 
 /// Checks the quorum of every chain, if there are several. Readiness covers only the main chain, and an idle one never stalls.
 async fn check_chains(client: &Client) -> Option<Finding> {
-    let chains = client.get::<ChainList>("/network/chains", Auth::None).await.ok()?.chains; // older servers have no such route
-    let short = chains.iter().filter(|chain| chain.alive < chain.quorum);
+    let chains = match client.get::<ChainList>("/network/chains", Auth::None).await {
+        Ok(list) => list.chains,
+        Err(error) if error.code.as_deref() == Some("no_such_route") => return None, // an older server, with one chain
+        Err(error) => return Some(Finding::bad("chains", error.what, error.next)),
+    };
+    let short = chains.iter().filter(|chain| !chain.has_quorum());
     let short: Vec<_> =
         short.map(|chain| format!("chain {} needs {} authorities and has {}", chain.number, chain.quorum, chain.alive)).collect();
     (chains.len() > 1).then(|| match short.as_slice() {

@@ -80,6 +80,14 @@ pub struct ChainModel {
     pub undecided_since: Option<String>,
 }
 
+impl ChainModel {
+    /// Whether enough authorities are alive to make blocks final.
+    #[must_use]
+    pub const fn has_quorum(&self) -> bool {
+        self.alive >= self.quorum
+    }
+}
+
 /// The chains of the network.
 #[derive(Debug, Object, Serialize, Deserialize)]
 #[non_exhaustive]
