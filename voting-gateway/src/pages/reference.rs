@@ -58,10 +58,10 @@ fn blocks_html(text: &str) -> String {
         if let Some(title) = block.strip_prefix("## ") {
             let _ = write!(html, "<h2>{}</h2>", escape(title));
         } else if let Some(list) = block.strip_prefix("- ") {
-            let items: Vec<String> = list.split("\n- ").map(|item| prose(&Value::from(item))).collect();
+            let items: Vec<String> = list.split("\n- ").map(prose).collect();
             let _ = write!(html, "<ul><li>{}</li></ul>", items.join("</li><li>"));
         } else {
-            let _ = write!(html, "<p>{}</p>", prose(&Value::from(block)));
+            let _ = write!(html, "<p>{}</p>", prose(block));
         }
     }
     html
@@ -71,7 +71,7 @@ fn blocks_html(text: &str) -> String {
 fn errors_html() -> String {
     let mut rows = String::new();
     for (code, status, meaning) in CODES {
-        let _ = write!(rows, "<tr><td><code>{code}</code></td><td>{status}</td><td>{}</td></tr>", prose(&Value::from(*meaning)));
+        let _ = write!(rows, "<tr><td><code>{code}</code></td><td>{status}</td><td>{}</td></tr>", prose(meaning));
     }
     format!(
         "<p>The <code>code</code> of a <a href=\"#ProblemBody\">ProblemBody</a> is one of these.</p>\
@@ -91,16 +91,16 @@ fn operation_html(html: &mut String, path: &str, method: &str, operation: &Value
         "<article><h3><code><strong>{}</strong> {}</code></h3><p><strong>{}</strong> <span class=\"muted\">{session}</span></p>",
         method.to_uppercase(),
         escape(path),
-        prose(&operation["summary"]),
+        prose(operation["summary"].as_str().unwrap_or_default()),
     );
     if let Some(text) = operation["description"].as_str().filter(|text| !text.is_empty()) {
-        let _ = write!(html, "<p>{}</p>", prose(&Value::from(text)));
+        let _ = write!(html, "<p>{}</p>", prose(text));
     }
     let described = |parameter: &&Value| parameter["in"] != "path" || parameter["description"].is_string();
     for parameter in operation["parameters"].as_array().into_iter().flatten().filter(described) {
         let place = parameter["in"].as_str().unwrap_or_default();
         let name = escape(parameter["name"].as_str().unwrap_or_default());
-        let _ = write!(html, "<p><code>{name}</code> in the {place}: {}</p>", prose(&parameter["description"]));
+        let _ = write!(html, "<p><code>{name}</code> in the {place}: {}</p>", description(parameter));
     }
     let content = object(&operation["requestBody"]["content"]);
     let bodies: Vec<String> =
@@ -119,12 +119,14 @@ fn answer_html(status: &str, answer: &Value) -> String {
     let kinds: Vec<String> = object(&answer["content"])
         .map(|(kind, content)| format!("{} <code>{}</code>", type_html(&content["schema"]), escape(media(kind))))
         .collect();
-    format!("<li><code>{}</code> {} {}</li>", escape(status), prose(&answer["description"]), kinds.join(" or "))
+    format!("<li><code>{}</code> {} {}</li>", escape(status), description(answer), kinds.join(" or "))
 }
 
 fn model_html(html: &mut String, name: &str, schema: &Value) {
-    let required: Vec<&str> = schema["required"].as_array().into_iter().flatten().filter_map(Value::as_str).collect();
-    let _ = write!(html, "<article id=\"{0}\"><h3>{0}</h3><p>{1}</p>", escape(name), prose(&schema["description"]));
+    // A variant of a union is all of two parts: its tag field, and a reference to its other fields.
+    let parts = || schema["allOf"].as_array().into_iter().flatten().chain([schema]);
+    let required: Vec<&str> = parts().filter_map(|part| part["required"].as_array()).flatten().filter_map(Value::as_str).collect();
+    let _ = write!(html, "<article id=\"{0}\"><h3>{0}</h3><p>{1}</p>", escape(name), description(schema));
     let variants: Vec<String> = ["oneOf", "anyOf"]
         .iter()
         .flat_map(|key| schema[key].as_array().into_iter().flatten())
@@ -142,18 +144,21 @@ fn model_html(html: &mut String, name: &str, schema: &Value) {
         let _ = write!(html, "<p>One of {}</p>", variants.join(", "));
     }
     let mut rows = String::new();
-    for (field, kind) in object(&schema["properties"]) {
+    for (field, kind) in parts().flat_map(|part| object(&part["properties"])) {
         let optional = if required.contains(&field.as_str()) { "" } else { ", optional" };
         let _ = write!(
             rows,
             "<tr><td><code>{}</code></td><td>{}{optional}</td><td>{}</td></tr>",
             escape(field),
             type_html(kind),
-            prose(&kind["description"])
+            description(kind)
         );
     }
     if !rows.is_empty() {
         let _ = write!(html, "<table><tbody>{rows}</tbody></table>");
+    }
+    for part in parts().filter(|part| part["$ref"].is_string()) {
+        let _ = write!(html, "<p>Also has the fields of {}</p>", type_html(part));
     }
     html.push_str("</article>");
 }
@@ -165,6 +170,9 @@ fn type_html(schema: &Value) -> String {
     }
     if let Some(all) = schema["allOf"].as_array().and_then(|all| all.first()) {
         return type_html(all);
+    }
+    if let Some([Value::String(only)]) = schema["enum"].as_array().map(Vec::as_slice) {
+        return format!("<code>{}</code>", escape(only));
     }
     match schema["type"].as_str() {
         Some("array") => format!("list of {}", type_html(&schema["items"])),
@@ -186,9 +194,13 @@ fn media(kind: &str) -> &str {
     kind.split(';').next().unwrap_or(kind)
 }
 
+fn description(item: &Value) -> String {
+    prose(item["description"].as_str().unwrap_or_default())
+}
+
 /// Escapes text and turns backticks into `<code>` elements.
-fn prose(text: &Value) -> String {
-    let escaped = escape(text.as_str().unwrap_or_default()).replace('\n', " ");
+fn prose(text: &str) -> String {
+    let escaped = escape(text).replace('\n', " ");
     let mut html = String::with_capacity(escaped.len());
     for (i, part) in escaped.split('`').enumerate() {
         html.push_str(match i {
@@ -215,8 +227,16 @@ mod tests {
 
     #[test]
     fn text_cannot_become_markup() {
-        assert_eq!(prose(&Value::from("a `b<c` & \"d\"")), "a <code>b&lt;c</code> &amp; &quot;d&quot;");
-        assert_eq!(prose(&Value::from("odd `x")), "odd <code>x</code>");
+        assert_eq!(prose("a `b<c` & \"d\""), "a <code>b&lt;c</code> &amp; &quot;d&quot;");
+        assert_eq!(prose("odd `x"), "odd <code>x</code>");
+    }
+
+    #[test]
+    fn a_variant_shows_its_tag_and_links_its_other_fields() {
+        let tag = serde_json::json!({ "properties": { "t": { "enum": ["auth"], "type": "string" } }, "required": ["t"] });
+        let mut html = String::new();
+        model_html(&mut html, "V", &serde_json::json!({ "allOf": [tag, { "$ref": "#/components/schemas/AuthFrame" }] }));
+        assert!(html.contains("<code>t</code></td><td><code>auth</code></td>") && html.contains("href=\"#AuthFrame\""), "{html}");
     }
 
     #[test]
