@@ -51,7 +51,7 @@ pub(crate) fn metrics_handle() -> PrometheusHandle {
         .clone()
 }
 
-/// Gives the metrics their `HELP` lines. `docs/clock.md` explains those of clocks.
+/// Gives the metrics their `HELP` lines.
 fn describe_metrics() {
     describe_gauge!("ledger_height", "This gateway's height of the main chain.");
     describe_gauge!("elections", "Elections on all chains.");
@@ -59,6 +59,12 @@ fn describe_metrics() {
     describe_gauge!("chain_height", "This gateway's height of each chain.");
     describe_gauge!("chain_authorities_silent", "Authorities that are not heard on the chain.");
     describe_gauge!("chain_has_quorum", "1 while a quorum of authorities is alive on the chain.");
+    describe_gauge!("clock_state", "1 for the current state of the node's clock.");
+    describe_gauge!("clock_offset_seconds", "Correction still to apply; NaN without a source.");
+    describe_gauge!("clock_bound_seconds", "Largest possible error of the clock.");
+    describe_gauge!("clock_machine_offset_seconds", "Machine time minus corrected time; NaN while unsynced.");
+    describe_gauge!("clock_rate_ppm", "Drift correction.");
+    describe_gauge!("clock_outliers", "Clocks that the node finds wrong.");
     describe_counter!("http_requests_total", "HTTP responses, including scrapes.");
     describe_histogram!("http_request_seconds", "Latency: quantiles of the last minute, sum and count since the start.");
     describe_gauge!("http_connections", "Open HTTP connections, without WebSockets.");

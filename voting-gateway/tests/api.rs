@@ -434,6 +434,9 @@ async fn pages_health_and_metrics() {
     })
     .await;
     gateway.login("alice").await;
+    let network = gateway.get("/network", None).await.1;
+    assert_eq!(["quorum", "byzantine_safe", "down_tolerated"].map(|field| network[field].as_u64()), [3, 1, 1].map(Some));
+    assert_eq!(network["authorities"][3]["name"], "authority-3");
 
     for path in ["/", "/docs", "/style.css", "/openapi.json", "/healthz", "/readyz", "/metrics", "/version", "/network", "/nothing"]
     {
@@ -457,6 +460,9 @@ async fn pages_health_and_metrics() {
         }
         if path == "/metrics" {
             assert!(text.contains("http_requests_total") && !text.contains('@') && !text.contains("alice"), "{text}");
+            for metric in text.lines().filter_map(|line| line.strip_prefix("# TYPE ")?.split(' ').next()) {
+                assert!(text.contains(&format!("# HELP {metric} ")), "{metric} is not explained");
+            }
         }
     }
 

@@ -14,6 +14,10 @@ use crate::output::table;
 ///
 /// Each authority corrects its clock to the time that a quorum agrees on, and reports this in its signed heartbeats. Machines
 /// with a wrong clock are listed; they do not affect block times. The exit code is 4 if fewer than a quorum know the time.
+///
+/// Offset is the correction still to apply, Bound the largest possible error, and Delay the round trip to the master. Rate
+/// corrects drift. Machine is the machine's time minus the corrected time. The last column lists the clocks that the authority
+/// finds wrong.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Examples:
