@@ -7,6 +7,7 @@
 
 #![allow(clippy::print_stdout, clippy::unwrap_used, reason = "it prints figures, and ends where something is wrong")]
 
+mod generate;
 mod measure;
 
 use std::fs::{self, File};
@@ -17,12 +18,10 @@ use std::time::Instant;
 
 use voting_cluster::ledger::RedbLedger;
 use voting_core::archive::Archive;
-use voting_core::ballot::{Ballot, Selection, SignedBallot};
-use voting_core::election::Phase;
-use voting_core::entry::{Act, Certification, CertifiedVoter, Entry, MAX_CERTIFIED_PER_ENTRY, VerifiedEntry};
-use voting_core::seams::{Ledger, LedgerBatch};
+use voting_core::entry::CertifiedVoter;
+use voting_core::seams::Ledger as _;
+use voting_core::testing::TestChain;
 use voting_core::testing::chain::pseudonym;
-use voting_core::testing::{TestChain, ballot, definition, key};
 
 use measure::open_ledger;
 
@@ -43,7 +42,7 @@ async fn run(ballots: u64) {
     // Avoid `/tmp`, which is often a RAM disk.
     let folder = tempfile::tempdir_in(std::env::current_exe().unwrap().parent().unwrap()).unwrap();
     let (path, each) = (folder.path().join("ledger.redb"), ballots / u64::from(ELECTIONS));
-    let voters: Vec<_> = (0..each).map(|n| CertifiedVoter { pseudonym: pseudonym(n), key: key(n).public(), weight: 1 }).collect();
+    let voters = generate::voters(each);
     let mut chain = TestChain::new(4);
     println!("  ballots  finished elections     ledger   archives     start     memory  start : reading the ledger's file");
     for (numbers, ways) in [(1..=ELECTIONS / 10, &["in memory", "archived"][..]), (ELECTIONS / 10 + 1..=ELECTIONS, &["archived"])] {
@@ -58,31 +57,12 @@ async fn run(ballots: u64) {
 
 /// Runs an election, writes its blocks and archives it.
 async fn hold(chain: &mut TestChain, number: u8, voters: &[CertifiedVoter], ledger: &RedbLedger) {
-    let election = definition(number, &["Ada", "Bob", "Cy"]);
-    let (id, of) = (election.id, chain.chain());
-    let steps = [Phase::Ready, Phase::Scheduled, Phase::Open].map(|to| Act::Advance { to });
-    for act in [Act::Define(election.clone()), Act::SetRoll { size: voters.len() as u64 }].into_iter().chain(steps) {
-        chain.append(&[chain.act(id, act)]).unwrap();
-    }
-    for some in voters.chunks(MAX_CERTIFIED_PER_ENTRY) {
-        let certification = Certification { chain: of, election: id, voters: some.to_vec(), registrar: election.registrar };
-        chain.append(&[Entry::certify(certification, &chain.registrar)]).unwrap();
-    }
-    let SignedBallot { ballot: blank, signature } = ballot(of, &election, &key(0), &[]);
-    let cast = |voter: &CertifiedVoter| {
-        let ballot = Ballot { voter: voter.key, selections: vec![Selection::Marks(vec![u16::from(voter.key.0[0] % 3)])], ..blank };
-        VerifiedEntry::from_certified(Entry::Cast(SignedBallot { ballot, signature }).to_bytes()).unwrap()
-    };
-    for some in voters.chunks(PER_BLOCK) {
-        chain.append_verified(&some.iter().map(cast).collect::<Vec<_>>()).unwrap();
-    }
+    let id = generate::vote(chain, number, voters, PER_BLOCK);
     chain.finish_election(id).unwrap();
     let archives = ledger.archives().unwrap();
     chain.archive(id, archives.as_ref()).unwrap();
-    Archive::open(archives, of, id, Arc::new(|_, error| panic!("{error}"))).unwrap().take_over(&chain.state);
-    let blocks = std::mem::take(&mut chain.blocks);
-    chain.blocks.extend(blocks.last().cloned()); // the parent of the next
-    ledger.write(LedgerBatch { blocks, ..LedgerBatch::default() }).await.unwrap();
+    Archive::open(archives, chain.chain(), id, Arc::new(|_, error| panic!("{error}"))).unwrap().take_over(&chain.state);
+    generate::write_blocks(chain, ledger).await;
 }
 
 fn print_cost(path: &Path, ballots: u64, finished: &str) {
@@ -98,7 +78,7 @@ fn print_cost(path: &Path, ballots: u64, finished: &str) {
 
 async fn start(path: &Path, has_archives: bool) {
     let started = Instant::now();
-    let ledger = if has_archives { open_ledger(path) } else { open_ledger(path).with_archives(None) };
+    let ledger = if has_archives { open_ledger(path) } else { open_ledger(path).with_archives(None).with_scratch(None) };
     let follower = measure::start(Arc::new(ledger)).await;
     measure::report(started);
     for election in follower.replica().state().elections() {

@@ -1,108 +1,57 @@
-//! Measures how fast an authority replays its own ledger, and how fast a new one catches up:
+//! Measures the time and memory that one large running election takes at a start:
 //! `cargo run --release -p voting-cluster --features testing --example replay_speed [BALLOTS]`.
 //!
-//! One election, one ballot per voter, a thousand ballots in a block, four authorities; a ledger in a temporary directory.
-//! Three measurements:
-//!
-//! * *open*: the ledger is opened and checked;
-//! * *start*: its blocks are read, decoded and applied, as at every start, and the read models are computed;
-//! * *catch-up*: the same blocks are verified as if a new authority had received them from peers: every certificate,
-//!   payload and state root, on one thread.
+//! The election has full turnout and a thousand ballots in a block. A child process opens its ledger, applies the blocks and
+//! computes the read models. It does so after a tenth of the ballots and after all, and for comparison without a scratch disk,
+//! unless that would take gigabytes. Generating ten million ballots takes a quarter of an hour.
+//! Signatures are fake, because a start checks none and real ones take minutes to generate.
 
-#![allow(clippy::print_stdout, reason = "it prints figures")]
+#![allow(clippy::print_stdout, clippy::unwrap_used, reason = "it prints figures, and ends where something is wrong")]
 
+mod generate;
+mod measure;
+
+use std::path::Path;
 use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
-use voting_cluster::clock::{ClockConfig, SystemClock};
-use voting_cluster::ledger::RedbLedger;
-use voting_cluster::projection::read_models;
-use voting_cluster::transport::MemoryNetwork;
-use voting_cluster::{Follower, FollowerConfig, FollowerSeams};
-use voting_core::block::FinalizedBlock;
-use voting_core::entry::{Entry, VerifiedEntry};
-use voting_core::ids::PartitionId;
-use voting_core::seams::{Ledger, LedgerBatch};
-use voting_core::state::LedgerState;
-use voting_core::testing::{TestChain, ballot, definition, key};
+use voting_core::testing::TestChain;
 
-/// Ballots in a block.
-const PER_BLOCK: u64 = 1_000;
-/// Blocks read at a time.
-const PAGE: usize = 64;
+use measure::open_ledger;
+
+const PER_BLOCK: usize = 1_000;
+const MAX_BALLOTS_IN_MEMORY: u64 = 2_000_000;
 
 #[tokio::main]
 async fn main() {
-    let ballots = std::env::args().nth(1).map_or(1_000_000, |argument| argument.parse::<u64>().expect("BALLOTS is a number"));
-    let folder = tempfile::tempdir().expect("a temporary directory");
-    let path = folder.path().join("ledger.redb");
-
-    let mut chain = TestChain::new(4);
-    let election = definition(1, &["Ada", "Bob", "Cy"]);
-    chain.open_election(&election, ballots).expect("an election that can be opened");
-    let ledger = RedbLedger::open(&path, chain.chain(), "a0").expect("a new ledger");
-    write(&ledger, chain.blocks.clone()).await;
-    let (genesis, id) = (chain.genesis.clone(), chain.chain());
-    for first in (0..ballots).step_by(PER_BLOCK as usize) {
-        let voters = first..ballots.min(first + PER_BLOCK);
-        let entries: Vec<Entry> =
-            voters.map(|voter| Entry::Cast(ballot(id, &election, &key(voter), &[(voter % 3) as u16]))).collect();
-        let block = chain.append(&entries).expect("ballots that can be cast").clone();
-        write(&ledger, vec![block]).await;
+    match std::env::args().skip(1).collect::<Vec<_>>().as_slice() {
+        [] => run(1_000_000).await,
+        [ballots] => run(ballots.parse().expect("BALLOTS is a number")).await,
+        [records, path, ..] => start(Path::new(path), records == "on disk").await,
     }
-    ledger.close().await.expect("the ledger closes");
-    drop(ledger);
-    let root = chain.state.root();
-    drop(chain);
+}
 
-    let bytes = std::fs::metadata(&path).map_or(0, |file| file.len());
-    println!("{ballots} ballots in blocks of {PER_BLOCK}, {} MB on disk\n", bytes / 1_000_000);
-    let started = Instant::now();
-    let ledger = RedbLedger::open(&path, id, "a0").expect("the ledger opens");
-    print("open", started.elapsed(), ballots);
-    let ledger = Arc::new(ledger);
-
-    let started = Instant::now();
-    let config = FollowerConfig { genesis: Arc::new(genesis.clone()), partition: PartitionId::MAIN, clock: ClockConfig::default() };
-    let transport = Arc::new(MemoryNetwork::new().join("gateway".into()));
-    let seams = FollowerSeams { ledger: Arc::clone(&ledger) as _, transport, clock: Arc::new(SystemClock::new()) };
-    let follower = Follower::start(config, seams).await.expect("the ledger is whole");
-    let replica = Arc::clone(follower.replica());
-    read_models(&replica.state(), replica.head(), PartitionId::MAIN).expect("they are JSON");
-    print("start", started.elapsed(), ballots);
-    assert_eq!(replica.state().root(), root);
-    follower.shutdown().await.expect("it stops");
-    drop(replica);
-
-    let (started, mut state) = (Instant::now(), LedgerState::genesis(&genesis, PartitionId::MAIN));
-    loop {
-        let page = ledger.blocks(state.height().next(), PAGE).await.expect("blocks");
-        if page.is_empty() {
-            break;
-        }
-        for finalized in page {
-            let proof = finalized.proof().expect("every block has its certificate");
-            proof.verify(id, &genesis.epoch).expect("a true certificate");
-            state = follow(state, &finalized);
+async fn run(most: u64) {
+    println!("  ballots  records       start   ballots/s     memory");
+    let voters = generate::voters(most);
+    for ballots in [most / 10, most] {
+        // Avoid `/tmp`, which is often a RAM disk.
+        let folder = tempfile::tempdir_in(std::env::current_exe().unwrap().parent().unwrap()).unwrap();
+        let (path, mut chain) = (folder.path().join("ledger.redb"), TestChain::new(4));
+        generate::vote(&mut chain, 1, &voters[..ballots as usize], PER_BLOCK);
+        generate::write_blocks(&mut chain, &open_ledger(&path)).await;
+        drop(chain);
+        for records in ["on disk", "in memory"].into_iter().take(if ballots > MAX_BALLOTS_IN_MEMORY { 1 } else { 2 }) {
+            let [seconds, peak] = measure::in_child_process(records, &path);
+            println!("{ballots:>9}  {records:<9} {seconds:>7.1} s {:>11.0} {:>7.0} MB", ballots as f64 / seconds, peak / 1e6);
         }
     }
-    print("catch-up", started.elapsed(), ballots);
-    assert_eq!(state.root(), root);
 }
 
-fn follow(state: LedgerState, finalized: &FinalizedBlock) -> LedgerState {
-    let block = &finalized.block;
-    block.check_payload().expect("the payload that the header names");
-    let entries: Vec<_> =
-        block.entries.iter().map(|bytes| VerifiedEntry::from_certified(bytes.clone()).expect("an entry")).collect();
-    state.into_next(&block.header, &entries).expect("a block that follows").1
-}
-
-async fn write(ledger: &RedbLedger, blocks: Vec<FinalizedBlock>) {
-    ledger.write(LedgerBatch { blocks, ..LedgerBatch::default() }).await.expect("the disk takes it");
-}
-
-fn print(name: &str, took: Duration, ballots: u64) {
-    let seconds = took.as_secs_f64();
-    println!("{name:<9} {seconds:>7.2} s  {:>9.0} ballots/s", ballots as f64 / seconds);
+async fn start(path: &Path, spills: bool) {
+    let started = Instant::now();
+    let ledger = if spills { open_ledger(path) } else { open_ledger(path).with_scratch(None) };
+    let follower = measure::start(Arc::new(ledger)).await;
+    measure::report(started);
+    assert!(follower.replica().state().elections().all(|election| election.voted() == election.roll_size()));
 }

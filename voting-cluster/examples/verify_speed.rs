@@ -10,20 +10,22 @@
 mod measure;
 
 use std::fs::File;
-use std::io::{BufReader, BufWriter};
+use std::io::{BufReader, Write as _};
 use std::path::Path;
 use std::sync::Arc;
 use std::time::Instant;
 
 use rayon::prelude::*;
+use voting_cluster::export::Export;
 use voting_cluster::scratch::ScratchFile;
+use voting_core::archive::Anchor;
 use voting_core::ballot::Selection;
 use voting_core::block::EntryBytes;
 use voting_core::bundle::BundleWriter;
 use voting_core::crypto::HashRng;
 use voting_core::election::{Contest, CountMethodId, ElectionDefinition, Phase};
 use voting_core::entry::{Act, Entry, MAX_CERTIFIED_PER_ENTRY, TrusteeStep, VerifiedEntry};
-use voting_core::ids::{Height, PartitionId};
+use voting_core::ids::PartitionId;
 use voting_core::seams::{Ledger as _, LedgerBatch, Scratch};
 use voting_core::testing::chain::pseudonym;
 use voting_core::testing::sealed::SealedChain;
@@ -32,14 +34,14 @@ use voting_core::verify::{Options, verify_with};
 
 /// Ballots in a block.
 const BLOCK: u64 = 500;
-/// Blocks that are read or written at a time.
+/// Blocks that are written at a time.
 const PAGE_BLOCKS: usize = 16;
 const LEDGER: &str = "ledger.redb";
 const BUNDLE: &str = "bundle";
 const OPTIONS: [&str; 5] = ["Ada", "Bob", "Cyd", "Dee", "Eve"];
 const MEGABYTE: f64 = 1_048_576.0;
 
-#[tokio::main(flavor = "current_thread")]
+#[tokio::main]
 async fn main() {
     let args: Vec<String> = std::env::args().skip(1).collect();
     let args: Vec<&str> = args.iter().map(String::as_str).collect();
@@ -103,12 +105,14 @@ async fn store(chain: TestChain, folder: &Path) {
 async fn export_alone(folder: &Path) {
     let ledger = Arc::new(measure::open_ledger(&folder.join(LEDGER)));
     let state = measure::start(Arc::clone(&ledger)).await.replica().state();
-    let (started, output) = (Instant::now(), BufWriter::new(File::create(folder.join(BUNDLE)).unwrap()));
-    let mut writer = BundleWriter::begin(output, &TestChain::new(4).genesis, PartitionId::MAIN, &[], rules().id).unwrap();
-    for first in (1..=state.height().0).step_by(PAGE_BLOCKS) {
-        ledger.blocks(Height(first), PAGE_BLOCKS).await.unwrap().iter().for_each(|block| writer.block(block).unwrap());
+    let (id, started, mut output) = (rules().id, Instant::now(), File::create(folder.join(BUNDLE)).unwrap());
+    let writer = BundleWriter::begin(Vec::new(), &TestChain::new(4).genesis, PartitionId::MAIN, &[], id).unwrap();
+    let mut rest = Some(Export::new(ledger, writer, Arc::clone(state.election(id).unwrap()), Anchor::at(&state, id).unwrap()));
+    while let Some(export) = rest {
+        let piece;
+        (piece, rest) = export.write_piece().await.unwrap();
+        output.write_all(&piece).unwrap();
     }
-    drop(writer.finish(&state).unwrap());
     measure::report(started);
 }
 

@@ -1,16 +1,17 @@
 //! The public boards of a chain: one log of final ballots per election.
 //!
-//! Nodes and followers keep them beside the state, in memory (about 80 bytes a ballot) until the election is archived.
+//! Nodes and followers keep them beside the state, where they [spill](voting_core::spill) and are archived like its records.
 //! The ballots themselves stay in the ledger.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
 
 use voting_core::archive::Archive;
-use voting_core::board::{Checkpoint, ConsistencyProof, ElectionLog, TileId};
+use voting_core::board::{Checkpoint, ConsistencyProof, ElectionLog, LogPositions, TileId};
 use voting_core::crypto::merkle::InclusionProof;
 use voting_core::entry::VerifiedEntry;
 use voting_core::ids::{ChainId, ElectionId, Height};
+use voting_core::spill::Spiller;
 use voting_core::state::Position;
 
 /// The logs of all elections of a chain.
@@ -18,25 +19,45 @@ use voting_core::state::Position;
 pub struct Boards {
     chain: ChainId,
     logs: BTreeMap<ElectionId, Board>,
+    spiller: Option<Arc<dyn Spiller>>,
 }
 
 /// The log of one election.
 #[derive(Debug, Clone)]
-pub struct Board(Storage);
+pub struct Board {
+    storage: Storage,
+    /// Only [`Board::places`] loads all positions.
+    loaded: OnceLock<Vec<Position>>,
+}
 
-/// A log and the ledger position of each of its entries.
 #[derive(Debug, Clone)]
 enum Storage {
-    Memory(ElectionLog, Vec<Position>),
-    /// Only [`Board::places`] loads the positions.
-    Archive(Arc<Archive>, OnceLock<Vec<Position>>),
+    Growing(Box<GrowingBoard>),
+    Archive(Arc<Archive>),
+}
+
+/// A log that is not archived, and the ledger position of each of its entries.
+#[derive(Debug, Clone)]
+pub(crate) struct GrowingBoard {
+    pub(crate) log: ElectionLog,
+    pub(crate) positions: LogPositions,
+}
+
+impl GrowingBoard {
+    fn new(chain: ChainId, election: ElectionId) -> Self {
+        Self { log: ElectionLog::new(chain, election), positions: LogPositions::default() }
+    }
 }
 
 impl Boards {
     /// Creates the boards of a chain that has no ballots.
     #[must_use]
     pub const fn new(chain: ChainId) -> Self {
-        Self { chain, logs: BTreeMap::new() }
+        Self { chain, logs: BTreeMap::new(), spiller: None }
+    }
+
+    pub(crate) fn spill_to(&mut self, spiller: Arc<dyn Spiller>) {
+        self.spiller = Some(spiller);
     }
 
     /// Appends the entries of the next final block.
@@ -49,20 +70,28 @@ impl Boards {
     /// Appends the next final entry, if it is a ballot.
     pub(crate) fn push(&mut self, entry: &VerifiedEntry, at: Position) {
         let Some(election) = entry.entry().election().filter(|_| entry.ballot_hash().is_some()) else { return };
-        let board = self.logs.entry(election).or_insert_with(|| Board::empty(self.chain, election));
-        if let Storage::Memory(log, places) = &mut board.0 {
-            places.extend(log.push(entry).map(|_| at));
+        let empty = || Board::new(Storage::Growing(Box::new(GrowingBoard::new(self.chain, election))));
+        let Board { storage: Storage::Growing(board), loaded } = self.logs.entry(election).or_insert_with(empty) else { return };
+        board.log.push(entry);
+        board.positions.push(at);
+        loaded.take();
+        if let Some(spiller) = &self.spiller {
+            board.log.spill(spiller);
+            board.positions.spill(spiller);
         }
     }
 
-    /// Copies an election's board, so that it can be archived without holding the lock.
-    pub(crate) fn copy(&self, election: ElectionId) -> Board {
-        self.get(election).cloned().unwrap_or_else(|| Board::empty(self.chain, election))
+    /// Copies a board that is not archived yet, so that it can be archived without holding the lock.
+    pub(crate) fn copy(&self, election: ElectionId) -> GrowingBoard {
+        match self.get(election).map(|board| &board.storage) {
+            Some(Storage::Growing(board)) => GrowingBoard::clone(board),
+            _ => GrowingBoard::new(self.chain, election),
+        }
     }
 
     /// Reads an election's board from its archive from now on.
     pub(crate) fn read_from(&mut self, archive: Arc<Archive>) {
-        self.logs.insert(archive.election().id(), Board(Storage::Archive(archive, OnceLock::new())));
+        self.logs.insert(archive.election().id(), Board::new(Storage::Archive(archive)));
     }
 
     /// Returns an election's board, or `None` if the election has no final ballot and no archive.
@@ -82,21 +111,21 @@ impl Boards {
 }
 
 impl Board {
-    fn empty(chain: ChainId, election: ElectionId) -> Self {
-        Self(Storage::Memory(ElectionLog::new(chain, election), Vec::new()))
+    const fn new(storage: Storage) -> Self {
+        Self { storage, loaded: OnceLock::new() }
     }
 
-    pub(crate) fn log(&self) -> &ElectionLog {
-        match &self.0 {
-            Storage::Memory(log, _) => log,
-            Storage::Archive(archive, _) => archive.log(),
+    fn log(&self) -> &ElectionLog {
+        match &self.storage {
+            Storage::Growing(board) => &board.log,
+            Storage::Archive(archive) => archive.log(),
         }
     }
 
     pub(crate) const fn archive(&self) -> Option<&Arc<Archive>> {
-        match &self.0 {
-            Storage::Memory(..) => None,
-            Storage::Archive(archive, _) => Some(archive),
+        match &self.storage {
+            Storage::Growing(_) => None,
+            Storage::Archive(archive) => Some(archive),
         }
     }
 
@@ -109,9 +138,9 @@ impl Board {
     /// Returns the log index of the ballot at this ledger position.
     #[must_use]
     pub fn index_of(&self, at: Position) -> Option<u64> {
-        match &self.0 {
-            Storage::Memory(_, places) => places.binary_search(&at).ok().map(|index| index as u64),
-            Storage::Archive(archive, _) => archive.index_of(at),
+        match &self.storage {
+            Storage::Growing(board) => board.positions.index_of(at),
+            Storage::Archive(archive) => archive.index_of(at),
         }
     }
 
@@ -119,20 +148,17 @@ impl Board {
     #[must_use]
     pub fn positions(&self, from: u64, most: usize) -> Vec<Position> {
         let from = usize::try_from(from).unwrap_or(usize::MAX);
-        match &self.0 {
-            Storage::Memory(_, places) => places.iter().skip(from).take(most).copied().collect(),
-            Storage::Archive(archive, _) => archive.places(from).take(most).collect(),
+        match &self.storage {
+            Storage::Growing(board) => board.positions.starting_at(from).take(most).collect(),
+            Storage::Archive(archive) => archive.places(from).take(most).collect(),
         }
     }
 
     /// Like [`Board::positions`], but returns a borrowed slice.
     #[must_use]
-    #[deprecated(note = "use `positions`: this loads all positions of an archived election, and keeps them")]
+    #[deprecated(note = "use `positions`: this loads all positions of the election, and keeps them")]
     pub fn places(&self, from: u64, most: usize) -> &[Position] {
-        let places = match &self.0 {
-            Storage::Memory(_, places) => places,
-            Storage::Archive(archive, loaded) => loaded.get_or_init(|| archive.places(0).collect()),
-        };
+        let places = self.loaded.get_or_init(|| self.positions(0, usize::MAX));
         let from = usize::try_from(from).unwrap_or(usize::MAX).min(places.len());
         &places[from..][..most.min(places.len() - from)]
     }

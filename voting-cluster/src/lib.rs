@@ -14,6 +14,7 @@ pub mod clock;
 pub mod deploy;
 mod durable;
 pub mod embedded;
+pub mod export;
 pub mod follow;
 mod handovers;
 mod inquiry;
@@ -30,6 +31,7 @@ pub mod redis;
 pub mod replica;
 pub mod scratch;
 pub mod shutdown;
+mod spill;
 pub mod store;
 mod task;
 #[cfg(feature = "testing")]

@@ -1,4 +1,6 @@
-//! Helpers for tokio tasks that pass a panic on to the caller.
+//! Helpers for tokio tasks that pass a panic on to the caller, or repeat a write.
+
+use std::time::Duration;
 
 use tokio::task::JoinHandle;
 
@@ -22,5 +24,27 @@ pub(crate) async fn join<E>(task: JoinHandle<Result<(), E>>) -> Result<(), E> {
             Ok(panic) => std::panic::resume_unwind(panic),
             Err(_) => Ok(()), // the runtime is going down
         },
+    }
+}
+
+/// The delay before a failed write is repeated. It doubles, because a disk stays full for a while and each attempt fills it again.
+pub(crate) struct DiskRetry(Duration);
+
+impl Default for DiskRetry {
+    fn default() -> Self {
+        Self(Duration::from_secs(1))
+    }
+}
+
+impl DiskRetry {
+    const MAX_DELAY: Duration = Duration::from_secs(600);
+
+    pub(crate) const fn delay(&self) -> Duration {
+        self.0
+    }
+
+    pub(crate) async fn wait(&mut self) {
+        tokio::time::sleep(self.0).await;
+        self.0 = Self::MAX_DELAY.min(2 * self.0);
     }
 }

@@ -3,21 +3,20 @@
 use std::io;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex};
-use std::time::Duration;
 
 use voting_cluster::archive::{ArchiveFolder, unless_damaged};
-use voting_cluster::clock::{ClockConfig, SystemClock};
+use voting_cluster::clock::SystemClock;
 use voting_cluster::ledger::RedbLedger;
-use voting_cluster::transport::MemoryNetwork;
-use voting_cluster::{Committed, Embedded, EmbeddedConfig, Follower, FollowerConfig, FollowerSeams, NodeHooks, Replica};
-use voting_core::entry::{Act, Entry, VerifiedEntry};
-use voting_core::ids::{ElectionId, Height, PartitionId};
+use voting_cluster::{Committed, Embedded, EmbeddedConfig, Follower, NodeHooks, Replica};
+use voting_core::entry::{Act, Entry};
+use voting_core::ids::{ElectionId, Height};
+use voting_core::seams::Archives;
 use voting_core::seams::archives::Contents;
-use voting_core::seams::{Archives, Ledger, LedgerBatch, NodeName};
 use voting_core::testing::conformance::archives;
 use voting_core::testing::{MemoryArchives, TestChain, ballot, definition, key};
 
-use crate::support::{PATIENCE, act, must, open, vote};
+use crate::support::replay::{agrees, follow};
+use crate::support::{act, must, open, until, vote};
 
 const PUBLISHED: ElectionId = ElectionId([1; 16]);
 const CANCELLED: ElectionId = ElectionId([2; 16]);
@@ -79,38 +78,13 @@ impl Archives for Disk {
 async fn start(chain: &TestChain, disk: &Arc<Disk>) -> (Follower, tempfile::TempDir) {
     let folder = tempfile::tempdir().unwrap();
     let ledger = RedbLedger::open(folder.path().join("blocks.redb"), chain.chain(), "g").unwrap().with_archives(Some(disk.clone()));
-    ledger.write(LedgerBatch { blocks: chain.blocks.clone(), ..LedgerBatch::default() }).await.unwrap();
-    let config =
-        FollowerConfig { genesis: Arc::new(chain.genesis.clone()), partition: PartitionId(0), clock: ClockConfig::default() };
-    let transport = Arc::new(MemoryNetwork::new().join(NodeName::from("g")));
-    let seams = FollowerSeams { ledger: Arc::new(ledger), transport, clock: Arc::new(SystemClock::new()) };
-    let follower = Follower::start(config, seams).await.unwrap();
+    let follower = follow(chain, ledger).await.unwrap();
     assert!(agrees(follower.replica(), chain));
     (follower, folder)
 }
 
-fn agrees(replica: &Replica, chain: &TestChain) -> bool {
-    let (state, boards) = (replica.state(), replica.boards());
-    let bytes = chain.blocks.iter().flat_map(|finalized| finalized.block.entries.clone());
-    let mut entries = bytes.map(|bytes| VerifiedEntry::from_certified(bytes).unwrap());
-    (state.root(), state.epochs()) == (chain.state.root(), chain.state.epochs())
-        && entries.all(|entry| state.position_of(&entry) == chain.state.position_of(&entry))
-        && state.elections().all(|election| {
-            let ((log, places), size) = (chain.board(election.id()), election.ballots());
-            boards.checkpoint(election.id(), size) == log.checkpoint(size)
-                && boards.get(election.id()).map(|board| board.positions(0, 10)).unwrap_or_default() == places
-        })
-}
-
 fn archived(replica: &Replica) -> Vec<ElectionId> {
     replica.state().elections().filter(|election| election.is_archived()).map(|election| election.id()).collect()
-}
-
-async fn until(what: &str, holds: impl Fn() -> bool) {
-    let (mut looks, end) = (tokio::time::interval(Duration::from_millis(10)), tokio::time::Instant::now() + PATIENCE);
-    while !holds() {
-        assert!(looks.tick().await < end, "waited in vain for {what}");
-    }
 }
 
 #[test]

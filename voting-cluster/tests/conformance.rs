@@ -18,8 +18,7 @@ use voting_cluster::store::{MemoryStore, RedbStore};
 use voting_cluster::transport::MemoryNetwork;
 use voting_core::ids::ChainId;
 use voting_core::seams::{
-    BallotQueue, Clock, ClockReading, Ledger, LedgerError, LockManager, ManualClock, NodeName, Scratch as _, Store, StoreError,
-    Transport,
+    BallotQueue, Clock, Ledger, LedgerError, LockManager, ManualClock, NodeName, Scratch as _, Store, StoreError, Transport,
 };
 use voting_core::testing::conformance::clock::ClockBuilder;
 use voting_core::testing::conformance::ledger::LedgerBuilder;
@@ -30,21 +29,10 @@ use voting_core::testing::conformance::transport::TransportBuilder;
 use voting_core::testing::conformance::{Runtime, Task, clock, ledger, lock, queue, scratch, store, transport};
 use voting_core::testing::{MemoryScratch, TestChain};
 
+use crate::support::clock::TokioClock;
+
 /// The capacity of a test inbox, in messages.
 const INBOX: usize = 16;
-
-/// A clock that shows tokio's time, paused or not.
-struct TokioClock(Instant);
-
-impl Clock for TokioClock {
-    fn read(&self) -> ClockReading {
-        ClockReading { now: TestChain::FOUNDED.saturating_add(self.monotonic()), error_bound: Duration::ZERO }
-    }
-
-    fn monotonic(&self) -> Duration {
-        self.0.elapsed()
-    }
-}
 
 /// The runtime for the suites, with one clock for all backends.
 struct Tokio(Arc<dyn Clock>);

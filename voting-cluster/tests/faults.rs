@@ -1,5 +1,6 @@
 //! The network continues while single authorities stop, restart, or have failing, hung or full disks.
 mod proposals;
+mod simulation;
 
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
@@ -24,11 +25,14 @@ use voting_core::epoch::{Genesis, LeaderPolicy, QuorumRule};
 use voting_core::ids::{AuthorityIndex, Height, PartitionId};
 use voting_core::preference::{PREFERENCE_SPACING, Preference};
 use voting_core::seams::{
-    BallotQueue, Clock, ClockReading, FencingToken, JournalRecord, Ledger, LedgerBatch, LedgerError, LedgerHead, NodeName,
+    BallotQueue, Clock, ClockReading, FencingToken, JournalRecord, Ledger, LedgerBatch, LedgerError, LedgerHead, NodeName, Scratch,
     Transport,
 };
 use voting_core::testing::{ballot, chain::pseudonym, definition, key};
 use voting_core::time::Timestamp;
+
+use crate::support::scratch::FaultyScratch;
+use crate::support::until;
 
 /// Far above the time to finality: reaching this timeout indicates a stall.
 const PATIENCE: Duration = Duration::from_secs(60);
@@ -51,11 +55,17 @@ struct FaultyLedger {
     inner: MemoryLedger,
     disk: watch::Sender<Disk>,
     faults: AtomicU64,
+    scratch: Arc<FaultyScratch>,
 }
 
 impl FaultyLedger {
     fn new() -> Arc<Self> {
-        Arc::new(Self { inner: MemoryLedger::new(), disk: watch::Sender::new(Disk::Works), faults: AtomicU64::new(0) })
+        Arc::new(Self {
+            inner: MemoryLedger::new(),
+            disk: watch::Sender::new(Disk::Works),
+            faults: AtomicU64::new(0),
+            scratch: Arc::default(),
+        })
     }
 
     fn faults(&self) -> u64 {
@@ -91,6 +101,10 @@ impl Ledger for FaultyLedger {
 
     async fn blocks(&self, from: Height, limit: usize) -> Result<Vec<FinalizedBlock>, LedgerError> {
         self.inner.blocks(from, limit).await
+    }
+
+    fn scratch(&self) -> Option<Arc<dyn Scratch>> {
+        Some(self.scratch.clone())
     }
 }
 
@@ -296,6 +310,25 @@ async fn an_authority_whose_disk_fails_falls_silent_and_the_others_go_on() {
         cluster.assert_agreement(1, 0).await;
         assert_eq!((cluster.voted(0), cluster.voted(1)), (60, 60));
     }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_authority_that_cannot_read_its_voters_stops_and_refuses_nobody() {
+    let mut cluster = Cluster::start(LeaderPolicy::Fixed, QuorumRule::Byzantine, 60).await;
+    let (scratch, replica) = (Arc::clone(&cluster.ledgers[0].scratch), Arc::clone(cluster.node(0).replica()));
+    until("the leader to spill voters and keys", || scratch.tables() >= 2).await;
+    scratch.is_unreadable.store(true, Ordering::SeqCst);
+    let votes = cluster.votes(0..30);
+    cluster.must(1, &votes).await;
+    let stopped = tokio::time::timeout(PATIENCE, cluster.nodes[0].take().unwrap().stopped()).await.expect("it stops");
+    assert!(matches!(&stopped, Err(NodeError::Ledger(error)) if error.to_string().contains("a restart rebuilds")), "{stopped:?}");
+    assert!(votes.iter().all(|vote| replica.status(&vote.to_bytes().hash()) == EntryStatus::Unknown));
+
+    scratch.is_unreadable.store(false, Ordering::SeqCst);
+    cluster.start_node(0).await;
+    cluster.must(1, &cluster.votes(30..60)).await;
+    cluster.assert_agreement(1, 0).await;
+    assert_eq!(cluster.voted(0), 60);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

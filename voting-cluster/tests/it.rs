@@ -17,4 +17,5 @@ mod network;
 mod redis_conformance;
 mod redis_faults;
 mod redis_manual;
+mod spill;
 mod support;

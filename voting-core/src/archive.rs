@@ -15,7 +15,7 @@ use std::sync::Arc;
 
 use borsh::{BorshDeserialize, BorshSerialize};
 
-use crate::board::{BoardTree, ElectionLog};
+use crate::board::{BoardTree, ElectionLog, LogPositions};
 use crate::crypto::merkle::InclusionProof;
 use crate::ids::{ChainId, Digest, ElectionId, Height};
 pub use crate::paged::OnFault;
@@ -78,8 +78,22 @@ impl Archive {
         places: &[Position],
         anchor: &Anchor,
     ) -> io::Result<()> {
+        Self::write_streaming(archives, election, log, &places.iter().copied().collect(), anchor)
+    }
+
+    /// Like [`Archive::write`], with positions that need not be in memory.
+    ///
+    /// # Errors
+    /// As [`Archive::write`].
+    pub fn write_streaming(
+        archives: &dyn Archives,
+        election: &ElectionState,
+        log: &ElectionLog,
+        positions: &LogPositions,
+        anchor: &Anchor,
+    ) -> io::Result<()> {
         let tree = log.tree();
-        let is_whole = log.origin().election == election.id() && [tree.size(), places.len() as u64] == [election.ballots(); 2];
+        let is_whole = log.origin().election == election.id() && [tree.size(), positions.size()] == [election.ballots(); 2];
         if !election.phase().is_finished() || !is_whole {
             return Err(io::Error::new(io::ErrorKind::InvalidInput, "an archive takes a finished election with its whole log"));
         }
@@ -89,7 +103,7 @@ impl Archive {
                 chain: log.origin().chain,
                 anchor: anchor.clone(),
                 election: ArchivedElection::write(election, &mut out)?,
-                board: Index::write(&mut out, places.iter().copied().zip((0..).map_while(|index| tree.leaf(index))))?,
+                board: Index::write(&mut out, positions.starting_at(0).zip(tree.leaves_from(0)))?,
                 upper_levels: tree.upper_levels().to_vec(),
             };
             out.finish(&head)

@@ -42,6 +42,7 @@ mod records;
 pub mod report;
 pub mod sealed;
 pub mod seams;
+pub mod spill;
 pub mod state;
 pub mod tally;
 #[cfg(any(test, feature = "testing"))]

@@ -2,7 +2,6 @@
 
 use std::io;
 use std::sync::Arc;
-use std::time::Duration;
 
 use tracing::{info, warn};
 use voting_core::archive::{Anchor, Archive};
@@ -12,13 +11,10 @@ use voting_core::state::{ElectionState, LedgerState};
 
 use super::faults::{DamagedArchives, fault_reporter};
 use super::rebuild::replay_election;
-use crate::boards::{Board, Boards};
+use crate::boards::{Boards, GrowingBoard};
 use crate::replica::Replica;
-use crate::task::blocking;
-
-/// The retry delay doubles from the minimum to the maximum: a disk stays full for a while, and each attempt fills it again.
-const MIN_RETRY_DELAY: Duration = Duration::from_secs(1);
-const MAX_RETRY_DELAY: Duration = Duration::from_secs(600);
+use crate::spill::Spill;
+use crate::task::{DiskRetry, blocking};
 
 /// Maintains the archives of one ledger. A failure is not fatal: the election stays in memory.
 pub(crate) struct Archiver {
@@ -26,16 +22,18 @@ pub(crate) struct Archiver {
     archives: Arc<dyn Archives>,
     /// The state before the first block.
     origin: LedgerState,
+    spill: Spill,
     damaged: DamagedArchives,
 }
 
 impl Archiver {
     /// Returns `None` if the ledger does not support archives.
-    pub(crate) fn of(ledger: &Arc<dyn Ledger>, origin: &LedgerState) -> Option<Self> {
+    pub(crate) fn of(ledger: &Arc<dyn Ledger>, origin: &LedgerState, spill: &Spill) -> Option<Self> {
         Some(Self {
             archives: ledger.archives()?,
             ledger: Arc::clone(ledger),
             origin: origin.clone(),
+            spill: spill.clone(),
             damaged: DamagedArchives::default(),
         })
     }
@@ -67,16 +65,15 @@ impl Archiver {
 
     /// Archives elections as they finish, as long as it is polled.
     pub(crate) async fn run(self, replica: Arc<Replica>) {
-        let (mut heights, mut damaged, mut retry) = (replica.heights(), self.damaged.subscribe(), MIN_RETRY_DELAY);
+        let (mut heights, mut damaged, mut retry) = (replica.heights(), self.damaged.subscribe(), DiskRetry::default());
         loop {
             let height = *heights.borrow_and_update();
             if let Err(error) = self.repair(&replica).await.and(self.archive_finished(&replica, height).await) {
-                warn!(archives = ?self.archives, %error, ?retry, "an archive cannot be written");
-                tokio::time::sleep(retry).await;
-                retry = MAX_RETRY_DELAY.min(2 * retry);
+                warn!(archives = ?self.archives, %error, retry = ?retry.delay(), "an archive cannot be written");
+                retry.wait().await;
                 continue;
             }
-            retry = MIN_RETRY_DELAY;
+            retry = DiskRetry::default();
             tokio::select! {
                 _ = heights.changed() => {}
                 _ = damaged.changed() => {}
@@ -100,7 +97,7 @@ impl Archiver {
     async fn repair(&self, replica: &Arc<Replica>) -> io::Result<()> {
         let damaged: Vec<_> = self.damaged.borrow().iter().copied().collect();
         for old in damaged.into_iter().filter_map(|election| replica.archive(election)) {
-            let replayed = replay_election(self.ledger.as_ref(), self.origin.clone(), &old).await;
+            let replayed = replay_election(self.ledger.as_ref(), self.origin.clone(), &self.spill, &old).await;
             let (election, board) = replayed.map_err(io::Error::other)?;
             switch_to_archive(self.write(election, board, old.anchor().clone()).await?, replica).await;
             self.damaged.send_if_modified(|damaged| damaged.remove(&old.election().id()));
@@ -108,10 +105,9 @@ impl Archiver {
         Ok(())
     }
 
-    async fn write(&self, election: Arc<ElectionState>, board: Board, anchor: Anchor) -> io::Result<Arc<Archive>> {
+    async fn write(&self, election: Arc<ElectionState>, board: GrowingBoard, anchor: Anchor) -> io::Result<Arc<Archive>> {
         let (archives, id, ballots) = (Arc::clone(&self.archives), election.id(), election.ballots());
-        blocking(move || Archive::write(archives.as_ref(), &election, board.log(), &board.positions(0, usize::MAX), &anchor))
-            .await?;
+        blocking(move || Archive::write_streaming(archives.as_ref(), &election, &board.log, &board.positions, &anchor)).await?;
         info!(election = %id, ballots, archives = ?self.archives, "a finished election is archived");
         self.open(id).await
     }

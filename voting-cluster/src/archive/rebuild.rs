@@ -3,23 +3,23 @@
 use std::sync::Arc;
 
 use voting_core::archive::Archive;
-use voting_core::ids::BlockHash;
 use voting_core::seams::{Ledger, LedgerError};
 use voting_core::state::{ElectionState, LedgerState};
 
 use crate::apply::{PAGE_BLOCKS, apply_skipping, elections_of};
-use crate::boards::{Board, Boards};
-use crate::mempool::Tip;
+use crate::boards::GrowingBoard;
+use crate::spill::Spill;
 use crate::task::blocking;
 
 /// Recomputes an archived election and its board from the ledger.
 pub(super) async fn replay_election(
     ledger: &dyn Ledger,
     genesis: LedgerState,
+    spill: &Spill,
     archive: &Archive,
-) -> Result<(Arc<ElectionState>, Board), LedgerError> {
+) -> Result<(Arc<ElectionState>, GrowingBoard), LedgerError> {
     let (id, last) = (archive.election().id(), *archive.heights().end());
-    let (mut boards, mut tip) = (Boards::new(genesis.chain()), Tip { hash: BlockHash::GENESIS, state: genesis });
+    let (mut tip, mut boards) = spill.begin_chain(genesis);
     while tip.state.height() < last {
         let page = ledger.blocks(tip.state.height().next(), PAGE_BLOCKS).await?;
         if page.is_empty() {
@@ -32,6 +32,7 @@ pub(super) async fn replay_election(
             Ok::<_, LedgerError>((tip, boards))
         })
         .await?;
+        spill.keep_up().await;
     }
     let election = tip.state.election(id).filter(|election| election.summary() == archive.election().summary());
     let election =

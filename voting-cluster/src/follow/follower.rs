@@ -133,7 +133,7 @@ impl Follower {
     }
 
     async fn start_from(origin: LedgerState, config: FollowerConfig, seams: FollowerSeams) -> Result<Self, FollowerError> {
-        let RecoveredState { tip, head, boards, archiver } = replay(&seams.ledger, origin, &crate::node::NoHooks).await?;
+        let RecoveredState { tip, head, boards, archiver, spill } = replay(&seams.ledger, origin, &crate::node::NoHooks).await?;
         let replica = Arc::new(Replica::new(tip.state.clone(), head, boards));
         let names = names_of(tip.state.epoch());
         let first = first_source(seams.transport.name(), names.len());
@@ -166,7 +166,7 @@ impl Follower {
             background.spawn(archiver.run(Arc::clone(&replica)));
         }
         let task = tokio::spawn(async move {
-            let result = follow.run(stopping).await;
+            let result = spill.guard(follow.run(stopping)).await;
             background.shutdown().await;
             if let Err(error) = &result {
                 warn!(%error, "following has ended");

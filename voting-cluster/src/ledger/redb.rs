@@ -24,11 +24,12 @@ use tokio::sync::{mpsc, oneshot};
 use voting_core::block::FinalizedBlock;
 use voting_core::codec::Canonical;
 use voting_core::ids::{BlockHash, ChainId, Height, View};
-use voting_core::seams::{Archives, JournalRecord, Ledger, LedgerBatch, LedgerError, LedgerHead};
+use voting_core::seams::{Archives, JournalRecord, Ledger, LedgerBatch, LedgerError, LedgerHead, Scratch};
 
 use super::file::{DatabaseFile, FileError, TransactionError, append_checksum, strip_checksum, with_suffix};
 use super::rules::{check_next, is_above, not_next};
 use crate::archive::ArchiveFolder;
+use crate::scratch::ScratchFile;
 
 /// The capacity of the writer's queue. Callers wait when it is full.
 const MAX_WAITING_BATCHES: usize = 64;
@@ -84,12 +85,14 @@ impl State {
     }
 }
 
-/// The durable ledger of one authority in one chain. Its archives are in the folder `PATH.archives`.
+/// The durable ledger of one authority in one chain. Its archives are in the folder `PATH.archives`, and its
+/// [scratch files](ScratchFile) are beside it.
 #[derive(Debug)]
 pub struct RedbLedger {
     file: Arc<DatabaseFile>,
     head: Arc<Mutex<Option<LedgerHead>>>,
     archives: Option<Arc<dyn Archives>>,
+    scratch: Option<Arc<dyn Scratch>>,
     // Both are `Some` until the ledger is dropped.
     jobs: Option<mpsc::Sender<Job>>,
     writer: Option<JoinHandle<()>>,
@@ -128,13 +131,21 @@ impl RedbLedger {
         let thread = std::thread::Builder::new().name(format!("ledger-{authority}"));
         let thread = thread.spawn(move || writer.run(waiting)).map_err(|error| LedgerError::Io(error.to_string()))?;
         let archives = Arc::new(ArchiveFolder::open(with_suffix(path.as_ref(), "archives")));
-        Ok(Self { file, head, archives: Some(archives), jobs: Some(jobs), writer: Some(thread) })
+        let scratch = Arc::new(ScratchFile::within(Path::new(".").join(path.as_ref()).with_file_name("")));
+        Ok(Self { file, head, archives: Some(archives), scratch: Some(scratch), jobs: Some(jobs), writer: Some(thread) })
     }
 
     /// Replaces the archive backend. With `None`, finished elections stay in memory.
     #[must_use]
     pub fn with_archives(mut self, archives: Option<Arc<dyn Archives>>) -> Self {
         self.archives = archives;
+        self
+    }
+
+    /// Replaces the scratch disk. With `None`, running elections stay in memory.
+    #[must_use]
+    pub fn with_scratch(mut self, scratch: Option<Arc<dyn Scratch>>) -> Self {
+        self.scratch = scratch;
         self
     }
 
@@ -186,6 +197,10 @@ impl Ledger for RedbLedger {
 
     fn archives(&self) -> Option<Arc<dyn Archives>> {
         self.archives.clone()
+    }
+
+    fn scratch(&self) -> Option<Arc<dyn Scratch>> {
+        self.scratch.clone()
     }
 
     async fn close(&self) -> Result<(), LedgerError> {

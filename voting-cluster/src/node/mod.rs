@@ -59,6 +59,7 @@ use crate::leadership::Leading;
 use crate::membership::{LoadMeter, Member, Membership};
 use crate::mempool::Mempool;
 use crate::replica::{Committed, Replica};
+use crate::spill::Spill;
 use crate::task::join;
 use seat::Seat;
 use tree::Tree;
@@ -347,7 +348,7 @@ impl Node {
         if config.first_start {
             begin_journal(ledger.as_ref()).await?;
         }
-        let RecoveredState { tip, head, boards, archiver } = recover::replay(&ledger, origin, hooks.as_ref()).await?;
+        let RecoveredState { tip, head, boards, archiver, spill } = recover::replay(&ledger, origin, hooks.as_ref()).await?;
         let replica = Arc::new(Replica::new(tip.state.clone(), head, boards));
         let seat = Arc::new(Seat::take(&tip.state, &config)?);
         let synced = Arc::new(SyncedClock::new(Arc::clone(&clock), config.clock, &seat.epoch, seat.me));
@@ -399,7 +400,7 @@ impl Node {
         if let Some(archiver) = archiver {
             background.spawn(archiver.run(Arc::clone(&replica)));
         }
-        let task = tokio::spawn(run(driver, background, stopping).in_current_span());
+        let task = tokio::spawn(run(driver, spill, background, stopping).in_current_span());
         Ok(Self { shared: held, replica, clock: synced, status, members, stop, task })
     }
 
@@ -477,8 +478,13 @@ pub(crate) async fn begin_journal(ledger: &dyn Ledger) -> Result<(), LedgerError
 }
 
 /// Runs the driver until it fails or is stopped, then stops the background tasks.
-async fn run(driver: driver::Driver, mut background: JoinSet<()>, stopping: watch::Receiver<bool>) -> Result<(), NodeError> {
-    let result = driver.run(stopping).await;
+async fn run(
+    driver: driver::Driver,
+    spill: Spill,
+    mut background: JoinSet<()>,
+    stopping: watch::Receiver<bool>,
+) -> Result<(), NodeError> {
+    let result = spill.guard(driver.run(stopping)).await;
     background.shutdown().await;
     result
 }

@@ -6,7 +6,6 @@
 //! Entries of archived elections are skipped, so state roots cannot be checked between the first and last block of such an
 //! election. The next checked root covers those blocks, because it commits to every entry of every election.
 
-use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -24,6 +23,7 @@ use crate::archive::Archiver;
 use crate::boards::Boards;
 use crate::mempool::Tip;
 use crate::replica::Committed;
+use crate::spill::Spill;
 
 /// The state recovered from a ledger.
 pub(crate) struct RecoveredState {
@@ -35,6 +35,8 @@ pub(crate) struct RecoveredState {
     pub(crate) boards: Boards,
     /// The archiver for the caller to spawn, if the ledger supports archives.
     pub(crate) archiver: Option<Archiver>,
+    /// The caller must run everything that depends on the state under [`Spill::guard`].
+    pub(crate) spill: Spill,
 }
 
 /// Replays a ledger on top of a genesis state, and archives elections as they finish.
@@ -44,14 +46,24 @@ pub(crate) async fn replay(
     genesis: LedgerState,
     hooks: &dyn NodeHooks,
 ) -> Result<RecoveredState, LedgerError> {
-    let (head, archiver) = (ledger.head().await?, Archiver::of(ledger, &genesis));
+    let spill = Spill::start(ledger.as_ref());
+    spill.guard(replay_spilling(ledger, genesis, hooks, spill.clone())).await
+}
+
+async fn replay_spilling(
+    ledger: &Arc<dyn Ledger>,
+    genesis: LedgerState,
+    hooks: &dyn NodeHooks,
+    spill: Spill,
+) -> Result<RecoveredState, LedgerError> {
+    let (head, archiver) = (ledger.head().await?, Archiver::of(ledger, &genesis, &spill));
     let deliver_above = hooks.resume_after();
     let is_delivered = |height: Height| deliver_above.is_some_and(|above| height > above);
     let mut archives = if let Some(archiver) = &archiver { archiver.open_all().await } else { Vec::new() };
     archives.retain(|archive| !is_delivered(*archive.heights().end())); // hooks get whole blocks and states
-    let archived = archives.iter().map(|archive| archive.heights()).collect();
-    let mut pages = Pages::read(Arc::clone(ledger), archived);
-    let (mut replay, mut writing) = (Replay::new(genesis, archives), archiver.as_ref());
+    let mut pages = Pages::read(Arc::clone(ledger), archives.into_iter().map(|archive| (archive.heights(), archive)).collect());
+    let (tip, boards) = spill.begin_chain(genesis);
+    let (mut replay, mut writing) = (Replay { tip, boards, skipped: BTreeMap::new() }, archiver.as_ref());
     while let Some(page) = pages.next().await? {
         for (finalized, prepared) in page {
             let is_certified = finalized.certificate.is_some();
@@ -66,6 +78,7 @@ pub(crate) async fn replay(
                 warn!(%error, "an archive cannot be written; that is tried again after the start");
                 writing = None;
             }
+            spill.keep_up().await;
         }
     }
     let Replay { tip, boards, .. } = replay;
@@ -78,34 +91,30 @@ pub(crate) async fn replay(
             reached.1, reached.0
         )));
     }
-    Ok(RecoveredState { tip, head, boards, archiver })
+    Ok(RecoveredState { tip, head, boards, archiver, spill })
 }
 
 /// A replay in progress.
 struct Replay {
     tip: Tip,
     boards: Boards,
-    /// Archived elections that begin above the tip, the next one last.
-    ahead: Vec<Arc<Archive>>,
     /// Archived elections that have begun and not finished: the state lacks them.
     skipped: BTreeMap<ElectionId, Arc<Archive>>,
 }
 
 impl Replay {
-    fn new(genesis: LedgerState, mut ahead: Vec<Arc<Archive>>) -> Self {
-        ahead.sort_by_key(|archive| Reverse(*archive.heights().start()));
-        let boards = Boards::new(genesis.chain());
-        Self { tip: Tip { hash: BlockHash::GENESIS, state: genesis }, boards, ahead, skipped: BTreeMap::new() }
-    }
-
     /// Applies the next block. Returns no block if it is within the heights of an archived election.
-    fn apply_next(mut self, finalized: FinalizedBlock, prepared: Prepared) -> Result<(Self, Option<Committed>), LedgerError> {
+    fn apply_next(
+        mut self,
+        finalized: FinalizedBlock,
+        prepared: Prepared<Arc<Archive>>,
+    ) -> Result<(Self, Option<Committed>), LedgerError> {
         let (block, height) = (&finalized.block, finalized.block.header.height);
-        while let Some(archive) = self.ahead.pop_if(|archive| *archive.heights().start() <= height) {
-            self.skipped.insert(archive.election().id(), archive);
-        }
         let elections = match prepared {
-            Prepared::Archived(elections) => elections,
+            Prepared::Archived { elections, begun } => {
+                self.skipped.extend(begun.into_iter().map(|archive| (archive.election().id(), archive)));
+                elections
+            }
             Prepared::Decoded(entries) => {
                 let committed = apply_decoded(self.tip, finalized, entries)?;
                 self.boards.extend(height, committed.entries.iter().map(AsRef::as_ref));

@@ -21,8 +21,8 @@ use voting_core::testing::{chain::pseudonym, key};
 use super::Cluster;
 
 /// The first bytes of a short proposal and of its answer.
-const SHORT: u8 = 0x80;
-const WANTED: u8 = 0x81;
+pub(super) const SHORT: u8 = 0x80;
+pub(super) const WANTED: u8 = 0x81;
 /// Voters in one certification: enough for a block that is shortened.
 const ROUND: u64 = 120;
 /// Each leader's first proposal is whole, and whoever takes an entry from the queue does not lack it. So it takes some rounds.

@@ -1,4 +1,7 @@
 //! Helpers that run an election on an embedded network.
+pub(crate) mod clock;
+pub(crate) mod replay;
+pub(crate) mod scratch;
 pub(crate) mod wire;
 
 use std::time::Duration;
@@ -12,6 +15,13 @@ use voting_core::testing::{chain::pseudonym, definition, key};
 
 /// Far above the time to finality: reaching this timeout indicates a stall.
 pub(crate) const PATIENCE: Duration = Duration::from_secs(60);
+
+pub(crate) async fn until(what: &str, holds: impl Fn() -> bool) {
+    let (mut looks, end) = (tokio::time::interval(Duration::from_millis(10)), tokio::time::Instant::now() + PATIENCE);
+    while !holds() {
+        assert!(looks.tick().await < end, "waited in vain for {what}");
+    }
+}
 
 pub(crate) async fn submit(network: &Embedded, entry: &Entry) -> EntryStatus {
     network.submit(entry, PATIENCE).await.expect("the queue has room")

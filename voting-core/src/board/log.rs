@@ -1,10 +1,14 @@
 //! The append-only log of one election's recorded ballots.
 
+use std::sync::Arc;
+
 use super::checkpoint::{Checkpoint, Origin};
 use super::tree::BoardTree;
 use crate::block::EntryBytes;
 use crate::entry::VerifiedEntry;
 use crate::ids::{ChainId, Digest, ElectionId};
+use crate::records::Disk;
+use crate::spill::Spiller;
 
 /// Name and tree of an election's log. The entries themselves stay in the ledger.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -47,6 +51,11 @@ impl ElectionLog {
     pub fn push(&mut self, entry: &VerifiedEntry) -> Option<u64> {
         let content = self.content(entry)?;
         Some(self.tree.push(content.as_slice()))
+    }
+
+    /// [Spills](crate::spill) the tree's leaves if they have filled a batch.
+    pub fn spill(&mut self, spiller: &Arc<dyn Spiller>) {
+        self.tree.settle(&Disk::Background(Arc::clone(spiller)));
     }
 
     /// Returns the checkpoint of the first `size` entries, or `None` if the log is shorter.

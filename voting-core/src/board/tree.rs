@@ -7,6 +7,7 @@ use super::tile::{TILE_WIDTH, TileId, TileLevel};
 use crate::crypto::merkle::{InclusionProof, leaf_hash, merkle_root, node_hash, split};
 use crate::ids::Digest;
 use crate::paged::Pages;
+use crate::records::{Disk, Sequence};
 use crate::state::Position;
 
 /// Binary levels of a tree in one level of tiles.
@@ -15,13 +16,23 @@ const TILE_HEIGHT: u32 = 8;
 /// A Merkle tree that stores only the hashes in its tiles: 32 bytes per leaf, plus 1/255 for the upper levels.
 ///
 /// It computes roots and proofs for any size up to the current one, with at most a few hundred hashes per tile level.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Default)]
 pub struct BoardTree {
-    /// `levels[l][n]` is the root over leaves `n·256^l ..  (n+1)·256^l`.
-    levels: Vec<Vec<Digest>>,
-    /// The leaves of an archived tree. `levels[0]` is then empty.
+    /// Empty if the tree is archived.
+    leaves: Sequence<Digest>,
     archived: Option<Pages<Position, Digest>>,
+    /// `upper_levels[l - 1][n]` is the root over leaves `n·256^l ..  (n+1)·256^l`.
+    upper_levels: Vec<Vec<Digest>>,
 }
+
+/// Equal roots mean equal leaves.
+impl PartialEq for BoardTree {
+    fn eq(&self, other: &Self) -> bool {
+        (self.size(), self.root()) == (other.size(), other.root())
+    }
+}
+
+impl Eq for BoardTree {}
 
 impl BoardTree {
     /// A tree without leaves.
@@ -32,18 +43,28 @@ impl BoardTree {
 
     /// A tree whose leaves are read from an archive.
     pub(crate) fn archived(leaves: Pages<Position, Digest>, upper_levels: Vec<Vec<Digest>>) -> Self {
-        Self { levels: std::iter::once(Vec::new()).chain(upper_levels).collect(), archived: Some(leaves) }
+        Self { leaves: Sequence::default(), archived: Some(leaves), upper_levels }
     }
 
     /// All hashes but the leaves.
     pub(crate) fn upper_levels(&self) -> &[Vec<Digest>] {
-        self.levels.get(1..).unwrap_or_default()
+        &self.upper_levels
+    }
+
+    /// Iterates over the leaves, starting at index `first`.
+    pub(crate) fn leaves_from(&self, first: usize) -> impl Iterator<Item = Digest> {
+        let archived = self.archived.iter().flat_map(move |pages| pages.starting_at(first));
+        archived.map(|(_, leaf)| leaf).chain(self.leaves.starting_at(first))
+    }
+
+    pub(super) fn settle(&mut self, disk: &Disk) {
+        self.leaves.settle(disk);
     }
 
     /// Number of leaves.
     #[must_use]
     pub fn size(&self) -> u64 {
-        self.archived.as_ref().map_or_else(|| self.levels.first().map_or(0, |leaves| leaves.len() as u64), Pages::len)
+        self.archived.as_ref().map_or(self.leaves.len() as u64, Pages::len)
     }
 
     /// Appends an entry; returns its index.
@@ -54,22 +75,21 @@ impl BoardTree {
     /// Appends the leaf hash of an entry; returns its index.
     pub fn push_leaf(&mut self, leaf: Digest) -> u64 {
         if let Some(archived) = self.archived.take() {
-            self.levels[0] = archived.starting_at(0).map(|(_, leaf)| leaf).collect();
+            self.leaves = archived.starting_at(0).map(|(_, leaf)| leaf).collect();
         }
-        let index = self.size();
-        let (mut level, mut hash) = (0, leaf);
-        loop {
-            if self.levels.len() == level {
-                self.levels.push(Vec::new());
+        self.leaves.push(leaf);
+        // Each full tile adds its root to the level above.
+        let (mut level, mut len) = (0, self.leaves.len());
+        while len.is_multiple_of(TILE_WIDTH)
+            && let Some(root) = self.hashes(level, len - TILE_WIDTH, TILE_WIDTH).map(|tile| merkle_root(&tile))
+        {
+            if self.upper_levels.len() == level {
+                self.upper_levels.push(Vec::new());
             }
-            let hashes = &mut self.levels[level];
-            hashes.push(hash);
-            if !hashes.len().is_multiple_of(TILE_WIDTH) {
-                return index;
-            }
-            hash = merkle_root(&hashes[hashes.len() - TILE_WIDTH..]);
-            level += 1;
+            self.upper_levels[level].push(root);
+            (level, len) = (level + 1, len / TILE_WIDTH);
         }
+        self.size() - 1
     }
 
     /// Returns the root. For an empty tree, that is SHA-256 of the empty string.
@@ -162,13 +182,11 @@ impl BoardTree {
 
     /// Returns consecutive hashes of a level, or `None` if any is missing.
     fn hashes(&self, level: usize, first: usize, len: usize) -> Option<Cow<'_, [Digest]>> {
-        match &self.archived {
-            Some(leaves) if level == 0 => {
-                let read: Vec<_> = leaves.starting_at(first).take(len).map(|(_, leaf)| leaf).collect();
-                (read.len() == len).then_some(Cow::Owned(read))
-            }
-            _ => self.levels.get(level)?.get(first..first.checked_add(len)?).map(Cow::Borrowed),
-        }
+        let Some(upper) = level.checked_sub(1) else {
+            let leaves: Vec<_> = self.leaves_from(first).take(len).collect();
+            return (leaves.len() == len).then_some(Cow::Owned(leaves));
+        };
+        self.upper_levels.get(upper)?.get(first..first.checked_add(len)?).map(Cow::Borrowed)
     }
 }
 
@@ -206,7 +224,7 @@ mod tests {
         let leaves = leaves(70_000);
         let tree = tree(&leaves);
         assert_eq!(tree.root(), MerkleTree::new(leaves.clone()).root());
-        assert_eq!(tree.levels.iter().map(Vec::len).collect::<Vec<_>>(), [70_000, 273, 1], "as the specification counts them");
+        assert_eq!(tree.upper_levels.iter().map(Vec::len).collect::<Vec<_>>(), [273, 1], "as the specification counts them");
         for size in [1, 255, 256, 257, 65_535, 65_536, 65_537, 69_999] {
             assert_eq!(tree.root_at(size), Some(merkle_root(&leaves[..size as usize])), "{size}");
         }

@@ -33,7 +33,7 @@ use serde::{Deserialize, Serialize};
 pub use cast::ballots_that_count;
 pub use path::{PathStep, StatePath};
 pub use read::{BundleReader, ReadBundleError};
-pub use write::{BundleWriter, WriteBundleError};
+pub use write::{BundleWriter, EncodedBlock, WriteBundleError};
 
 use crate::block::{BlockHeader, EntryBytes, FinalizedBlock, MAX_BLOCK_ENTRIES};
 use crate::certificate::Certificate;
@@ -220,6 +220,8 @@ mod tests {
             writer.block(block).unwrap();
         }
         assert_eq!(writer.block(&chain.blocks[9]), Err(WriteBundleError::NotNext(Height(10))));
+        let foreign = EncodedBlock::new(&chain.blocks[8], ElectionId([9; 16])).unwrap();
+        assert_eq!(writer.encoded_block(foreign), Err(WriteBundleError::OtherElection(Height(9))));
         assert_eq!(writer.finish(&chain.state), Err(WriteBundleError::OtherState));
         chain.blocks.last_mut().unwrap().certificate = None;
         assert_eq!(export(&chain, election), Err(WriteBundleError::NotCertified));

@@ -7,7 +7,7 @@ use thiserror::Error;
 use super::{BundleBlock, BundleItem, Closing, FrameKind, MAGIC, Manifest, Opening, StatePath, VERSION};
 use crate::archive::Anchor;
 use crate::block::{BlockHeader, FinalizedBlock};
-use crate::codec::{Canonical, DecodeError};
+use crate::codec::{Canonical as _, DecodeError};
 use crate::entry::Entry;
 use crate::epoch::Genesis;
 use crate::epoch::change::Handover;
@@ -41,6 +41,9 @@ pub enum WriteBundleError {
     /// The state is not the one after the last block.
     #[error("the state given is not the one after the last block written")]
     OtherState,
+    /// An [`EncodedBlock`] belongs in another election's bundle.
+    #[error("block {0} was encoded for another election")]
+    OtherElection(Height),
 }
 
 impl From<io::Error> for WriteBundleError {
@@ -69,6 +72,47 @@ struct Counters {
     certifications: u64,
 }
 
+/// A block in the form that one election's bundle has. Making it is most of a writer's work, and can be done on any thread.
+#[derive(Debug)]
+pub struct EncodedBlock {
+    election: ElectionId,
+    header: BlockHeader,
+    has_own_entries: bool,
+    counts: Counters,
+    bytes: Vec<u8>,
+}
+
+impl EncodedBlock {
+    /// Encodes a block. Entries of other elections become hashes.
+    ///
+    /// # Errors
+    /// [`WriteBundleError::Damaged`].
+    pub fn new(finalized: &FinalizedBlock, election: ElectionId) -> Result<Self, WriteBundleError> {
+        let header = finalized.block.header.clone();
+        let damaged = |reason| WriteBundleError::Damaged { height: header.height, reason };
+        let (mut own, mut certifications) = (0, 0);
+        let mut items = Vec::with_capacity(finalized.block.entries.len());
+        for bytes in &finalized.block.entries {
+            let entry = Entry::from_canonical(bytes.as_slice()).map_err(damaged)?;
+            if entry.election() == Some(election) {
+                own += 1;
+                certifications += u64::from(matches!(entry, Entry::Certify(_)));
+                items.push(BundleItem::Own(bytes.clone()));
+            } else {
+                items.push(BundleItem::Foreign(bytes.hash()));
+            }
+        }
+        if own == 0 {
+            items.clear();
+        }
+        let certificates = u64::from(finalized.certificate.is_some());
+        let counts = Counters { blocks: 1, certificates, foreign: items.len() as u64 - own, certifications };
+        let block =
+            BundleBlock { header: header.clone(), certificate: finalized.certificate.clone(), tail: finalized.tail.clone(), items };
+        Ok(Self { election, header, has_own_entries: own > 0, counts, bytes: block.to_canonical() })
+    }
+}
+
 impl<W: io::Write> BundleWriter<W> {
     /// Starts a bundle. `handovers` are all changes of the authorities up to the last block that will be written.
     ///
@@ -84,8 +128,8 @@ impl<W: io::Write> BundleWriter<W> {
         out.write_all(MAGIC)?;
         out.write_all(VERSION)?;
         let mut writer = Self { out, election, counts: Counters::default(), last: None };
-        writer
-            .frame(FrameKind::Opening, &Opening { genesis: genesis.clone(), partition, handovers: handovers.to_vec(), election })?;
+        let opening = Opening { genesis: genesis.clone(), partition, handovers: handovers.to_vec(), election };
+        writer.frame(FrameKind::Opening, &opening.to_canonical())?;
         Ok(writer)
     }
 
@@ -94,37 +138,30 @@ impl<W: io::Write> BundleWriter<W> {
     /// # Errors
     /// [`WriteBundleError`] if it does not follow the one before, is damaged, or cannot be written.
     pub fn block(&mut self, finalized: &FinalizedBlock) -> Result<(), WriteBundleError> {
-        let header = &finalized.block.header;
+        self.encoded_block(EncodedBlock::new(finalized, self.election)?)
+    }
+
+    /// Like [`BundleWriter::block`], for a block that is already encoded.
+    ///
+    /// # Errors
+    /// [`WriteBundleError`] if it does not follow the one before, was encoded for another election, or cannot be written.
+    pub fn encoded_block(&mut self, block: EncodedBlock) -> Result<(), WriteBundleError> {
+        let EncodedBlock { election, header, has_own_entries, counts, bytes } = block;
+        if election != self.election {
+            return Err(WriteBundleError::OtherElection(header.height));
+        }
         if self.last.as_ref().is_some_and(|(last, _)| !header.follows(last)) {
             return Err(WriteBundleError::NotNext(header.height));
         }
-        let damaged = |reason| WriteBundleError::Damaged { height: header.height, reason };
-        let (mut own, mut certifications) = (0, 0);
-        let mut items = Vec::with_capacity(finalized.block.entries.len());
-        for bytes in &finalized.block.entries {
-            let entry = Entry::from_canonical(bytes.as_slice()).map_err(damaged)?;
-            if entry.election() == Some(self.election) {
-                own += 1;
-                certifications += u64::from(matches!(entry, Entry::Certify(_)));
-                items.push(BundleItem::Own(bytes.clone()));
-            } else {
-                items.push(BundleItem::Foreign(bytes.hash()));
-            }
+        if self.last.is_none() && !has_own_entries {
+            return Ok(());
         }
-        if own == 0 {
-            if self.last.is_none() {
-                return Ok(());
-            }
-            items.clear();
-        }
-        self.counts.blocks += 1;
-        self.counts.certificates += u64::from(finalized.certificate.is_some());
-        self.counts.foreign += items.len() as u64 - own;
-        self.counts.certifications += certifications;
-        self.last = Some((header.clone(), finalized.certificate.is_some()));
-        let block =
-            BundleBlock { header: header.clone(), certificate: finalized.certificate.clone(), tail: finalized.tail.clone(), items };
-        self.frame(FrameKind::Block, &block)
+        self.counts.blocks += counts.blocks;
+        self.counts.certificates += counts.certificates;
+        self.counts.foreign += counts.foreign;
+        self.counts.certifications += counts.certifications;
+        self.last = Some((header, counts.certificates > 0));
+        self.frame(FrameKind::Block, &bytes)
     }
 
     /// Ends the bundle with the state after the last block, and returns the output, flushed.
@@ -157,7 +194,7 @@ impl<W: io::Write> BundleWriter<W> {
             path: StatePath::of(&anchor.proof),
             report: election.report().map(|report| report.as_ref().clone()),
         };
-        self.frame(FrameKind::Closing, &closing)?;
+        self.frame(FrameKind::Closing, &closing.to_canonical())?;
         self.out.flush()?;
         Ok(self.out)
     }
@@ -167,11 +204,10 @@ impl<W: io::Write> BundleWriter<W> {
         &mut self.out
     }
 
-    fn frame<T: Canonical>(&mut self, kind: FrameKind, content: &T) -> Result<(), WriteBundleError> {
-        let bytes = content.to_canonical();
+    fn frame(&mut self, kind: FrameKind, bytes: &[u8]) -> Result<(), WriteBundleError> {
         self.out.write_all(&[kind as u8])?;
         self.out.write_all(&(bytes.len() as u32).to_le_bytes())?;
-        self.out.write_all(&bytes)?;
+        self.out.write_all(bytes)?;
         Ok(())
     }
 }

@@ -29,7 +29,7 @@ pub(crate) fn damaged(reason: impl fmt::Display) -> io::Error {
 }
 
 /// The location and checksum of a piece.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
+#[derive(Debug, Clone, Copy, BorshSerialize, BorshDeserialize)]
 pub(super) struct Extent {
     offset: u64,
     length: u64,

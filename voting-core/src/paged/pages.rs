@@ -14,12 +14,12 @@ use crate::codec::encode;
 const PAGE_RECORDS: usize = 128;
 
 /// Bounds for stored keys and values.
-pub(crate) trait Storable: Clone + Debug + BorshSerialize + BorshDeserialize + 'static {}
+pub(crate) trait Storable: Clone + Debug + BorshSerialize + BorshDeserialize + Send + Sync + 'static {}
 
-impl<T: Clone + Debug + BorshSerialize + BorshDeserialize + 'static> Storable for T {}
+impl<T: Clone + Debug + BorshSerialize + BorshDeserialize + Send + Sync + 'static> Storable for T {}
 
 /// The in-memory index of a table.
-#[derive(Debug, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
+#[derive(Debug, BorshSerialize, BorshDeserialize)]
 pub(crate) struct Index<K> {
     len: u64,
     pages: Vec<(K, Extent)>,
@@ -104,15 +104,6 @@ impl<K: Storable + Ord, V: Storable> Pages<K, V> {
         self.reader.page(&self.index.pages.get(number)?.1)
     }
 }
-
-/// Equal checksums mean equal records.
-impl<K: Eq, V> PartialEq for Pages<K, V> {
-    fn eq(&self, other: &Self) -> bool {
-        self.index == other.index
-    }
-}
-
-impl<K: Eq, V> Eq for Pages<K, V> {}
 
 #[cfg(test)]
 mod tests {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use async_trait::async_trait;
 use thiserror::Error;
 
-use super::Archives;
+use super::{Archives, Scratch};
 use crate::block::{BlockHeader, FinalizedBlock};
 use crate::ids::{BlockHash, Height, View};
 
@@ -130,6 +130,11 @@ pub trait Ledger: Send + Sync + 'static {
 
     /// The storage for this ledger's finished elections. With `None`, they stay in memory.
     fn archives(&self) -> Option<Arc<dyn Archives>> {
+        None
+    }
+
+    /// The disk for the records of this ledger's large running elections. With `None`, they stay in memory.
+    fn scratch(&self) -> Option<Arc<dyn Scratch>> {
         None
     }
 

@@ -2,6 +2,7 @@
 
 mod changes;
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -21,6 +22,7 @@ use crate::evidence::Accusation;
 use crate::ids::{AuthorityIndex, BlockHash, ChainId, Digest, ElectionId, EntryHash, Height, PartitionId, View};
 use crate::preference::{MAX_PREFERRED_VIEWS, PreferLeader, Preference};
 use crate::records::Disk;
+use crate::spill::Spiller;
 use crate::time::Timestamp;
 
 /// The header fields that the state machine needs to apply a block's entries.
@@ -148,6 +150,8 @@ pub struct LedgerState {
     elections: OrdMap<ElectionId, Arc<ElectionState>>,
     /// The latest leader preference, and the entry that requested it.
     preferred: Option<(Preference, EntryHash, Position)>,
+    /// Where each block moves the batches of records that it fills.
+    disk: Option<Disk>,
 }
 
 impl LedgerState {
@@ -169,6 +173,7 @@ impl LedgerState {
             timestamp: genesis.founded_at,
             elections: OrdMap::new(),
             preferred: None,
+            disk: None,
         }
     }
 
@@ -322,7 +327,7 @@ impl LedgerState {
         state.height = context.height;
         state.timestamp = context.timestamp;
         state.successor = None;
-        Ok(BlockDraft { state, view: context.view, parent_time, next_index: 0 })
+        Ok(BlockDraft { state, view: context.view, parent_time, next_index: 0, changed: BTreeSet::new() })
     }
 
     /// Moves the state out for [`LedgerState::into_draft`], and leaves one without elections.
@@ -341,11 +346,13 @@ impl LedgerState {
         self.elections.get_mut(&id).map(Arc::make_mut).ok_or(Refusal::UnknownElection { election: id })
     }
 
-    /// Moves full batches of an election's records to a scratch disk. Earlier clones of this state must not be used afterwards.
-    pub(crate) fn settle(&mut self, id: ElectionId, disk: &Disk) {
-        if let Some(election) = self.elections.get_mut(&id) {
-            Arc::make_mut(election).settle(disk);
-        }
+    /// Makes all states that follow from this one [spill](crate::spill) the records of large elections.
+    pub fn spill_to(&mut self, spiller: Arc<dyn Spiller>) {
+        self.set_disk(Some(Disk::Background(spiller)));
+    }
+
+    pub(crate) fn set_disk(&mut self, disk: Option<Disk>) {
+        self.disk = disk;
     }
 
     /// Checks whether a child of block `parent` could contain the entry, as far as that is known in advance.
@@ -494,6 +501,8 @@ pub struct BlockDraft {
     view: View,
     parent_time: Timestamp,
     next_index: u32,
+    /// The elections of the entries applied so far.
+    changed: BTreeSet<ElectionId>,
 }
 
 impl BlockDraft {
@@ -505,6 +514,7 @@ impl BlockDraft {
         let position = Position { height: self.state.height, index: self.next_index };
         let applied = self.dispatch(entry, position)?;
         self.next_index += 1;
+        self.changed.extend(entry.entry().election());
         Ok(applied)
     }
 
@@ -533,7 +543,14 @@ impl BlockDraft {
 
     /// The state after the block.
     #[must_use]
-    pub fn finish(self) -> LedgerState {
+    pub fn finish(mut self) -> LedgerState {
+        if let Some(disk) = &self.state.disk {
+            for id in &self.changed {
+                if let Some(election) = self.state.elections.get_mut(id) {
+                    Arc::make_mut(election).settle(disk);
+                }
+            }
+        }
         self.state
     }
 

@@ -8,6 +8,7 @@ pub mod fuzz;
 mod numbers;
 mod scratch;
 pub mod sealed;
+mod spiller;
 pub mod workbooks;
 
 pub use archives::MemoryArchives;
@@ -15,3 +16,4 @@ pub use chain::{TestChain, ballot, definition, key};
 pub use draws::Draws;
 pub use numbers::Numbers;
 pub use scratch::MemoryScratch;
+pub use spiller::ManualSpiller;

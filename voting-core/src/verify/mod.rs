@@ -198,7 +198,7 @@ pub fn verify_election(
     progress: &mut dyn FnMut(Progress),
 ) -> (Report, Option<Arc<ElectionState>>) {
     let mut checklist = check::Checklist::default();
-    let disk = options.scratch.clone().map(Disk::new);
+    let disk = options.scratch.clone().map(Disk::in_place);
     let outcome = run(input, options, disk.clone(), runner, progress, &mut checklist);
     let fault = disk.as_ref().and_then(Disk::fault);
     let fault = fault.map(|fault| Failure::of_machine(Location::START, format!("the scratch disk failed: {fault}")));

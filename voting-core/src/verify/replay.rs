@@ -127,6 +127,7 @@ impl<'a> Replay<'a> {
         }
         if self.first.is_none() {
             self.state = LedgerState::replay(&self.opening.genesis, self.opening.partition, header.height, &self.epochs);
+            self.state.set_disk(self.disk.clone());
             self.first = Some(header.clone());
         }
         self.last = Some((header.clone(), certificate.is_some()));
@@ -269,7 +270,6 @@ impl<'a> Replay<'a> {
         }
         self.state = draft.finish();
         if let Some(disk) = &self.disk {
-            self.state.settle(self.opening.election, disk);
             self.voters.settle(disk);
         }
         self.counts.blocks += 1;

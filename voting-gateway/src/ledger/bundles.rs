@@ -1,6 +1,5 @@
 //! Streams an election's bundle from the ledger.
 
-use std::io;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -8,32 +7,19 @@ use futures_util::{StreamExt as _, stream};
 use poem::Body;
 use tracing::warn;
 use voting_cluster::Chain;
+use voting_cluster::export::Export;
 use voting_core::archive::Anchor;
 use voting_core::bundle::BundleWriter;
-use voting_core::ids::{ElectionId, Height};
-use voting_core::seams::Ledger;
+use voting_core::ids::ElectionId;
 use voting_core::state::{ElectionState, LedgerState, Refusal};
 
 use crate::codes::Code;
 use crate::problem::Problem;
 use crate::state::GatewayState;
 
-/// Blocks read at a time.
-const PAGE_LEN: usize = 16;
-/// A bundle is written and sent in pieces of about this size, so that a download needs little memory.
-const PIECE_BYTES: usize = 256 * 1024;
 /// Attempts to end a bundle at a block that has its own certificate.
 const MAX_ATTEMPTS: usize = 20;
 const NEXT_BLOCK_TIMEOUT: Duration = Duration::from_millis(500);
-
-/// The part of a bundle that is not written yet.
-struct Remainder {
-    ledger: Arc<dyn Ledger>,
-    writer: BundleWriter<Vec<u8>>,
-    next: Height,
-    election: Arc<ElectionState>,
-    anchor: Anchor,
-}
 
 impl GatewayState {
     /// Returns a bundle that ends at the newest block. The short bundle of an archived election ends at its anchor instead.
@@ -52,7 +38,7 @@ impl GatewayState {
         Ok(Body::from_bytes_stream(stream::iter([Ok(first)]).chain(rest)))
     }
 
-    async fn begin_bundle(&self, id: ElectionId, is_short: bool) -> Result<Remainder, Problem> {
+    async fn begin_bundle(&self, id: ElectionId, is_short: bool) -> Result<Export, Problem> {
         let chain = self.chains.of(id);
         let replica = &chain.replica;
         let archive = replica.archive(id).filter(|_| is_short);
@@ -77,33 +63,11 @@ impl GatewayState {
         state: &LedgerState,
         election: Arc<ElectionState>,
         anchor: Anchor,
-    ) -> Result<Remainder, Problem> {
+    ) -> Result<Export, Problem> {
         let mut handovers = self.chains.handovers(chain, state).await?;
         let too_late = state.epochs().iter().filter(|(begins, _)| *begins > anchor.height.next()).count();
         handovers.truncate(handovers.len().saturating_sub(too_late));
         let writer = BundleWriter::begin(Vec::new(), &self.backend.genesis, chain.partition, &handovers, election.id());
-        let next = election.acts().first().map_or(Height(1), |act| act.position.height);
-        Ok(Remainder { ledger: Arc::clone(&chain.ledger), writer: writer.map_err(Problem::internal)?, next, election, anchor })
-    }
-}
-
-impl Remainder {
-    /// Returns the next piece, and what remains after it.
-    async fn write_piece(mut self) -> io::Result<(Vec<u8>, Option<Self>)> {
-        while self.next <= self.anchor.height {
-            if self.writer.get_mut().len() >= PIECE_BYTES {
-                return Ok((std::mem::take(self.writer.get_mut()), Some(self)));
-            }
-            let limit = PAGE_LEN.min((self.anchor.height.0 - self.next.0 + 1) as usize);
-            let blocks = self.ledger.blocks(self.next, limit).await.map_err(io::Error::other)?;
-            if blocks.is_empty() {
-                return Err(io::Error::other("the ledger ends before the state"));
-            }
-            for block in &blocks {
-                self.writer.block(block).map_err(io::Error::other)?;
-                self.next = block.block.header.height.next();
-            }
-        }
-        Ok((self.writer.finish_at(&self.election, &self.anchor).map_err(io::Error::other)?, None))
+        Ok(Export::new(Arc::clone(&chain.ledger), writer.map_err(Problem::internal)?, election, anchor))
     }
 }

@@ -89,10 +89,10 @@ impl ElectionState {
 
     /// Marks all records as complete, so that they can be archived.
     pub(super) fn finish(&mut self) {
-        self.voters.finish();
-        self.keys.finish();
-        self.ballots.finish();
-        self.entries.finish();
+        self.voters.freeze();
+        self.keys.freeze();
+        self.ballots.freeze();
+        self.entries.freeze();
         if let Some(sealed) = &mut self.sealed {
             sealed.finish();
         }

@@ -74,7 +74,7 @@ impl SealedState {
     pub(crate) fn finish(&mut self) {
         self.seen = SeenCiphertexts::default();
         self.challenges = Records::default();
-        self.challenged.finish();
+        self.challenged.freeze();
     }
 
     /// Switches the records to the archive of the same election.

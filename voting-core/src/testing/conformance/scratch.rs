@@ -14,6 +14,7 @@ pub fn run_all(build: &dyn Fn() -> Arc<dyn Scratch>) {
     what_was_never_written_is_empty(build().as_ref());
     tables_are_in_order_and_apart(build().as_ref());
     the_latest_value_counts(build().as_ref());
+    a_copy_is_independent(build().as_ref());
 }
 
 /// Returns keys of varying length that sort like their numbers.
@@ -55,4 +56,16 @@ fn the_latest_value_counts(disk: &dyn Scratch) {
     assert_eq!(disk.get(0, &key(1_497)).expect("reads"), Some(vec![1; 97]));
     assert_eq!(disk.get(0, &key(1_503)).expect("reads"), Some(vec![2; 103]));
     assert_eq!(disk.scan(0, &[], usize::MAX).expect("reads").len(), RECORDS as usize / 3);
+}
+
+fn a_copy_is_independent(disk: &dyn Scratch) {
+    disk.put(0, &mut records(0, 1)).expect("writes");
+    disk.copy(0, 1).expect("copies");
+    for value in 2..8 {
+        disk.put(1, &mut records(1_500, value)).expect("writes");
+    }
+    assert!(disk.scan(0, &[], usize::MAX).expect("reads").into_iter().eq(records(0, 1)));
+    disk.discard(0);
+    let expected = records(0, 1).take(500).chain(records(1_500, 7));
+    assert!(disk.scan(1, &[], usize::MAX).expect("reads").into_iter().eq(expected));
 }
