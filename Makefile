@@ -17,9 +17,11 @@ CLICK_SECONDS ?= 600
 MODEL_STEPS ?= 15000000
 # Runs of the simulator. They take a night.
 SOAK_SEEDS ?= 200000
+# Simulated runs of whole nodes.
+NODE_SEEDS ?= 500
 # Tests at a time: more than there are processors, as those that kill and restart processes mostly wait.
 TEST_THREADS ?= $(shell echo $$((2 * $$(nproc))))
-# The election that `make bench` exports and verifies. Ten million take half an hour and 8 GB of memory to generate.
+# The election that `make bench` replays, exports and verifies. Ten million take half an hour and 8 GB of memory to generate.
 BENCH_BALLOTS ?= 1000000
 # For each fuzz target.
 FUZZ_SECONDS ?= 60
@@ -153,7 +155,7 @@ bench: test-tools web-tools ## Votes per second, time to finality, counts, seale
 	$(BENCHES)/sealed_election
 	$(BENCHES)/verify_speed open $(BENCH_BALLOTS)
 	$(BENCHES)/verify_speed sealed 10000
-	$(BENCHES)/replay_speed
+	$(BENCHES)/replay_speed $(BENCH_BALLOTS)
 	$(BENCHES)/ledger_cost
 	$(BENCHES)/office_speed
 	cd $(WEB) && VOTING_BIN=$(CURDIR)/target/release/voting CHROMIUM="$$(command -v chromium-headless-shell)" npm run --silent way-to-a-vote
@@ -165,6 +167,7 @@ model: tools ## The consensus engine's states by exhaustive search, further than
 .PHONY: soak
 soak: test-tools model ## Slow campaigns: the model; many simulator seeds; ten minutes at full load, and of clicks; half an hour of killing processes
 	$(CARGO) run --release --bin voting -- simulate --seeds $(SOAK_SEEDS)
+	VOTING_NODE_SEEDS=0..$(NODE_SEEDS) $(CARGO) test --release --locked -p voting-cluster --test it -- faults::simulation
 	VOTING_CALM_SECONDS=$(CALM_SECONDS) $(CARGO) test --release --locked -p voting-cli --test it -- --nocapture a_machine_at_full_load
 	VOTING_CLICK_SECONDS=$(CLICK_SECONDS) $(CARGO) test --release --locked -p voting-gateway --all-features --test it -- --nocapture clicks::
 	VOTING_CHAOS_ROUNDS=$(CHAOS_ROUNDS) $(CARGO) test --locked -p voting-cli --test it -- --nocapture an_election_survives

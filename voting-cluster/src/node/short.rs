@@ -144,6 +144,9 @@ impl ShortProposals {
 }
 
 #[cfg(test)]
+mod model;
+
+#[cfg(test)]
 mod tests {
     use voting_consensus::Message;
     use voting_core::certificate::{Statement, Vote};
