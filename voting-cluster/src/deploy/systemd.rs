@@ -45,6 +45,7 @@ impl fmt::Display for Service {
         let (made, writes, place) = (unit_argument(writes), unit_word(writes), folder.replace('%', "%%"));
         let protect_home = self.can_hide(&["/home", "/root", "/run/user"]);
         let private_tmp = self.can_hide(&["/tmp", "/var/tmp"]);
+        // With a start limit, systemd 252 leaves a service down if it fails often.
         write!(
             f,
             "[Unit]\n\
