@@ -3,7 +3,7 @@
 //!
 //! The ledger has 100 consecutive open elections with full turnout and 100 ballots per block. A child process starts from it and
 //! computes the read models: after ten elections (with and without archives) and after all of them. Signatures are fake,
-//! because start-up checks none and real ones take minutes to generate.
+//! because start-up checks none and real ones take minutes to generate. The default run needs 7 GB of disk.
 
 #![allow(clippy::print_stdout, clippy::unwrap_used, reason = "it prints figures, and ends where something is wrong")]
 
