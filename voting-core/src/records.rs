@@ -290,7 +290,9 @@ mod tests {
             }
             maps.iter().for_each(|(records, model)| assert_agrees(records, model));
         }
+    }
 
+    proptest! {
         #[test]
         fn records_are_the_same_wherever_they_are(steps in prop::collection::vec(step(), 0..120), batch in 1usize..20) {
             let scratch = Arc::new(MemoryScratch::new(batch));

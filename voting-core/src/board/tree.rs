@@ -224,7 +224,8 @@ mod tests {
         let leaves = leaves(70_000);
         let tree = tree(&leaves);
         assert_eq!(tree.root(), MerkleTree::new(leaves.clone()).root());
-        assert_eq!(tree.upper_levels.iter().map(Vec::len).collect::<Vec<_>>(), [273, 1], "as the specification counts them");
+        let levels = std::iter::once(tree.leaves.len()).chain(tree.upper_levels.iter().map(Vec::len));
+        assert_eq!(levels.collect::<Vec<_>>(), [70_000, 273, 1], "as the specification counts them");
         for size in [1, 255, 256, 257, 65_535, 65_536, 65_537, 69_999] {
             assert_eq!(tree.root_at(size), Some(merkle_root(&leaves[..size as usize])), "{size}");
         }
