@@ -62,7 +62,7 @@ async fn hold(chain: &mut TestChain, number: u8, voters: &[CertifiedVoter], ledg
     let archives = ledger.archives().unwrap();
     chain.archive(id, archives.as_ref()).unwrap();
     Archive::open(archives, chain.chain(), id, Arc::new(|_, error| panic!("{error}"))).unwrap().take_over(&chain.state);
-    generate::write_blocks(chain, ledger).await;
+    measure::write_blocks(chain, ledger).await;
 }
 
 fn print_cost(path: &Path, ballots: u64, finished: &str) {

@@ -39,7 +39,7 @@ async fn run(most: u64) {
         let folder = tempfile::tempdir_in(std::env::current_exe().unwrap().parent().unwrap()).unwrap();
         let (path, mut chain) = (folder.path().join("ledger.redb"), TestChain::new(4));
         generate::vote(&mut chain, 1, &voters[..ballots as usize], PER_BLOCK);
-        generate::write_blocks(&mut chain, &open_ledger(&path)).await;
+        measure::write_blocks(&mut chain, &open_ledger(&path)).await;
         drop(chain);
         for records in ["on disk", "in memory"].into_iter().take(if ballots > MAX_BALLOTS_IN_MEMORY { 1 } else { 2 }) {
             let [seconds, peak] = measure::in_child_process(records, &path);

@@ -26,7 +26,7 @@ use voting_core::crypto::HashRng;
 use voting_core::election::{Contest, CountMethodId, ElectionDefinition, Phase};
 use voting_core::entry::{Act, Entry, MAX_CERTIFIED_PER_ENTRY, TrusteeStep, VerifiedEntry};
 use voting_core::ids::PartitionId;
-use voting_core::seams::{Ledger as _, LedgerBatch, Scratch};
+use voting_core::seams::{Ledger as _, Scratch};
 use voting_core::testing::chain::pseudonym;
 use voting_core::testing::sealed::SealedChain;
 use voting_core::testing::{TestChain, ballot, definition, key};
@@ -34,8 +34,6 @@ use voting_core::verify::{Options, verify_with};
 
 /// Ballots in a block.
 const BLOCK: u64 = 500;
-/// Blocks that are written at a time.
-const PAGE_BLOCKS: usize = 16;
 const LEDGER: &str = "ledger.redb";
 const BUNDLE: &str = "bundle";
 const OPTIONS: [&str; 5] = ["Ada", "Bob", "Cyd", "Dee", "Eve"];
@@ -93,12 +91,10 @@ async fn measure_once(kind: &str, ballots: u64) -> f64 {
     peak
 }
 
-async fn store(chain: TestChain, folder: &Path) {
+async fn store(mut chain: TestChain, folder: &Path) {
     let ledger = measure::open_ledger(&folder.join(LEDGER));
     chain.archive(rules().id, ledger.archives().unwrap().as_ref()).unwrap();
-    for blocks in chain.blocks.chunks(PAGE_BLOCKS) {
-        ledger.write(LedgerBatch { blocks: blocks.to_vec(), ..LedgerBatch::default() }).await.unwrap();
-    }
+    measure::write_blocks(&mut chain, &ledger).await;
 }
 
 /// Writes the bundle. The time is that of the export alone; the memory includes the start.

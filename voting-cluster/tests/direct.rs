@@ -17,8 +17,7 @@ use voting_core::testing::conformance::transport::TransportBuilder;
 use voting_core::testing::conformance::{Runtime, Task, transport};
 use voting_core::testing::key;
 
-/// A wait that reaches this timeout indicates a stall.
-const PATIENCE: Duration = Duration::from_secs(60);
+use crate::support::{PATIENCE, until};
 
 fn name(n: u64) -> NodeName {
     NodeName(format!("a{n}"))
@@ -54,16 +53,6 @@ async fn network(nodes: u64) -> Vec<Arc<DirectTransport>> {
         ends.push(Arc::new(DirectTransport::start(config(n, Some(addresses[n as usize]), peers)).await.unwrap()));
     }
     ends
-}
-
-/// Polls until the condition is true.
-async fn until(what: &str, condition: impl Fn() -> bool) {
-    let waiting = async {
-        while !condition() {
-            tokio::time::sleep(Duration::from_millis(5)).await;
-        }
-    };
-    tokio::time::timeout(PATIENCE, waiting).await.unwrap_or_else(|_| panic!("waited in vain for {what}"));
 }
 
 fn is_linked(end: &DirectTransport, to: u64) -> bool {

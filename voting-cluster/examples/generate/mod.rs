@@ -1,17 +1,12 @@
 //! Generates open elections quickly, with fake signatures on their ballots.
 
 use rayon::prelude::*;
-use voting_cluster::ledger::RedbLedger;
 use voting_core::ballot::{Ballot, Selection, SignedBallot};
 use voting_core::election::Phase;
 use voting_core::entry::{Act, Certification, CertifiedVoter, Entry, MAX_CERTIFIED_PER_ENTRY, VerifiedEntry};
 use voting_core::ids::ElectionId;
-use voting_core::seams::{Ledger as _, LedgerBatch};
 use voting_core::testing::chain::pseudonym;
 use voting_core::testing::{TestChain, ballot, definition, key};
-
-/// Blocks per write.
-const PAGE_BLOCKS: usize = 256;
 
 pub(crate) fn voters(count: u64) -> Vec<CertifiedVoter> {
     (0..count).into_par_iter().map(|n| CertifiedVoter { pseudonym: pseudonym(n), key: key(n).public(), weight: 1 }).collect()
@@ -39,12 +34,4 @@ pub(crate) fn vote(chain: &mut TestChain, number: u8, voters: &[CertifiedVoter],
         chain.append_verified(&some.par_iter().map(cast).collect::<Vec<_>>()).unwrap();
     }
     id
-}
-
-/// Moves the chain's blocks to a ledger. The chain keeps the last one, as the parent of the next.
-pub(crate) async fn write_blocks(chain: &mut TestChain, ledger: &RedbLedger) {
-    for blocks in chain.blocks.chunks(PAGE_BLOCKS) {
-        ledger.write(LedgerBatch { blocks: blocks.to_vec(), ..LedgerBatch::default() }).await.unwrap();
-    }
-    chain.blocks.drain(..chain.blocks.len() - 1);
 }

@@ -11,7 +11,11 @@ use voting_cluster::projection::read_models;
 use voting_cluster::transport::MemoryNetwork;
 use voting_cluster::{Follower, FollowerConfig, FollowerSeams};
 use voting_core::ids::PartitionId;
+use voting_core::seams::{Ledger as _, LedgerBatch};
 use voting_core::testing::TestChain;
+
+/// Blocks per write.
+const PAGE_BLOCKS: usize = 256;
 
 /// Runs this program again with a mode and a path. Returns the seconds and bytes of memory that it [`report`]s.
 pub(crate) fn in_child_process(word: &str, path: &Path) -> [f64; 2] {
@@ -32,6 +36,14 @@ pub(crate) fn report(started: Instant) {
 /// Opens the ledger of an authority of [`TestChain::new(4)`](TestChain::new).
 pub(crate) fn open_ledger(path: &Path) -> RedbLedger {
     RedbLedger::open(path, TestChain::new(4).chain(), "a0").unwrap()
+}
+
+/// Moves the chain's blocks to a ledger. The chain keeps the last one, as the parent of the next.
+pub(crate) async fn write_blocks(chain: &mut TestChain, ledger: &RedbLedger) {
+    for blocks in chain.blocks.chunks(PAGE_BLOCKS) {
+        ledger.write(LedgerBatch { blocks: blocks.to_vec(), ..LedgerBatch::default() }).await.unwrap();
+    }
+    chain.blocks.drain(..chain.blocks.len() - 1);
 }
 
 /// Starts from a ledger as authorities and gateways do, and computes the read models.

@@ -17,7 +17,7 @@ use voting_core::testing::{chain::pseudonym, definition, key};
 pub(crate) const PATIENCE: Duration = Duration::from_secs(60);
 
 pub(crate) async fn until(what: &str, holds: impl Fn() -> bool) {
-    let (mut looks, end) = (tokio::time::interval(Duration::from_millis(10)), tokio::time::Instant::now() + PATIENCE);
+    let (mut looks, end) = (tokio::time::interval(Duration::from_millis(5)), tokio::time::Instant::now() + PATIENCE);
     while !holds() {
         assert!(looks.tick().await < end, "waited in vain for {what}");
     }
