@@ -181,3 +181,23 @@ impl Board {
         self.log().tree().tile(id)
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use voting_core::entry::Entry;
+    use voting_core::testing::{ballot, definition, key};
+
+    use super::*;
+
+    #[test]
+    #[expect(deprecated, reason = "programs still call it")]
+    fn the_loaded_positions_follow_a_growing_board() {
+        let (chain, election) = (ChainId([1; 32]), definition(1, &["Ada", "Bob"]));
+        let (mut boards, places) = (Boards::new(chain), [0, 1].map(|index| Position { height: Height(1), index }));
+        for (index, place) in places.into_iter().enumerate() {
+            let cast = Entry::Cast(ballot(chain, &election, &key(index as u64), &[0]));
+            boards.push(&VerifiedEntry::from_certified(cast.to_bytes()).unwrap(), place);
+            assert_eq!(boards.get(election.id).unwrap().places(0, 10), &places[..=index]);
+        }
+    }
+}

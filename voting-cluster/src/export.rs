@@ -70,3 +70,32 @@ async fn encode_page(ledger: Arc<dyn Ledger>, election: ElectionId, from: Height
     }
     blocking(move || blocks.iter().map(|block| EncodedBlock::new(block, election).map_err(io::Error::other)).collect()).await
 }
+
+#[cfg(test)]
+mod tests {
+    use voting_core::ids::PartitionId;
+    use voting_core::seams::LedgerBatch;
+    use voting_core::testing::{TestChain, definition};
+
+    use super::*;
+    use crate::ledger::MemoryLedger;
+
+    #[tokio::test]
+    async fn pages_join_to_the_bundle_of_one_thread_and_a_short_ledger_is_an_error() {
+        let (mut chain, election) = (TestChain::new(1), definition(1, &["Ada", "Bob"]));
+        chain.open_election(&election, 3).unwrap();
+        (0..(MAX_PAGES_AHEAD + 1) * PAGE_BLOCKS).for_each(|_| drop(chain.append(&[])));
+        let begin = || BundleWriter::begin(Vec::new(), &chain.genesis, PartitionId::MAIN, &[], election.id).unwrap();
+        let export = async |blocks: usize| {
+            let ledger = Arc::new(MemoryLedger::new());
+            ledger.write(LedgerBatch { blocks: chain.blocks[..blocks].to_vec(), ..LedgerBatch::default() }).await.unwrap();
+            let (state, anchor) = chain.state.election(election.id).zip(Anchor::at(&chain.state, election.id)).unwrap();
+            Export::new(ledger, begin(), Arc::clone(state), anchor).write_piece().await
+        };
+        let mut writer = begin();
+        chain.blocks.iter().for_each(|block| writer.block(block).unwrap());
+        let (bundle, rest) = export(chain.blocks.len()).await.unwrap();
+        assert!(rest.is_none() && bundle == writer.finish(&chain.state).unwrap());
+        assert_eq!(export(chain.blocks.len() - 1).await.unwrap_err().to_string(), "the ledger ends before the state");
+    }
+}

@@ -48,3 +48,18 @@ impl DiskRetry {
         self.0 = Self::MAX_DELAY.min(2 * self.0);
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test(start_paused = true)]
+    async fn the_delay_doubles_up_to_ten_minutes() {
+        let mut retry = DiskRetry::default();
+        for seconds in [1, 2, 4, 8, 16, 32, 64, 128, 256, 512, 600, 600] {
+            let began = tokio::time::Instant::now();
+            retry.wait().await;
+            assert_eq!(began.elapsed().as_secs(), seconds);
+        }
+    }
+}

@@ -95,6 +95,13 @@ async fn a_spilled_election_becomes_the_same_archive_and_frees_the_disk() {
     assert!(*ours.files() == *theirs.files() && scratch.largest_write.load(Ordering::SeqCst) > 0);
     until("the disk to be free", || scratch.tables() == 0).await;
     assert_agrees(&follower, &chain);
+
+    // Rebuilding a damaged archive spills too.
+    scratch.largest_write.store(0, Ordering::SeqCst);
+    ours.files().get_mut(&ELECTION).unwrap().fill(0);
+    assert_eq!(follower.replica().state().election(ELECTION).unwrap().voter(&pseudonym(0)), None);
+    until("the same archive again", || *ours.files() == *theirs.files() && scratch.tables() == 0).await;
+    assert!(scratch.largest_write.load(Ordering::SeqCst) > 0);
 }
 
 #[tokio::test]
