@@ -186,6 +186,11 @@ fn members(numbers: std::ops::Range<u32>) -> Value {
     json!({"voters": numbers.map(|number| json!({"email": format!("member{number}@example.com")})).collect::<Vec<_>>()})
 }
 
+fn seats(numbers: std::ops::Range<u64>) -> Value {
+    let seat = |number| json!({"label": format!("seat-{number}"), "key": key_of(number).public()});
+    json!({"credentials": numbers.map(seat).collect::<Vec<_>>()})
+}
+
 /// In either order, every voter whose import succeeded can vote.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_import_counts_or_is_refused_while_a_colleague_publishes() {
@@ -263,10 +268,6 @@ async fn lists_that_come_at_once_are_all_taken() {
     let office = Office::open().await;
     let id = office.here.draft(&office.admin, |_| {}).await;
     let (voters, credentials) = (format!("/elections/{id}/voters"), format!("/elections/{id}/credentials"));
-    let seats = |numbers: std::ops::Range<u64>| {
-        let seat = |number| json!({"label": format!("seat-{number}"), "key": key_of(number).public()});
-        json!({"credentials": numbers.map(seat).collect::<Vec<_>>()})
-    };
     // The lists overlap.
     let answers = tokio::join!(
         office.first(Method::POST, &voters, members(0..20)),
@@ -280,6 +281,47 @@ async fn lists_that_come_at_once_are_all_taken() {
     let added: u64 = answers.iter().map(|(_, answer)| answer["added"].as_u64().unwrap()).sum();
     assert_eq!((added, office.roll(&id).await), (45, [45; 2]), "{answers:?}");
     assert_eq!(office.here.counts(&id).2, 15, "every credential is certified");
+    office.close().await;
+}
+
+/// The ledger refuses the overtaken list for a duplicate or, if the roll has no other voters, for its size.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn overlapping_credentials_are_all_certified() {
+    let office = Office::open().await;
+    for others in [0, 5] {
+        let prepare = async || {
+            let id = office.here.draft(&office.admin, |_| {}).await;
+            if others > 0 {
+                assert_eq!(office.first(Method::POST, &format!("/elections/{id}/voters"), members(0..others)).await.0, 200);
+            }
+            let clicks = [0..3, 2..5].map(|numbers| office.post(format!("/elections/{id}/credentials"), seats(numbers)));
+            (id, clicks)
+        };
+        let check = async |id: &str, [one, two]: Answers, turn: String| {
+            assert_eq!((one.0, two.0), (200, 200), "{others}, {turn}: {one:?} {two:?}");
+            assert_eq!(office.here.counts(id).2, 5, "{others}, {turn}");
+        };
+        office.both_ways(prepare, check).await;
+    }
+    office.close().await;
+}
+
+/// The first key fills the roll, and the second replaces it.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_last_voter_may_start_on_two_devices() {
+    let office = Office::open().await;
+    let (alice, bob) = (office.here.login("alice").await, office.here.login("bob").await);
+    let prepare = async || {
+        let id = office.here.open(&office.admin, |_| {}).await;
+        office.here.certify(&id, &bob, &key_of(3)).await;
+        let key = |number| office.post(format!("/elections/{id}/key"), json!({"key": key_of(number).public()}));
+        let clicks = [1, 2].map(|number| Click { token: alice.clone(), ..key(number) });
+        (id, clicks)
+    };
+    let check = async |_: &str, [one, two]: Answers, turn: String| {
+        assert_eq!((one.0, two.0), (201, 201), "{turn}: {one:?} {two:?}");
+    };
+    office.both_ways(prepare, check).await;
     office.close().await;
 }
 
@@ -485,6 +527,31 @@ async fn a_gateway_that_lags_behind_loses_no_voters() {
     there.stop().await;
     lag.end();
     here.stop().await;
+}
+
+/// The lagging gateway learns of the refusal before it sees the keys that caused it.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_gateway_that_lags_behind_certifies_the_remaining_credentials() {
+    let office = Office::open().await;
+    let mut lag = None;
+    let behind = office.here.another(|backend| lag = Some(Lag::of(backend))).await;
+    let (lag, id) = (lag.unwrap(), office.here.draft(&office.admin, |_| {}).await);
+    let path = format!("/elections/{id}/credentials");
+    // The first request puts all five on the roll, and stops before it certifies them.
+    let gate = office.held.hold_after(1);
+    let overtaking = async {
+        gate.reached.notified().await;
+        lag.fall_behind().await;
+        assert_eq!(office.first(Method::POST, &path, seats(0..3)).await.0, 200);
+        let answer = office.here.ask_at(behind.address, Method::POST, &path, Some(&office.admin), Some(seats(2..5))).await;
+        assert_eq!((answer.0, office.here.counts(&id).2), (200, 5), "{answer:?}");
+        gate.opened.notify_one();
+    };
+    let (overtaken, ()) = tokio::join!(office.second(Method::POST, &path, seats(0..5)), overtaking);
+    assert_eq!(overtaken.0, 200, "{overtaken:?}");
+    behind.stop().await;
+    lag.end();
+    office.close().await;
 }
 
 /// Freezing excludes all voters without a key, despite concurrent changes to the draft.

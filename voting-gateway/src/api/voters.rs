@@ -140,7 +140,7 @@ impl VotersApi {
         }
         let list = List { voters, decimals: 0 };
         let ImportSummary { added, already, total, .. } = self.0.enrol(election.id(), &list).await?;
-        self.certify_missing(election.id(), &list.voters).await?;
+        self.certify_credentials(election.id(), &list.voters).await?;
         Ok(Json(CredentialsAdded { added, already, roll_size: total }))
     }
 
@@ -189,19 +189,18 @@ impl VotersApi {
 
 impl VotersApi {
     /// Certifies the keys of credentials that are on the roll.
-    async fn certify_missing(&self, id: ElectionId, listed: &[ListedVoter]) -> Result<(), Problem> {
-        let Some(election) = self.0.chains.election(id) else { return Ok(()) };
-        let mut missing = Vec::new();
-        for listed in listed {
-            let pseudonym = roll::pseudonym(&self.0.backend.pseudonym_secret, id, &listed.label);
-            if election.voter(&pseudonym).is_none()
-                && let Some(Voter { key: Some(key), weight, .. }) =
-                    roll::find(self.0.backend.store.as_ref(), id, &listed.label).await?
-            {
-                missing.push(CertifiedVoter { pseudonym, key, weight });
+    async fn certify_credentials(&self, id: ElectionId, listed: &[ListedVoter]) -> Result<(), Problem> {
+        let mut voters = Vec::new();
+        for ListedVoter { label, .. } in listed {
+            if let Some(Voter { key: Some(key), weight, .. }) = roll::find(self.0.backend.store.as_ref(), id, label).await? {
+                voters.push(CertifiedVoter {
+                    pseudonym: roll::pseudonym(&self.0.backend.pseudonym_secret, id, label),
+                    key,
+                    weight,
+                });
             }
         }
-        self.0.certify(id, &missing).await.map_err(|problem| match Code::parse(problem.code()) {
+        self.0.certify_missing(id, voters).await.map_err(|problem| match Code::parse(problem.code()) {
             Some(Code::RollFrozen) => Problem::new(
                 Code::RollFrozen,
                 "the roll was frozen meanwhile: these credentials stand on the list, and none of those that are new can vote",

@@ -1,4 +1,4 @@
-//! Certifies a voter's signing key, and replaces it when the voter moves to another device.
+//! Certifies voters' signing keys, and replaces a key when its voter moves to another device.
 
 use tokio::time::timeout;
 use voting_core::crypto::PublicKey;
@@ -46,7 +46,7 @@ impl GatewayState {
             };
             match Code::parse(problem.code()) {
                 // A concurrent request came first. Wait for its block, then check again.
-                Some(Code::AlreadyCertified | Code::KeyReplaced | Code::KeyInUse) if attempt < MAX_ATTEMPTS => {
+                Some(Code::AlreadyCertified | Code::RollFull | Code::KeyReplaced | Code::KeyInUse) if attempt < MAX_ATTEMPTS => {
                     let _ = timeout(REPLICA_LAG, heights.changed()).await;
                 }
                 Some(Code::KeyStays) => {
@@ -56,6 +56,29 @@ impl GatewayState {
             }
         }
         unreachable!("the last attempt returns")
+    }
+
+    /// Certifies those of `voters` who have no key yet.
+    ///
+    /// The ledger takes all voters of an entry, or none. So if a concurrent request certifies some first, the rest are submitted
+    /// again. Each round has fewer voters.
+    pub(crate) async fn certify_missing(&self, election: ElectionId, mut voters: Vec<CertifiedVoter>) -> Result<(), Problem> {
+        let mut heights = self.chains.of(election).replica.heights();
+        let is_missing =
+            |voter: &CertifiedVoter| self.chains.election(election).is_none_or(|now| now.voter(&voter.pseudonym).is_none());
+        loop {
+            voters.retain(is_missing);
+            let Err(problem) = self.certify(election, &voters).await else { return Ok(()) };
+            // The ledger counts an entry's voters before it looks for duplicates.
+            if !problem.is(Code::AlreadyCertified) && !problem.is(Code::RollFull) {
+                return Err(problem);
+            }
+            // The refusal can arrive before the block that caused it.
+            let overtaken = heights.wait_for(|_| !voters.iter().all(is_missing));
+            if !matches!(timeout(self.config.act_wait, overtaken).await, Ok(Ok(_))) {
+                return Err(problem);
+            }
+        }
     }
 }
 
