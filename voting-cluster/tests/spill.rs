@@ -19,7 +19,7 @@ use voting_core::testing::chain::pseudonym;
 use voting_core::testing::sealed::SealedChain;
 use voting_core::testing::{Draws, MemoryArchives, TestChain, ballot, definition, key};
 
-use crate::support::replay::{agrees, follow};
+use crate::support::replay::{agrees, catch_up, follow};
 use crate::support::scratch::{BATCH, FaultyScratch};
 use crate::support::until;
 
@@ -71,6 +71,14 @@ fn assert_agrees(follower: &Follower, chain: &TestChain) {
     }
 }
 
+/// Records that pile up in memory either make a large batch, or never reach the disk.
+fn assert_kept_up(scratch: &FaultyScratch) {
+    // Three tables hold a voter's three successive records, one key and two ballots.
+    let (records, most) = (6 * VOTERS as usize, BATCH + 2 * PER_BLOCK);
+    let [largest, written] = [&scratch.largest_write, &scratch.written].map(|count| count.load(Ordering::SeqCst));
+    assert!(largest < most && written > records - 3 * 2 * most, "{written} were written, {largest} at once");
+}
+
 #[tokio::test]
 async fn a_start_keeps_at_most_two_batches_in_memory_even_with_a_slow_disk() {
     let (chain, folder) = (history(), tempfile::tempdir().unwrap());
@@ -79,9 +87,33 @@ async fn a_start_keeps_at_most_two_batches_in_memory_even_with_a_slow_disk() {
     assert_agrees(&follower, &chain);
     // The entries' table is the sixth. The replaced copies of all tables are gone.
     until("every table on the disk once", || scratch.tables() == LARGE_TABLES + 1).await;
-    assert!(scratch.largest_write.load(Ordering::SeqCst) < BATCH + 2 * PER_BLOCK);
+    assert_kept_up(&scratch);
     follower.shutdown().await.unwrap();
     until("the disk to be free", || scratch.tables() == 0).await;
+}
+
+#[tokio::test]
+async fn catching_up_keeps_at_most_two_batches_in_memory_even_with_a_slow_disk() {
+    let (chain, folder) = (history(), tempfile::tempdir().unwrap());
+    let scratch = FaultyScratch::within(folder.path(), Duration::from_millis(10));
+    let follower = catch_up(&chain, ledger(&chain, folder.path(), &scratch)).await;
+    assert_agrees(&follower, &chain);
+    assert_kept_up(&scratch);
+}
+
+#[tokio::test]
+async fn a_follower_near_the_head_does_not_wait_for_a_stalled_disk() {
+    let (mut chain, election, folder) = (TestChain::new(4), definition(1, &["Ada", "Bob"]), tempfile::tempdir().unwrap());
+    chain.open_election(&election, 3 * BATCH as u64).unwrap();
+    for voter in 0..3 * BATCH as u64 {
+        chain.append(&[Entry::Cast(ballot(chain.chain(), &election, &key(voter), &[0]))]).unwrap();
+    }
+    let scratch = FaultyScratch::within(folder.path(), Duration::ZERO);
+    let stalled = scratch.stall.lock().await;
+    let follower = catch_up(&chain, ledger(&chain, folder.path(), &scratch)).await;
+    assert!(agrees(follower.replica(), &chain) && scratch.tables() == 0);
+    drop(stalled);
+    until("the writes", || scratch.tables() > 0).await;
 }
 
 #[tokio::test]

@@ -26,12 +26,15 @@ use crate::mempool::Tip;
 use crate::node::{RecoveredState, names_of, replay};
 use crate::replica::{Committed, Replica};
 use crate::shutdown;
+use crate::spill::Spill;
 use crate::task::{blocking, join};
 
 /// The follower switches to the next authority after this long without a response.
 const SOURCE_TIMEOUT: Duration = Duration::from_millis(1_500);
 /// The follower confirms its height after this many blocks, without waiting for the next periodic request.
 const CONFIRM_AFTER_BLOCKS: u64 = WINDOW_BLOCKS / 4;
+/// A follower that is further behind is catching up, and waits for its scratch disk. A closer one must not: voters wait for it.
+const CATCH_UP_AFTER_BLOCKS: u64 = 64;
 
 /// The configuration of a [`Follower`].
 #[derive(Debug, Clone)]
@@ -150,6 +153,7 @@ impl Follower {
             replica: Arc::clone(&replica),
             epoch: tip.state.epoch().number,
             tip,
+            spill: spill.clone(),
             names,
             source_index: first,
             source: sender,
@@ -250,6 +254,7 @@ struct FollowerTask {
     seams: FollowerSeams,
     replica: Arc<Replica>,
     tip: Tip,
+    spill: Spill,
     /// The number of the epoch that the clock uses.
     epoch: u32,
     names: Vec<NodeName>,
@@ -353,9 +358,13 @@ impl FollowerTask {
             if chain.is_empty() {
                 break;
             }
+            let is_catching_up = head.0.saturating_sub(self.tip.state.height().0) > CATCH_UP_AFTER_BLOCKS;
             let mut committed = Vec::with_capacity(chain.len());
             for finalized in &chain {
                 committed.push(self.apply(finalized.clone()).await?);
+                if is_catching_up {
+                    self.spill.keep_up().await;
+                }
             }
             self.seams.ledger.write(LedgerBatch { blocks: chain, ..LedgerBatch::default() }).await?;
             for committed in committed {

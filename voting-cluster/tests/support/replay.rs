@@ -9,15 +9,32 @@ use voting_cluster::transport::MemoryNetwork;
 use voting_cluster::{Follower, FollowerConfig, FollowerSeams, Replica};
 use voting_core::entry::VerifiedEntry;
 use voting_core::ids::PartitionId;
-use voting_core::seams::{Ledger as _, LedgerBatch, NodeName};
+use voting_core::seams::{Ledger as _, LedgerBatch, MessageKind, NodeName, Transport as _};
 use voting_core::testing::TestChain;
+
+use super::PATIENCE;
 
 /// Writes a chain's blocks to an empty ledger, and starts an isolated follower from it.
 pub(crate) async fn follow(chain: &TestChain, ledger: RedbLedger) -> Result<Follower, FollowerError> {
     ledger.write(LedgerBatch { blocks: chain.blocks.clone(), ..LedgerBatch::default() }).await.unwrap();
+    start(chain, ledger, &MemoryNetwork::new()).await
+}
+
+/// Starts a follower from an empty ledger, and sends it all blocks of a chain as an authority does.
+pub(crate) async fn catch_up(chain: &TestChain, ledger: RedbLedger) -> Follower {
+    let network = MemoryNetwork::new();
+    let follower = start(chain, ledger, &network).await.unwrap();
+    let blocks = borsh::to_vec(&(chain.state.height(), &chain.blocks)).unwrap();
+    network.join(NodeName::from("a0")).send(&NodeName::from("g"), MessageKind::Blocks, blocks.into()).await.unwrap();
+    let reached = tokio::time::timeout(PATIENCE, follower.replica().reached(chain.state.height())).await;
+    reached.expect("the follower takes the blocks");
+    follower
+}
+
+async fn start(chain: &TestChain, ledger: RedbLedger, network: &MemoryNetwork) -> Result<Follower, FollowerError> {
     let config =
         FollowerConfig { genesis: Arc::new(chain.genesis.clone()), partition: PartitionId(0), clock: ClockConfig::default() };
-    let transport = Arc::new(MemoryNetwork::new().join(NodeName::from("g")));
+    let transport = Arc::new(network.join(NodeName::from("g")));
     Follower::start(config, FollowerSeams { ledger: Arc::new(ledger), transport, clock: Arc::new(SystemClock::new()) }).await
 }
 

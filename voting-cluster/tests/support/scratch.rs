@@ -19,8 +19,11 @@ pub(crate) struct FaultyScratch {
     files: ScratchFile,
     /// How long each write takes.
     delay: Duration,
+    /// Writes hang while a test holds this.
+    pub(crate) stall: tokio::sync::Mutex<()>,
     pub(crate) is_unreadable: AtomicBool,
     pub(crate) largest_write: AtomicUsize,
+    pub(crate) written: AtomicUsize,
     tables: Mutex<BTreeSet<u32>>,
 }
 
@@ -50,9 +53,11 @@ impl Scratch for FaultyScratch {
     }
 
     fn put(&self, table: u32, records: &mut dyn Iterator<Item = Record>) -> io::Result<()> {
+        drop(self.stall.blocking_lock());
         std::thread::sleep(self.delay);
         let records: Vec<_> = records.collect();
         self.largest_write.fetch_max(records.len(), Ordering::SeqCst);
+        self.written.fetch_add(records.len(), Ordering::SeqCst);
         self.files.put(table, &mut records.into_iter())?;
         self.tables.lock().unwrap().insert(table);
         Ok(())
