@@ -28,7 +28,7 @@ const FAILOVER_SIZES: [usize; 4] = [4, 7, 16, 31];
 const ROUTINGS: [(Routing, &str); 2] = [(Routing::AllToAll, "all-to-all"), (Routing::Collector, "collector")];
 
 fn main() {
-    let seeds: u64 = std::env::args().nth(1).map_or(1_000, |seeds| seeds.parse().expect("SEEDS is a number"));
+    let seeds: u64 = std::env::args().nth(1).map_or(100, |seeds| seeds.parse().expect("SEEDS is a number"));
     println!(
         "{:>11}  {:>10}  {:>6}  {:>9} {:>10} {:>10}   {:>9} {:>9}",
         "authorities", "routing", "quorum", "messages", "bytes", "inputs", "steps/s", "blocks/s"
