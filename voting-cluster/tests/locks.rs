@@ -1,6 +1,5 @@
 //! Locks on a real Redis Cluster: contention, fencing, guards, leadership, and failovers in between.
 use std::collections::BTreeMap;
-use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
@@ -145,18 +144,15 @@ async fn a_guard_keeps_its_lease_and_its_work_ends_with_it() {
     assert!(guard.is_held());
     assert_eq!(guard.run(async { 7 }).await, Ok(7));
 
-    // Remove the lock without notifying the guard, as a failover may.
-    let holder = "locks:{lock:work}:ephemeral:holder";
-    assert_eq!(servers.ask::<u64>(servers.master_of(holder), cmd("DEL").arg(holder)), 1);
-    let started = Arc::new(AtomicU64::new(0));
-    let counting = Arc::clone(&started);
-    let work = async move {
-        counting.fetch_add(1, Ordering::SeqCst);
+    // Remove the lock without notifying the guard, as a failover may. The work does it, so that no renewal notices it earlier.
+    let (holder, mut removed) = ("locks:{lock:work}:ephemeral:holder", 0);
+    let work = async {
+        removed = servers.ask::<u64>(servers.master_of(holder), cmd("DEL").arg(holder));
         std::future::pending::<()>().await;
     };
     let ended = tokio::time::timeout(PATIENCE, guard.run(work)).await.expect("work ends with its lease");
     assert_eq!(ended, Err(LockError::Lost { name: "work".to_owned() }));
-    assert_eq!(started.load(Ordering::SeqCst), 1, "it had begun");
+    assert_eq!(removed, 1, "it had begun");
     assert!(!guard.is_held());
     drop(guard);
 
