@@ -21,7 +21,7 @@ SOAK_SEEDS ?= 200000
 NODE_SEEDS ?= 500
 # Tests at a time: more than there are processors, as those that kill and restart processes mostly wait.
 TEST_THREADS ?= $(shell echo $$((2 * $$(nproc))))
-# The election that `make bench` replays, exports and verifies. Ten million take half an hour and 8 GB of memory to generate.
+# The election that `make bench` replays, exports and verifies. Ten million take a quarter of an hour and 8 GB of memory to generate.
 BENCH_BALLOTS ?= 1000000
 # For each fuzz target.
 FUZZ_SECONDS ?= 60
