@@ -100,7 +100,8 @@ impl Driver {
 
     async fn run_steps(&mut self, mut stopping: watch::Receiver<bool>) -> Result<(), NodeError> {
         let mut has_work = self.shared.has_work.subscribe();
-        let mut inputs = vec![Input::Start];
+        // Entries may have arrived already. The channel would report only the next change.
+        let mut inputs = vec![Input::Start, Input::WorkAvailable(*has_work.borrow_and_update())];
         loop {
             self.step(inputs).await?;
             inputs = if self.engine.has_ended() { self.enter_next_epoch().await? } else { Vec::new() };

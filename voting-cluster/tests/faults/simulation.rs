@@ -150,6 +150,10 @@ impl SimulatedChain {
         self.node(machine).replica().epoch().borrow().number
     }
 
+    fn statuses(&self) -> String {
+        (0..MACHINES).map(|machine| format!("\n{:?}", *self.node(machine).status().borrow())).collect()
+    }
+
     async fn cast_burst(&self, voters: Range<u64>) {
         let signed = |voter, mark| ballot(self.prepared.chain(), &self.election, &key(voter), &[mark]);
         let mut ballots: Vec<_> = voters.clone().map(|voter| signed(voter, 0)).chain([signed(voters.start + 1, 1)]).collect();
@@ -166,7 +170,7 @@ impl SimulatedChain {
             let ballots = || replica.state().election(self.election.id).unwrap().ballots();
             let mut heights = replica.heights();
             let complete = heights.wait_for(|_| ballots() >= ROUNDS * (BURST - 1) && self.epoch(machine) == 2);
-            assert!(timeout(PATIENCE, complete).await.is_ok(), "a{machine} stalls: {:?}", self.node(machine).status().borrow());
+            assert!(timeout(PATIENCE, complete).await.is_ok(), "a{machine} stalls: {}", self.statuses());
             assert_eq!(ballots(), ROUNDS * (BURST - 1));
         }
         let ours = self.ledgers[OBSERVED].blocks(Height(1), usize::MAX).await.unwrap();
@@ -192,13 +196,18 @@ struct Simulation {
 }
 
 impl Simulation {
-    async fn run(seed: u64) -> BTreeSet<&'static str> {
-        let (clock, mut main): (Arc<dyn Clock>, _) = (Arc::new(TokioClock(Instant::now())), TestChain::new(4));
-        let added = main.add_chain();
+    async fn prepare(seed: u64, main: TestChain, added: TestChain) -> Self {
+        let clock: Arc<dyn Clock> = Arc::new(TokioClock(Instant::now()));
         let chains = [SimulatedChain::prepare(main, &clock).await, SimulatedChain::prepare(added, &clock).await];
         sleep(Duration::from_secs(60)).await; // until the prepared blocks are in the past
         let fate = Arc::new(Fate { draws: Mutex::new(Draws::new(&seed.to_string())), seen: Mutex::default() });
-        let mut simulation = Self { clock, fate, chains };
+        Self { clock, fate, chains }
+    }
+
+    async fn run(seed: u64) -> BTreeSet<&'static str> {
+        let mut main = TestChain::new(4);
+        let added = main.add_chain();
+        let mut simulation = Self::prepare(seed, main, added).await;
         for machine in 0..MACHINES {
             simulation.start(machine).await;
         }
@@ -315,4 +324,22 @@ async fn two_chains_record_every_valid_ballot_and_change_alike_whatever_fails() 
         "spilled records",
     ];
     assert_eq!(seen, wanted.into());
+}
+
+/// The change waits in every mempool before the engines start. They must still know of it, or nobody would skip a dead leader.
+#[tokio::test(start_paused = true)]
+async fn a_chain_that_starts_behind_the_main_chain_follows_it_whoever_is_down() {
+    for down in 0..4 {
+        let mut main = TestChain::new(4);
+        let added = main.add_chain();
+        main.append(&[main.change(main.next_epoch(&LAST_AUTHORITIES))]).unwrap();
+        let mut simulation = Simulation::prepare(0, main, added).await;
+        let running: Vec<_> = (0..4).filter(|machine| *machine != down).collect();
+        for machine in &running {
+            simulation.start(*machine).await;
+        }
+        let mut epochs = simulation.chains[1].node(running[0]).replica().epoch();
+        assert!(timeout(PATIENCE, epochs.wait_for(|epoch| epoch.number == 1)).await.is_ok(), "it stalls without a{down}");
+        simulation.crash(&running).await;
+    }
 }
