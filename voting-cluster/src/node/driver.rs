@@ -100,8 +100,7 @@ impl Driver {
 
     async fn run_steps(&mut self, mut stopping: watch::Receiver<bool>) -> Result<(), NodeError> {
         let mut has_work = self.shared.has_work.subscribe();
-        // Entries may have arrived already. The channel would report only the next change.
-        let mut inputs = vec![Input::Start, Input::WorkAvailable(*has_work.borrow_and_update())];
+        let mut inputs = self.first_inputs();
         loop {
             self.step(inputs).await?;
             inputs = if self.engine.has_ended() { self.enter_next_epoch().await? } else { Vec::new() };
@@ -140,6 +139,11 @@ impl Driver {
         }
     }
 
+    /// Returns the inputs that start an engine. Entries may wait already, and a subscription reports only later changes.
+    fn first_inputs(&self) -> Vec<Input> {
+        vec![Input::Start, Input::WorkAvailable(*self.shared.has_work.borrow())]
+    }
+
     /// Starts the engine of the next epoch, as an authority or as an observer.
     async fn enter_next_epoch(&mut self) -> Result<Vec<Input>, NodeError> {
         let seat = Arc::new(Seat::take(&self.shared.tree.lock().finalized().state, &self.shared.config)?);
@@ -164,7 +168,7 @@ impl Driver {
             "the authorities changed"
         );
         self.shared.seat.send_replace(seat);
-        let mut inputs = vec![Input::Start, Input::WorkAvailable(*self.shared.has_work.borrow())];
+        let mut inputs = self.first_inputs();
         let early = std::mem::take(&mut self.early);
         inputs.extend(early.into_iter().filter_map(|(from, message)| self.message(&from, message)));
         Ok(inputs)
