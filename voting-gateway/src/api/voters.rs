@@ -190,14 +190,14 @@ impl VotersApi {
 impl VotersApi {
     /// Certifies the keys of credentials that are on the roll.
     async fn certify_credentials(&self, id: ElectionId, listed: &[ListedVoter]) -> Result<(), Problem> {
+        let Some(election) = self.0.chains.election(id) else { return Ok(()) };
         let mut voters = Vec::new();
         for ListedVoter { label, .. } in listed {
-            if let Some(Voter { key: Some(key), weight, .. }) = roll::find(self.0.backend.store.as_ref(), id, label).await? {
-                voters.push(CertifiedVoter {
-                    pseudonym: roll::pseudonym(&self.0.backend.pseudonym_secret, id, label),
-                    key,
-                    weight,
-                });
+            let pseudonym = roll::pseudonym(&self.0.backend.pseudonym_secret, id, label);
+            if election.voter(&pseudonym).is_none()
+                && let Some(Voter { key: Some(key), weight, .. }) = roll::find(self.0.backend.store.as_ref(), id, label).await?
+            {
+                voters.push(CertifiedVoter { pseudonym, key, weight });
             }
         }
         self.0.certify_missing(id, voters).await.map_err(|problem| match Code::parse(problem.code()) {
