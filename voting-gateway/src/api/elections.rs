@@ -427,6 +427,10 @@ impl ElectionsApi {
             paper: election.terms().paper().map(Into::into),
             awaits_paper: AwaitedPaper::of(election),
             contests: question_models(election),
+            proxies: election.terms().proxies().map(Into::into),
+            meeting: election.meeting_id().or_else(|| election.is_meeting().then(|| election.id())).map(|id| id.to_string()),
+            quorum_rule: election.terms().quorum().map(Into::into),
+            follows: election.terms().vote().and_then(|vote| vote.follows).map(|id| id.to_string()),
         }
     }
 
@@ -445,7 +449,8 @@ impl ElectionsApi {
         let audiences = audiences.done();
         let names = audiences.iter().map(|audience| audience.name.clone()).collect();
         let Charter { definition, terms } = Charter::from(self.definition(id, election, before)?).with_questions(names, questions);
-        let charter = Charter { definition, terms: terms.with_paper(notes.paper.map(Into::into)) };
+        let terms = terms.with_paper(notes.paper.map(Into::into)).with_proxies(notes.proxies.map(Into::into));
+        let charter = Charter { definition, terms };
         charter.check()?;
         Ok((charter, audiences))
     }

@@ -7,6 +7,7 @@ use serde_json::{Map, Value, json};
 
 use super::elections::NewElection;
 use super::fields::{is_default, merged};
+use super::meetings::ProxyRulesModel;
 use super::questions::{NewQuestion, PaperRule};
 
 /// A [`NewElection`] with the fields that it and its contests lack. In JSON they are one object.
@@ -30,6 +31,9 @@ pub struct NewElectionNotes {
     /// Allows paper ballots, and says which ballot counts if somebody votes both ways.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub paper: Option<PaperRule>,
+    /// Allows proxies.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub proxies: Option<ProxyRulesModel>,
 }
 
 impl From<NewElection> for NewCharter {
@@ -42,11 +46,16 @@ impl NewCharter {
     /// Splits a request's JSON into that of the election and that of its notes. Parsing them reports whatever is malformed.
     #[must_use]
     pub fn split(mut request: Value) -> (Value, Value) {
-        let paper = request.as_object_mut().and_then(|fields| fields.remove("paper"));
-        let contests = request.get_mut("contests").and_then(Value::as_array_mut).into_iter().flatten();
-        let questions: Vec<_> = contests.map(|contest| contest.as_object_mut().map(take_question).unwrap_or_default()).collect();
-        (request, json!({"contests": questions, "paper": paper}))
+        let [paper, proxies] = ["paper", "proxies"].map(|field| request.as_object_mut().and_then(|fields| fields.remove(field)));
+        let questions = take_questions(&mut request);
+        (request, json!({"contests": questions, "paper": paper, "proxies": proxies}))
     }
+}
+
+/// Moves the fields of a [`NewQuestion`] out of each contest of a request.
+pub(super) fn take_questions(request: &mut Value) -> Vec<Map<String, Value>> {
+    let contests = request.get_mut("contests").and_then(Value::as_array_mut).into_iter().flatten();
+    contests.map(|contest| contest.as_object_mut().map(take_question).unwrap_or_default()).collect()
 }
 
 /// Moves the fields of a [`NewQuestion`] out of a contest.
@@ -61,7 +70,7 @@ fn take_question(contest: &mut Map<String, Value>) -> Map<String, Value> {
 impl Serialize for NewCharter {
     /// Without notes, these are exactly the bytes of the election. Stored idempotency keys have their digest.
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        if self.notes.paper.is_none() && self.notes.contests.iter().all(is_default) {
+        if self.notes.paper.is_none() && self.notes.proxies.is_none() && self.notes.contests.iter().all(is_default) {
             return self.election.serialize(serializer);
         }
         if self.notes.contests.len() > self.election.contests.as_ref().map_or(0, Vec::len) {

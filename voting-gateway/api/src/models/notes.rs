@@ -6,9 +6,10 @@
 //! [`Election`]: crate::Election
 
 use serde::{Deserialize, Serialize};
-use voting_core::election::Terms;
+use voting_core::election::{Terms, VoteOf};
 
-use super::fields::{InvalidField, is_default};
+use super::fields::{InvalidField, is_default, parse};
+use super::meetings::{ProxyRulesModel, QuorumRule};
 use super::paper::AwaitedPaper;
 use super::questions::{MajorityModel, PaperRule, QuestionModel};
 use super::restores::RestoreModel;
@@ -42,10 +43,22 @@ pub struct ElectionNotes {
     /// The further fields of each contest in [`Election::contests`](crate::Election::contests).
     #[serde(skip_serializing_if = "are_all_default")]
     pub contests: Vec<QuestionModel>,
+    /// Present if the election or meeting allows proxies. A vote has those of its meeting, and omits this field.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub proxies: Option<ProxyRulesModel>,
+    /// The meeting's id, if this is a meeting or one of its votes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub meeting: Option<String>,
+    /// Present if this is a meeting: the attendance that a vote needs. A meeting's own contest means nothing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub quorum_rule: Option<QuorumRule>,
+    /// The id of the vote that this vote repeats, or whose run-off it is.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub follows: Option<String>,
 }
 
 impl ElectionNotes {
-    /// Rebuilds the terms for questions and paper. The term for the key is in the [ceremony](crate::CeremonyModel::charter).
+    /// Rebuilds the terms for questions, paper, proxies and meetings. The term for the key is in the [ceremony](crate::CeremonyModel::charter).
     pub fn terms(&self) -> Result<Terms, InvalidField> {
         let mut terms = Terms::default();
         if self.has_questions() {
@@ -53,7 +66,14 @@ impl ElectionNotes {
             let questions = self.contests.iter().map(|contest| contest.question(&mut audiences)).collect::<Result<_, _>>()?;
             terms = terms.with_questions(audiences, questions);
         }
-        Ok(terms.with_paper(self.paper.map(Into::into)))
+        terms = match (&self.quorum_rule, &self.meeting) {
+            (Some(rule), _) => terms.with_meeting(rule.quorum()?),
+            (None, Some(id)) => {
+                terms.with_vote(VoteOf { meeting: parse("meeting", id)?, follows: parse("follows", &self.follows)? })
+            }
+            (None, None) => terms,
+        };
+        Ok(terms.with_paper(self.paper.map(Into::into)).with_proxies(self.proxies.map(Into::into)))
     }
 
     /// Whether any contest has further fields.

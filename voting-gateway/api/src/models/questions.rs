@@ -67,6 +67,8 @@ pub enum MajorityOf {
     WithAbstentions,
     /// The votes of all who may answer the question.
     Entitled,
+    /// The votes of the members who are entitled when a vote is called. Only in a meeting.
+    Present,
 }
 
 impl From<MajorityOf> for MajorityBase {
@@ -75,6 +77,7 @@ impl From<MajorityOf> for MajorityBase {
             MajorityOf::Cast => Self::Cast,
             MajorityOf::WithAbstentions => Self::WithAbstentions,
             MajorityOf::Entitled => Self::Entitled,
+            MajorityOf::Present => Self::Present,
         }
     }
 }
@@ -84,6 +87,7 @@ impl From<MajorityBase> for MajorityOf {
         match base {
             MajorityBase::WithAbstentions => Self::WithAbstentions,
             MajorityBase::Entitled => Self::Entitled,
+            MajorityBase::Present => Self::Present,
             _ => Self::Cast,
         }
     }
