@@ -4,7 +4,7 @@ import { api } from '../api/client';
 import { responseBody } from '../api/http';
 import type { ElectionListItem, ElectionResult, ListedBallot } from 'voting-sdk/api/types';
 
-const getResults = (id: string): Promise<ElectionResult> =>
+export const getResults = (id: string): Promise<ElectionResult> =>
   responseBody(api.GET('/elections/{id}/results', { params: { path: { id } } }));
 
 const getVotedElections = (): Promise<ElectionListItem[]> => responseBody(api.GET('/user/voted-elections'));

@@ -1,0 +1,103 @@
+/** A finished vote's result: for each question, one sentence and one chart. */
+import { useQuery } from '@tanstack/react-query';
+import { useTranslations } from 'use-intl';
+import '../../styles/result.css';
+import '../../styles/voteResult.css';
+import { currentContests } from 'voting-sdk/api/elections';
+import type { Contest, ContestResult } from 'voting-sdk/api/types';
+import { formOf } from 'voting-sdk/ballot/form';
+import { Section } from '../../i18n/sections';
+import { Bars } from '../../ui/Bars';
+import { formatDecimal, formatNumber } from '../../ui/format';
+import { useRegion } from '../../ui/hooks';
+import { Loaded } from '../../ui/Loaded';
+import { DecisionNotice } from '../result/Decision';
+import { placeOf } from '../result/explain';
+import { lengthsOf } from '../result/lengths';
+import { useSentence } from '../result/Sentences';
+import { summarize } from '../result/summary';
+import { useRuleName } from '../result/useRuleName';
+import { outcomeQuery } from './outcome';
+
+interface VoteResultProps {
+  /** The id of a vote that is published. */
+  vote: string;
+  /** Limits each chart to this many options, from the top. */
+  mostBars?: number;
+}
+
+/** It loads its own texts, so a page needs no section for it. */
+export function VoteResult({ vote, mostBars = Infinity }: VoteResultProps) {
+  const query = useQuery(outcomeQuery(vote));
+  return (
+    <Section name="result">
+      <Loaded query={query}>
+        {({ election, result }) => (
+          <div className="vote-results">
+            {result.contests.map((contest, place) => (
+              <Question
+                key={place}
+                contest={contest}
+                definition={currentContests(election)[place]}
+                isNamed={contest.title !== election.title}
+                mostBars={mostBars}
+              />
+            ))}
+          </div>
+        )}
+      </Loaded>
+    </Section>
+  );
+}
+
+interface QuestionProps {
+  contest: ContestResult;
+  definition: Contest | undefined;
+  isNamed: boolean;
+  mostBars: number;
+}
+
+function Question({ contest, definition, isNamed, mostBars }: QuestionProps) {
+  const describe = useSentence();
+  const ruleName = useRuleName();
+  const summary = summarize(contest, definition);
+  // "Nobody is elected" leaves a hall asking why.
+  const givesReason = summary?.kind === 'nobody' && definition && contest.decision !== 'elected';
+  return (
+    <div className="vote-result">
+      {isNamed && <p className="vote-result-title">{contest.title}</p>}
+      <div className="vote-result-sentence" role="status">
+        {givesReason ? <DecisionNotice contest={contest} definition={definition} /> : summary && describe(summary)}
+      </div>
+      {!contest.withheld && <Chart contest={contest} isMotion={definition?.motion ?? false} mostBars={mostBars} />}
+      {definition && <p className="vote-result-rule muted">{ruleName(definition)}</p>}
+    </div>
+  );
+}
+
+function Chart({ contest, isMotion, mostBars }: { contest: ContestResult; isMotion: boolean; mostBars: number }) {
+  const t = useTranslations('result');
+  const locale = useRegion();
+  const label = t('barsOf', { title: contest.title });
+  if (isMotion) {
+    const answers = [...contest.options].sort((a, b) => placeOf(a) - placeOf(b));
+    const bars = [...answers, { id: 'blank', name: t('abstentions'), votes: contest.blank }].map(({ id, name, votes }) => ({
+      id,
+      label: name,
+      value: formatNumber(votes, locale),
+      part: votes / Math.max(1, contest.weight),
+    }));
+    return <Bars label={label} bars={bars} />;
+  }
+  const showsTotal =
+    formOf(contest.method) === 'ranking' &&
+    contest.options.some(({ total, votes }) => total !== undefined && total !== String(votes));
+  const lengths = lengthsOf(contest, showsTotal);
+  const bars = contest.options.slice(0, mostBars).map(({ id, name, votes, total }, place) => ({
+    id,
+    label: name,
+    value: showsTotal ? formatDecimal(total ?? '0', locale) : formatNumber(votes, locale),
+    part: lengths[place] ?? 0,
+  }));
+  return <Bars label={label} bars={bars} />;
+}

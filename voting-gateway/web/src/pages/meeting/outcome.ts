@@ -1,0 +1,17 @@
+import { queryOptions } from '@tanstack/react-query';
+import { getElectionDetails } from '../../services/elections';
+import { getResults } from '../../services/results';
+
+const RETRY_MS = 2_000;
+
+/** A finished vote with its result. Nobody stands at a projector to press "Try again", so it asks until it has the final one. */
+export const outcomeQuery = (vote: string) =>
+  queryOptions({
+    queryKey: ['outcome', vote],
+    queryFn: async () => {
+      const [election, result] = await Promise.all([getElectionDetails(vote), getResults(vote)]);
+      return { election, result };
+    },
+    staleTime: Infinity,
+    refetchInterval: ({ state }) => (state.data?.result.final ? false : RETRY_MS),
+  });
