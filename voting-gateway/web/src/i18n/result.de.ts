@@ -78,6 +78,7 @@ export default {
     all: 'Die Anteile beziehen sich auf alle {whole} Stimmen, einschließlich der Enthaltungen.',
     allPoints: 'Die Anteile beziehen sich auf die {whole} Punkte, die eine Möglichkeit von allen Stimmzetteln bekommen könnte, einschließlich der leeren.',
     roll: '100 % sind {weighed, select, true {alle Stimmen im Verzeichnis nach Gewicht, abgegeben oder nicht} other {alle im Verzeichnis, ob sie gewählt haben oder nicht}}: {whole}.',
+    present: '100 % sind die anwesenden oder vertretenen Mitglieder{weighed, select, true { nach Gewicht} other {}}, ob sie abgestimmt haben oder nicht: {whole}.',
     rollPoints: '100 % sind die meisten Punkte, die eine Möglichkeit vom ganzen Verzeichnis bekommen könnte: {whole}.',
   },
   total: 'Am Ende',

@@ -76,6 +76,7 @@ export default {
     all: 'Percentages are of all {whole} votes, including abstentions.',
     allPoints: 'Percentages are of the {whole} points that one option could get from all ballots, including blank ones.',
     roll: '100 % is {weighed, select, true {what all votes on the roll weigh together, cast or not} other {everyone on the roll, whether they voted or not}}: {whole}.',
+    present: '100 % is {weighed, select, true {the weight of the members} other {the members}} present or represented, whether they voted or not: {whole}.',
     rollPoints: '100 % is the most points that one option could get from the whole roll: {whole}.',
   },
   total: 'In the end',

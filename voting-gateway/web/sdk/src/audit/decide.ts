@@ -95,7 +95,7 @@ function thresholdVerdict(contest: AskedContest, { ballots, weight, blank, inval
   if (!majority && percent === 0) return null;
   // Without a stated weight, assume weight 1 per voter, unless the ballots contradict that.
   const rollWeight = roll.weight ?? (weight === ballots ? roll.voters : null);
-  const base = { cast: weight - blank - invalid, 'with-abstentions': weight - invalid, entitled: rollWeight }[majority?.base ?? 'cast'];
+  const base = { cast: weight - blank - invalid, 'with-abstentions': weight - invalid, entitled: rollWeight, present: rollWeight }[majority?.base ?? 'cast'];
   const needed = !majority ? 0n : base === null ? null : votesNeeded(majority, base * BigInt(Math.max(contest.max_score, 1)));
   const [whole, cast] = of === 'weight' ? [rollWeight, weight] : [roll.voters, ballots];
   const quorum = whole === null && isFormer ? FORMER_QUORUM : fractionCeil(whole ?? 0n, BigInt(percent), 100n);

@@ -243,7 +243,9 @@ function withBallotCodes(fault: Fault, codes: readonly string[]): Fault {
 /** Whether the user was shown this charter. The terms for its key are not shown. */
 function isShown(charter: Charter, { definition, statutes }: AuditRequest): boolean {
   try {
-    return charterDigest(charter) === charterDigest({ definition, terms: { ...charter.terms, ...(statutes ?? statutesOf(definition)) } });
+    const { shortCeremony, sharedKey } = charter.terms;
+    const terms = { shortCeremony, sharedKey, ...(statutes ?? statutesOf(definition, charter.terms)) };
+    return charterDigest(charter) === charterDigest({ definition, terms });
   } catch (error) {
     if (error instanceof RangeError) return false;
     throw error;

@@ -7,7 +7,7 @@ import type { Contest, Election, Sealing, Trustee } from '../api/types.js';
 import { bool, type Codec, constant, enumeration, fixed, names, struct, text, u16, u64, u8, unhex, vec } from './codec.js';
 import { METHODS } from '../api/counting.js';
 import { digest, digestParts } from './hash.js';
-import { hasStatutes, type Precedence, type ShownQuestion, type Statutes, statutesCodec, statutesOf } from './statutes.js';
+import { hasStatutes, type ShownQuestion, type ShownStatutes, type Statutes, statutesCodec, statutesOf } from './statutes.js';
 
 type Optional<T, K extends keyof T> = Omit<T, K> & Partial<Pick<T, K>>;
 
@@ -30,10 +30,9 @@ export interface Definition
   sealing?: Trustees;
 }
 
-/** A definition as the API shows it, with the terms for questions and paper among its fields. */
-export interface ShownDefinition extends Definition {
+/** A definition as the API shows it, with its terms among its fields. */
+export interface ShownDefinition extends Definition, Omit<ShownStatutes, 'id' | 'contests'> {
   contests: (DefinedContest & ShownQuestion)[];
-  paper?: Precedence | null;
 }
 
 /** A time: RFC 3339 in memory, Unix milliseconds in bytes. */

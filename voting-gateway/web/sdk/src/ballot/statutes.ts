@@ -1,8 +1,8 @@
-/** The terms for questions and paper (docs/SPEC.md, section 22), which a ballot is bound to like the definition. */
+/** The terms for questions, paper, proxies and meetings (docs/SPEC.md, sections 22 and 23). A ballot is bound to them. */
 import { bool, type Codec, enumeration, fixed, Malformed, names, opt, struct, text, u8, u16, u32, vec } from './codec.js';
 
 const COMPARISONS = ['more-than', 'at-least'] as const;
-const BASES = ['cast', 'with-abstentions', 'entitled'] as const;
+const BASES = ['cast', 'with-abstentions', 'entitled', 'present'] as const;
 const PRECEDENCES = ['paper-wins', 'online-wins', 'first-wins'] as const;
 
 /** Which ballot counts when somebody votes both on paper and online. */
@@ -43,12 +43,40 @@ export interface Question {
   presentations: Presentation[];
 }
 
+/** How many proxies one member may hold. */
+export interface ProxyRules {
+  most_held: number;
+  /** The share of the roll's weight that a holder may have, their own weight included. */
+  most_percent: number | null;
+  /** Whether staying within one of the two caps is enough. */
+  either: boolean;
+}
+
+/** The attendance that a meeting needs for a vote. */
+export interface Quorum {
+  members: number;
+  of_members: RequiredMajority | null;
+  of_weight: RequiredMajority | null;
+  counts_proxies: boolean;
+}
+
+interface VoteOf {
+  meeting: string;
+  /** The vote that this one repeats, or whose run-off it is. */
+  follows: string | null;
+}
+
 export interface Statutes {
   /** The names of the groups that questions are limited to. */
   readonly audiences: string[];
   /** One for each contest, or none. */
   readonly questions: Question[];
   readonly paper: Precedence | null;
+  readonly proxies?: ProxyRules;
+  /** Makes the election a meeting. */
+  readonly quorum?: Quorum;
+  /** Makes the election a vote of a meeting. */
+  readonly vote?: VoteOf;
 }
 
 export const NO_STATUTES: Statutes = { audiences: [], questions: [], paper: null };
@@ -70,8 +98,11 @@ export const questionOf = ({ questions }: Statutes, contest: number): Question =
 export const isPlain = (question: Question): boolean =>
   Object.values(question).every((field) => field === null || field === false || field.length === 0);
 
-export const hasStatutes = ({ audiences, questions, paper }: Statutes): boolean =>
-  audiences.length + questions.length > 0 || paper !== null;
+/** Whether each of the terms from `02` on is present. */
+const presence = ({ audiences, questions, paper, proxies, quorum, vote }: Statutes): boolean[] =>
+  [audiences.length + questions.length, paper, proxies, quorum, vote].map(Boolean);
+
+export const hasStatutes = (statutes: Statutes): boolean => presence(statutes).includes(true);
 
 /** A question as the API shows it: on the contest, without the fields that have their default. */
 export interface ShownQuestion {
@@ -85,18 +116,32 @@ export interface ShownQuestion {
   presentations?: { option: number; photo?: string | null; statement?: string | null }[];
 }
 
+/** The terms as the API shows them: among the fields of the election. */
+export interface ShownStatutes {
+  id?: string;
+  contests: readonly ShownQuestion[];
+  paper?: Precedence | null;
+  proxies?: { most_held: number; most_percent?: number | null; either?: boolean } | null;
+  /** The meeting that this election is, or is a vote of. */
+  meeting?: string | null;
+  /** The vote that this one follows. The API has it in the meeting's list of votes. */
+  follows?: string | null;
+  /** The meeting's audiences. A vote that has an audience has them all, in this order. */
+  meeting_audiences?: string[];
+}
+
 /**
  * Returns the terms that an election of the API shows. A context computed from them binds a ballot to what the voter saw. Gateways
  * give audiences distinct names, and number them in the order of their first questions.
+ *
+ * Meetings and votes have terms that no ballot shows: the quorum, the meeting's audiences, and the vote that one follows. These come
+ * from `signed`, the terms in the charter, if it is at hand.
  */
-export function statutesOf({
-  contests,
-  paper = null,
-}: {
-  contests: readonly ShownQuestion[];
-  paper?: Precedence | null;
-}): Statutes {
-  const audiences = [...new Set(contests.flatMap(({ audience }) => audience?.name ?? []))];
+export function statutesOf(election: ShownStatutes, signed?: Statutes): Statutes {
+  const { id, contests, paper = null, proxies, meeting, follows = null } = election;
+  const unseen = meeting ? signed : undefined;
+  const named = [...new Set(contests.flatMap(({ audience }) => audience?.name ?? []))];
+  const audiences = unseen?.audiences ?? (named.length > 0 ? (election.meeting_audiences ?? named) : []);
   const questions = contests.map(
     (shown): Question => ({
       motion: shown.motion ?? false,
@@ -113,18 +158,28 @@ export function statutesOf({
       })),
     }),
   );
-  return { audiences, questions: questions.every(isPlain) ? [] : questions, paper };
+  const asked = { audiences, questions: questions.every(isPlain) && audiences.length === 0 ? [] : questions, paper };
+  if (meeting && meeting !== id) return { ...asked, vote: { meeting, follows: unseen?.vote?.follows ?? follows } };
+  return {
+    ...asked,
+    ...(proxies && {
+      proxies: { most_held: proxies.most_held, most_percent: proxies.most_percent ?? null, either: proxies.either ?? false },
+    }),
+    ...(unseen?.quorum && { quorum: unseen.quorum }),
+  };
 }
 
 const hash = fixed(32);
+const electionId = fixed(16);
+const majority = opt(
+  struct<RequiredMajority>({ numerator: u16, denominator: u16, comparison: names(...COMPARISONS), base: names(...BASES) }),
+);
 
 const question = struct<Question>({
   motion: bool,
   text,
   attachments: vec(struct<Attachment>({ name: text, sha256: hash, bytes: u32 })),
-  required_majority: opt(
-    struct<RequiredMajority>({ numerator: u16, denominator: u16, comparison: names(...COMPARISONS), base: names(...BASES) }),
-  ),
+  required_majority: majority,
   reopen: opt(u16),
   audience: opt(u8),
   by_head: bool,
@@ -145,8 +200,11 @@ export function termsCodecWith<K extends object>({ codecs, none, present }: KeyT
   type Term = { variant: number; fields: Partial<K> | Partial<Statutes> };
   const variants = [
     ...codecs,
-    struct<Omit<Statutes, 'paper'>>({ audiences: vec(text), questions: vec(question) }),
+    struct<Pick<Statutes, 'audiences' | 'questions'>>({ audiences: vec(text), questions: vec(question) }),
     struct<{ paper: Precedence }>({ paper: names(...PRECEDENCES) }),
+    struct({ proxies: struct<ProxyRules>({ most_held: u16, most_percent: opt(u8), either: bool }) }),
+    struct({ quorum: struct<Quorum>({ members: u32, of_members: majority, of_weight: majority, counts_proxies: bool }) }),
+    struct({ vote: struct<VoteOf>({ meeting: electionId, follows: opt(electionId) }) }),
   ] as Codec<Term['fields']>[];
   const list = vec(
     enumeration<Term>(
@@ -164,7 +222,7 @@ export function termsCodecWith<K extends object>({ codecs, none, present }: KeyT
       return Object.assign({ ...none, ...NO_STATUTES }, ...terms.map(({ fields }) => fields));
     },
     write(to, terms) {
-      const has = [...present(terms), terms.audiences.length + terms.questions.length > 0, terms.paper !== null];
+      const has = [...present(terms), ...presence(terms)];
       list.write(
         to,
         has.flatMap((isThere, variant) => (isThere ? { variant, fields: terms } : [])),

@@ -61,8 +61,11 @@ export const charterContext = (charter: Charter, chain: string): string =>
 export const isMixed = ({ sealing, contests }: Definition): boolean =>
   sealing !== undefined && contests.some(({ method }) => formOf(method) === 'ranking');
 
+export type Format = 1 | 2 | 3;
+
 /** The version of the format that a charter needs. */
-export const formatOf = ({ definition, terms }: Charter): 1 | 2 => (hasTerms(terms) || isMixed(definition) ? 2 : 1);
+export const formatOf = ({ definition, terms }: Charter): Format =>
+  terms.proxies || terms.quorum || terms.vote ? 3 : hasTerms(terms) || isMixed(definition) ? 2 : 1;
 
 /** Whether a ceremony is the one that makes, or made, the key of this charter's election on `chain`. */
 export function hasCeremony(charter: Charter, chain: string, setup: CeremonySetup): boolean {

@@ -56,7 +56,10 @@ export async function verifySealing(
  * its key, so its `context` serves as a hint to them. Wrong terms give a context that no quorum has certified.
  */
 async function contextOf(definition: Election, fetchCharter?: FetchCharter): Promise<string | null> {
-  const under = (terms: Terms): string => charterContext({ definition, terms: { ...terms, ...statutesOf(definition) } }, definition.chain);
+  const under = (terms: Terms): string => {
+    const { shortCeremony, sharedKey } = terms;
+    return charterContext({ definition, terms: { shortCeremony, sharedKey, ...statutesOf(definition, terms) } }, definition.chain);
+  };
   try {
     if ([NO_TERMS, SHORT_CEREMONY].some((terms) => under(terms) === definition.context)) return definition.context;
     return under(fetchCharter ? decodeCharter(fromBase64(await fetchCharter(), MAX_CHARTER_BYTES)).terms : NO_TERMS);
