@@ -245,5 +245,5 @@ fn from_options(args: Args) -> Result<(NewCharter, Vec<LocalFiles>)> {
         sealing: args.sealing.to_model(),
         ..NewElection::default()
     };
-    Ok((NewCharter { election, notes: NewElectionNotes { contests: vec![question], paper } }, vec![files]))
+    Ok((NewCharter { election, notes: NewElectionNotes { contests: vec![question], paper, proxies: None } }, vec![files]))
 }
