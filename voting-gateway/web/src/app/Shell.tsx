@@ -1,6 +1,8 @@
 /** The layout around every page. */
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
+import { useRoute } from 'wouter';
+import { SCREEN_PATH } from '../routes';
 import { Announcer } from '../ui/announcer';
 import { useOnline } from '../ui/hooks';
 import { Toasts } from '../ui/toasts';
@@ -23,6 +25,8 @@ function Offline() {
 
 export function Shell({ children }: { children: ReactNode }) {
   const t = useTranslations();
+  const [isScreen] = useRoute(SCREEN_PATH);
+  if (isScreen) return <main>{children}</main>;
   return (
     <div className="frame">
       <a className="skip" href="#main">

@@ -152,7 +152,7 @@ export default {
         cast: 'der {points, select, true {möglichen Punkte} other {abgegebenen Stimmen}}',
         'with-abstentions': '{points, select, true {der möglichen Punkte} other {der Stimmen}}, Enthaltungen mitgezählt',
         entitled: 'der {points, select, true {möglichen Punkte aller Wahlberechtigten} other {Stimmen aller Wahlberechtigten}}',
-        present: 'der anwesenden oder vertretenen Mitglieder',
+        present: 'der {points, select, true {möglichen Punkte der } other {}}anwesenden oder vertretenen Mitglieder',
       },
       noAbstentions: 'Enthaltungen zählen nicht.',
       noBlanks: 'Leere Stimmzettel zählen nicht.',

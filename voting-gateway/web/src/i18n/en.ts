@@ -168,7 +168,7 @@ export default {
         cast: 'of the {points, select, true {points that the ballots could give} other {votes cast}}',
         'with-abstentions': 'of {points, select, true {the points that the ballots could give} other {the votes}}, including abstentions',
         entitled: 'of {points, select, true {the points that all voters could give} other {all votes, whether cast or not}}',
-        present: 'of the members present or represented',
+        present: 'of the {points, select, true {possible points of the } other {}}members present or represented',
       },
       noAbstentions: 'Abstentions do not count.',
       noBlanks: 'Blank ballots do not count.',

@@ -19,6 +19,7 @@ export const SECTIONS = {
   network: { en: () => import('./network.en'), de: () => import('./network.de') },
   paper: { en: () => import('./paper.en'), de: () => import('./paper.de') },
   people: { en: () => import('./people.en'), de: () => import('./people.de') },
+  proceedings: { en: () => import('./proceedings.en'), de: () => import('./proceedings.de') },
   questions: { en: () => import('./questions.en'), de: () => import('./questions.de') },
   restore: { en: () => import('./restore.en'), de: () => import('./restore.de') },
   result: { en: () => import('./result.en'), de: () => import('./result.de') },

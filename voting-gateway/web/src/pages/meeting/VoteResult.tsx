@@ -36,6 +36,7 @@ export function VoteResult({ vote, mostBars = Infinity }: VoteResultProps) {
           <div className="vote-results">
             {result.contests.map((contest, place) => (
               <Question
+                // biome-ignore lint/suspicious/noArrayIndexKey: a contest is identified by its place.
                 key={place}
                 contest={contest}
                 definition={currentContests(election)[place]}

@@ -50,6 +50,8 @@ export interface Meeting {
   title: string;
   description: string;
   starts_at?: string;
+  opened_at?: string;
+  closed_at?: string;
   phase: Phase;
   can_be_secret: boolean;
   proxies?: ProxyRules;

@@ -1,7 +1,7 @@
-import { useQuery, useQueryClient, type UseQueryResult } from '@tanstack/react-query';
+import { type UseQueryResult, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
-import { meetingQuery, pollMeeting, type Meeting } from './api';
-import { follow, type Follower } from './follow';
+import { type Meeting, meetingQuery, pollMeeting } from './api';
+import { type Follower, follow } from './follow';
 
 /** How often a meeting that could not be loaded is tried again. It may not be announced yet. */
 const FIRST_RETRY_MS = 5_000;

@@ -27,6 +27,8 @@ interface ContestViewProps {
   invalid?: number;
   /** Also shows the question's long text, as minutes must. */
   withWording?: boolean;
+  /** `none` if a heading above it has the same words. */
+  heading?: 'h2' | 'h3' | 'none';
 }
 
 /** One question's rule, and its figures unless they are withheld. */
@@ -34,11 +36,14 @@ export function ContestView(props: ContestViewProps) {
   const t = useTranslations();
   const ruleName = useRuleName();
   const id = useId();
-  const { contest, definition } = props;
+  const { contest, definition, heading = 'h2' } = props;
+  const Heading = heading === 'none' ? 'span' : heading;
   return (
     <section className="stack contest-result" aria-labelledby={id}>
       <div className="stack-tight">
-        <h2 id={id}>{contest.title}</h2>
+        <Heading id={id} hidden={heading === 'none'}>
+          {contest.title}
+        </Heading>
         <p className="muted small">
           {definition && ruleName(definition)}
           {contest.seats > 1 && <> · {t('election.seats', { count: contest.seats })}</>}

@@ -1,6 +1,5 @@
 /** The minutes of an election, to print and sign. */
 import { useQuery } from '@tanstack/react-query';
-import { Fragment } from 'react';
 import { useTranslations } from 'use-intl';
 import { useParams } from 'wouter';
 import '../../styles/elections.css';
@@ -23,6 +22,7 @@ import { WithdrawnOptions } from '../elections/WithdrawnOptions';
 import { ContestView } from './ContestView';
 import { Level } from './Level';
 import { Sentences } from './Sentences';
+import { SignatureLines } from './SignatureLines';
 import { useInvalid } from './useInvalid';
 
 export default function Minutes() {
@@ -87,14 +87,7 @@ function Sheet({ election, result }: { election: Election; result: ElectionResul
       {result.contests.map((contest, place) => (
         <ContestView key={place} contest={contest} definition={currentContests(election)[place]} final withWording invalid={invalid[place]} />
       ))}
-      <dl className="facts">
-        {(['place', 'chair', 'secretary'] as const).map((line) => (
-          <Fragment key={line}>
-            <dt>{t(line)}</dt>
-            <dd>________________________________</dd>
-          </Fragment>
-        ))}
-      </dl>
+      <SignatureLines labels={[t('place'), t('chair'), t('secretary')]} />
     </Page>
   );
 }

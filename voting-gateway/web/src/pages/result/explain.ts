@@ -98,14 +98,14 @@ export const relevantTies = (contest: ContestResult, rules: Contest | undefined)
     return purpose !== 'order' || (!hasNoWinner(contest) && rules?.thresholds.ties !== 'fail');
   });
 
-type ShareBase = 'ballots' | 'points' | 'all' | 'allPoints' | 'roll' | 'rollPoints' | 'present' | 'motion';
+type ShareBase = 'ballots' | 'points' | 'all' | 'allPoints' | 'roll' | 'rollPoints' | 'present' | 'presentPoints' | 'motion';
 
 /** Returns the base of the shares, and whether it is a weight rather than a number of voters. */
 export function baseOf({ weight, ballots, roll }: ContestResult, rules: Contest | undefined): { base: ShareBase; isWeighed: boolean } {
   const base = (rules && majorityOf(rules)?.base) ?? 'cast';
   const isOfRoll = base === 'entitled' || base === 'present';
   const ofVotes = ({ cast: rules?.motion ? 'motion' : 'ballots', 'with-abstentions': 'all', entitled: 'roll', present: 'present' } as const)[base];
-  const ofPoints = ({ cast: 'points', 'with-abstentions': 'allPoints', entitled: 'rollPoints', present: 'rollPoints' } as const)[base];
+  const ofPoints = ({ cast: 'points', 'with-abstentions': 'allPoints', entitled: 'rollPoints', present: 'presentPoints' } as const)[base];
   return {
     base: (rules?.max_score ?? 0) > 0 ? ofPoints : ofVotes,
     isWeighed: isOfRoll ? (roll.weight ?? roll.voters) !== roll.voters : weight !== ballots,

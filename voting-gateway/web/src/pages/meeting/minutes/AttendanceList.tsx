@@ -1,0 +1,99 @@
+/** A meeting's attendance list. It names people, so it is a sheet apart from the public minutes. */
+import { useMutation, useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
+import { useTranslations } from 'use-intl';
+import { useParams } from 'wouter';
+import '../../../styles/meetingMinutes.css';
+import { Button } from '../../../ui/Button';
+import { formatNumber } from '../../../ui/format';
+import { useRegion } from '../../../ui/hooks';
+import { LoadedPage } from '../../../ui/Loaded';
+import { Page } from '../../../ui/Page';
+import { ProblemNotice } from '../../../ui/problems';
+import { saveFile } from '../../../ui/saveFile';
+import { Table } from '../../../ui/Table';
+import { SignatureLines } from '../../result/SignatureLines';
+import { type Meeting, type MeetingMember, meetingQuery } from '../api';
+import { isWeighted } from '../useCounts';
+import { attendanceQuery, getAttendanceFile } from './service';
+
+export default function AttendanceList() {
+  const { id = '' } = useParams();
+  const t = useTranslations('proceedings.sheet');
+  const meeting = useQuery(meetingQuery(id));
+  const list = useQuery(attendanceQuery(id));
+  return (
+    <LoadedPage query={meeting} title={t('loading')}>
+      {(meeting) => (
+        <LoadedPage query={list} title={t('loading')}>
+          {({ members }) => <Sheet meeting={meeting} members={members} />}
+        </LoadedPage>
+      )}
+    </LoadedPage>
+  );
+}
+
+function Sheet({ meeting, members }: { meeting: Meeting; members: MeetingMember[] }) {
+  const t = useTranslations('proceedings');
+  const [withAbsent, setWithAbsent] = useState(false);
+  const { id, title } = meeting;
+  const saving = useMutation({
+    mutationFn: () => getAttendanceFile(id),
+    onSuccess: (file) => saveFile(file, `attendance-${id}.csv`),
+  });
+  const attended = members.filter(({ steps }) => steps.some(({ change }) => change === 'arrive')).length;
+  const proxies = members.filter(({ holder }) => holder).length;
+  return (
+    <Page
+      title={t('sheet.title', { title })}
+      lead={t('sheet.lead', { attended, proxies, roll: meeting.roll.voters })}
+      back={{ to: `/app/meetings/${id}/minutes`, label: t('sheet.back') }}
+    >
+      <div className="row no-print">
+        <Button variant="primary" onClick={() => print()}>
+          {t('minutes.print')}
+        </Button>
+        <Button busy={saving.isPending} onClick={() => saving.mutate()}>
+          {t('sheet.download')}
+        </Button>
+        <label className="check">
+          <input type="checkbox" checked={withAbsent} onChange={(event) => setWithAbsent(event.target.checked)} />
+          {t('sheet.withAbsent')}
+        </label>
+      </div>
+      {saving.error && <ProblemNotice error={saving.error} urgent />}
+      <div className="stack attendance-list">
+        <Members meeting={meeting} members={withAbsent ? members : members.filter(({ steps }) => steps.length > 0)} />
+        <p className="small muted">{t('sheet.legend')}</p>
+      </div>
+      <SignatureLines labels={[t('minutes.place'), t('minutes.chair'), t('minutes.secretary')]} />
+    </Page>
+  );
+}
+
+function Members({ meeting, members }: { meeting: Meeting; members: MeetingMember[] }) {
+  const t = useTranslations('proceedings.sheet');
+  const region = useRegion();
+  // One formatter for all rows, because making one takes far longer than using it.
+  const time = new Intl.DateTimeFormat(region, { day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit' });
+  const record = ({ steps }: MeetingMember): string =>
+    steps
+      .map(({ change, at, signed }) => `${time.format(new Date(at))}: ${t(`change.${change}`)}${signed ? '' : '*'}`)
+      .join('\n') || t('absent');
+  const columns = [
+    { name: t('name'), cell: ({ name }: MeetingMember) => name },
+    { name: t('label'), cell: ({ label }: MeetingMember) => label },
+    ...(isWeighted(meeting) ? [{ name: t('weight'), cell: ({ weight }: MeetingMember) => formatNumber(weight, region) }] : []),
+    ...(meeting.proxies ? [{ name: t('holder'), cell: ({ holder }: MeetingMember) => holder?.name || holder?.label }] : []),
+    { name: t('steps'), cell: record },
+  ];
+  const { compare } = new Intl.Collator(region, { numeric: true });
+  const sorted = [...members].sort((one, other) => compare(one.name || one.label, other.name || other.label));
+  return (
+    <Table
+      label={t('loading')}
+      columns={columns.map(({ name }) => name)}
+      rows={sorted.map((member) => ({ key: member.label, cells: columns.map(({ cell }) => cell(member)) }))}
+    />
+  );
+}

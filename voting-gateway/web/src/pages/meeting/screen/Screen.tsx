@@ -1,0 +1,95 @@
+/** The projector's page. It uses only what is public, and needs nobody to operate it. */
+import { useEffect } from 'react';
+import { useTranslations } from 'use-intl';
+import { useParams } from 'wouter';
+import '../../../styles/screen.css';
+import { isOver } from 'voting-sdk/api/phases';
+import { HOME } from '../../../basePath';
+import { LoadedPage } from '../../../ui/Loaded';
+import { QrCode } from '../../check/QrCode';
+import type { Meeting } from '../api';
+import { hasQuorumRule, useCounts } from '../useCounts';
+import { useMeeting } from '../useMeeting';
+import { Fitted } from './Fitted';
+import { Stage } from './Stage';
+
+export default function Screen() {
+  const { id = '' } = useParams();
+  const t = useTranslations('proceedings.screen');
+  const { query, isLost } = useMeeting(id, { turnout: true });
+  return (
+    <LoadedPage query={query} title={t('title')}>
+      {(meeting) => <Slide meeting={meeting} isLost={isLost} />}
+    </LoadedPage>
+  );
+}
+
+function Slide({ meeting, isLost }: { meeting: Meeting; isLost: boolean }) {
+  const t = useTranslations('proceedings.screen');
+  useEffect(() => {
+    document.title = `${meeting.title} – ${t('title')}`;
+  }, [meeting.title, t]);
+  return (
+    <div className="screen">
+      <div className="screen-head">
+        <h1>{meeting.title}</h1>
+        <p className="screen-lost" role="alert">
+          {isLost && t('lost')}
+        </p>
+      </div>
+      <Fitted className="screen-stage">
+        <Stage meeting={meeting} />
+      </Fitted>
+      <Fitted className="screen-join">{isOver(meeting.phase) ? <ToMinutes id={meeting.id} /> : <Join id={meeting.id} />}</Fitted>
+      {meeting.phase === 'open' && <Attendance meeting={meeting} />}
+    </div>
+  );
+}
+
+function Join({ id }: { id: string }) {
+  const t = useTranslations('proceedings.screen');
+  return (
+    <>
+      <h2>{t('join')}</h2>
+      <QrCode text={`${HOME}/vote/${id}`} label={t('joinCode')} />
+      <p>{t('joinHow')}</p>
+      {/* An access code names its meeting, so the address to type can be short. */}
+      <p className="screen-address">{`${HOME}/vote`.replace(/^https:\/\//, '')}</p>
+    </>
+  );
+}
+
+function ToMinutes({ id }: { id: string }) {
+  const t = useTranslations('proceedings.screen');
+  return (
+    <>
+      <h2>{t('minutes')}</h2>
+      <QrCode text={`${HOME}/app/meetings/${id}/minutes`} label={t('minutesCode')} />
+      <p>{t('minutesHow')}</p>
+    </>
+  );
+}
+
+function Attendance({ meeting }: { meeting: Meeting }) {
+  const t = useTranslations('proceedings');
+  const { headcount, conditions } = useCounts(meeting);
+  const { proxies, quorum } = meeting;
+  const figures = proxies ? (['present', 'represented', 'roll'] as const) : (['present', 'roll'] as const);
+  return (
+    <div className="screen-foot">
+      <dl>
+        {figures.map((figure) => (
+          <div key={figure}>
+            <dt>{t(`screen.${figure}`)}</dt>
+            <dd>{headcount(meeting[figure])}</dd>
+          </div>
+        ))}
+      </dl>
+      {hasQuorumRule(quorum) && (
+        <p className={quorum.met ? 'screen-quorum' : 'screen-quorum is-missed'}>
+          <strong>{t(quorum.met ? 'quorum.met' : 'quorum.missed')}</strong> <span>{conditions(quorum)}</span>
+        </p>
+      )}
+    </div>
+  );
+}
