@@ -61,7 +61,7 @@ async function start(args) {
     });
   });
   const ended = new Promise((resolve) => child.once('exit', resolve));
-  return { url, stop: () => (child.kill('SIGTERM'), ended) };
+  return { url, stop: () => (child.kill('SIGTERM'), ended), kill: () => (child.kill('SIGKILL'), ended) };
 }
 
 const TYPES = {

@@ -7,9 +7,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, it } from 'node:test';
-import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
-import { build } from 'vite';
 import { audit } from './audit.mjs';
 import { ballotOf, count, isYouth, MEMBERS, QUESTIONS, REOPEN, SPOILT, sumsOf } from './club.mjs';
 import {
@@ -29,6 +27,7 @@ import {
   WEB,
 } from './harness.mjs';
 import { officeAt } from './office.mjs';
+import { loadPackage } from './package.mjs';
 
 const ON_PAPER = MEMBERS.slice(-12);
 const ONLINE = MEMBERS.slice(0, -12).slice(0, Number(process.env.TURNOUT ?? 108));
@@ -204,17 +203,8 @@ it('lets a youth member answer the youth seat too', async () => {
   });
 });
 
-/** Builds the TypeScript package from its sources. Voting with it costs far less than a window for each member. */
-async function loadPackage() {
-  const lib = { entry: join(WEB, 'sdk/src/index.ts'), formats: ['es'], fileName: 'index' };
-  const outDir = join(folder, 'package');
-  await build({ root: WEB, configFile: false, logLevel: 'error', publicDir: false, build: { lib, outDir, minify: false } });
-  writeFileSync(join(outDir, 'package.json'), JSON.stringify({ type: 'module' }));
-  return import(pathToFileURL(join(outDir, 'index.js')));
-}
-
 it('takes the other online ballots', async () => {
-  const { Choice, Client } = await loadPackage();
+  const { Choice, Client } = await loadPackage(folder);
   const choiceOf = (answer, at) => {
     if (answer === null) return [];
     if (answer.length === 0) return Choice.blank;
