@@ -22,9 +22,6 @@ interface AppRoute {
   navFor?: Access;
 }
 
-/** The projector's page, which has no header or footer. */
-export const SCREEN_PATH = '/app/meetings/:id/screen';
-
 export const routes: readonly AppRoute[] = [
   { path: '/vote', access: 'public', page: lazy(preloadedOr('Enter', () => import('./pages/Enter'))) },
   { path: '/vote/:id', access: 'public', page: lazy(preloadedOr('Enter', () => import('./pages/Enter'))) },
@@ -41,7 +38,7 @@ export const routes: readonly AppRoute[] = [
   { path: '/app/elections/:id/result', access: 'public', page: lazy(() => withTexts('result', () => import('./pages/result/Result'))) },
   { path: '/app/elections/:id/minutes', access: 'public', page: lazy(() => withTexts('minutes', () => withTexts('result', () => import('./pages/result/Minutes')))) },
   { path: '/app/elections/:id/board', access: 'public', page: lazy(() => withTexts('board', () => import('./pages/Board'))) },
-  { path: SCREEN_PATH, access: 'public', page: lazy(() => withTexts('proceedings', () => withTexts('result', () => import('./pages/meeting/screen/Screen')))) },
+  { path: '/app/meetings/:id/screen', access: 'public', page: lazy(() => withTexts('proceedings', () => withTexts('result', () => import('./pages/meeting/screen/Screen')))) },
   { path: '/app/meetings/:id/minutes', access: 'public', page: lazy(() => withTexts('proceedings', () => withTexts('result', () => import('./pages/meeting/minutes/Minutes')))) },
   { path: '/app/meetings/:id/attendance', access: 'organiser', page: lazy(() => withTexts('proceedings', () => import('./pages/meeting/minutes/AttendanceList'))) },
   { path: '/app/results', access: 'member', page: lazy(() => withTexts('results', () => import('./pages/Results'))), nav: 'nav.results' },

@@ -2,7 +2,6 @@
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { useRoute } from 'wouter';
-import { SCREEN_PATH } from '../routes';
 import { Announcer } from '../ui/announcer';
 import { useOnline } from '../ui/hooks';
 import { Toasts } from '../ui/toasts';
@@ -25,7 +24,8 @@ function Offline() {
 
 export function Shell({ children }: { children: ReactNode }) {
   const t = useTranslations();
-  const [isScreen] = useRoute(SCREEN_PATH);
+  // A projector shows its page and nothing else.
+  const [isScreen] = useRoute('/app/meetings/:id/screen');
   if (isScreen) return <main>{children}</main>;
   return (
     <div className="frame">

@@ -30,6 +30,7 @@ export default {
     present: 'Anwesend',
     represented: 'Vertreten',
     roll: 'Mitglieder',
+    weight: '{count, plural, one {1 Stimme} other {# Stimmen}}',
     open: 'Die Abstimmung läuft',
     closed: 'Die Abstimmung ist beendet',
     result: 'Ergebnis',

@@ -28,6 +28,7 @@ export default {
     present: 'Present',
     represented: 'By proxy',
     roll: 'Members',
+    weight: '{count, plural, one {1 vote} other {# votes}}',
     open: 'Voting is open',
     closed: 'Voting has closed',
     result: 'Result',

@@ -18,7 +18,7 @@ export function useCounts(meeting: Meeting) {
       return isWeighted(meeting) ? t('weighed', { members, count: weight }) : members;
     },
     /** Each condition of the quorum, with its figures. */
-    conditions: ({ counted, needed }: QuorumCount): string => {
+    conditions: ({ counted, needed }: QuorumCount): string[] => {
       const condition = (key: 'members' | 'weight', has: number, needs: number) =>
         needs > 0 && t(`quorum.${key}${has >= needs ? 'Met' : ''}`, { counted: has, needed: needs });
       const ignoresProxies = meeting.proxies !== undefined && meeting.quorum_rule.counts_proxies === false;
@@ -26,9 +26,7 @@ export function useCounts(meeting: Meeting) {
         condition('members', counted.voters, needed.voters),
         condition('weight', counted.weight, needed.weight),
         ignoresProxies && t('quorum.inPerson'),
-      ]
-        .filter(Boolean)
-        .join('; ');
+      ].filter((line) => line !== false);
     },
   };
 }

@@ -74,7 +74,7 @@ function Circumstances({ meeting, vote }: { meeting: Meeting; vote: MeetingVote 
     ['present', headcount(present)],
     ['represented', meeting.proxies && headcount(represented)],
     ['entitled', ahead > 0 ? t('minutes.withAhead', { entitled: headcount(entitled), count: ahead }) : headcount(entitled)],
-    ['quorum', hasQuorumRule(quorum) && `${t(quorum.met ? 'quorum.met' : 'quorum.missed')}: ${conditions(quorum)}`],
+    ['quorum', hasQuorumRule(quorum) && `${t(quorum.met ? 'quorum.met' : 'quorum.missed')}: ${conditions(quorum).join('; ')}`],
     ['voted', vote.phase === 'published' && formatNumber(vote.voted, region)],
   ] as const;
   return (

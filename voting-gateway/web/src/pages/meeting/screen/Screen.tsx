@@ -5,10 +5,12 @@ import { useParams } from 'wouter';
 import '../../../styles/screen.css';
 import { isOver } from 'voting-sdk/api/phases';
 import { HOME } from '../../../basePath';
+import { formatNumber } from '../../../ui/format';
+import { useRegion } from '../../../ui/hooks';
 import { LoadedPage } from '../../../ui/Loaded';
 import { QrCode } from '../../check/QrCode';
 import type { Meeting } from '../api';
-import { hasQuorumRule, useCounts } from '../useCounts';
+import { hasQuorumRule, isWeighted, useCounts } from '../useCounts';
 import { useMeeting } from '../useMeeting';
 import { Fitted } from './Fitted';
 import { Stage } from './Stage';
@@ -72,7 +74,8 @@ function ToMinutes({ id }: { id: string }) {
 
 function Attendance({ meeting }: { meeting: Meeting }) {
   const t = useTranslations('proceedings');
-  const { headcount, conditions } = useCounts(meeting);
+  const { conditions } = useCounts(meeting);
+  const region = useRegion();
   const { proxies, quorum } = meeting;
   const figures = proxies ? (['present', 'represented', 'roll'] as const) : (['present', 'roll'] as const);
   return (
@@ -81,13 +84,14 @@ function Attendance({ meeting }: { meeting: Meeting }) {
         {figures.map((figure) => (
           <div key={figure}>
             <dt>{t(`screen.${figure}`)}</dt>
-            <dd>{headcount(meeting[figure])}</dd>
+            <dd>{formatNumber(meeting[figure].voters, region)}</dd>
+            {isWeighted(meeting) && <dd className="screen-weight">{t('screen.weight', { count: meeting[figure].weight })}</dd>}
           </div>
         ))}
       </dl>
       {hasQuorumRule(quorum) && (
         <p className={quorum.met ? 'screen-quorum' : 'screen-quorum is-missed'}>
-          <strong>{t(quorum.met ? 'quorum.met' : 'quorum.missed')}</strong> <span>{conditions(quorum)}</span>
+          <strong>{t(quorum.met ? 'quorum.met' : 'quorum.missed')}</strong> <span>{conditions(quorum).join('\n')}</span>
         </p>
       )}
     </div>
