@@ -41,6 +41,8 @@ export const routes: readonly AppRoute[] = [
   { path: '/app/meetings/:id/screen', access: 'public', page: lazy(() => withTexts('proceedings', () => withTexts('result', () => import('./pages/meeting/screen/Screen')))) },
   { path: '/app/meetings/:id/minutes', access: 'public', page: lazy(() => withTexts('proceedings', () => withTexts('result', () => import('./pages/meeting/minutes/Minutes')))) },
   { path: '/app/meetings/:id/attendance', access: 'organiser', page: lazy(() => withTexts('proceedings', () => import('./pages/meeting/minutes/AttendanceList'))) },
+  { path: '/app/meetings/:id', access: 'public', page: lazy(() => withTexts('phone', () => import('./pages/meeting/phone/Phone'))) },
+  { path: '/app/meetings/:id/tablet', access: 'public', page: lazy(() => withTexts('phone', () => import('./pages/meeting/phone/Tablet'))) },
   { path: '/app/results', access: 'member', page: lazy(() => withTexts('results', () => import('./pages/Results'))), nav: 'nav.results' },
   { path: '/app/check', access: 'public', page: lazy(() => withTexts('check', () => import('./pages/check/Check'))), nav: 'nav.check' },
   { path: '/app/check-seal/:id/:code', access: 'public', page: lazy(() => withTexts('sealed', () => withTexts('verify', () => import('./pages/verify/CheckSeal')))) },

@@ -1,13 +1,16 @@
 import { type Api, createApi, type Fetch, overNetwork, responseBody, timedFetch } from './api/http.js';
 import { Problem } from './api/problem.js';
-import type { Account, Receipt } from './api/types.js';
+import type { Receipt } from './api/types.js';
 import { Malformed } from './ballot/codec.js';
 import type { TrustRoot } from './ballot/finality.js';
 import { decodeGenesis, genesisDigest } from './ballot/genesis.js';
 import type { ReceiptCheck } from './ballot/receipt.js';
+import { Member } from './meeting/member.js';
+import type { Booth } from './vote/booth.js';
 import { enterWith } from './vote/enter.js';
 import { fetchGenesis, Gateway } from './vote/gateway.js';
 import { parseLink } from './vote/link.js';
+import { LinkSession } from './vote/linkSession.js';
 import { checkSavedReceipt } from './vote/receipts.js';
 import { textWallet } from './vote/textWallet.js';
 import type { Wallet } from './vote/wallet.js';
@@ -47,6 +50,29 @@ export class Client {
 
   /** Signs in with a voting link. Requests go to this client's gateway, whichever host the link names. */
   async withLink(link: string): Promise<Voter> {
+    const { booth, signedIn, id } = await this.signIn(link);
+    return new Voter(booth, async () => {
+      const election = await responseBody(signedIn.GET('/elections/{id}', { params: { path: { id } } }));
+      if (election.id !== id)
+        throw new Problem({ code: 'wrong_context', status: 422, detail: 'the gateway shows another election than the link names' });
+      return election;
+    });
+  }
+
+  /** Signs in with the voting link of a meeting, or of an election that allows proxies. */
+  async asMember(link: string): Promise<Member> {
+    const { booth, signedIn, id } = await this.signIn(link);
+    return new Member(booth, signedIn, id);
+  }
+
+  /** Verifies a saved receipt. Without the ballot's bytes, that proves the place of its entry in the ledger, but not what the entry is. */
+  async verify(receipt: Pick<Receipt, 'proof'>): Promise<ReceiptCheck> {
+    const check = await checkSavedReceipt(new Gateway(this.api, this.api, () => this.genesis()), receipt);
+    if (check.verdict === 'recorded') return check;
+    throw new Problem({ code: 'receipt_invalid', status: 422, detail: `the receipt is invalid: ${check.reason}` });
+  }
+
+  private async signIn(link: string): Promise<{ booth: Booth; signedIn: Api; id: string }> {
     const parsed = parseLink(link);
     if (!parsed) throw new Problem({ code: 'invalid_link', status: 422, detail: 'a voting link ends in /vote/ELECTION#SECRET' });
     const { electionId: id, secret } = parsed;
@@ -69,19 +95,7 @@ export class Client {
       trusted,
       isKnownNetwork: (digest: string) => digest === this.pinned,
     };
-    return new Voter(booth, async () => {
-      const election = await responseBody(signedIn.GET('/elections/{id}', { params: { path: { id } } }));
-      if (election.id !== id)
-        throw new Problem({ code: 'wrong_context', status: 422, detail: 'the gateway shows another election than the link names' });
-      return election;
-    });
-  }
-
-  /** Verifies a saved receipt. Without the ballot's bytes, that proves the place of its entry in the ledger, but not what the entry is. */
-  async verify(receipt: Pick<Receipt, 'proof'>): Promise<ReceiptCheck> {
-    const check = await checkSavedReceipt(new Gateway(this.api, this.api, () => this.genesis()), receipt);
-    if (check.verdict === 'recorded') return check;
-    throw new Problem({ code: 'receipt_invalid', status: 422, detail: `the receipt is invalid: ${check.reason}` });
+    return { booth, signedIn, id };
   }
 
   /** Fetches the genesis, and compares it with the pin. */
@@ -105,36 +119,5 @@ function digestOf(genesis: Uint8Array): Promise<string> {
     throw error instanceof Malformed
       ? new Problem({ code: 'not_understood', status: 422, detail: `the genesis is malformed: ${error.message}` })
       : error;
-  }
-}
-
-/** The session of a voting link. It has no refresh token: when it expires, the link signs in again. */
-class LinkSession {
-  private code = '';
-  private token = '';
-
-  constructor(
-    private readonly api: Api,
-    private readonly electionId: string,
-    private readonly fetch: Fetch,
-  ) {}
-
-  async begin(code: string): Promise<Account> {
-    const session = await responseBody(this.api.POST('/auth/link', { body: { code, election_id: this.electionId } }));
-    this.code = code;
-    this.token = session.access_token;
-    return session.user;
-  }
-
-  readonly send: Fetch = async (request) => {
-    const response = await this.sendOnce(request.clone());
-    if (response.status !== 401) return response;
-    await this.begin(this.code);
-    return this.sendOnce(request);
-  };
-
-  private sendOnce(request: Request): Promise<Response> {
-    request.headers.set('authorization', `Bearer ${this.token}`);
-    return this.fetch(request);
   }
 }

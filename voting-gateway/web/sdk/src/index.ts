@@ -7,6 +7,8 @@ export type { Election, Receipt, Schemas } from './api/types.js';
 export type { ReceiptCheck } from './ballot/receipt.js';
 export { Choice } from './choice.js';
 export { Client, type ClientOptions } from './client.js';
+export type { Member } from './meeting/member.js';
+export type { Holder, Mandate, Standing } from './meeting/standing.js';
 export { type FallbackWallet, fallbackWallet } from './vote/fallbackWallet.js';
 export { parseReceipt } from './vote/receipts.js';
 export { type TextStore, textWallet } from './vote/textWallet.js';

@@ -26,12 +26,15 @@ export class Voter {
     private readonly booth: Booth,
     /** Fetches the election as the gateway shows it. `cast` verifies it before it signs anything. */
     readonly election: () => Promise<Election>,
+    /** Finds out which of its contests this voter may answer. */
+    private readonly mayAnswer = async (shown: Election): Promise<boolean[]> =>
+      (await entitlementOf(booth.gateway, shown)).contests,
   ) {}
 
   /** Fetches the questions that this voter may answer, in the order of the ballot. */
   async questions(): Promise<CurrentContest[]> {
     const election = await this.election();
-    return questionsOf(election, (await entitlementOf(this.booth.gateway, election)).contests);
+    return questionsOf(election, await this.mayAnswer(election));
   }
 
   /**
@@ -46,7 +49,7 @@ export class Voter {
       const election = await this.election();
       const pending = await this.booth.wallet.pending.load(this.booth.accountId, election.id);
       if (pending) throw ballotPending(pending.hash);
-      const { contests } = await entitlementOf(this.booth.gateway, election);
+      const contests = await this.mayAnswer(election);
       return this.settle(election, selectionsOf(election, choices, contests), { type: 'review' }, signal);
     });
   }

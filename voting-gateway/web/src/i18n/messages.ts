@@ -20,6 +20,7 @@ export const SECTIONS = {
   paper: { en: () => import('./paper.en'), de: () => import('./paper.de') },
   people: { en: () => import('./people.en'), de: () => import('./people.de') },
   proceedings: { en: () => import('./proceedings.en'), de: () => import('./proceedings.de') },
+  phone: { en: () => import('./phone.en'), de: () => import('./phone.de') },
   questions: { en: () => import('./questions.en'), de: () => import('./questions.de') },
   restore: { en: () => import('./restore.en'), de: () => import('./restore.de') },
   result: { en: () => import('./result.en'), de: () => import('./result.de') },

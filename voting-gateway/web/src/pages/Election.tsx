@@ -1,7 +1,7 @@
 /** The page of one election: its contests, its end and the link to the ballot. */
 import { useQuery } from '@tanstack/react-query';
 import { useTranslations } from 'use-intl';
-import { Link, useParams } from 'wouter';
+import { Link, Redirect, useParams } from 'wouter';
 import '../styles/elections.css';
 import type { Contest, Election as ElectionModel } from 'voting-sdk/api/types';
 import { useRefetchOnChange } from '../app/electionUpdates';
@@ -13,7 +13,7 @@ import { Page } from '../ui/Page';
 import { Skeleton } from '../ui/Skeleton';
 import { RollExtensions } from './elections/RollExtensions';
 import { useEntitlement } from './elections/entitlement';
-import { Candidate, linked, QuestionTerms, Wording } from './elections/Extras';
+import { Candidate, Extra, linked, QuestionTerms, Wording } from './elections/Extras';
 import { Facts } from './elections/Facts';
 import { FrozenRoll } from './elections/FrozenRoll';
 import { WithdrawnOptions } from './elections/WithdrawnOptions';
@@ -30,7 +30,7 @@ export default function Election() {
   const query = useQuery({ ...electionQuery(id), refetchInterval: ({ state }) => pollInterval(state.data) });
   return (
     <LoadedPage query={query} title={t('title')} ifNotFound={<GoneElection id={id} />}>
-      {(election) => <About election={election} />}
+      {(election) => ('meeting' in election ? <Redirect to={`/app/meetings/${election.meeting}`} replace /> : <About election={election} />)}
     </LoadedPage>
   );
 }
@@ -44,6 +44,7 @@ function About({ election }: { election: ElectionModel }) {
     <Page title={election.title} lead={linked(election.description)} back={{ to: '/app/elections', label: t('nav.elections') }} narrow>
       <MissingBallots election={election} />
       {isPending ? <Skeleton blocks={1} /> : <Start election={election} path={path} entitlement={entitlement} />}
+      {'proxies' in election && <Extra part="proxies" election={election} />}
       <Restores election={election} />
       <section className="stack-tight" aria-labelledby="questions">
         <h2 id="questions" className="h3">

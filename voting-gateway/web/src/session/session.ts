@@ -148,6 +148,9 @@ export class SessionService {
     return providerUrl;
   }
 
+  /** The code of the voting link that this tab is signed in with. */
+  readonly linkCode = (): string | undefined => this.seams.link.get()?.code;
+
   /** Discards an expired session. */
   readonly abandon = (): void => this.end({ status: 'anonymous' });
 

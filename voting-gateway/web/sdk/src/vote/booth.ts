@@ -1,4 +1,5 @@
 import type { TrustRootSource } from '../ballot/finality.js';
+import type { VoterKey } from '../ballot/key.js';
 import type { Gateway } from './gateway.js';
 import type { Wallet } from './wallet.js';
 
@@ -10,4 +11,6 @@ export interface Booth {
   trusted: TrustRootSource;
   /** Whether a genesis digest is the pinned one. */
   isKnownNetwork(genesis: string): boolean;
+  /** Returns the certified key, where that is not the account's key for this election: in a meeting, or by proxy. */
+  ownKey?(): Promise<VoterKey>;
 }

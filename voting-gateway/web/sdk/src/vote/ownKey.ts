@@ -8,7 +8,8 @@ import type { Booth } from './booth.js';
  * Returns a certified key. Call it for every ballot: if the voter has used another device meanwhile, the stored key is revoked
  * and must be replaced. A key from a link is itself on the roll, so it needs no certification and is never replaced.
  */
-export async function certifiedKey({ accountId, gateway, wallet }: Booth, { id: electionId, my_key: known }: Pick<Election, 'id' | 'my_key'>): Promise<VoterKey> {
+export async function certifiedKey({ accountId, gateway, wallet, ownKey }: Booth, { id: electionId, my_key: known }: Pick<Election, 'id' | 'my_key'>): Promise<VoterKey> {
+  if (ownKey) return ownKey();
   const key = await wallet.voterKey(accountId, electionId);
   try {
     await gateway.certifyKey(electionId, key.publicKey);

@@ -1,5 +1,6 @@
 /** The entry point of the chunk that `elections/Extras.tsx` loads. With a single lazy component, a page waits only once. */
-import type { ComponentProps, ComponentType, ReactNode } from 'react';
+import { type ComponentProps, type ComponentType, lazy, type ReactNode } from 'react';
+import { withTexts } from '../../i18n/sections';
 import { LinkedText } from '../files';
 import { Candidate, ReopenNote } from './Candidate';
 import { Precedence, StandingNotice } from './StandingNotice';
@@ -9,6 +10,8 @@ const PARTS = {
   candidate: Candidate,
   linked: LinkedText,
   precedence: Precedence,
+  // As large as all the rest, and rarely needed.
+  proxies: lazy(() => withTexts('phone', () => import('../meeting/phone/ElectionProxies'))),
   reopen: ReopenNote,
   standing: StandingNotice,
   terms: Terms,

@@ -72,7 +72,7 @@ export class SealedVoting {
   }
 
   private async entryOf(challenge: Challenge): Promise<string> {
-    const key = await this.booth.wallet.voterKey(this.booth.accountId, challenge.ballot.election);
+    const key = await (this.booth.ownKey?.() ?? this.booth.wallet.voterKey(this.booth.accountId, challenge.ballot.election));
     const signature = await key.sign(challengeBytes(challenge));
     return toBase64(concat(Uint8Array.of(CHALLENGE), encode(challengeCodec, challenge), signature));
   }

@@ -1,0 +1,54 @@
+/** What the gateway says about one member. It needs no proof: if it is wrong, the authorities refuse the step or the ballot. */
+import { nextSequence } from '../api/elections.js';
+import type { Election } from '../api/types.js';
+
+/** A ballot that a member may cast: their own, or one for a member whom they represent. */
+export interface Mandate {
+  for?: string;
+  proxy: number;
+  contests: boolean[];
+  last_sequence: number;
+  voted: boolean;
+  in_person: boolean;
+}
+
+export interface Standing {
+  name: string;
+  pseudonym: string;
+  key?: string;
+  next_sequence: number;
+  present: boolean;
+  holder?: string;
+  holds: { name: string; number: number }[];
+  votes: { id: string; ballots: Mandate[] }[];
+}
+
+export interface Holder {
+  name: string;
+  pseudonym: string;
+}
+
+/** The proxy number of a member's own ballot. */
+export const IN_PERSON = 0;
+
+/** A ballot's sequence is this many times its proxy's number, plus its own count (docs/SPEC.md, 23.3). */
+const SEQUENCES_PER_PROXY = 4096;
+
+/** Returns the ballots of an open vote that have a question to answer. */
+export const mandatesIn = ({ votes }: Standing, voteId: string): Mandate[] =>
+  votes.find(({ id }) => id === voteId)?.ballots.filter(({ contests }) => contests.includes(true)) ?? [];
+
+/** Whether a ballot is still to be cast. Members may always replace what their proxy has cast. */
+export const isDue = ({ proxy, voted, in_person: inPerson }: Mandate): boolean => !voted || (proxy === IN_PERSON && !inPerson);
+
+/** Whether a ballot that was cast may be cast again. No holder can replace a ballot cast in person. */
+export const isRenewable = ({ revote }: Pick<Election, 'revote'>, { proxy, in_person: inPerson }: Mandate): boolean =>
+  revote === 'last-counts' && (proxy === IN_PERSON || !inPerson);
+
+/** Returns the election with the sequence numbers of one mandate. */
+export function underMandate(election: Election, { proxy, last_sequence: last }: Mandate): Election {
+  const count = nextSequence({ my_sequence: last, least_sequence: election.least_sequence });
+  // A higher count would make it the ballot of the next proxy.
+  const sequence = proxy * SEQUENCES_PER_PROXY + Math.min(count, SEQUENCES_PER_PROXY - 1);
+  return { ...election, my_sequence: sequence - 1, least_sequence: sequence };
+}

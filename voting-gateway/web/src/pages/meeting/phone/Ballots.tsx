@@ -1,0 +1,121 @@
+/** A member's part in one vote: the form while a ballot is due, then what became of each ballot. */
+import { useEffect, useRef, useState } from 'react';
+import { useTranslations } from 'use-intl';
+import type { Election } from 'voting-sdk/api/types';
+import { isSettled, type SlotState } from 'voting-sdk/meeting/castings';
+import { isDue, isRenewable, type Mandate, type Standing } from 'voting-sdk/meeting/standing';
+import { BallotCode } from '../../../ui/BallotCode';
+import { Button } from '../../../ui/Button';
+import { Notice } from '../../../ui/Notice';
+import { BallotForm } from './BallotForm';
+import { useRefusalText } from './parts';
+import { type Seat, useCastings } from './seat';
+
+interface BallotsProps {
+  seat: Seat;
+  standing: Standing;
+  vote: string;
+  /** The vote's definition, while it is open. */
+  election: Election | undefined;
+  mandates: readonly Mandate[];
+  isByName: boolean;
+}
+
+export function Ballots({ seat, standing, vote, election, mandates, isByName }: BallotsProps) {
+  const t = useTranslations('phone.ballots');
+  const box = useRef<HTMLDivElement>(null);
+  const [isChanging, setChanging] = useState(false);
+  const states = useCastings(seat).filter((one) => one.vote === vote);
+  const isCasting = states.some(({ state }) => !isSettled(state));
+  const recorded = states.filter(({ state }) => state.at === 'recorded');
+  const isOpen = (mandate: Mandate): boolean => isDue(mandate) && !recorded.some(({ proxy }) => proxy === mandate.proxy);
+  const renewable = mandates.filter((mandate) => election && !isOpen(mandate) && isRenewable(election, mandate));
+  const asked = mandates.filter((mandate) => isOpen(mandate) || (isChanging && renewable.includes(mandate)));
+
+  // The button that had the focus is gone.
+  useEffect(() => {
+    if (isCasting) box.current?.focus();
+  }, [isCasting]);
+
+  const earlier = mandates.filter(({ proxy, voted }) => voted && !states.some((one) => one.proxy === proxy));
+  const done = [...recorded, ...earlier.filter((one) => (one.for === undefined) === one.in_person)];
+  const others = done.flatMap((one) => one.for ?? []).join(', ');
+  const hasOwn = done.some((one) => one.for === undefined);
+  return (
+    <>
+      <div ref={box} tabIndex={-1} className="outcome stack" role="status">
+        {isCasting && !states.some(({ state }) => state.at === 'unknown' || state.at === 'unproven') && (
+          <Notice title={t('casting')} />
+        )}
+        {states.map((one) => (
+          <Trouble key={one.proxy} {...one} onCheckAgain={seat.castings.checkAgain} />
+        ))}
+        {done.length > 0 && !isCasting && (
+          <Notice tone="success" title={hasOwn ? t('voted') : t('votedFor', { names: others })}>
+            {hasOwn && others && <p>{t('alsoFor', { names: others })}</p>}
+          </Notice>
+        )}
+        {earlier.map(
+          (one) =>
+            !done.includes(one) && <p key={one.proxy}>{one.for === undefined ? t('byProxy') : t('inPerson', { name: one.for })}</p>,
+        )}
+      </div>
+      {/* It stays mounted, so that the choices are still there if the ballot cannot be sent. */}
+      {election && asked.length > 0 && (
+        <div hidden={isCasting}>
+          <BallotForm
+            election={election}
+            mandates={asked}
+            isByName={isByName}
+            onCast={(ballots) => {
+              seat.castings.cast(election, ballots, standing.key);
+              setChanging(false);
+            }}
+          />
+        </div>
+      )}
+      {renewable.length > 0 && !isChanging && !isCasting && (
+        <div>
+          <Button onClick={() => setChanging(true)}>{t('again')}</Button>
+        </div>
+      )}
+    </>
+  );
+}
+
+/** Says what is wrong with a ballot, if anything. */
+function Trouble({ for: name, state, onCheckAgain }: SlotState & { onCheckAgain: () => void }) {
+  const t = useTranslations();
+  const text = useRefusalText();
+  const whose = name !== undefined && <p>{t('phone.form.of', { name })}</p>;
+  switch (state.at) {
+    case 'unprepared':
+    case 'refused':
+      return (
+        <Notice tone="danger" title={t(state.at === 'refused' ? 'cast.refusedTitle' : 'phone.ballots.notSent')}>
+          {whose}
+          <p>{/^seal_(?!failed|no_key)/.test(state.problem.code) ? t('phone.ballots.unsafe') : text(state.problem)}</p>
+        </Notice>
+      );
+    case 'unknown':
+      return (
+        <Notice tone="warning" title={t(state.pending ? 'cast.pendingTitle' : 'cast.unknownTitle')}>
+          {whose}
+          <p>{t('cast.unknownBody')}</p>
+          <Button busy={state.checking} onClick={onCheckAgain}>
+            {t(state.checking ? 'cast.checking' : 'cast.checkAgain')}
+          </Button>
+        </Notice>
+      );
+    case 'unproven':
+      return (
+        <Notice tone="danger" title={t('cast.unprovenTitle')}>
+          {whose}
+          <p>{t('cast.unprovenBody')}</p>
+          <BallotCode code={state.ballot.code} />
+        </Notice>
+      );
+    default:
+      return null;
+  }
+}

@@ -1,0 +1,56 @@
+/** Proxies in an ordinary election. The voter's own ballot keeps to the usual pages, unless it has to replace their proxy's. */
+import { useTranslations } from 'use-intl';
+import { Link } from 'wouter';
+import '../../../styles/vote.css';
+import type { Election } from 'voting-sdk/api/types';
+import { isDue, type Mandate, mandatesIn, type Standing } from 'voting-sdk/meeting/standing';
+import { useAccount } from '../../../session';
+import { Ballots } from './Ballots';
+import { standingNews } from './news';
+import { ProxyPanel } from './ProxyPanel';
+import { Receipts } from './Receipts';
+import { type Seat, useOwnSeat, useResumption, useStanding } from './seat';
+import { useNews } from './useNews';
+
+interface Props {
+  election: Election;
+  /** Only points to the election's page, where the rest is. */
+  brief?: boolean;
+}
+
+export default function ElectionProxies(props: Props) {
+  const account = useAccount();
+  return account && props.election.eligible && <Own key={account.id} accountId={account.id} {...props} />;
+}
+
+function Own({ election, brief, accountId }: Props & { accountId: string }) {
+  const t = useTranslations('phone.proxies');
+  const seat = useOwnSeat(election.id, accountId);
+  const { data: standing } = useStanding(seat, election.phase);
+  if (!standing) return null;
+  if (!brief) return <Whole seat={seat} election={election} standing={standing} />;
+  const count = mandatesIn(standing, election.id).filter((mandate) => mandate.for !== undefined && isDue(mandate)).length;
+  if (election.phase !== 'open' || (count === 0 && election.hasVoted)) return null;
+  return (
+    <p className="no-print">
+      <Link href={`/app/elections/${election.id}`}>
+        {count > 0 ? t('due', { count }) : standing.holder ? t('held', { name: standing.holder }) : t('appoint')}
+      </Link>
+    </p>
+  );
+}
+
+function Whole({ seat, election, standing }: { seat: Seat; election: Election; standing: Standing }) {
+  const isOpen = election.phase === 'open';
+  const isHere = (mandate: Mandate): boolean => mandate.for !== undefined || (mandate.voted && !mandate.in_person);
+  const mandates = isOpen ? mandatesIn(standing, election.id).filter(isHere) : [];
+  useNews(standing, standingNews);
+  useResumption(seat, [election.id], standing);
+  return (
+    <div className="stack">
+      {(isOpen || election.phase === 'scheduled') && <ProxyPanel seat={seat} standing={standing} isMeeting={false} />}
+      <Ballots seat={seat} standing={standing} vote={election.id} election={election} mandates={mandates} isByName={false} />
+      <Receipts seat={seat} vote={election.id} />
+    </div>
+  );
+}

@@ -1,0 +1,30 @@
+import type { ReactNode } from 'react';
+import { useTranslations } from 'use-intl';
+import { useParams } from 'wouter';
+import { LoadedPage } from '../../../ui/Loaded';
+import { Notice } from '../../../ui/Notice';
+import { Page } from '../../../ui/Page';
+import { linked } from '../../elections/Extras';
+import type { Meeting } from '../api';
+import { useMeeting } from '../useMeeting';
+
+/** The page around a member's view. It follows the meeting that the address names. */
+export function MeetingPage({ children }: { children: (meeting: Meeting) => ReactNode }) {
+  const { id = '' } = useParams();
+  const t = useTranslations('phone');
+  const { query, isLost } = useMeeting(id);
+  return (
+    <LoadedPage query={query} title={t('title')}>
+      {(meeting) => (
+        <Page title={meeting.title} lead={meeting.phase !== 'open' && linked(meeting.description)} narrow>
+          {isLost && (
+            <Notice tone="warning" title={t('lost')} urgent>
+              <p>{t('lostBody')}</p>
+            </Notice>
+          )}
+          {children(meeting)}
+        </Page>
+      )}
+    </LoadedPage>
+  );
+}

@@ -1,0 +1,50 @@
+/** A member's page for a meeting. Their voting link leads here. */
+import { useTranslations } from 'use-intl';
+import { enterWith } from 'voting-sdk/vote/enter';
+import { Link } from 'wouter';
+import { wallet } from '../../../services/wallet';
+import { session, useAccount } from '../../../session';
+import type { Meeting } from '../api';
+import { CodeForm } from './CodeForm';
+import { MeetingPage } from './MeetingPage';
+import { MemberView } from './MemberView';
+import { useOwnSeat } from './seat';
+
+export default function Phone() {
+  const t = useTranslations('phone');
+  const account = useAccount();
+  return (
+    // Signing in empties the cache of responses, so the page starts afresh.
+    <MeetingPage key={account?.id}>
+      {(meeting) => (
+        <>
+          {account && (account.election_id ?? meeting.id) === meeting.id ? (
+            <Own meeting={meeting} accountId={account.id} />
+          ) : (
+            <Entrance id={meeting.id} />
+          )}
+          {meeting.phase === 'published' && (
+            <p>
+              <Link href={`/app/meetings/${meeting.id}/minutes`}>{t('minutes')}</Link>
+            </p>
+          )}
+        </>
+      )}
+    </MeetingPage>
+  );
+}
+
+function Own({ meeting, accountId }: { meeting: Meeting; accountId: string }) {
+  const seat = useOwnSeat(meeting.id, accountId);
+  return <MemberView seat={seat} meeting={meeting} code={session.linkCode()} stranger={<Entrance id={meeting.id} />} />;
+}
+
+function Entrance({ id }: { id: string }) {
+  const t = useTranslations('phone');
+  return (
+    <>
+      <p>{t('enter')}</p>
+      <CodeForm onSecret={(secret) => enterWith(wallet, id, secret, (code) => session.enter({ electionId: id, code }))} />
+    </>
+  );
+}
