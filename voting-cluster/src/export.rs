@@ -33,10 +33,11 @@ impl Export {
     #[must_use]
     pub fn new(ledger: Arc<dyn Ledger>, writer: BundleWriter<Vec<u8>>, election: Arc<ElectionState>, anchor: Anchor) -> Self {
         let (id, first, last) = (election.id(), election.acts().first().map_or(1, |act| act.position.height.0), anchor.height.0);
+        let votes: Arc<[ElectionId]> = election.votes().into();
         let pages = stream::iter((first..=last).step_by(PAGE_BLOCKS)).map(move |from| {
             let blocks = PAGE_BLOCKS.min((last - from + 1) as usize);
             // A task of its own goes on while the caller sends a piece.
-            tokio::spawn(encode_page(Arc::clone(&ledger), id, Height(from), blocks))
+            tokio::spawn(encode_page(Arc::clone(&ledger), (id, Arc::clone(&votes)), Height(from), blocks))
         });
         let pages = pages.buffered(rayon::current_num_threads().min(MAX_PAGES_AHEAD)).map(|page| page?).boxed();
         Self { writer, pages, election, anchor }
@@ -63,12 +64,20 @@ impl std::fmt::Debug for Export {
     }
 }
 
-async fn encode_page(ledger: Arc<dyn Ledger>, election: ElectionId, from: Height, len: usize) -> io::Result<Vec<EncodedBlock>> {
+async fn encode_page(
+    ledger: Arc<dyn Ledger>,
+    (election, votes): (ElectionId, Arc<[ElectionId]>),
+    from: Height,
+    len: usize,
+) -> io::Result<Vec<EncodedBlock>> {
     let blocks = ledger.blocks(from, len).await.map_err(io::Error::other)?;
     if blocks.len() < len {
         return Err(io::Error::other("the ledger ends before the state"));
     }
-    blocking(move || blocks.iter().map(|block| EncodedBlock::new(block, election).map_err(io::Error::other)).collect()).await
+    blocking(move || {
+        blocks.iter().map(|block| EncodedBlock::with_votes(block, election, &votes).map_err(io::Error::other)).collect()
+    })
+    .await
 }
 
 #[cfg(test)]

@@ -1,11 +1,13 @@
 //! A voter's ballot: signed selections, bound to one election, one key and one sequence number.
 
+mod proxy;
 mod selection;
 
 use borsh::{BorshDeserialize, BorshSerialize};
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
+pub use self::proxy::{MAX_PROXY_NUMBER, proxy_sequence, split_sequence};
 pub use self::selection::{Selection, SelectionError};
 use crate::codec::Canonical;
 use crate::crypto::{PublicKey, Signature, SigningKey};

@@ -4,6 +4,7 @@ mod charter;
 mod entitlement;
 mod level;
 mod limits;
+mod meeting;
 mod phase;
 mod questions;
 mod terms;
@@ -19,9 +20,10 @@ pub use self::charter::{Charter, NEWEST_FORMAT};
 pub use self::entitlement::{Entitlement, Headcount};
 pub use self::level::{SERVER_TRUSTEE, SecrecyLevel};
 pub use self::limits::{
-    MAX_ATTACHMENTS, MAX_AUDIENCES, MAX_CONTESTS, MAX_DESCRIPTION_BYTES, MAX_OPTIONS, MAX_RANKED_OPTIONS, MAX_SCORE,
-    MAX_TEXT_BYTES, MAX_TITLE_BYTES, MAX_WEIGHT,
+    MAX_ATTACHMENTS, MAX_AUDIENCES, MAX_CONTESTS, MAX_DESCRIPTION_BYTES, MAX_OPTIONS, MAX_PROXIES_HELD, MAX_RANKED_OPTIONS,
+    MAX_SCORE, MAX_TEXT_BYTES, MAX_TITLE_BYTES, MAX_WEIGHT,
 };
+pub use self::meeting::{ProxyRules, Quorum, VoteOf};
 pub use self::phase::Phase;
 pub use self::questions::{Attachment, Presentation, Question};
 pub use self::terms::{Precedence, Terms};

@@ -2,7 +2,7 @@
 //!
 //! | entry | signed by | effect |
 //! |---|---|---|
-//! | [`Entry::Act`] | an officer of the genesis | defines an election, sets its roll, changes its phase, or adds paper ballots |
+//! | [`Entry::Act`] | an officer of the genesis | defines an election, sets its roll, changes its phase, or adds paper ballots or attendance |
 //! | [`Entry::Certify`] | the election's registrar | binds voters' keys to pseudonyms, once each |
 //! | [`Entry::Replace`] | the election's registrar | replaces the key of a voter who changes devices |
 //! | [`Entry::Cast`] | the voter's certified key | casts a ballot |
@@ -15,6 +15,7 @@
 //! [`VerifiedEntry::verify`] checks signatures and needs no state. [`crate::state::LedgerState`] then decides whether the signer
 //! may make this entry now.
 
+mod attendance;
 mod paper;
 mod verified;
 
@@ -24,6 +25,7 @@ use std::{fmt, io};
 use borsh::{BorshDeserialize, BorshSerialize};
 use serde::{Deserialize, Serialize};
 
+pub use self::attendance::{AttendanceChange, AttendanceStep, MAX_ATTENDANCE_STEPS};
 pub use self::paper::{PaperMark, PaperStep};
 pub use self::verified::{EntryError, VerifiedEntry};
 use crate::ballot::{Ballot, MAX_BALLOT_BYTES, SignedBallot};
@@ -140,6 +142,21 @@ pub enum Act {
     },
     /// Takes a step with the election's paper ballots.
     Paper(PaperStep),
+    /// Records that members arrive, leave, or grant or revoke proxies: 1 to [`MAX_ATTENDANCE_STEPS`] steps, all or none.
+    Attendance(Vec<AttendanceStep>),
+    /// Defines a meeting's vote and opens it, in one block.
+    #[serde(rename = "open-vote")]
+    OpenVote {
+        /// The definition.
+        definition: ElectionDefinition,
+        /// The terms, which name the meeting.
+        terms: Terms,
+        /// Whether every member may vote until [`Act::CallVote`]. Otherwise this act calls the vote too.
+        is_ahead: bool,
+    },
+    /// Puts a vote that is open ahead to the meeting. From then on, only the attendees of this moment can join it.
+    #[serde(rename = "call-vote")]
+    CallVote,
 }
 
 impl Act {
@@ -147,7 +164,18 @@ impl Act {
     #[must_use]
     pub const fn definition(&self) -> Option<&ElectionDefinition> {
         match self {
-            Self::Define(definition) | Self::DefineWithTerms { definition, .. } => Some(definition),
+            Self::Define(definition) | Self::DefineWithTerms { definition, .. } | Self::OpenVote { definition, .. } => {
+                Some(definition)
+            }
+            _ => None,
+        }
+    }
+
+    /// The terms, if this act defines an election with terms.
+    #[must_use]
+    pub const fn terms(&self) -> Option<&Terms> {
+        match self {
+            Self::DefineWithTerms { terms, .. } | Self::OpenVote { terms, .. } => Some(terms),
             _ => None,
         }
     }
@@ -177,6 +205,14 @@ pub struct OfficerAct {
     pub act: Act,
     /// The signer's key.
     pub officer: PublicKey,
+}
+
+impl OfficerAct {
+    /// Whether the signatures of members within the act are valid.
+    fn verify_steps(&self) -> bool {
+        let Act::Attendance(steps) = &self.act else { return true };
+        steps.iter().all(|step| step.verify(self.chain, self.election))
+    }
 }
 
 impl Canonical for OfficerAct {

@@ -302,9 +302,8 @@ impl Mempool {
 
 /// Checks that a block built on `tip` at `time` could contain the entry.
 fn validate(entry: &VerifiedEntry, tip: &Tip, time: Timestamp) -> Result<(), Refusal> {
-    if let Entry::Cast(signed) = entry.entry() {
-        let election = signed.ballot.election;
-        return tip.state.election(election).ok_or(Refusal::UnknownElection { election })?.check_entry(entry);
+    if let Entry::Cast(_) = entry.entry() {
+        return tip.state.check_cast_entry(entry);
     }
     tip.state.could_follow_at(tip.hash, time, entry)
 }

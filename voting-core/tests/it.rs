@@ -18,6 +18,7 @@ mod formats;
 mod fuzz;
 mod ledger_model;
 mod life_cycle;
+mod meetings;
 mod mix_ledger;
 mod mix_rows;
 mod mix_vectors;

@@ -97,7 +97,10 @@ impl Archiver {
     async fn repair(&self, replica: &Arc<Replica>) -> io::Result<()> {
         let damaged: Vec<_> = self.damaged.borrow().iter().copied().collect();
         for old in damaged.into_iter().filter_map(|election| replica.archive(election)) {
-            let replayed = replay_election(self.ledger.as_ref(), self.origin.clone(), &self.spill, &old).await;
+            let state = replica.state();
+            let meeting = state.meeting_of(old.election());
+            let family = Arc::new(meeting.votes().iter().copied().chain([meeting.id()]).collect());
+            let replayed = replay_election(self.ledger.as_ref(), self.origin.clone(), &self.spill, &old, family).await;
             let (election, board) = replayed.map_err(io::Error::other)?;
             switch_to_archive(self.write(election, board, old.anchor().clone()).await?, replica).await;
             self.damaged.send_if_modified(|damaged| damaged.remove(&old.election().id()));
@@ -127,6 +130,8 @@ impl Archiver {
 /// Returns the elections that finished at or below `height` and are still in memory.
 fn due(state: &LedgerState, height: Height) -> Vec<(Arc<ElectionState>, Anchor)> {
     let waiting = state.elections().filter(|election| election.phase().is_finished() && !election.is_archived());
+    // A start cannot skip a vote's entries without its meeting's, so a vote waits for the meeting to finish.
+    let waiting = waiting.filter(|election| state.meeting_of(election).phase().is_finished());
     let due = waiting.filter(|election| election.acts().last().is_some_and(|act| act.position.height <= height));
     due.filter_map(|election| Some((Arc::clone(election), Anchor::at(state, election.id())?))).collect()
 }

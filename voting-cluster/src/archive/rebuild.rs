@@ -1,8 +1,10 @@
 //! Rebuilds the content of a damaged archive from the ledger.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use voting_core::archive::Archive;
+use voting_core::ids::ElectionId;
 use voting_core::seams::{Ledger, LedgerError};
 use voting_core::state::{ElectionState, LedgerState};
 
@@ -11,12 +13,13 @@ use crate::boards::GrowingBoard;
 use crate::spill::Spill;
 use crate::task::blocking;
 
-/// Recomputes an archived election and its board from the ledger.
+/// Recomputes an archived election and its board from the ledger. `family` is the election with its meeting and all that meeting's votes.
 pub(super) async fn replay_election(
     ledger: &dyn Ledger,
     genesis: LedgerState,
     spill: &Spill,
     archive: &Archive,
+    family: Arc<BTreeSet<ElectionId>>,
 ) -> Result<(Arc<ElectionState>, GrowingBoard), LedgerError> {
     let (id, last) = (archive.election().id(), *archive.heights().end());
     let (mut tip, mut boards) = spill.begin_chain(genesis);
@@ -25,9 +28,12 @@ pub(super) async fn replay_election(
         if page.is_empty() {
             break;
         }
+        let family = Arc::clone(&family);
         (tip, boards) = blocking(move || {
             for finalized in &page {
-                tip = apply_skipping(tip, &mut boards, &finalized.block, elections_of(&finalized.block), |other| other != id)?;
+                tip = apply_skipping(tip, &mut boards, &finalized.block, elections_of(&finalized.block), |other| {
+                    !family.contains(&other)
+                })?;
             }
             Ok::<_, LedgerError>((tip, boards))
         })

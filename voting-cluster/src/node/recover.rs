@@ -6,7 +6,7 @@
 //! Entries of archived elections are skipped, so state roots cannot be checked between the first and last block of such an
 //! election. The next checked root covers those blocks, because it commits to every entry of every election.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use tracing::warn;
@@ -61,6 +61,7 @@ async fn replay_spilling(
     let is_delivered = |height: Height| deliver_above.is_some_and(|above| height > above);
     let mut archives = if let Some(archiver) = &archiver { archiver.open_all().await } else { Vec::new() };
     archives.retain(|archive| !is_delivered(*archive.heights().end())); // hooks get whole blocks and states
+    retain_whole_meetings(&mut archives);
     let mut pages = Pages::read(Arc::clone(ledger), archives.into_iter().map(|archive| (archive.heights(), archive)).collect());
     let (tip, boards) = spill.begin_chain(genesis);
     let (mut replay, mut writing) = (Replay { tip, boards, skipped: BTreeMap::new() }, archiver.as_ref());
@@ -92,6 +93,14 @@ async fn replay_spilling(
         )));
     }
     Ok(RecoveredState { tip, head, boards, archiver, spill })
+}
+
+/// Drops the archives of a meeting and its votes unless all are there: their entries depend on each other, so a replay skips all or none.
+fn retain_whole_meetings(archives: &mut Vec<Arc<Archive>>) {
+    let ids: BTreeSet<_> = archives.iter().map(|archive| archive.election().id()).collect();
+    archives.retain(|archive| archive.election().votes().iter().all(|vote| ids.contains(vote)));
+    let ids: BTreeSet<_> = archives.iter().map(|archive| archive.election().id()).collect();
+    archives.retain(|archive| archive.election().meeting_id().is_none_or(|meeting| ids.contains(&meeting)));
 }
 
 /// A replay in progress.

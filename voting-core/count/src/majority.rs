@@ -132,7 +132,7 @@ impl Turnout {
         match thresholds.required().map(RequiredMajority::base).unwrap_or_default() {
             MajorityBase::Cast => Some(attainable),
             MajorityBase::WithAbstentions => Some(most(self.participation.weight.saturating_sub(self.invalid))),
-            MajorityBase::Entitled => self.participation.roll_weight(self.roll_weight).map(most),
+            MajorityBase::Entitled | MajorityBase::Present => self.participation.roll_weight(self.roll_weight).map(most),
         }
     }
 }

@@ -32,6 +32,8 @@ pub enum MajorityBase {
     WithAbstentions,
     /// Everyone who is entitled to vote, so that staying away does too.
     Entitled,
+    /// The members who are present or represented at a meeting. It is counted like `Entitled`, with them as the roll.
+    Present,
 }
 
 /// The share of the votes that a winner needs.
@@ -161,6 +163,7 @@ impl fmt::Display for RequiredMajority {
             MajorityBase::Cast => " of the votes cast",
             MajorityBase::WithAbstentions => " of the votes, abstentions included",
             MajorityBase::Entitled => " of the votes of all who are entitled",
+            MajorityBase::Present => " of the votes of the members present",
         })
     }
 }

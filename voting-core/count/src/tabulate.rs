@@ -128,7 +128,8 @@ fn check_clauses(thresholds: Thresholds, method: CountMethodId, (options, seats)
 }
 
 fn turnout(thresholds: Thresholds, roll: Option<u64>, roll_weight: Option<u64>, numbers: Totals) -> Result<Participation> {
-    let of_entitled = thresholds.required().is_some_and(|required| required.base() == MajorityBase::Entitled);
+    let of_entitled =
+        thresholds.required().is_some_and(|required| matches!(required.base(), MajorityBase::Entitled | MajorityBase::Present));
     let of_weight = of_entitled || thresholds.needs_roll_weight();
     let of_voters = thresholds.quorum_percent > 0 && !thresholds.needs_roll_weight();
     let (ballots, weight) = (numbers.heads.unwrap_or(numbers.ballots), numbers.ballots);

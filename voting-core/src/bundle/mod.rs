@@ -1,7 +1,7 @@
 //! Bundles: one election in a file that anyone can verify offline.
 //!
 //! ```text
-//!  "voting/bundle/v1"  or "voting/bundle/v2": the format version of the election
+//!  "voting/bundle/v1"  to "voting/bundle/v3": the format version of the election
 //!  frame 0  Opening   genesis, partition, election
 //!  frame 1  block     header, certificate, and what the block contains   ┐ one per block, consecutive
 //!  …                                                                     ┘
@@ -14,6 +14,7 @@
 //!   certificate covers the first parent hash, and no entry of an election precedes its definition.
 //! * **Entries of other elections** are replaced by their hashes, which suffice to compute the payload root. A block without
 //!   entries of this election is reduced to its header.
+//! * **A meeting's bundle** has the entries of its votes too, and its digest covers them. A vote has no bundle of its own.
 //! * **Completeness.** The election's digest includes a running hash of all its entries, and the closing frame proves that digest
 //!   against the last state root. Omitting an entry, or replacing it by its hash, changes the digest.
 //! * **Every byte is checked.** Each byte is covered by a quorum's signatures, part of such a signature, or recomputed by the
@@ -245,8 +246,8 @@ mod tests {
         }
         assert_eq!(read(&[bytes.as_slice(), &[0]].concat()), Err(ReadBundleError::Trailing));
         let mut newer = bytes.clone();
-        newer[15] = b'3';
-        assert_eq!(read(&newer), Err(ReadBundleError::Version("v3".to_owned())));
+        newer[15] = b'4';
+        assert_eq!(read(&newer), Err(ReadBundleError::Version("v4".to_owned())));
         newer[0] = b'V';
         assert_eq!(read(&newer), Err(ReadBundleError::NotABundle));
         let mut twice = bytes.clone();

@@ -64,6 +64,7 @@ pub struct BundleWriter<W> {
     out: W,
     format: u8,
     election: ElectionId,
+    votes: Vec<ElectionId>,
     counts: Counters,
     last: Option<(BlockHeader, bool)>,
 }
@@ -92,13 +93,21 @@ impl EncodedBlock {
     /// # Errors
     /// [`WriteBundleError::Damaged`].
     pub fn new(finalized: &FinalizedBlock, election: ElectionId) -> Result<Self, WriteBundleError> {
+        Self::with_votes(finalized, election, &[])
+    }
+
+    /// Like [`EncodedBlock::new`], but keeps the entries of a meeting's [votes](ElectionState::votes) too.
+    ///
+    /// # Errors
+    /// [`WriteBundleError::Damaged`].
+    pub fn with_votes(finalized: &FinalizedBlock, election: ElectionId, votes: &[ElectionId]) -> Result<Self, WriteBundleError> {
         let header = finalized.block.header.clone();
         let damaged = |reason| WriteBundleError::Damaged { height: header.height, reason };
         let (mut own, mut certifications) = (0, 0);
         let mut items = Vec::with_capacity(finalized.block.entries.len());
         for bytes in &finalized.block.entries {
             let entry = Entry::from_canonical(bytes.as_slice()).map_err(damaged)?;
-            if entry.election() == Some(election) {
+            if entry.election().is_some_and(|named| named == election || votes.contains(&named)) {
                 own += 1;
                 certifications += u64::from(matches!(entry, Entry::Certify(_)));
                 items.push(BundleItem::Own(bytes.clone()));
@@ -147,10 +156,16 @@ impl<W: io::Write> BundleWriter<W> {
     ) -> Result<Self, WriteBundleError> {
         out.write_all(MAGIC)?;
         out.write_all(&version(format))?;
-        let mut writer = Self { out, format, election, counts: Counters::default(), last: None };
+        let mut writer = Self { out, format, election, votes: Vec::new(), counts: Counters::default(), last: None };
         let opening = Opening { genesis: genesis.clone(), partition, handovers: handovers.to_vec(), election };
         writer.frame(FrameKind::Opening, &opening.to_canonical())?;
         Ok(writer)
+    }
+
+    /// Includes a meeting's [votes](ElectionState::votes), without which its bundle does not verify.
+    #[must_use]
+    pub fn with_votes(self, votes: &[ElectionId]) -> Self {
+        Self { votes: votes.to_vec(), ..self }
     }
 
     /// Adds the next block.
@@ -158,7 +173,7 @@ impl<W: io::Write> BundleWriter<W> {
     /// # Errors
     /// [`WriteBundleError`] if it does not follow the one before, is damaged, or cannot be written.
     pub fn block(&mut self, finalized: &FinalizedBlock) -> Result<(), WriteBundleError> {
-        self.encoded_block(EncodedBlock::new(finalized, self.election)?)
+        self.encoded_block(EncodedBlock::with_votes(finalized, self.election, &self.votes)?)
     }
 
     /// Like [`BundleWriter::block`], for a block that is already encoded.

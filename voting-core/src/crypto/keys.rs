@@ -15,7 +15,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use thiserror::Error;
 use zeroize::Zeroize;
 
-use crate::ids::byte_id;
+use crate::ids::{Digest, ElectionId, Pseudonym, byte_id};
 
 /// Why a key was refused.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Error)]
@@ -38,6 +38,20 @@ byte_id!(
 );
 
 impl PublicKey {
+    /// A usable key that nobody can sign with. It holds the place of a member who attends, or grants a proxy, before having a key.
+    #[must_use]
+    pub fn vacant(election: ElectionId, member: &Pseudonym) -> Self {
+        let mut attempt = 0u32;
+        loop {
+            // About every second hash is a point.
+            let key = Self(Digest::of_parts("voting/vacant-key/v3", &[&election.0, &member.0, &attempt.to_le_bytes()]).0);
+            if key.check().is_ok() {
+                return key;
+            }
+            attempt += 1;
+        }
+    }
+
     /// Refuses keys that are not canonical points or have small order.
     ///
     /// # Errors

@@ -7,16 +7,17 @@ use std::io;
 
 use borsh::{BorshDeserialize, BorshSerialize};
 
+use super::meeting::Quorum;
 use super::questions::Question;
 use super::terms::Terms;
-use super::{DefinitionError, ElectionDefinition};
+use super::{Contest, CountMethodId, DefinitionError, ElectionDefinition, Timing};
 use crate::codec::{Canonical, encode};
 use crate::ids::{ChainId, Digest};
 use crate::sealed::SealedContest;
 use crate::sealed::ceremony::CeremonySetup;
 
 /// The newest format of elections that this program understands.
-pub const NEWEST_FORMAT: u8 = 2;
+pub const NEWEST_FORMAT: u8 = 3;
 
 /// Everything about an election that ballots are bound to.
 ///
@@ -50,6 +51,14 @@ impl Charter {
         Self { terms: self.terms.with_questions(audiences, questions), ..self }
     }
 
+    /// Makes it the charter of a meeting. A definition must have a contest, so it gets one that nobody can answer.
+    #[must_use]
+    pub fn into_meeting(mut self, quorum: Quorum) -> Self {
+        self.definition.contests = vec![Contest::new("Attendance", CountMethodId::Plurality, ["Present"])];
+        self.definition.timing = Timing::Officer;
+        Self { terms: self.terms.with_meeting(quorum), ..self }
+    }
+
     /// Returns the definition as a count needs it: its thresholds also carry the majorities, motions and re-opened nominations of
     /// the terms. It is not a definition that a ledger accepts.
     #[must_use]
@@ -72,6 +81,9 @@ impl Charter {
     /// The lowest format version that can hold this election. All authorities must understand it.
     #[must_use]
     pub fn format(&self) -> u8 {
+        if self.terms.have_attendance() || self.terms.vote().is_some() {
+            return 3;
+        }
         if self.terms.is_empty() && !self.definition.is_mixed() { 1 } else { 2 }
     }
 

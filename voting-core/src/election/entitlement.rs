@@ -46,6 +46,12 @@ impl Headcount {
         self.weight = self.weight.saturating_add(weight);
     }
 
+    /// Joins two headcounts that have no voter in common.
+    #[must_use]
+    pub const fn plus(self, other: Self) -> Self {
+        Self { voters: self.voters.saturating_add(other.voters), weight: self.weight.saturating_add(other.weight) }
+    }
+
     /// Removes a voter who was added with this weight.
     pub(crate) const fn remove_voter(&mut self, weight: u64) {
         self.voters -= (weight > 0) as u64;

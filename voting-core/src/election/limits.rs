@@ -14,3 +14,5 @@ pub const MAX_TEXT_BYTES: usize = 20_000;
 pub const MAX_ATTACHMENTS: usize = 10;
 /// Maximum number of audiences in an election. Each is one bit of a voter's entitlement.
 pub const MAX_AUDIENCES: usize = u32::BITS as usize;
+/// Most proxies that one member can hold, whatever the rules allow. Their arrival changes the count for each.
+pub const MAX_PROXIES_HELD: u16 = 1_000;

@@ -64,9 +64,11 @@ pub(super) struct Questions {
 }
 
 impl Questions {
-    pub(super) fn check(&self, contests: &[Contest]) -> Result<(), DefinitionError> {
+    /// A meeting shares its audiences with its votes, so there they need no question.
+    pub(super) fn check(&self, contests: &[Contest], shares_audiences: bool) -> Result<(), DefinitionError> {
         let wrong = |reason| Err(DefinitionError::Terms { reason });
-        if self.questions.len() != contests.len() || self.questions.iter().all(Question::is_plain) {
+        let says_nothing = self.questions.iter().all(Question::is_plain) && (!shares_audiences || self.audiences.is_empty());
+        if self.questions.len() != contests.len() || says_nothing {
             return wrong("the terms must have one question per contest, and say something about at least one");
         }
         if self.audiences.len() > MAX_AUDIENCES {
@@ -74,6 +76,10 @@ impl Questions {
         }
         for (index, (question, contest)) in self.questions.iter().zip(contests).enumerate() {
             question.check(contest, index, &self.audiences)?;
+        }
+        if shares_audiences {
+            let text = |reason| DefinitionError::Text { field: "audiences".to_owned(), reason };
+            return self.audiences.iter().try_for_each(|name| check_line(name, MAX_TITLE_BYTES).map_err(text));
         }
         let is_used = |audience: usize| self.questions.iter().any(|question| question.audience.map(usize::from) == Some(audience));
         if (0..self.audiences.len()).all(is_used) { Ok(()) } else { wrong("an audience has no question to answer") }
@@ -154,7 +160,8 @@ fn check_majority(majority: RequiredMajority, contest: &Contest) -> Result<(), &
     require(contest.method.takes_thresholds(), "only plurality, approval and score can require a majority")?;
     require(contest.thresholds.required().is_none(), "the contest already requires another majority")?;
     require(contest.thresholds.with_required(majority).has_clauses(), "this majority belongs in the contest's thresholds")?;
-    let scores_of_all = majority.base() == MajorityBase::Entitled && contest.method.form() == BallotForm::Scores;
+    let scores_of_all =
+        matches!(majority.base(), MajorityBase::Entitled | MajorityBase::Present) && contest.method.form() == BallotForm::Scores;
     require(!scores_of_all, "scores do not say who agrees; choose approval, or a majority of the votes cast")?;
     require(majority.can_fill(contest.seats, contest.max), "so many winners cannot all reach it; let voters mark more options")
 }

@@ -5,8 +5,10 @@ use serde::{Deserialize, Serialize};
 
 use super::entitlement::Entitlement;
 use super::limits::MAX_WEIGHT;
+use super::meeting::{ProxyRules, Quorum, VoteOf};
 use super::questions::{Question, Questions};
-use super::{DefinitionError, ElectionDefinition, Trustees};
+use super::{DefinitionError, ElectionDefinition, Timing, Trustees};
+use crate::count::MajorityBase;
 use crate::ids::Digest;
 use crate::sealed::ceremony::{Ceremony, CeremonyPhase, CeremonyRecord};
 
@@ -18,6 +20,9 @@ enum Term {
     SharedKey(CeremonyRecord),
     Questions(Questions),
     Paper(Precedence),
+    Proxies(ProxyRules),
+    Meeting(Quorum),
+    Vote(VoteOf),
 }
 
 /// The kinds of terms, in their order. An election has at most one of each.
@@ -26,6 +31,8 @@ enum Subject {
     Key,
     Questions,
     Paper,
+    Proxies,
+    Role,
 }
 
 impl Term {
@@ -34,6 +41,8 @@ impl Term {
             Self::ShortCeremony | Self::SharedKey(_) => Subject::Key,
             Self::Questions(_) => Subject::Questions,
             Self::Paper(_) => Subject::Paper,
+            Self::Proxies(_) => Subject::Proxies,
+            Self::Meeting(_) | Self::Vote(_) => Subject::Role,
         }
     }
 }
@@ -88,6 +97,24 @@ impl Terms {
         self.with(Subject::Paper, precedence.map(Term::Paper))
     }
 
+    /// Lets members vote for each other, or forbids it.
+    #[must_use]
+    pub fn with_proxies(self, rules: Option<ProxyRules>) -> Self {
+        self.with(Subject::Proxies, rules.map(Term::Proxies))
+    }
+
+    /// Makes the election a meeting. [`Charter::into_meeting`](super::Charter::into_meeting) also adjusts the definition.
+    #[must_use]
+    pub fn with_meeting(self, quorum: Quorum) -> Self {
+        self.with(Subject::Role, Some(Term::Meeting(quorum)))
+    }
+
+    /// Makes the election one vote of a meeting.
+    #[must_use]
+    pub fn with_vote(self, vote: VoteOf) -> Self {
+        self.with(Subject::Role, Some(Term::Vote(vote)))
+    }
+
     fn with(mut self, subject: Subject, term: Option<Term>) -> Self {
         self.0.retain(|other| other.subject() != subject);
         self.0.extend(term);
@@ -121,6 +148,35 @@ impl Terms {
     #[must_use]
     pub fn paper(&self) -> Option<Precedence> {
         if let Some(Term::Paper(precedence)) = self.about(Subject::Paper) { Some(*precedence) } else { None }
+    }
+
+    /// The caps on proxies, if they are allowed. A vote has none of its own: those of its meeting apply.
+    #[must_use]
+    pub fn proxies(&self) -> Option<ProxyRules> {
+        if let Some(Term::Proxies(rules)) = self.about(Subject::Proxies) { Some(*rules) } else { None }
+    }
+
+    /// The quorum, if the election is a meeting.
+    #[must_use]
+    pub fn quorum(&self) -> Option<Quorum> {
+        if let Some(Term::Meeting(quorum)) = self.about(Subject::Role) { Some(*quorum) } else { None }
+    }
+
+    /// The meeting, if the election is one of its votes.
+    #[must_use]
+    pub fn vote(&self) -> Option<VoteOf> {
+        if let Some(Term::Vote(vote)) = self.about(Subject::Role) { Some(*vote) } else { None }
+    }
+
+    /// Whether members take steps in this election: it is a meeting, or has proxies.
+    pub(crate) fn have_attendance(&self) -> bool {
+        self.proxies().is_some() || self.quorum().is_some()
+    }
+
+    /// Whether a ballot's sequence number [names a proxy](crate::ballot::split_sequence).
+    #[must_use]
+    pub fn allow_proxy_ballots(&self) -> bool {
+        self.proxies().is_some() || self.vote().is_some()
     }
 
     fn of_questions(&self) -> Option<&Questions> {
@@ -199,7 +255,27 @@ impl Terms {
 
     pub(super) fn check(&self, definition: &ElectionDefinition) -> Result<(), DefinitionError> {
         self.check_order_and_key(definition.secrecy.trustees()).map_err(|reason| DefinitionError::Terms { reason })?;
-        self.of_questions().map_or(Ok(()), |questions| questions.check(&definition.contests))
+        self.check_meeting(definition).map_err(|reason| DefinitionError::Terms { reason })?;
+        let shares_audiences = self.about(Subject::Role).is_some();
+        self.of_questions().map_or(Ok(()), |questions| questions.check(&definition.contests, shares_audiences))
+    }
+
+    fn check_meeting(&self, definition: &ElectionDefinition) -> Result<(), &'static str> {
+        self.proxies().map_or(Ok(()), ProxyRules::check)?;
+        let mut majorities = self.questions().iter().filter_map(|question| question.majority);
+        match self.about(Subject::Role) {
+            Some(_) if definition.timing != Timing::Officer => Err("a meeting and its votes are opened and closed by hand"),
+            Some(Term::Vote(_)) if self.proxies().is_some() => Err("a vote has the proxies of its meeting"),
+            Some(Term::Vote(_)) if definition.contests.iter().any(|contest| contest.thresholds.quorum_percent > 0) => {
+                Err("a vote has the quorum of its meeting")
+            }
+            Some(Term::Vote(_)) => Ok(()),
+            _ if majorities.any(|majority| majority.base() == MajorityBase::Present) => {
+                Err("only a vote in a meeting can require a majority of the members present")
+            }
+            Some(_) if self.paper().is_some() => Err("paper ballots belong to a meeting's votes, not to the meeting"),
+            _ => self.quorum().map_or(Ok(()), Quorum::check),
+        }
     }
 
     fn check_order_and_key(&self, trustees: Option<&Trustees>) -> Result<(), &'static str> {

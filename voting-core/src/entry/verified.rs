@@ -116,7 +116,7 @@ impl VerifiedEntry {
 
     fn verify_decoded(entry: Entry, bytes: EntryBytes, chain: ChainId) -> Result<Self, EntryError> {
         let (valid, named, what) = match &entry {
-            Entry::Act(act) => (act.verify(&act.content.officer), act.content.chain, "officer's act"),
+            Entry::Act(act) => (act.verify(&act.content.officer) && act.content.verify_steps(), act.content.chain, "officer's act"),
             Entry::Certify(certification) => {
                 (certification.verify(&certification.content.registrar), certification.content.chain, "certification")
             }

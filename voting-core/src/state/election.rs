@@ -4,6 +4,7 @@
 
 mod acts;
 mod archived;
+mod attendance;
 mod audiences;
 mod ballots;
 mod counting;
@@ -13,6 +14,7 @@ mod records;
 mod restore;
 mod roll;
 mod trustees;
+mod votes;
 mod weights;
 
 use std::sync::Arc;
@@ -24,10 +26,11 @@ pub(crate) use archived::{ArchivedElection, ArchivedVersion2};
 pub use duties::{Duty, DutyError};
 pub use records::{ActRecord, CountedBallot, RollExtension, VoterRecord, Withdrawal};
 pub use restore::Restore;
+pub(super) use votes::Surroundings;
 
 use self::audiences::Headcounts;
 use super::sealed::{self, SealedState};
-use super::{PaperState, Position, Refusal};
+use super::{Attendance, PaperState, Position, Refusal, VoteState};
 use crate::codec::Canonical;
 use crate::count::{Outcome, Roll};
 use crate::crypto::PublicKey;
@@ -69,6 +72,10 @@ pub struct ElectionState {
     memberships: Records<Pseudonym, u32>,
     headcounts: Headcounts,
     paper: Option<PaperState>,
+    attendance: Attendance,
+    /// The votes of a meeting.
+    votes: Arc<Vec<ElectionId>>,
+    vote: Option<VoteState>,
     ballots: Records<BallotHash, Position>,
     entries: Records<EntryHash, Position>,
     voted: u64,
@@ -114,7 +121,7 @@ impl Canonical for ElectionSummary {
 
 impl ElectionState {
     /// Creates an empty draft. The definition is not validated yet.
-    fn new(chain: ChainId, definition: &ElectionDefinition) -> Self {
+    pub(super) fn new(chain: ChainId, definition: &ElectionDefinition) -> Self {
         let shared = Arc::new(definition.clone());
         Self {
             chain,
@@ -139,6 +146,9 @@ impl ElectionState {
             memberships: Records::default(),
             headcounts: Headcounts::default(),
             paper: None,
+            attendance: Attendance::default(),
+            votes: Arc::default(),
+            vote: None,
             ballots: Records::default(),
             entries: Records::default(),
             voted: 0,
@@ -170,7 +180,7 @@ impl ElectionState {
         self.extend_log(entry);
     }
 
-    fn extend_log(&mut self, entry: EntryHash) {
+    pub(super) fn extend_log(&mut self, entry: EntryHash) {
         self.log = Digest::of_parts("voting/election-log/v1", &[&self.log.0, &entry.0]);
     }
 

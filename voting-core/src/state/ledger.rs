@@ -1,6 +1,7 @@
 //! The state of a whole chain. Applies blocks, and passes each entry to its election or to the rules for authorities.
 
 mod changes;
+mod elections;
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -9,9 +10,9 @@ use std::time::Duration;
 use imbl::OrdMap;
 use thiserror::Error;
 
-use super::{ElectionState, EntryEffect, MAX_ELECTIONS, Position, Refusal};
+use super::{ElectionState, EntryEffect, Position, Refusal};
 use crate::block::BlockHeader;
-use crate::chains::{AddedChain, is_home};
+use crate::chains::AddedChain;
 use crate::codec::Canonical as _;
 use crate::crypto::PublicKey;
 use crate::crypto::merkle::{InclusionProof, leaf_hash, merkle_root};
@@ -514,7 +515,10 @@ impl BlockDraft {
         let position = Position { height: self.state.height, index: self.next_index };
         let applied = self.dispatch(entry, position)?;
         self.next_index += 1;
-        self.changed.extend(entry.entry().election());
+        if let Some(election) = entry.entry().election() {
+            self.changed.insert(election);
+            self.state.extend_meeting_log(election, entry.hash());
+        }
         Ok(applied)
     }
 
@@ -560,30 +564,11 @@ impl BlockDraft {
             return Err(Refusal::EpochEnds);
         }
         match entry.entry() {
-            Entry::Act(signed) => {
-                let act = &signed.content;
-                let id = act.election;
-                if !state.officers.contains(&act.officer) {
-                    return Err(Refusal::NotAnOfficer { key: act.officer });
-                }
-                if let (Some(definition), None) = (act.act.definition(), state.elections.get(&id)) {
-                    if !is_home(state.partitions, state.partition, id) {
-                        return Err(Refusal::OtherChain);
-                    }
-                    if state.elections.len() >= MAX_ELECTIONS {
-                        return Err(Refusal::TooManyElections);
-                    }
-                    let election = ElectionState::define(state.chain, act, definition, entry.hash(), position, state.timestamp)?;
-                    state.insert_election(Arc::new(election));
-                    return Ok(EntryEffect::Acted);
-                }
-                let (timestamp, authorities) = (state.timestamp, state.epoch_at(position.height).digest());
-                state.election_mut(id)?.apply_act(act, entry.hash(), position, timestamp, authorities)?;
-                Ok(EntryEffect::Acted)
-            }
+            Entry::Act(signed) => state.apply_act(&signed.content, entry.hash(), position).map(|()| EntryEffect::Acted),
             Entry::Certify(signed) => {
                 let (partition, partitions) = (state.partition, state.partitions);
                 let election = state.election_mut(signed.content.election)?;
+                election.check_has_own_roll()?;
                 for voter in &signed.content.voters {
                     if partitions > 1 && PartitionId::of_voter(&voter.pseudonym, partitions) != partition {
                         return Err(Refusal::OtherPartition { voter: voter.pseudonym });
@@ -597,8 +582,8 @@ impl BlockDraft {
                 Ok(EntryEffect::Certified)
             }
             Entry::Cast(signed) => {
-                let timestamp = state.timestamp;
-                state.election_mut(signed.ballot.election)?.cast(&signed.ballot, entry, position, timestamp)
+                let (timestamp, meeting) = (state.timestamp, state.meeting_above(signed.ballot.election).cloned());
+                state.election_mut(signed.ballot.election)?.cast(&signed.ballot, entry, position, timestamp, meeting.as_deref())
             }
             Entry::Trustee(signed) => {
                 let timestamp = state.timestamp;
@@ -606,7 +591,9 @@ impl BlockDraft {
                 Ok(EntryEffect::Trustee)
             }
             Entry::Challenge(signed) => {
-                state.election_mut(signed.content.ballot.election)?.challenge(&signed.content, entry.hash(), position)?;
+                let id = signed.content.ballot.election;
+                let meeting = state.meeting_above(id).cloned();
+                state.election_mut(id)?.challenge(&signed.content, entry.hash(), position, meeting.as_deref())?;
                 Ok(EntryEffect::Challenged)
             }
             Entry::Prefer(signed) => state.prefer(&signed.content, (entry.hash(), position), self.view, self.parent_time),

@@ -20,3 +20,15 @@ pub const MAX_PAPER_MARKS: usize = 100_000;
 
 /// Maximum number of tellers per contest: two, and others who recount when they differ.
 pub const MAX_TELLERS: usize = 10;
+
+/// Maximum size of the roll of a meeting, or of an election with proxies. Every authority holds the attendance in memory.
+pub const MAX_MEETING_ROLL: u64 = 100_000;
+
+/// Maximum number of votes in one meeting. Every act on one of them looks at the others.
+pub const MAX_VOTES: usize = 1_000;
+
+/// Maximum number of one member's arrivals, departures, grants and revocations.
+pub const MAX_STEPS_PER_MEMBER: u32 = 200;
+
+/// Maximum number of key replacements per member of a meeting, where a shared tablet makes a new key for every vote.
+pub const MAX_MEETING_KEY_REPLACEMENTS: u8 = 200;

@@ -8,6 +8,7 @@
 //!  state ──begin(context)──▶ BlockDraft ──try_apply(entry)…──▶ finish() ──▶ next state, root
 //! ```
 
+mod attendance;
 mod effect;
 mod election;
 mod ledger;
@@ -16,7 +17,9 @@ mod paper;
 mod position;
 mod refusal;
 mod sealed;
+mod vote;
 
+pub use attendance::{Attendance, Attendee, Proxy, StepRecord};
 pub use effect::EntryEffect;
 pub use election::{
     ActRecord, CountedBallot, Duty, DutyError, ElectionState, ElectionSummary, Restore, RollExtension, VoterRecord, Withdrawal,
@@ -24,13 +27,15 @@ pub use election::{
 pub(crate) use election::{ArchivedElection, ArchivedVersion2};
 pub use ledger::{ApplyError, BlockContext, BlockDraft, Equivocation, LedgerState};
 pub use limits::{
-    MAX_CHALLENGES, MAX_ELECTIONS, MAX_KEY_REPLACEMENTS, MAX_MIX_ATTEMPTS, MAX_MIX_STEPS_PER_BLOCK, MAX_PAPER_MARKS, MAX_TELLERS,
+    MAX_CHALLENGES, MAX_ELECTIONS, MAX_KEY_REPLACEMENTS, MAX_MEETING_KEY_REPLACEMENTS, MAX_MEETING_ROLL, MAX_MIX_ATTEMPTS,
+    MAX_MIX_STEPS_PER_BLOCK, MAX_PAPER_MARKS, MAX_STEPS_PER_MEMBER, MAX_TELLERS, MAX_VOTES,
 };
 pub use paper::{PaperContest, PaperState};
 pub use position::Position;
-pub use refusal::{AudienceRefusal, PaperRefusal, Refusal};
+pub use refusal::{AudienceRefusal, MeetingRefusal, PaperRefusal, Refusal};
 pub(crate) use sealed::roll_root;
 pub use sealed::{ContestMix, Seal, SealedState};
+pub use vote::{Call, QuorumCount, VoteState};
 
 #[allow(deprecated, reason = "released path")]
 pub use crate::deprecated::{Accused, Applied, Place};

@@ -1,11 +1,13 @@
 //! The reasons for which the state machine refuses an entry.
 
 mod audiences;
+mod meeting;
 mod paper;
 
 use thiserror::Error;
 
 pub use self::audiences::AudienceRefusal;
+pub use self::meeting::MeetingRefusal;
 pub use self::paper::PaperRefusal;
 use crate::ballot::{BallotError, SelectionError};
 use crate::crypto::{KeyError, PublicKey};
@@ -471,6 +473,9 @@ pub enum Refusal {
     /// The entry does not fit the state of the paper ballots.
     #[error(transparent)]
     Paper(#[from] PaperRefusal),
+    /// The entry does not fit a meeting, one of its votes, or the election's proxies.
+    #[error(transparent)]
+    Meeting(#[from] MeetingRefusal),
 }
 
 impl Refusal {
@@ -508,6 +513,7 @@ impl Refusal {
             Self::Mix(refusal) => refusal.is_permanent(),
             Self::Audience(refusal) => refusal.is_permanent(),
             Self::Paper(refusal) => refusal.is_permanent(),
+            Self::Meeting(refusal) => refusal.is_permanent(),
             // A closed election never reopens.
             Self::Phase { phase, .. } => matches!(phase, Phase::Closed | Phase::Tallied | Phase::Published | Phase::Cancelled),
             Self::ActSequence { actual, expected }
@@ -612,6 +618,7 @@ impl Refusal {
             Self::MixWeight => "mix_weight",
             Self::Audience(refusal) => refusal.code(),
             Self::Paper(refusal) => refusal.code(),
+            Self::Meeting(refusal) => refusal.code(),
         }
     }
 }

@@ -63,8 +63,9 @@ impl SealedChain {
     #[must_use]
     pub fn bundle(&self) -> Vec<u8> {
         let (format, genesis) = (self.election().format(), &self.chain.genesis);
-        let mut writer =
-            BundleWriter::in_format(format, Vec::new(), genesis, PartitionId::MAIN, &[], self.id).expect("memory takes it");
+        let mut writer = BundleWriter::in_format(format, Vec::new(), genesis, PartitionId::MAIN, &[], self.id)
+            .expect("memory takes it")
+            .with_votes(self.election().votes());
         self.chain.blocks.iter().for_each(|block| writer.block(block).expect("the blocks follow each other"));
         writer.finish(&self.chain.state).expect("the last block is certified")
     }

@@ -5,6 +5,7 @@ pub mod chain;
 pub mod conformance;
 mod draws;
 pub mod fuzz;
+pub mod meetings;
 pub mod mixed;
 mod numbers;
 mod scratch;

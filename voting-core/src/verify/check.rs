@@ -322,7 +322,7 @@ pub(super) struct Checklist(Vec<(Check, Outcome)>);
 
 impl Checklist {
     pub(super) fn pass(&mut self, check: Check) {
-        self.0.push((check, Outcome::Passed));
+        self.0.insert(0, (check, Outcome::Passed)); // a check that a meeting lacks may apply to one of its votes
     }
 
     pub(super) fn pass_all(&mut self, checks: &[Check]) {

@@ -25,6 +25,7 @@ mod sealed;
 mod sealed_history;
 mod signatures;
 pub(crate) mod verified;
+mod votes;
 
 use std::io;
 use std::sync::Arc;
@@ -202,17 +203,38 @@ pub fn verify_election(
     runner: &Runner<'_>,
     progress: &mut dyn FnMut(Progress),
 ) -> (Report, Option<Arc<ElectionState>>) {
+    let (report, election, _) = verify_meeting(input, options, runner, progress);
+    (report, election)
+}
+
+/// Like [`verify_election`], but also returns the replayed votes if the election is a meeting.
+#[must_use]
+pub fn verify_meeting(
+    input: impl io::Read,
+    options: &Options,
+    runner: &Runner<'_>,
+    progress: &mut dyn FnMut(Progress),
+) -> (Report, Option<Arc<ElectionState>>, Vec<Arc<ElectionState>>) {
     let mut checklist = check::Checklist::default();
     let disk = options.scratch.clone().map(Disk::in_place);
     let outcome = run(input, options, disk.clone(), runner, progress, &mut checklist);
     let fault = disk.as_ref().and_then(Disk::fault);
     let fault = fault.map(|fault| Failure::of_machine(Location::START, format!("the scratch disk failed: {fault}")));
     match fault.map_or(outcome, Err) {
-        Ok((summary, election)) => {
-            (Report { checks: checklist.results(None), summary: Some(summary), failure: None }, Some(election))
+        Ok(Verified { summary, election, votes }) => {
+            (Report { checks: checklist.results(None), summary: Some(summary), failure: None }, Some(election), votes)
         }
-        Err(failure) => (Report { checks: checklist.results(Some(&failure)), summary: None, failure: Some(failure) }, None),
+        Err(failure) => {
+            (Report { checks: checklist.results(Some(&failure)), summary: None, failure: Some(failure) }, None, Vec::new())
+        }
     }
+}
+
+/// What a bundle that passed every check gives.
+struct Verified {
+    summary: Summary,
+    election: Arc<ElectionState>,
+    votes: Vec<Arc<ElectionState>>,
 }
 
 fn read_failure(at: Location, error: &ReadBundleError) -> Failure {
@@ -226,7 +248,7 @@ fn run(
     runner: &Runner<'_>,
     progress: &mut dyn FnMut(Progress),
     checklist: &mut check::Checklist,
-) -> Result<(Summary, Arc<ElectionState>), Failure> {
+) -> Result<Verified, Failure> {
     let mut reader = BundleReader::open(input).map_err(|error| read_failure(Location::START, &error))?;
     let mut replay = replay::Replay::begin(reader.opening(), options, disk)?;
     checklist.pass(Check::Genesis);

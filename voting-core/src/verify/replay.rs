@@ -7,6 +7,7 @@ use parking_lot::Mutex;
 use super::recount::{BallotContent, CountedBallot, Recount, Voter};
 use super::sealed_history::SealedHistory;
 use super::signatures::{JudgedBlock, PendingBlock, SignatureJobs};
+use super::votes::VoteHistory;
 use super::{Check, Failure, KnownBlock, Location, Options, Progress, Runner, one_by_one};
 use crate::ballot::Ballot;
 use crate::block::{BlockHeader, EntryBytes, MAX_BLOCK_ENTRIES, Parent, finalizes, payload_root};
@@ -19,7 +20,7 @@ use crate::epoch::change::Epochs;
 use crate::ids::{ChainId, Digest, ElectionId, Height};
 use crate::records::{Disk, Records};
 use crate::sealed::{BallotRefusal, Part};
-use crate::state::{BlockContext, ElectionState, LedgerState, Refusal};
+use crate::state::{BlockContext, ElectionState, EntryEffect, LedgerState, Refusal};
 
 /// Signatures per batch: enough to keep many cores busy, but few enough to finish quickly.
 const BATCH_SIGNATURES: usize = 16_384;
@@ -45,6 +46,8 @@ pub(super) struct Counters {
     pub(super) voted: u64,
     /// Trustees' acts and challenges.
     pub(super) sealed: u64,
+    /// Entries of a meeting's votes.
+    in_votes: u64,
 }
 
 /// The verifier's state while it reads the blocks.
@@ -62,6 +65,8 @@ pub(super) struct Replay<'a> {
     pub(super) disk: Option<Disk>,
     pub(super) sealed: SealedHistory,
     pub(super) recount: Recount,
+    /// The votes, if the election is a meeting.
+    votes: BTreeMap<ElectionId, VoteHistory>,
     pub(super) first: Option<BlockHeader>,
     pub(super) last: Option<(BlockHeader, bool)>,
     known: &'a [KnownBlock],
@@ -98,6 +103,7 @@ impl<'a> Replay<'a> {
             disk,
             sealed: SealedHistory::default(),
             recount: Recount::default(),
+            votes: BTreeMap::new(),
             randomness: options.randomness,
             first: None,
             last: None,
@@ -210,26 +216,33 @@ impl<'a> Replay<'a> {
     fn replay_judged(&mut self, runner: &Runner<'_>) -> Result<(), Failure> {
         let mut blocks = std::mem::take(&mut self.judged).into_iter();
         let at = blocks.as_slice().last().map_or(Location::START, |last| last.block.at);
-        let mut sealed = self.check_seals(blocks.as_slice(), runner);
-        while let Some(block) = blocks.next() {
+        let mut checked = BTreeSet::new();
+        loop {
+            for id in self.votes.keys().copied().chain([self.election()]) {
+                if !checked.contains(&id) && self.check_seals(id, blocks.as_slice(), runner) {
+                    checked.insert(id);
+                }
+            }
+            let Some(block) = blocks.next() else { break };
             self.replay(block)?;
-            sealed = sealed || self.check_seals(blocks.as_slice(), runner);
         }
         self.recount_final(runner, at)
     }
 
     /// Verifies the proofs of sealed ballots on `runner` and caches the results for the replay. Returns `false` if the election
     /// has no key yet.
-    fn check_seals(&self, blocks: &[JudgedBlock], runner: &Runner<'_>) -> bool {
-        let election = self.state.election(self.opening.election);
+    fn check_seals(&self, id: ElectionId, blocks: &[JudgedBlock], runner: &Runner<'_>) -> bool {
+        let election = self.state.election(id);
         let Some(seal) = election.and_then(|election| election.sealed()?.seal()) else { return false };
-        let entries: Vec<&VerifiedEntry> = blocks.iter().flat_map(|block| &block.entries).flatten().flatten().collect();
+        let entries = blocks.iter().flat_map(|block| &block.entries).flatten().flatten();
+        let entries: Vec<&VerifiedEntry> = entries.filter(|entry| entry.entry().election() == Some(id)).collect();
         let batches: Vec<_> = entries.chunks(PROOF_BATCH_BALLOTS).collect();
         runner(batches.len(), &|index| {
             let Some(batch) = batches.get(index) else { return };
             match &self.randomness {
                 Some(seed) => {
-                    let seed = [seed.as_slice(), &self.state.height().0.to_le_bytes(), &(index as u64).to_le_bytes()].concat();
+                    let seed =
+                        [seed.as_slice(), &id.0, &self.state.height().0.to_le_bytes(), &(index as u64).to_le_bytes()].concat();
                     VerifiedEntry::check_seals(batch, seal.verifier(), &mut HashRng::new(&seed));
                 }
                 None => batch.iter().for_each(|entry| entry.check_seal(seal.verifier())),
@@ -260,14 +273,18 @@ impl<'a> Replay<'a> {
             let at = block.at.entry(*index);
             let verdict = verdict.ok_or_else(|| Failure::new(Check::Signatures, at, "the signature was not checked"))?;
             let entry = verdict.map_err(|error| Failure::new(check_of_error(&error), at, error))?;
-            if entry.bytes() != bytes || entry.entry().election() != Some(self.opening.election) {
+            let Some(id) = self.own_election(entry.entry()).filter(|_| entry.bytes() == bytes) else {
                 return Err(Failure::new(Check::Entries, at, "the entry belongs to another election"));
-            }
+            };
             draft.skip_to(*index);
-            draft.try_apply(&entry).map_err(|refusal| Failure::new(check_of_refusal(&entry, &refusal), at, refusal))?;
-            if let Some(election) = draft.election(self.opening.election) {
-                let epoch = self.epochs.at(header.height);
-                let final_one = track(&mut self.voters, &mut self.counts, entry.entry(), election);
+            let effect =
+                draft.try_apply(&entry).map_err(|refusal| Failure::new(check_of_refusal(&entry, &refusal), at, refusal))?;
+            let (Some(election), epoch) = (draft.election(id), self.epochs.at(header.height)) else { continue };
+            if id != self.opening.election {
+                self.counts.in_votes += 1;
+                self.votes.entry(id).or_default().track(entry.entry(), &effect, election, epoch);
+            } else {
+                let final_one = track(&mut self.voters, &mut self.counts, (entry.entry(), &effect), election);
                 self.recount.waiting.extend(final_one);
                 self.sealed.track(entry.entry(), election, &self.voters, self.disk.as_ref(), epoch);
             }
@@ -281,6 +298,20 @@ impl<'a> Replay<'a> {
         Ok(())
     }
 
+    /// Returns the entry's election, if that is the bundle's or one of its votes.
+    fn own_election(&self, entry: &Entry) -> Option<ElectionId> {
+        let named = if let Entry::Act(signed) = entry { signed.content.act.terms().and_then(|terms| terms.vote()) } else { None };
+        let defines_a_vote = named.is_some_and(|vote| vote.meeting == self.election());
+        entry.election().filter(|id| *id == self.election() || defines_a_vote || self.votes.contains_key(id))
+    }
+
+    pub(super) fn votes_with_histories<'s>(
+        &'s self,
+        meeting: &'s ElectionState,
+    ) -> impl Iterator<Item = (&'s ElectionState, &'s VoteHistory)> {
+        self.state.votes_of(meeting).filter_map(|vote| Some((vote.as_ref(), self.votes.get(&vote.id())?)))
+    }
+
     /// Tallies the ballots that cannot be replaced, so that they need not be stored.
     fn recount_final(&mut self, runner: &Runner<'_>, at: Location) -> Result<(), Failure> {
         let waiting = std::mem::take(&mut self.recount.waiting);
@@ -289,8 +320,8 @@ impl<'a> Replay<'a> {
     }
 
     pub(super) fn progress(&self, bytes: u64) -> Progress {
-        let Counters { blocks, acts, certifications, replaced, ballots, sealed, .. } = self.counts;
-        Progress { bytes, blocks, entries: acts + certifications + replaced + ballots + sealed }
+        let Counters { blocks, acts, certifications, replaced, ballots, sealed, in_votes, .. } = self.counts;
+        Progress { bytes, blocks, entries: acts + certifications + replaced + ballots + sealed + in_votes }
     }
 
     pub(super) const fn election(&self) -> ElectionId {
@@ -327,7 +358,7 @@ fn check_items(items: Vec<BundleItem>, header: &BlockHeader, first: bool, at: Lo
 fn track(
     voters: &mut Records<PublicKey, Voter>,
     counts: &mut Counters,
-    entry: &Entry,
+    (entry, effect): (&Entry, &EntryEffect),
     election: &ElectionState,
 ) -> Option<(u64, BallotContent)> {
     match entry {
@@ -348,9 +379,16 @@ fn track(
         Entry::Cast(signed) => {
             counts.ballots += 1;
             let ballot: &Ballot = &signed.ballot;
-            if let Some(mut voter) = voters.get(&ballot.voter) {
+            // With proxies, only the state machine knows whose ballot it is, and which one yields.
+            let by_proxy_rules = election.terms().allow_proxy_ballots();
+            let key = match effect {
+                EntryEffect::Cast { voter, .. } if by_proxy_rules => election.voter(voter)?.key,
+                _ => ballot.voter,
+            };
+            if let Some(mut voter) = voters.get(&key) {
                 let replaces = match &voter.counted {
                     None => true,
+                    Some(_) if by_proxy_rules => true,
                     Some(counted) => election.definition().revote == RevoteRule::LastCounts && ballot.sequence > counted.sequence,
                 };
                 if replaces {
@@ -358,7 +396,7 @@ fn track(
                     let (kept, counted) = if is_final { (None, Some((voter.weight, content))) } else { (Some(content), None) };
                     counts.voted += u64::from(voter.counted.is_none());
                     voter.counted = Some(CountedBallot { hash: ballot.hash(), sequence: ballot.sequence, content: kept });
-                    voters.replace(ballot.voter, voter);
+                    voters.replace(key, voter);
                     return counted;
                 }
             }

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use super::check::Checklist;
 use super::recount::{CountedBallot, Recount};
 use super::replay::Replay;
-use super::{AuthoritySummary, BallotFinding, Check, Failure, KnownBlock, Location, Options, Runner, Summary, sealed};
+use super::{AuthoritySummary, BallotFinding, Check, Failure, KnownBlock, Location, Options, Runner, Summary, Verified, sealed};
 use crate::block::BlockHeader;
 use crate::bundle::{Closing, Manifest};
 use crate::codec::Canonical;
@@ -28,7 +28,7 @@ pub(super) fn finish(
     runner: &Runner<'_>,
     checklist: &mut Checklist,
     byte: u64,
-) -> Result<(Summary, Arc<ElectionState>), Failure> {
+) -> Result<Verified, Failure> {
     let at = Location::byte(byte);
     if replay.state.election(replay.election()).is_some_and(|election| election.format() != format) {
         return Err(Failure::new(
@@ -57,11 +57,15 @@ pub(super) fn finish(
     check_codes(election, at)?;
     checklist.pass(Check::Codes);
     let counted = tally_last_ballots(counted, &replay, election, runner, at)?;
-    let decrypted = sealed::check(&replay, election, &counted, at, checklist)?;
+    let decrypted = sealed::check((replay.chain, &replay.sealed), election, &counted, at, checklist)?;
     let recount = check_tally(election, counted, decrypted, at)?;
     checklist.pass(Check::LastVote);
     let report = check_report(closing, election, recount.as_ref(), at, checklist)?;
-    Ok((summary(&replay, election, first, last, closing, report, options), Arc::clone(election)))
+    for (vote, history) in replay.votes_with_histories(election) {
+        history.check((replay.chain, vote), runner, at, checklist)?;
+    }
+    let summary = summary(&replay, election, first, last, closing, report, options);
+    Ok(Verified { summary, election: Arc::clone(election), votes: replay.state.votes_of(election).cloned().collect() })
 }
 
 fn check_complete(
@@ -145,7 +149,7 @@ fn check_counts(replay: &Replay<'_>, closing: &Closing, election: &ElectionState
 }
 
 /// Checks that ballot codes are unique, so that each code finds its ballot.
-fn check_codes(election: &ElectionState, at: Location) -> Result<(), Failure> {
+pub(super) fn check_codes(election: &ElectionState, at: Location) -> Result<(), Failure> {
     election.shared_code().map_or(Ok(()), |code| Err(Failure::new(Check::Codes, at, format!("two ballots have the code {code}"))))
 }
 
@@ -177,7 +181,7 @@ fn counted_ballots(replay: &Replay<'_>, election: &ElectionState) -> impl Iterat
 }
 
 /// Checks the recomputed tally against the state machine's and returns it. A sealed election has none until it is decrypted.
-fn check_tally(
+pub(super) fn check_tally(
     election: &ElectionState,
     counted: Recount,
     decrypted: Option<ElectionTally>,
@@ -296,7 +300,9 @@ fn ballots_that_count(replay: &Replay<'_>, election: &ElectionState, ballots: &[
     if wanted.is_empty() {
         return wanted;
     }
-    counted_ballots(replay, election).map(|(_, ballot)| ballot.hash).filter(|hash| wanted.contains(hash)).collect()
+    let in_votes =
+        replay.votes_with_histories(election).flat_map(|(vote, history)| history.counted(vote).map(|(_, hash, _)| *hash));
+    counted_ballots(replay, election).map(|(_, ballot)| ballot.hash).chain(in_votes).filter(|hash| wanted.contains(hash)).collect()
 }
 
 fn summary(
@@ -357,7 +363,9 @@ fn summary(
             .iter()
             .map(|ballot| BallotFinding {
                 ballot: *ballot,
-                position: election.ballot_position(*ballot),
+                position: election
+                    .ballot_position(*ballot)
+                    .or_else(|| replay.state.votes_of(election).find_map(|vote| vote.ballot_position(*ballot))),
                 counts: counting.contains(ballot),
             })
             .collect(),

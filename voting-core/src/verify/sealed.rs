@@ -2,10 +2,10 @@
 
 use super::check::Checklist;
 use super::recount::Recount;
-use super::replay::Replay;
+use super::sealed_history::SealedHistory;
 use super::{Check, Failure, Location};
 use crate::election::Trustees;
-use crate::ids::Digest;
+use crate::ids::{ChainId, Digest};
 use crate::sealed::ceremony::Ceremony;
 use crate::sealed::{Aggregate, Decryption, SealVerifier, SealedElection, combine};
 use crate::state::{ElectionState, Seal, SealedState};
@@ -13,7 +13,7 @@ use crate::tally::ElectionTally;
 
 /// Runs the checks for a sealed election. Returns its tally if it was decrypted.
 pub(super) fn check(
-    replay: &Replay<'_>,
+    (chain, history): (ChainId, &SealedHistory),
     election: &ElectionState,
     recount: &Recount,
     at: Location,
@@ -35,7 +35,7 @@ pub(super) fn check(
         all.into_iter().for_each(|check| checklist.not_applicable(check));
         return Ok(None);
     };
-    let verifier = check_seal(replay, election, trustees, seal, at)?;
+    let verifier = check_seal((chain, history), election, trustees, seal, at)?;
     checklist.pass_all(&all[..6]);
     // The sums must also belong to the recomputed election hash.
     let mut sums = recount.sums.clone().unwrap_or_else(|| Aggregate::new(*verifier.election(), verifier.contests()));
@@ -44,7 +44,7 @@ pub(super) fn check(
         return Err(Failure::new(Check::Aggregates, at, "adding up the ballots that count gives other sums than the running ones"));
     }
     checklist.pass(Check::Aggregates);
-    let Some(decrypted) = check_decryption(replay, trustees, sealed, seal, &sums, at)? else {
+    let Some(decrypted) = check_decryption(history, trustees, sealed, seal, &sums, at)? else {
         checklist.not_applicable(Check::Decryptions);
         return Ok(None);
     };
@@ -56,14 +56,13 @@ pub(super) fn check(
 
 /// Replays the ceremony and recomputes the election hash. Returns a verifier for the result.
 fn check_seal(
-    replay: &Replay<'_>,
+    (chain, history): (ChainId, &SealedHistory),
     election: &ElectionState,
     trustees: &Trustees,
     seal: &Seal,
     at: Location,
 ) -> Result<SealVerifier, Failure> {
-    let history = &replay.sealed;
-    let context = election.charter().context(replay.chain);
+    let context = election.charter().context(chain);
     let mut record = election.terms().first_record(trustees, context, history.attempt);
     record.events.extend_from_slice(&history.events);
     let ceremony = Ceremony::replay(&record).map_err(|(event, error)| {
@@ -91,7 +90,7 @@ fn check_seal(
 
 /// Combines the partial decryptions again and compares the totals.
 fn check_decryption(
-    replay: &Replay<'_>,
+    history: &SealedHistory,
     trustees: &Trustees,
     sealed: &SealedState,
     seal: &Seal,
@@ -101,7 +100,7 @@ fn check_decryption(
     let Some(claimed) = sealed.decryption() else { return Ok(None) };
     let wrong = |reason: String| Failure::new(Check::Decryptions, at, reason);
     let (parameters, contests) = (&seal.election().parameters, seal.verifier().contests());
-    let combined = combine(parameters, seal.trustees(), contests, sums, &replay.sealed.parts, trustees.min_ballots);
+    let combined = combine(parameters, seal.trustees(), contests, sums, &history.parts, trustees.min_ballots);
     let combined = combined.map_err(|error| wrong(error.to_string()))?;
     if combined.totals != claimed.totals || !combined.refused.is_empty() {
         return Err(wrong("combining the trustees' parts again gives other totals".to_owned()));

@@ -42,7 +42,9 @@ impl SealedHistory {
                         self.events.clear();
                     }
                     Act::CloseCeremonyPhase => self.events.push(RecordEvent::Close),
-                    Act::Advance { to: Phase::Scheduled } if election.definition().secrecy.trustees().is_some() => {
+                    Act::Advance { to: Phase::Scheduled } | Act::OpenVote { .. }
+                        if election.definition().secrecy.trustees().is_some() =>
+                    {
                         self.roll_root = Some(roll_root(by_pseudonym(voters, disk)));
                         self.authorities = Some(crate::codec::Canonical::digest(epoch.as_ref()));
                     }

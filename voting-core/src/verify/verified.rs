@@ -1,6 +1,6 @@
 //! Verification in one call.
 
-use super::{Failure, Options, Summary, check::Checklist, one_by_one, run};
+use super::{Failure, Options, Summary, Verified, check::Checklist, one_by_one, run};
 use crate::state::Restore;
 
 /// What a bundle that passed every check proves.
@@ -21,6 +21,7 @@ pub struct VerifiedBundle {
 /// # Errors
 /// The first [`Failure`], with its check and its location.
 pub fn verify(bundle: impl AsRef<[u8]>) -> Result<VerifiedBundle, Failure> {
-    let (summary, election) = run(bundle.as_ref(), &Options::default(), None, &one_by_one, &mut |_| {}, &mut Checklist::default())?;
+    let Verified { summary, election, .. } =
+        run(bundle.as_ref(), &Options::default(), None, &one_by_one, &mut |_| {}, &mut Checklist::default())?;
     Ok(VerifiedBundle { summary, restores: election.restores().to_vec() })
 }

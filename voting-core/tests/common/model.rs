@@ -270,7 +270,12 @@ impl ElectionModel {
             Act::Prolong { .. } if self.definition.timing == Timing::Fixed && now >= self.closes_at => return Err("close_passed"),
             Act::Prolong { until } if *until <= self.closes_at => return Err("close_not_later"),
             Act::Prolong { until } => self.closes_at = *until,
-            Act::DefineWithTerms { .. } | Act::CountAudiences { .. } | Act::Paper(_) => unreachable!("the model has no terms"),
+            Act::DefineWithTerms { .. }
+            | Act::CountAudiences { .. }
+            | Act::Paper(_)
+            | Act::Attendance(_)
+            | Act::OpenVote { .. }
+            | Act::CallVote => unreachable!("the model has no terms"),
             Act::Restore { .. } if matches!(self.phase, Phase::Published | Phase::Cancelled) => return Err("wrong_phase"),
             Act::Restore { until: None, .. } => {}
             Act::Restore { .. } if !matches!(self.phase, Phase::Scheduled | Phase::Open) => return Err("wrong_phase"),

@@ -361,6 +361,29 @@ codes! {
     InvalidBallotFile = "invalid_ballot_file", 422, "the file cannot be read as this question's ballots; `detail` says why";
     PaperRankings = "paper_rankings", 422, "the paper ballots have more different rankings than one entry of the ledger holds";
 
+    // Meetings and proxies
+    MeetingMismatch = "meeting_mismatch", 422, "the definition does not fit the meeting, or the network";
+    NoMeeting = "no_meeting", 409, "there is no such meeting, or it is not in session";
+    TooManyVotes = "too_many_votes", 409, "the meeting has as many votes as it may";
+    MeetingRoll = "meeting_roll", 422, "the roll is too large for a meeting, or for proxies";
+    NotInAMeeting = "not_in_a_meeting", 409, "members and keys belong to a meeting, and ballots to its votes";
+    AttendanceSize = "attendance_size", 422, "there are no changes of attendance, or too many";
+    NoProxies = "no_proxies", 409, "proxies are not allowed here";
+    NotAMember = "not_a_member", 409, "the member has no certified key";
+    NotTheMember = "not_the_member", 403, "the key is not this member's current one";
+    StepSequence = "step_sequence", 409, "the member's attendance or proxy has changed in the meantime";
+    TooManySteps = "too_many_steps", 409, "attendance and proxies have been changed too often";
+    NoChange = "no_change", 409, "that is already the case";
+    ProxySelf = "proxy_self", 422, "members cannot hold their own proxy";
+    ProxyCap = "proxy_cap", 409, "that member cannot hold another proxy";
+    VoteInProgress = "vote_in_progress", 409, "another vote of the meeting is still open";
+    Inquorate = "inquorate", 409, "too few members attend for the meeting to vote";
+    NotCalled = "not_called", 409, "the vote must be put to the meeting first";
+    VotesUnfinished = "votes_unfinished", 409, "every vote of the meeting must be published or cancelled first";
+    NotPresent = "not_present", 403, "the member was neither present nor represented when the vote was opened";
+    NotTheHolder = "not_the_holder", 403, "this voter does not hold that proxy";
+    VotedInPerson = "voted_in_person", 409, "the member has voted in person";
+
     // Mixing
     MixRoll = "mix_roll", 422, "the roll has too many voters for secret rankings";
     MixWeight = "mix_weight", 422, "secret rankings need every voter to have a weight of 1";

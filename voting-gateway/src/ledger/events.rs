@@ -83,7 +83,8 @@ pub(crate) const fn phase_after(act: &Act) -> Option<Phase> {
         Act::Tally { .. } => Some(Phase::Tallied),
         Act::Cancel { .. } => Some(Phase::Cancelled),
         Act::SetRoll { .. } | Act::WeighRoll { .. } | Act::ExtendRoll { .. } | Act::FreezeRoll => None,
-        Act::CountAudiences { .. } | Act::Paper(_) => None,
+        Act::CountAudiences { .. } | Act::Paper(_) | Act::Attendance(_) | Act::CallVote => None,
+        Act::OpenVote { .. } => Some(Phase::Open),
         Act::CloseCeremonyPhase | Act::Prolong { .. } | Act::Withdraw { .. } | Act::Restore { .. } => None,
     }
 }

@@ -93,8 +93,8 @@ impl Walk {
             Act::Cancel { .. } => Phase::Cancelled,
             // These change nothing about who votes.
             Act::SetRoll { .. } | Act::WeighRoll { .. } | Act::ExtendRoll { .. } | Act::FreezeRoll => return,
-            // The histories have neither audiences nor paper.
-            Act::CountAudiences { .. } | Act::Paper(_) => return,
+            // The histories have no audiences, paper or meetings.
+            Act::CountAudiences { .. } | Act::Paper(_) | Act::Attendance(_) | Act::OpenVote { .. } | Act::CallVote => return,
             Act::Tally { .. } | Act::CloseCeremonyPhase | Act::Prolong { .. } | Act::Withdraw { .. } | Act::Restore { .. } => {
                 return;
             }

@@ -58,7 +58,7 @@ impl Command {
         self.option("majority", format!("{prefix}{}/{}", required.numerator(), required.denominator()));
         match required.base() {
             MajorityBase::WithAbstentions => self.option("majority-of", "with-abstentions"),
-            MajorityBase::Entitled => self.option("majority-of", "entitled"),
+            MajorityBase::Entitled | MajorityBase::Present => self.option("majority-of", "entitled"),
             _ => {}
         }
     }
@@ -106,7 +106,8 @@ pub fn command_for(file: &str, contest: &Contest, roll: Roll, is_weighted: bool)
     let effective = if is_weighted { thresholds } else { thresholds.with_quorum_of(QuorumOf::Voters) };
     command.thresholds(effective, contest.method.default_ties(contest.options.iter().map(|option| &option.name)));
     command.optional("reopen", thresholds.reopen().as_ref().and_then(name));
-    let is_of_roll = thresholds.required().is_some_and(|required| required.base() == MajorityBase::Entitled);
+    let is_of_roll =
+        thresholds.required().is_some_and(|required| matches!(required.base(), MajorityBase::Entitled | MajorityBase::Present));
     if thresholds.quorum_percent > 0 || is_of_roll {
         command.option("roll", roll.voters);
         command.optional("roll-weight", roll.weight.filter(|_| is_weighted));

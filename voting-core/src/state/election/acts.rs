@@ -5,11 +5,12 @@ use std::sync::Arc;
 use super::ElectionState;
 use super::records::{ActRecord, RollExtension, Withdrawal};
 use super::restore::Restore;
+use super::votes::Surroundings;
 use crate::codec::Canonical as _;
 use crate::count::Roll;
 use crate::election::{Charter, DefinitionError, ElectionDefinition, Phase, Timing};
 use crate::entry::{Act, MAX_REASON_BYTES, OfficerAct};
-use crate::ids::{ChainId, Digest, ElectionId, EntryHash};
+use crate::ids::{Digest, ElectionId, EntryHash};
 use crate::state::sealed::SealedState;
 use crate::state::{PaperState, Position, Refusal};
 use crate::tally::ElectionTally;
@@ -17,43 +18,41 @@ use crate::text::check_line;
 use crate::time::Timestamp;
 
 impl ElectionState {
-    /// Creates an election from its first [`Act::Define`].
-    pub(in crate::state) fn define(
-        chain: ChainId,
-        act: &OfficerAct,
-        definition: &ElectionDefinition,
-        entry: EntryHash,
-        position: Position,
-        timestamp: Timestamp,
-    ) -> Result<Self, Refusal> {
-        let mut election = Self::new(chain, definition);
-        election.apply_act(act, entry, position, timestamp, Digest::ZERO)?;
-        Ok(election)
-    }
-
-    /// Applies an officer's act. `authorities` is the digest of the current epoch.
+    /// Applies an officer's act.
     pub(in crate::state) fn apply_act(
         &mut self,
         act: &OfficerAct,
         entry: EntryHash,
         position: Position,
         now: Timestamp,
-        authorities: Digest,
+        around: &Surroundings,
     ) -> Result<(), Refusal> {
         let expected = self.acts.len() as u32 + 1;
         if act.sequence != expected {
             return Err(Refusal::ActSequence { actual: act.sequence, expected });
         }
+        self.check_act_belongs(&act.act)?;
         match &act.act {
-            Act::Define(definition) => self.set_charter(act.election, definition.clone().into(), 1)?,
+            Act::Define(definition) => self.set_charter(act.election, definition.clone().into(), false, around)?,
             Act::DefineWithTerms { definition, terms } => {
-                self.set_charter(act.election, Charter { definition: definition.clone(), terms: terms.clone() }, 2)?;
+                self.set_charter(act.election, Charter { definition: definition.clone(), terms: terms.clone() }, true, around)?;
             }
+            Act::OpenVote { definition, terms, is_ahead } => {
+                let mut vote = self.clone();
+                if terms.vote().is_none() && matches!(self.phase, Phase::Draft | Phase::Ready) {
+                    return Err(DefinitionError::Terms { reason: "only a meeting's vote can be defined and opened at once" }.into());
+                }
+                vote.set_charter(act.election, Charter { definition: definition.clone(), terms: terms.clone() }, true, around)?;
+                vote.open_vote(*is_ahead, around, (position, now))?;
+                *self = vote;
+            }
+            Act::CallVote => self.call_vote(around, (position, now))?,
+            Act::Attendance(steps) => self.attendance = self.attendance_after(steps, now)?,
             Act::SetRoll { size } => self.set_roll(Roll { voters: *size, weight: None })?,
             Act::WeighRoll { size, weight } => self.set_roll(Roll { voters: *size, weight: Some(*weight) })?,
-            Act::Advance { to } => self.advance(*to, position, now, authorities)?,
+            Act::Advance { to } => self.advance(*to, position, now, around)?,
             Act::Tally { report } => self.certify_report(*report)?,
-            Act::Cancel { reason } => self.cancel(reason)?,
+            Act::Cancel { reason } => self.cancel(reason, around)?,
             Act::FreezeRoll => self.freeze_roll()?,
             Act::ExtendRoll { voters, weight, reason } => {
                 let extension =
@@ -67,7 +66,7 @@ impl ElectionState {
                 self.withdraw(withdrawal)?;
             }
             Act::CountAudiences { sizes } => self.count_audiences(sizes)?,
-            Act::Paper(step) => self.apply_paper(step)?,
+            Act::Paper(step) => self.apply_paper(step, around.meeting.as_deref())?,
             Act::CloseCeremonyPhase => self.close_ceremony_phase()?,
             &Act::Restore { copied_at, waited, until } => {
                 self.restore(Restore { copied_at, waited, until, phase: self.phase, timestamp: now, position })?;
@@ -81,9 +80,9 @@ impl ElectionState {
         Ok(())
     }
 
-    /// Replaces the definition and returns to the draft phase. Discards any key ceremony. `format` is the act's version.
-    fn set_charter(&mut self, id: ElectionId, charter: Charter, format: u8) -> Result<(), Refusal> {
-        let definition = &charter.definition;
+    /// Replaces the definition and returns to the draft phase. Discards any key ceremony. `has_terms` is about the act.
+    fn set_charter(&mut self, id: ElectionId, charter: Charter, has_terms: bool, around: &Surroundings) -> Result<(), Refusal> {
+        let (definition, format) = (&charter.definition, charter.format());
         if !matches!(self.phase, Phase::Draft | Phase::Ready) {
             return Err(self.wrong_phase("changing the definition"));
         }
@@ -92,7 +91,7 @@ impl ElectionState {
         }
         charter.check_acceptable()?;
         // Authorities that know only version 1 must come to the same verdict on every act that they can read.
-        if charter.format() != format {
+        if (format > 1) != has_terms {
             return Err(DefinitionError::Terms { reason: "the act is not of the format version that this election needs" }.into());
         }
         if !self.voters.is_empty() && definition.registrar != self.definition.registrar {
@@ -101,6 +100,7 @@ impl ElectionState {
         if !self.voters.is_empty() && charter.terms.audiences() != self.terms.audiences() {
             return Err(self.wrong_phase("changing who may answer a question after voters were given keys"));
         }
+        self.vote = self.vote_under(&charter, around)?;
         self.headcounts.redefine(&self.terms, &charter.terms);
         self.paper = charter.terms.paper().map(PaperState::new);
         self.context = charter.context(self.chain);
@@ -124,7 +124,7 @@ impl ElectionState {
     }
 
     /// Moves to the next phase.
-    fn advance(&mut self, to: Phase, position: Position, now: Timestamp, authorities: Digest) -> Result<(), Refusal> {
+    fn advance(&mut self, to: Phase, position: Position, now: Timestamp, around: &Surroundings) -> Result<(), Refusal> {
         let action = match to {
             Phase::Ready => "marking it ready",
             Phase::Scheduled => "scheduling it",
@@ -133,7 +133,9 @@ impl ElectionState {
             Phase::Published => "publishing the result",
             Phase::Draft | Phase::Tallied | Phase::Cancelled => "entering this phase by an advance",
         };
-        if self.phase.next() != Some(to) || to == Phase::Tallied {
+        // A meeting has no count of its own.
+        let next = if self.is_meeting() && self.phase == Phase::Closed { Some(Phase::Published) } else { self.phase.next() };
+        if next != Some(to) || to == Phase::Tallied {
             return Err(self.wrong_phase(action));
         }
         if to == Phase::Ready {
@@ -150,6 +152,7 @@ impl ElectionState {
         if now < not_before {
             return Err(Refusal::TooEarly { action, not_before, now });
         }
+        self.check_may_enter(to, around)?;
         let definition = Arc::clone(&self.definition);
         if let Some(trustees) = definition.secrecy.trustees() {
             match to {
@@ -157,7 +160,7 @@ impl ElectionState {
                     let record = self.terms.first_record(trustees, self.context, self.acts.len() as u32 + 1);
                     self.sealed = Some(SealedState::begin(&record)?);
                 }
-                Phase::Scheduled => self.fix_seal(authorities)?,
+                Phase::Scheduled => self.fix_seal(around.authorities)?,
                 Phase::Closed if self.paper.is_none() => self.fix_ballots(),
                 _ => {}
             }
@@ -262,11 +265,12 @@ impl ElectionState {
     }
 
     /// Ends the election without a result.
-    fn cancel(&mut self, reason: &str) -> Result<(), Refusal> {
+    fn cancel(&mut self, reason: &str, around: &Surroundings) -> Result<(), Refusal> {
         if !self.phase.can_cancel() {
             return Err(self.wrong_phase("cancelling"));
         }
         check_line(reason, MAX_REASON_BYTES).map_err(Refusal::Reason)?;
+        self.check_may_enter(Phase::Cancelled, around)?;
         self.cancel_reason = Some(reason.into());
         self.phase = Phase::Cancelled;
         Ok(())

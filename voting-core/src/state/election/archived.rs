@@ -10,11 +10,11 @@ use super::{ActRecord, ElectionState, Restore, RollExtension, Withdrawal};
 use crate::count::Outcome;
 use crate::crypto::PublicKey;
 use crate::election::{ElectionDefinition, Phase, Terms};
-use crate::ids::{BallotHash, ChainId, Digest, EntryHash, Height, Pseudonym};
+use crate::ids::{BallotHash, ChainId, Digest, ElectionId, EntryHash, Height, Pseudonym};
 use crate::paged::{Index, Reader, Writer};
 use crate::records::Records;
-use crate::state::PaperState;
 use crate::state::sealed::{ArchivedSeal, MixSummary, SealedState};
+use crate::state::{Attendance, PaperState, VoteState};
 use crate::tally::{ElectionReport, ElectionTally};
 use crate::time::Timestamp;
 
@@ -52,6 +52,9 @@ macro_rules! archived_election {
                     memberships: Records::default(),
                     headcounts: Headcounts::default(),
                     paper: None,
+                    attendance: Attendance::default(),
+                    votes: Arc::default(),
+                    vote: None,
                     voters: Records::archived(self.voters, reader),
                     keys: Records::archived(self.keys, reader),
                     ballots: Records::archived(self.ballots, reader),
@@ -88,9 +91,16 @@ archived_election! {
     log: Digest,
 }
 
-/// What format version 2 adds to an archived election. It ends the archive's head, and takes no bytes for an election of version 1,
+/// What format versions 2 and 3 add to an archived election. It ends the archive's head, and takes no bytes for an election of version 1,
 /// whose archives are therefore those of earlier programs.
-pub(crate) struct ArchivedVersion2(Option<Additions>);
+pub(crate) struct ArchivedVersion2(Option<Additions>, Option<Version3>);
+
+#[derive(BorshSerialize, BorshDeserialize)]
+struct Version3 {
+    attendance: Attendance,
+    votes: Arc<Vec<ElectionId>>,
+    vote: Option<VoteState>,
+}
 
 #[derive(BorshSerialize, BorshDeserialize)]
 struct Additions {
@@ -103,13 +113,19 @@ struct Additions {
 
 impl ArchivedVersion2 {
     pub(crate) fn of(election: &ElectionState) -> Self {
-        Self((election.format > 1).then(|| Additions {
+        let version_3 = (election.format > 2).then(|| Version3 {
+            attendance: election.attendance.clone(),
+            votes: Arc::clone(&election.votes),
+            vote: election.vote.clone(),
+        });
+        let version_2 = (election.format > 1).then(|| Additions {
             format: election.format,
             terms: Arc::clone(&election.terms),
             mixes: election.sealed.as_ref().map(SealedState::mix_summaries).unwrap_or_default(),
             headcounts: election.headcounts.clone(),
             paper: election.paper.clone(),
-        }))
+        });
+        Self(version_2, version_3)
     }
 
     pub(crate) fn complete(self, mut election: ElectionState) -> ElectionState {
@@ -120,13 +136,17 @@ impl ArchivedVersion2 {
                 sealed.restore_mixes(mixes, &election.tally);
             }
         }
+        if let Some(Version3 { attendance, votes, vote }) = self.1 {
+            (election.attendance, election.votes, election.vote) = (attendance, votes, vote);
+        }
         election
     }
 }
 
 impl BorshSerialize for ArchivedVersion2 {
     fn serialize<W: io::Write>(&self, writer: &mut W) -> io::Result<()> {
-        self.0.iter().try_for_each(|added| added.serialize(writer))
+        self.0.iter().try_for_each(|added| added.serialize(writer))?;
+        self.1.iter().try_for_each(|added| added.serialize(writer))
     }
 }
 
@@ -134,7 +154,9 @@ impl BorshDeserialize for ArchivedVersion2 {
     fn deserialize_reader<R: io::Read>(reader: &mut R) -> io::Result<Self> {
         let mut rest = Vec::new();
         reader.read_to_end(&mut rest)?;
-        (!rest.is_empty()).then(|| borsh::from_slice(&rest)).transpose().map(Self)
+        let mut rest = rest.as_slice();
+        let version_2 = (!rest.is_empty()).then(|| Additions::deserialize(&mut rest)).transpose()?;
+        Ok(Self(version_2, (!rest.is_empty()).then(|| borsh::from_slice(rest)).transpose()?))
     }
 }
 
@@ -150,6 +172,7 @@ impl ElectionState {
         self.voters.freeze();
         self.keys.freeze();
         self.memberships = Records::default();
+        self.vote.iter_mut().for_each(|vote| vote.attendance = Attendance::default());
         self.ballots.freeze();
         self.entries.freeze();
         if let Some(sealed) = &mut self.sealed {

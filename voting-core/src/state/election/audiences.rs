@@ -5,7 +5,7 @@ use borsh::{BorshDeserialize, BorshSerialize};
 use super::ElectionState;
 use super::records::VoterRecord;
 use crate::ballot::Ballot;
-use crate::count::Roll;
+use crate::count::{MajorityBase, Roll};
 use crate::election::{Entitlement, Headcount, MAX_WEIGHT, Phase, Terms};
 use crate::ids::Pseudonym;
 use crate::state::{AudienceRefusal, Refusal};
@@ -14,7 +14,7 @@ use crate::state::{AudienceRefusal, Refusal};
 #[derive(Debug, Clone, Default, BorshSerialize, BorshDeserialize)]
 pub(super) struct Headcounts {
     /// Per audience, the size that the officer has stated.
-    sizes: Vec<Headcount>,
+    pub(super) sizes: Vec<Headcount>,
     /// The size of the roll when the officer did so.
     roll_size_then: u64,
     /// Per audience, the voters who are certified or marked.
@@ -96,8 +96,11 @@ impl ElectionState {
     /// Checks that audiences of these sizes can each give a result.
     pub(super) fn check_large_enough(&self, sizes: &[Headcount]) -> Result<(), Refusal> {
         let least = self.definition.secrecy.trustees().map_or(1, |trustees| trustees.min_ballots);
-        match self.terms.audiences().iter().zip(sizes).find(|(_, size)| size.voters < least) {
-            Some((name, size)) => Err(AudienceRefusal::TooSmall { name: name.clone(), voters: size.voters, least }.into()),
+        let is_asked =
+            |audience| self.terms.questions().iter().any(|question| question.audience.map(usize::from) == Some(audience));
+        let mut audiences = self.terms.audiences().iter().zip(sizes).enumerate();
+        match audiences.find(|(audience, (_, size))| size.voters < least && (self.vote.is_none() || is_asked(*audience))) {
+            Some((_, (name, size))) => Err(AudienceRefusal::TooSmall { name: name.clone(), voters: size.voters, least }.into()),
             None => Ok(()),
         }
     }
@@ -162,12 +165,28 @@ impl ElectionState {
         &self.headcounts.sizes
     }
 
-    /// Those who may answer a contest, with their weight in it. Quorums and majorities of all who are entitled refer to this.
+    /// The roll that a contest's quorum and majority refer to. That is [`ElectionState::entitled_in`], unless a meeting's vote needs
+    /// a majority of all members.
     #[must_use]
     pub fn roll_of(&self, contest: usize) -> Roll {
+        let required = self.rules.contests.get(contest).and_then(|contest| contest.thresholds.required());
+        let is_of_all = required.is_some_and(|required| required.base() == MajorityBase::Entitled);
+        match self.vote.as_ref().and_then(|vote| vote.call()).filter(|_| is_of_all) {
+            Some(call) => self.part_of(Roll { voters: call.roll.voters, weight: Some(call.roll.weight) }, &call.audiences, contest),
+            None => self.entitled_in(contest),
+        }
+    }
+
+    /// Those who may answer a contest, with their weight in it.
+    #[must_use]
+    pub fn entitled_in(&self, contest: usize) -> Roll {
+        self.part_of(self.roll(), &self.headcounts.sizes, contest)
+    }
+
+    fn part_of(&self, whole: Roll, sizes: &[Headcount], contest: usize) -> Roll {
         let question = self.terms.question(contest);
-        let size = question.audience.and_then(|audience| self.headcounts.sizes.get(usize::from(audience)));
-        let roll = size.map_or(self.roll(), |size| Roll { voters: size.voters, weight: Some(size.weight) });
+        let size = question.audience.and_then(|audience| sizes.get(usize::from(audience)));
+        let roll = size.map_or(whole, |size| Roll { voters: size.voters, weight: Some(size.weight) });
         if question.is_by_head { Roll { weight: Some(roll.voters), ..roll } } else { roll }
     }
 

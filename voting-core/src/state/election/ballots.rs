@@ -2,23 +2,24 @@
 
 use super::ElectionState;
 use super::records::{BallotContent, CountedBallot, VoterRecord};
-use crate::ballot::Ballot;
+use super::votes::Member;
+use crate::ballot::{Ballot, split_sequence};
 use crate::election::{Entitlement, Phase, Precedence, RevoteRule};
 use crate::entry::{Challenge, Entry, VerifiedEntry};
 use crate::ids::{BallotHash, EntryHash, Pseudonym};
 use crate::sealed::ciphertexts;
-use crate::state::{EntryEffect, Position, Refusal};
+use crate::state::{EntryEffect, MeetingRefusal, Position, Refusal};
 use crate::tally::{TallyError, Weighing};
 use crate::time::Timestamp;
 
 impl ElectionState {
     /// Checks whether a block would accept this ballot now. Takes microseconds, because it leaves the proofs of a sealed ballot
-    /// to [`ElectionState::check_seal`].
+    /// to [`ElectionState::check_seal`]. A meeting's vote needs [`LedgerState::check_ballot`](crate::LedgerState::check_ballot).
     ///
     /// # Errors
     /// The [`Refusal`] that the state machine would return.
     pub fn check_ballot(&self, ballot: &Ballot) -> Result<(), Refusal> {
-        self.check_cast(ballot, ballot.hash()).map(|_| ())
+        self.check_cast(ballot, ballot.hash(), None).map(|_| ())
     }
 
     /// Verifies the proofs of a sealed ballot, which takes milliseconds. Does nothing in an open election.
@@ -35,24 +36,32 @@ impl ElectionState {
     /// # Errors
     /// The [`Refusal`] that the state machine would return.
     pub fn check_entry(&self, entry: &VerifiedEntry) -> Result<(), Refusal> {
+        self.check_entry_in(entry, None)
+    }
+
+    pub(in crate::state) fn check_entry_in(&self, entry: &VerifiedEntry, meeting: Option<&Self>) -> Result<(), Refusal> {
         let (Entry::Cast(signed), Some(hash)) = (entry.entry(), entry.ballot_hash()) else { return Ok(()) };
-        self.check_cast(&signed.ballot, hash)?;
+        self.check_cast(&signed.ballot, hash, meeting)?;
         self.sealed.as_ref().map_or(Ok(()), |sealed| sealed.verify(&signed.ballot, Some(entry)).map(|_| ()))
     }
 
-    /// Casts a ballot.
+    /// Casts a ballot. `meeting` is that of a vote.
     pub(in crate::state) fn cast(
         &mut self,
         ballot: &Ballot,
         entry: &VerifiedEntry,
         position: Position,
         now: Timestamp,
+        meeting: Option<&Self>,
     ) -> Result<EntryEffect, Refusal> {
         let hash = entry.ballot_hash().unwrap_or_else(|| ballot.hash());
-        let (voter, record) = self.check_cast(ballot, hash)?;
+        let member = self.check_cast(ballot, hash, meeting)?;
+        self.add_to_tally(ballot, entry, (member.pseudonym, member.entitlement), member.record.counted.as_ref())?;
+        if let Some(meeting) = meeting {
+            self.join(meeting, &member);
+        }
+        let Member { pseudonym: voter, record, entitlement } = member;
         let replaced = record.counted.as_ref();
-        let entitlement = self.entitlement(&voter, &record);
-        self.add_to_tally(ballot, entry, (voter, entitlement), replaced)?;
         let content = self.may_replace_ballots().then(|| self.content_of(ballot));
         let counted = CountedBallot { hash, sequence: ballot.sequence, position, timestamp: now, content };
         self.ballots.add_new(hash, position);
@@ -89,9 +98,11 @@ impl ElectionState {
         Ok(())
     }
 
-    /// Whether a counted ballot can stop counting, because of a later one or of a paper ballot.
+    /// Whether a counted ballot can stop counting, because of a later one, of a paper ballot, or because a holder cast it.
     pub(crate) fn may_replace_ballots(&self) -> bool {
-        self.definition.revote == RevoteRule::LastCounts || self.terms.paper() == Some(Precedence::PaperWins)
+        self.definition.revote == RevoteRule::LastCounts
+            || self.terms.paper() == Some(Precedence::PaperWins)
+            || self.terms.allow_proxy_ballots()
     }
 
     /// Records a challenged ballot, which voids it.
@@ -100,7 +111,9 @@ impl ElectionState {
         challenge: &Challenge,
         entry: EntryHash,
         position: Position,
+        meeting: Option<&Self>,
     ) -> Result<(), Refusal> {
+        self.check_takes_ballots()?;
         if let Some(position) = self.entries.get(&entry) {
             return Err(Refusal::Duplicate { position });
         }
@@ -109,14 +122,20 @@ impl ElectionState {
             return Err(Refusal::Phase { phase, action });
         }
         let ballot = &challenge.ballot;
-        self.certified_voter(ballot.voter)?;
+        meeting.unwrap_or(self).certified_voter(ballot.voter)?;
         self.sealed.as_mut().ok_or(Refusal::NotSealed)?.challenge(challenge, position)?;
         self.record(entry, position);
         Ok(())
     }
 
-    /// Checks everything except the proofs, and returns the voter's current record.
-    fn check_cast(&self, ballot: &Ballot, hash: BallotHash) -> Result<(Pseudonym, VoterRecord), Refusal> {
+    /// Checks everything except the proofs, and returns the member for whom the ballot is cast.
+    pub(in crate::state) fn check_cast(
+        &self,
+        ballot: &Ballot,
+        hash: BallotHash,
+        meeting: Option<&Self>,
+    ) -> Result<Member, Refusal> {
+        self.check_takes_ballots()?;
         if let Some(position) = self.ballots.get(&hash) {
             return Err(Refusal::Duplicate { position });
         }
@@ -126,26 +145,67 @@ impl ElectionState {
         if ballot.context != self.ballot_context() {
             return Err(Refusal::Context);
         }
-        let (voter, record) = self.certified_voter(ballot.voter)?;
-        if ballot.sequence == 0 {
+        let member = self.member_of(ballot, meeting)?;
+        if ballot.sequence == 0 || (self.terms.allow_proxy_ballots() && split_sequence(ballot.sequence).1 == 0) {
             return Err(Refusal::ZeroSequence);
         }
-        match (&record.counted, self.definition.revote) {
-            (Some(first), RevoteRule::FirstCounts) => {
-                return Err(Refusal::AlreadyVoted { ballot: first.hash, at: first.timestamp, position: first.position });
-            }
-            (Some(last), RevoteRule::LastCounts) if ballot.sequence <= last.sequence => {
-                return Err(Refusal::BallotSequence { actual: ballot.sequence, last: last.sequence, at: last.timestamp });
-            }
-            _ => {}
-        }
-        self.check_not_on_paper(&voter)?;
-        self.check_questions(ballot, self.entitlement(&voter, &record))?;
+        meeting.map_or(Ok(()), |meeting| self.check_can_join(meeting, &member.pseudonym))?;
+        member.record.counted.as_ref().map_or(Ok(()), |counted| self.check_replaces(ballot.sequence, counted))?;
+        self.check_not_on_paper(&member.pseudonym)?;
+        self.check_questions(ballot, member.entitlement)?;
         match &self.sealed {
             Some(sealed) => sealed.check_new(ballot, hash)?,
             None => ballot.check_under(&self.rules, &self.terms)?,
         }
-        Ok((voter, record))
+        Ok(member)
+    }
+
+    fn member_of(&self, ballot: &Ballot, meeting: Option<&Self>) -> Result<Member, Refusal> {
+        if !self.terms.allow_proxy_ballots() {
+            let (pseudonym, record) = self.certified_voter(ballot.voter)?;
+            return Ok(Member { pseudonym, entitlement: self.entitlement(&pseudonym, &record), record });
+        }
+        let pseudonym = meeting.unwrap_or(self).member_behind(ballot.voter, ballot.sequence)?;
+        match meeting {
+            Some(meeting) => Ok(self.entitled_member(meeting, pseudonym, self.proxy_number(ballot.sequence))?),
+            None => {
+                let record = self.voters.get(&pseudonym).ok_or(Refusal::NotCertified { key: ballot.voter })?;
+                Ok(Member { pseudonym, entitlement: self.entitlement(&pseudonym, &record), record })
+            }
+        }
+    }
+
+    /// Checks that a ballot with this sequence number may replace the counted one.
+    fn check_replaces(&self, sequence: u32, counted: &CountedBallot) -> Result<(), Refusal> {
+        let CountedBallot { hash, sequence: last, timestamp: at, position, .. } = *counted;
+        match (self.proxy_number(sequence), self.proxy_number(last), self.definition.revote) {
+            (1.., 0, _) => Err(MeetingRefusal::VotedInPerson.into()),
+            (0, 1.., _) => Ok(()),
+            (_, _, RevoteRule::FirstCounts) => Err(Refusal::AlreadyVoted { ballot: hash, at, position }),
+            (_, _, RevoteRule::LastCounts) if sequence <= last => Err(Refusal::BallotSequence { actual: sequence, last, at }),
+            (_, _, RevoteRule::LastCounts) => Ok(()),
+        }
+    }
+
+    /// The proxy under which a ballot with this sequence number is cast, or 0 if it is the voter's own.
+    pub(super) fn proxy_number(&self, sequence: u32) -> u32 {
+        if self.terms.allow_proxy_ballots() { split_sequence(sequence).0 } else { 0 }
+    }
+
+    /// Looks up the member for whom a recorded ballot was cast, who need not be its signer. `meeting` is
+    /// [`LedgerState::meeting_of`](crate::LedgerState::meeting_of) this election.
+    #[must_use]
+    pub fn voter_of_ballot(&self, meeting: &Self, ballot: &Ballot) -> Option<(Pseudonym, VoterRecord)> {
+        let member = match self.proxy_number(ballot.sequence) {
+            0 => self.keys.get(&ballot.voter).or_else(|| meeting.keys.get(&ballot.voter)),
+            number => meeting.attendance.grantor(number),
+        }?;
+        Some((member, self.voters.get(&member)?))
+    }
+
+    /// The hash of each ballot that counts, with its weight.
+    pub(crate) fn counted_hashes(&self) -> impl Iterator<Item = (BallotHash, u64)> {
+        self.voters.iter().filter_map(|(_, voter)| Some((voter.counted?.hash, voter.weight)))
     }
 
     /// Adds a ballot to the tally and subtracts the one that it replaces.

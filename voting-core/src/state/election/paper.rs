@@ -11,7 +11,7 @@ use crate::tally::PaperFigures;
 
 impl ElectionState {
     /// Applies a step. Each works on a copy of the paper's state, which replaces the original only if the step is accepted.
-    pub(super) fn apply_paper(&mut self, step: &PaperStep) -> Result<(), Refusal> {
+    pub(super) fn apply_paper(&mut self, step: &PaperStep, meeting: Option<&Self>) -> Result<(), Refusal> {
         let mut paper = self.paper.clone().ok_or(PaperRefusal::NoPaper)?;
         let is_marking = matches!(step, PaperStep::Mark { .. } | PaperStep::Unmark { .. });
         if self.phase != Phase::Closed && !(is_marking && self.phase == Phase::Open) {
@@ -20,7 +20,12 @@ impl ElectionState {
         match step {
             PaperStep::Count { contest, teller, figures } => self.take_figures(&mut paper, *contest, teller, figures)?,
             _ if paper.is_settled() => return Err(PaperRefusal::Settled.into()),
-            PaperStep::Mark { voters } => self.mark(&mut paper, voters)?,
+            PaperStep::Mark { voters } => {
+                let mut marked = self.clone();
+                meeting.map_or(Ok(()), |meeting| marked.join_on_paper(meeting, voters))?;
+                marked.mark(&mut paper, voters)?;
+                *self = marked;
+            }
             PaperStep::Unmark { voter } => self.unmark(&mut paper, voter)?,
             PaperStep::Settle => *self = self.clone().settled(&mut paper)?,
         }

@@ -85,6 +85,14 @@ pub struct CountedBallot {
     pub(super) content: Option<BallotContent>,
 }
 
+impl CountedBallot {
+    /// Its selections, if they are open and stored, as they are in a meeting's vote by name.
+    #[must_use]
+    pub fn selections(&self) -> Option<&[Selection]> {
+        if let Some(BallotContent::Open(selections)) = &self.content { Some(selections) } else { None }
+    }
+}
+
 /// A ballot's selections or ciphertexts: the data needed to subtract it from the tally.
 #[derive(Debug, Clone, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
 pub(super) enum BallotContent {

@@ -12,7 +12,7 @@ use crate::entry::{Certification, KeyReplacement, MAX_CERTIFIED_PER_ENTRY, MAX_R
 use crate::ids::{EntryHash, Pseudonym};
 use crate::sealed::mix::MAX_MIXED_BALLOTS;
 use crate::state::sealed::{self};
-use crate::state::{MAX_KEY_REPLACEMENTS, Position, Refusal};
+use crate::state::{MAX_KEY_REPLACEMENTS, MAX_MEETING_KEY_REPLACEMENTS, MAX_MEETING_ROLL, MeetingRefusal, Position, Refusal};
 use crate::tally::TallyError;
 use crate::text::check_line;
 
@@ -84,6 +84,7 @@ impl ElectionState {
         let weighed = self.roll_weight.map(|before| sum(before, weight)).transpose()?;
         weighed.map_or(Ok(()), |weight| self.check_decryptable_weight(weight))?;
         self.check_mixable(size, weight == voters)?;
+        self.check_attendance_fits(size)?;
         (self.roll_size, self.roll_weight) = (size, weighed);
         if voters > 0 {
             Arc::make_mut(&mut self.extensions).push(extension);
@@ -114,7 +115,7 @@ impl ElectionState {
         if self.voters.len() + actual as u64 > self.roll_size {
             return Err(Refusal::RollFull { size: self.roll_size });
         }
-        let replaceable = if self.phase == Phase::Open { MAX_KEY_REPLACEMENTS } else { 0 };
+        let replaceable = self.key_replacements();
         let (mut voters, mut keys, mut weight) = (BTreeSet::new(), BTreeSet::new(), self.certified_weight);
         let entitled: Vec<_> =
             certification.voters.iter().map(|voter| (voter.pseudonym, self.terms.entitlement(voter.weight))).collect();
@@ -166,14 +167,16 @@ impl ElectionState {
         position: Position,
     ) -> Result<(), Refusal> {
         let KeyReplacement { from, to, registrar, .. } = *replacement;
-        if self.phase != Phase::Open {
+        self.check_has_own_roll()?;
+        if self.key_replacements() == 0 {
             return Err(self.wrong_phase("replacing a voter's key"));
         }
         if registrar != self.definition.registrar {
             return Err(Refusal::NotTheRegistrar { key: registrar });
         }
         let (voter, record) = self.certified_voter(from)?;
-        if let (Some(first), RevoteRule::FirstCounts) = (&record.counted, self.definition.revote) {
+        let in_person = record.counted.as_ref().filter(|counted| self.proxy_number(counted.sequence) == 0);
+        if let (Some(first), RevoteRule::FirstCounts) = (in_person, self.definition.revote) {
             return Err(Refusal::AlreadyVoted { ballot: first.hash, at: first.timestamp, position: first.position });
         }
         let replaceable = record.replaceable.checked_sub(1).ok_or(Refusal::KeyStays { key: from })?;
@@ -184,6 +187,19 @@ impl ElectionState {
         self.voters.replace(voter, VoterRecord { key: to, replaceable, ..record });
         self.record(entry, position);
         Ok(())
+    }
+
+    /// How often a key that is certified now can be replaced. It is 0 in the phases in which none can.
+    fn key_replacements(&self) -> u8 {
+        match (self.phase, self.terms.have_attendance()) {
+            (Phase::Scheduled | Phase::Open, true) => MAX_MEETING_KEY_REPLACEMENTS,
+            (Phase::Open, false) => MAX_KEY_REPLACEMENTS,
+            _ => 0,
+        }
+    }
+
+    fn check_attendance_fits(&self, size: u64) -> Result<(), MeetingRefusal> {
+        if self.terms.have_attendance() && size > MAX_MEETING_ROLL { Err(MeetingRefusal::Roll) } else { Ok(()) }
     }
 
     /// Returns the voter whose current key is `key`.
@@ -199,6 +215,10 @@ impl ElectionState {
     /// Checks that the definition works with this roll: it can reach the trustees' minimum number of ballots, its weight is known
     /// if a contest needs it, its sums can be decrypted, the required majorities are reachable, and no audience is too small.
     pub(super) fn check_roll(&self, roll: Roll, audiences: &[Headcount]) -> Result<(), Refusal> {
+        if self.terms.have_attendance() && roll.weight.is_none() {
+            return Err(Refusal::RollNotWeighed);
+        }
+        self.check_attendance_fits(roll.voters)?;
         if let Some(trustees) = self.definition.secrecy.trustees()
             && roll.voters < trustees.min_ballots
         {
