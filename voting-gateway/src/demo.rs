@@ -1,10 +1,11 @@
-//! Demonstration data: accounts with public passwords, and four elections. Never use it for a real election.
+//! Demonstration data: accounts with public passwords, four elections and a meeting. Never use it for a real election.
 //!
 //! Two elections are open. One is secret, and one is guarded by five trustees. They are simulated: this process holds all their
 //! keys, which defeats their purpose.
 //!
 //! Seeding is idempotent, and resumes after an interruption.
 
+mod meeting;
 #[cfg(feature = "openid")]
 mod provider;
 
@@ -54,7 +55,13 @@ pub async fn seed(state: &GatewayState) -> Result<(), Problem> {
     for number in 0..ELECTIONS {
         Box::pin(seed_election(state, number)).await?; // keeps the nesting of futures out of the caller
     }
-    Ok(())
+    Box::pin(meeting::seed(state, meeting_id(state), &voters())).await
+}
+
+/// Returns the id of the demonstration's meeting, once it is [seeded](seed).
+#[must_use]
+pub fn meeting_id(state: &GatewayState) -> ElectionId {
+    id_of(state, ELECTIONS)
 }
 
 /// Elections of the demonstration.
@@ -122,7 +129,8 @@ async fn trustees_act(state: &GatewayState, id: ElectionId) -> Result<(), Proble
     Ok(())
 }
 
-async fn seed_election(state: &GatewayState, number: u8) -> Result<(), Problem> {
+/// Returns the id of the election with this number. The meeting comes after the last.
+fn id_of(state: &GatewayState, number: u8) -> ElectionId {
     let chain = state.backend().replica.state().chain();
     let digest = Digest::of_parts("voting/demo-election/v1", &[&chain.0, &[number]]);
     let id_on = |partition| ElectionId::on_chain(partition, std::array::from_fn(|at| digest.0[at]));
@@ -133,14 +141,20 @@ async fn seed_election(state: &GatewayState, number: u8) -> Result<(), Problem> 
         .iter()
         .map(|chain| id_on(chain.partition))
         .find(|id| state.ledgers.chains().election(*id).is_some());
-    let id = existing.unwrap_or_else(|| id_on(state.monitor.least_busy_chain()));
+    existing.unwrap_or_else(|| id_on(state.monitor.least_busy_chain()))
+}
 
-    let voters: Vec<Voter> = ACCOUNTS
+fn voters() -> Vec<Voter> {
+    ACCOUNTS
         .iter()
         .filter(|(.., role)| *role == Role::Voter)
         .map(|(email, name, ..)| Voter { name: (*name).to_owned(), ..Voter::new(*email) })
-        .collect();
-    let total = state.rolls.seed(id, &voters).await?;
+        .collect()
+}
+
+async fn seed_election(state: &GatewayState, number: u8) -> Result<(), Problem> {
+    let id = id_of(state, number);
+    let total = state.rolls.seed(id, &voters()).await?;
     loop {
         let snapshot = state.ledgers.chains().of(id).replica.state();
         let act = match snapshot.election(id) {

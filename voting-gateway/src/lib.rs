@@ -49,7 +49,7 @@
 //! | transport | `server`, `router`, `middleware` |
 //! | handlers and background tasks | `api`, `live`, `pages`, `scheduler`, `backup`, `demo` |
 //! | composition | `state`, `config` |
-//! | services | `access`, `auth`, `mail`, `elections`, `roll`, `proposals`, `boards`, `network`, `accounts`, `ledger`, `audit` |
+//! | services | `access`, `auth`, `mail`, `meetings`, `elections`, `roll`, `proposals`, `boards`, `network`, `accounts`, `ledger`, `audit` |
 //! | tables and helpers | `limits`, `problem`, `store`, `secrets`, `buckets`, `weights`, `meter` |
 
 // A problem ends its request, so boxing it would gain nothing.
@@ -77,6 +77,7 @@ mod ledger;
 mod limits;
 mod live;
 pub mod mail;
+mod meetings;
 mod members;
 mod meter;
 mod middleware;

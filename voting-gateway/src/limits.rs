@@ -14,7 +14,7 @@ pub struct Limits {
     pub connections_per_address: usize,
     /// Concurrent connections in total.
     pub connections: usize,
-    /// WebSockets in total.
+    /// WebSockets in total. As many connections again may follow meetings.
     pub sockets: usize,
     /// WebSockets from one address.
     pub sockets_per_address: usize,
@@ -85,6 +85,8 @@ pub(crate) const VOTER_LIST_BYTES: usize = 32 * 1024 * 1024;
 pub(crate) const MAX_JSON_DEPTH: usize = 32;
 /// Maximum time that a request waits for a new event.
 pub(crate) const MAX_EVENT_WAIT: Duration = Duration::from_secs(20);
+/// Maximum time that a request waits for a meeting to change. Proxies end a request after 30 seconds or more.
+pub(crate) const MAX_MEETING_WAIT: Duration = Duration::from_secs(25);
 /// The default and maximum number of items in one page of a list.
 pub(crate) const MAX_PAGE_LEN: usize = 1_000;
 

@@ -68,6 +68,7 @@ fn describe_metrics() {
     describe_counter!("http_requests_total", "HTTP responses, including scrapes.");
     describe_histogram!("http_request_seconds", "Latency: quantiles of the last minute, sum and count since the start.");
     describe_gauge!("http_connections", "Open HTTP connections, without WebSockets.");
+    describe_gauge!("meeting_connections", "Open HTTP connections that follow a meeting. They are not among `http_connections`.");
     describe_gauge!("live_sockets", "Open WebSockets.");
     describe_counter!("live_clients_too_slow_total", "WebSockets that were closed for lagging.");
     describe_gauge!("backup_last_success_timestamp_seconds", "Time of this gateway's last successful backup.");

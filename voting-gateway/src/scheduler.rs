@@ -97,7 +97,15 @@ enum Step {
 }
 
 fn due(snapshot: &LedgerState, now: Timestamp) -> Vec<(ElectionId, Step)> {
-    snapshot.elections().filter_map(|election| Some((election.id(), due_step(election, now)?))).collect()
+    let step =
+        |election: &ElectionState| if election.is_meeting() { due_in_meeting(snapshot, election) } else { due_step(election, now) };
+    snapshot.elections().filter_map(|election| Some((election.id(), step(election)?))).collect()
+}
+
+/// A meeting has no count of its own. It is published after its last vote.
+fn due_in_meeting(snapshot: &LedgerState, meeting: &ElectionState) -> Option<Step> {
+    let is_over = meeting.phase() == Phase::Closed && snapshot.votes_of(meeting).all(|vote| vote.phase().is_finished());
+    is_over.then_some(Step::Enter(Phase::Published))
 }
 
 /// Returns the step that is due in an election, if any.
@@ -108,11 +116,13 @@ fn due_step(election: &ElectionState, now: Timestamp) -> Option<Step> {
         SecrecyLevel::Open => election.paper().is_some(),
         level => level == SecrecyLevel::Secret,
     };
+    let is_vote = election.meeting_id().is_some();
     match election.phase() {
         Phase::Closed if election.awaits_paper() => None,
         // A sealed election is counted as soon as it is decrypted, even without fixed times.
         Phase::Closed if election.definition().secrecy.trustees().is_some() => election.tally().map(|_| Step::CertifyResult),
-        Phase::Closed if is_counted_later => Some(Step::CertifyResult),
+        Phase::Closed if is_counted_later || is_vote => Some(Step::CertifyResult),
+        Phase::Tallied if is_vote => Some(Step::Enter(Phase::Published)),
         Phase::Tallied if definition.timing != Timing::Fixed && is_counted_later => {
             Disclosure::of(election).is_none().then_some(Step::PublishIfOrdered)
         }

@@ -26,6 +26,7 @@ use crate::jobs::Jobs;
 use crate::ledger::{Ledgers, Signers, Waits};
 use crate::live::Live;
 use crate::mail::{Mail, PersonMail, Post};
+use crate::meetings::Meetings;
 use crate::members::Members;
 use crate::meter::metrics_handle;
 use crate::network::Monitor;
@@ -103,11 +104,12 @@ pub struct Inner {
     pub(crate) audit: Arc<AuditLog>,
     pub(crate) auth: Arc<Auth>,
     pub(crate) boards: Boards,
-    pub(crate) elections: Elections,
+    pub(crate) elections: Arc<Elections>,
     pub(crate) files: Arc<Files>,
     pub(crate) jobs: Jobs,
     pub(crate) ledgers: Arc<Ledgers>,
     pub(crate) mail: Arc<Mail>,
+    pub(crate) meetings: Meetings,
     pub(crate) members: Arc<Members>,
     pub(crate) monitor: Arc<Monitor>,
     pub(crate) paper: Paper,
@@ -173,29 +175,23 @@ impl GatewayState {
         let members = Arc::new(Members::new(store(), clock()));
         let rolls = Arc::new(Rolls::new(store(), clock(), secret, url(), ledgers.clone(), proposals.clone(), members.clone()));
         let mail = Arc::new(Mail::new(store(), clock(), secret, post, people.clone(), ledgers.clone(), rolls.clone()));
+        let elections =
+            Elections::new(store(), clock(), secret, url(), &limits, ledgers.clone(), rolls.clone(), proposals, files.clone());
+        let elections = Arc::new(elections);
         let site = Site { name: config.office.clone(), public_url: url(), limits };
         let auth = Arc::new(Auth::new(store(), clock(), secret, site, sign_in, people.clone(), mail.clone()));
         Self(Arc::new(Inner {
             access: Access::new(store(), clock(), secret, people.clone(), auth.clone(), ledgers.clone(), rolls.clone()),
             audit: Arc::new(AuditLog::new(audit, clock())),
             boards: Boards::new(store(), ledgers.clone(), config.witnesses.clone()),
-            elections: Elections::new(
-                store(),
-                clock(),
-                secret,
-                url(),
-                &limits,
-                ledgers.clone(),
-                rolls.clone(),
-                proposals,
-                files.clone(),
-            ),
+            meetings: Meetings::new(ledgers.clone(), rolls.clone(), elections.clone()),
             jobs: Jobs::new(store()),
             monitor: Arc::new(Monitor::new(config.name.clone(), clock(), ledgers.clone())),
             paper: Paper::new(secret, ledgers.clone(), rolls.clone()),
             live: Live::new(limits.sockets, limits.sockets_per_address),
             clock: clock(),
             auth,
+            elections,
             files,
             ledgers,
             mail,

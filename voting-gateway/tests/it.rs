@@ -32,6 +32,7 @@ mod mail_pauses;
 mod mail_setup;
 mod majorities;
 mod manual;
+mod meetings;
 mod members;
 mod names;
 mod openapi;

@@ -107,6 +107,19 @@ const TABLE: &[Row] = &[
     ("setSecrecy", WHO_RUNS_IT, WHO_RUNS_IT, || json!({"short_ceremony": true})),
     ("listRunOffs", WHO_RUNS_IT, WHO_RUNS_IT, nothing),
     ("createRunOff", WHO_RUNS_IT, WHO_RUNS_IT, || json!({"contest": 0, "keep": "all"})),
+    ("listMeetings", EVERYONE, EVERYONE, nothing),
+    ("createMeeting", ORGANISERS, ORGANISERS, || json!({"title": ""})),
+    ("getMeeting", DRAFT_OF_ONES_OWN, EVERYONE, nothing),
+    ("replaceMeeting", WHO_RUNS_IT, WHO_RUNS_IT, || json!({"title": ""})),
+    ("announceMeeting", WHO_RUNS_IT, WHO_RUNS_IT, || json!({})),
+    ("openMeeting", WHO_RUNS_IT, WHO_RUNS_IT, || json!({})),
+    ("closeMeeting", WHO_RUNS_IT, WHO_RUNS_IT, || json!({})),
+    ("createVote", WHO_RUNS_IT, WHO_RUNS_IT, || json!({"contests": []})),
+    ("openVote", WHO_RUNS_IT, WHO_RUNS_IT, || json!({})),
+    ("closeVote", WHO_RUNS_IT, WHO_RUNS_IT, || json!({})),
+    ("cancelVote", WHO_RUNS_IT, WHO_RUNS_IT, || json!({"reason": ""})),
+    ("repeatVote", WHO_RUNS_IT, WHO_RUNS_IT, || json!({"keep": "all"})),
+    ("listVoteNames", WHO_RUNS_IT, WHO_RUNS_IT, nothing),
     ("getHelpers", WHO_RUNS_IT, WHO_RUNS_IT, nothing),
     ("setHelpers", WHO_RUNS_IT, WHO_RUNS_IT, || json!({"helpers": ["nobody@example.com"]})),
     ("listAudiences", WHO_RUNS_IT, WHO_RUNS_IT, nothing),
@@ -264,6 +277,7 @@ async fn everybody_gets_what_the_table_says_and_nothing_else() {
             let path =
                 path.replace("{election_id}", id).replace("{hash}", &hash).replace("{number}", "1").replace("{contest}", "0");
             let path = path.replace("{id}", if path.starts_with("/people") { "0000000000000000" } else { id });
+            let path = path.replace("{vote}", id);
             let path = path.replace("/entitlement", "/entitlement?key=00");
             let path = if name == "uploadFile" { format!("{path}?kind=pdf") } else { path };
             if ends_sessions && expected == of_draft && id == &elections[0] {

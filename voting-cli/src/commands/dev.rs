@@ -28,7 +28,7 @@ Examples:
   voting dev --redis auto                     queue, accounts and sessions on a Redis Cluster of its own
 
 You can vote in four elections: two with open ballots, a secret one, and one that is guarded by trustees. This process simulates those
-trustees, so they guard nothing.
+trustees, so they guard nothing. There is also a meeting in session, which the administrator chairs.
 
 Accounts of the demonstration: alice@example.com (alicepass), bob@example.com (bobpass),
 carol@example.com (carolpass), and the administrator admin@example.com (adminpass).
@@ -105,6 +105,7 @@ fn announce(context: &Context, server: &Server) -> Result<()> {
         quorum: epoch.quorum,
         data: data.map(PathBuf::from),
     };
+    let meeting = voting_gateway::demo::meeting_id(server.gateway());
     let kept = data.map_or_else(|| "nothing; all is gone when it stops".to_owned(), |dir| dir.display().to_string());
     context.out.line(&started, || {
         let rows = [
@@ -125,6 +126,8 @@ fn announce(context: &Context, server: &Server) -> Result<()> {
             ("voters", "alice@example.com (alicepass), bob@example.com (bobpass), carol@example.com (carolpass)".to_owned()),
             ("admin", "admin@example.com (adminpass)".to_owned()),
 ("provider", "Demo University, on the sign-in page; it needs no password".to_owned()),
+            ("meeting", format!("{url}/app/meetings/{meeting}")),
+            ("to chair it", format!("{url}/app/admin/meetings/{meeting}")),
             ("sign in", format!("voting login --email alice@example.com{}", address::option(url))),
         ];
         format!(

@@ -1,10 +1,10 @@
-//! Idempotency keys, which make it safe to repeat the request that creates an election.
+//! Idempotency keys, which make it safe to repeat the request that creates an election, a meeting or a vote.
 //!
 //! The election's id derives from the caller and the key. But an id also names a chain, and two attempts may find different chains
 //! the least busy. So the first attempt records its choice, and the digest of its body, before it defines the election. The record
 //! is part of the team of the id that the key has on the main chain. It is thus shared by all gateways, backed up, and never expires.
 
-use voting_api::NewCharter;
+use serde::Serialize;
 use voting_core::ids::{Digest, ElectionId, PartitionId};
 
 use super::service::Access;
@@ -24,7 +24,7 @@ impl Access {
         &self,
         caller: &Caller,
         key: &str,
-        body: &NewCharter,
+        body: &(impl Serialize + Sync),
         chain: PartitionId,
         check: impl FnOnce(ElectionId) -> Result<(), Problem>,
     ) -> Result<ElectionId, Problem> {

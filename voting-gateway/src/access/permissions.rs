@@ -16,9 +16,13 @@ use crate::ledger::visibility::{is_visible, unknown_election};
 use crate::problem::Problem;
 
 impl Access {
-    /// Reads an election's team from the store.
+    /// Reads an election's team from the store. A vote has that of its meeting.
     pub(crate) async fn team(&self, election: ElectionId) -> Result<Team, Problem> {
-        Ok(teams::find(self.store.as_ref(), election).await?)
+        Ok(teams::find(self.store.as_ref(), self.team_owner(election)).await?)
+    }
+
+    fn team_owner(&self, election: ElectionId) -> ElectionId {
+        self.ledgers.chains().election(election).and_then(|known| known.meeting_id()).unwrap_or(election)
     }
 
     /// Stores the caller as the organiser of an election that is about to be created.
@@ -55,7 +59,7 @@ impl Access {
             team.helpers.clone_from(helpers);
             is_expected
         };
-        let changed = self.teams.change(self.store.as_ref(), election, change).await?;
+        let changed = self.teams.change(self.store.as_ref(), self.team_owner(election), change).await?;
         let detail = "somebody else has changed meanwhile who helps: look at it, then say it again";
         changed.ok_or_else(|| Problem::new(Code::ChangedMeanwhile, detail))
     }
@@ -99,10 +103,35 @@ impl Access {
         Ok((caller, election))
     }
 
-    /// Returns an election if the caller may see it. Only those who run a draft see it.
+    /// Like [`Self::require_manager`], for what concerns the roll, the mail or the key. A vote has none of its own.
+    pub(crate) async fn require_roll_manager(
+        &self,
+        headers: &HeaderMap,
+        id: &str,
+    ) -> Result<(Caller, Arc<ElectionState>), Problem> {
+        let (caller, election) = self.require_manager(headers, id).await?;
+        if let Some(meeting) = election.meeting_id() {
+            let detail = format!("a vote has the members, the links, the mail and the key of its meeting: use the id {meeting}");
+            return Err(Problem::new(Code::NotInAMeeting, detail));
+        }
+        Ok((caller, election))
+    }
+
+    /// Like [`Self::require_roll_manager`], for an action that cannot be undone.
+    pub(crate) async fn require_confirmed_roll_manager(
+        &self,
+        headers: &HeaderMap,
+        id: &str,
+    ) -> Result<(Caller, Arc<ElectionState>), Problem> {
+        let (caller, election) = self.require_roll_manager(headers, id).await?;
+        caller.check_confirmed()?;
+        Ok((caller, election))
+    }
+
+    /// Returns an election if the caller may see it. Only those who run a draft see it, unless it is on an announced agenda.
     pub(crate) async fn election_for(&self, caller: Option<&Caller>, id: &str) -> Result<Arc<ElectionState>, Problem> {
         let election = self.ledgers.election(id, true)?;
-        let is_public = is_visible(&election, false);
+        let is_public = is_visible(&self.ledgers.meeting_of(&election), false);
         match caller {
             _ if is_public => Ok(election),
             Some(caller) if self.runs(caller, election.id()).await? => Ok(election),

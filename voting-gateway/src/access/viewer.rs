@@ -3,12 +3,12 @@
 use std::sync::Arc;
 
 use voting_core::election::{Phase, ResultVisibility};
-use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
 
 use super::teams::Teams;
 use crate::accounts::{Account, Role};
 use crate::elections::disclosure::Disclosure;
+use crate::ledger::members::roll_id;
 use crate::ledger::visibility::is_visible;
 
 /// A reader of the API or of live updates, signed in or not.
@@ -37,14 +37,14 @@ impl Viewer {
     }
 
     /// Whether they run an election.
-    pub(crate) fn runs(&self, election: ElectionId) -> bool {
-        let runs = |account: &Account| account.roles.contains(&Role::Admin) || self.teams.has(election, account);
+    pub(crate) fn runs(&self, election: &ElectionState) -> bool {
+        let runs = |account: &Account| account.roles.contains(&Role::Admin) || self.teams.has(roll_id(election), account);
         self.account.as_ref().is_some_and(runs)
     }
 
     /// Whether they may see the election. Only those who run a draft see it.
     pub(crate) fn sees(&self, election: &ElectionState) -> bool {
-        is_visible(election, self.runs(election.id()))
+        is_visible(election, self.runs(election))
     }
 
     /// Whether they may see the ballots.
@@ -73,13 +73,13 @@ impl Viewer {
             return false;
         }
         if Disclosure::of(election).is_some() {
-            return self.runs(election.id());
+            return self.runs(election);
         }
         if election.phase() == Phase::Published || election.definition().results == ResultVisibility::Public {
             return !matches!(election.phase(), Phase::Draft | Phase::Ready);
         }
         if election.definition().results == ResultVisibility::AfterClose {
-            return is_counted && self.runs(election.id());
+            return is_counted && self.runs(election);
         }
         self.account.as_ref().is_some_and(|account| {
             let pseudonym = account.pseudonym_in(secret, election.id());

@@ -30,7 +30,7 @@ use crate::codes::Code;
 use crate::demo;
 use crate::elections::disclosure::Disclosure;
 use crate::ledger::restores;
-use crate::ledger::visibility::{Turnout, is_visible};
+use crate::ledger::visibility::{Turnout, is_listed, is_visible};
 use crate::problem::Problem;
 use crate::roll::{Audience, AudienceBuilder};
 use crate::secrets::random_bytes;
@@ -68,7 +68,7 @@ impl VoterStatus {
 impl ElectionsApi {
     /// List elections
     ///
-    /// Lists every published election. Organisers also see their own drafts, and administrators see all drafts.
+    /// Lists every published election, without meetings and their votes. Organisers also see their own drafts, and administrators see all drafts.
     #[oai(path = "/elections", method = "get", operation_id = "listElections")]
     async fn list(&self, headers: &HeaderMap) -> Result<Json<Vec<NotedListItem>>, Problem> {
         let caller = self.0.access.caller(headers).await?;
@@ -147,6 +147,7 @@ impl ElectionsApi {
         body: Json<NotedNewElection>,
     ) -> Result<Json<NotedElection>, Problem> {
         let (caller, election) = self.0.access.require_manager(headers, &id).await?;
+        refuse_in_meetings(&election, "replace the draft with `PUT /meetings/{id}`, or delete the vote and set up another")?;
         let id = election.id();
         let expected = expected_context(if_match.0.as_deref())?;
         let earlier = self.0.rolls.drafted_audiences(&election).await?;
@@ -160,6 +161,7 @@ impl ElectionsApi {
     async fn candidates(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<Vec<Candidate>>, Problem> {
         let caller = self.0.access.caller(headers).await?;
         let election = self.0.access.election_for(caller.as_ref(), &id).await?;
+        refuse_meeting(&election)?;
         let contests = election.definition().contests.iter().enumerate();
         let candidates = contests.flat_map(|(contest, questions)| {
             questions.options.iter().enumerate().map(move |(option, named)| Candidate {
@@ -188,6 +190,7 @@ impl ElectionsApi {
         #[oai(name = "If-Match")] if_match: Header<Option<String>>,
     ) -> Result<Json<NotedElection>, Problem> {
         let (caller, election) = self.0.access.require_confirmed_manager(headers, &id).await?;
+        refuse_vote(&election)?;
         self.0.elections.publish(&election, expected_context(if_match.0.as_deref())?).await?;
         self.show(election.id(), Some(&caller)).await
     }
@@ -199,7 +202,11 @@ impl ElectionsApi {
     #[oai(path = "/elections/:id", method = "delete", operation_id = "deleteDraft")]
     async fn delete(&self, headers: &HeaderMap, id: Path<String>) -> Result<DraftDeleted, Problem> {
         let (_, election) = self.0.access.require_manager(headers, &id).await?;
-        self.0.elections.delete_draft(&election).await?;
+        if election.is_meeting() {
+            self.0.meetings.delete_draft(&election).await?;
+        } else {
+            self.0.elections.delete_draft(&election).await?;
+        }
         Ok(DraftDeleted::NoContent)
     }
 
@@ -210,6 +217,7 @@ impl ElectionsApi {
     #[oai(path = "/elections/:id/prolong", method = "post", operation_id = "prolongElection")]
     async fn prolong(&self, headers: &HeaderMap, id: Path<String>, body: Json<Prolong>) -> Result<Json<NotedElection>, Problem> {
         let (caller, election) = self.0.access.require_confirmed_manager(headers, &id).await?;
+        refuse_in_meetings(&election, "nothing has a fixed end: the chair closes it")?;
         let id = election.id();
         let until = body.end_date.parse::<Timestamp>();
         let until = until.map_err(|error| Problem::new(Code::CloseNotLater, format!("end_date: {error}")))?;
@@ -226,6 +234,7 @@ impl ElectionsApi {
     #[oai(path = "/elections/:id/open", method = "post", operation_id = "openElection")]
     async fn open(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<NotedElection>, Problem> {
         let (caller, election) = self.0.access.require_confirmed_manager(headers, &id).await?;
+        refuse_vote(&election)?;
         self.0.elections.open(&election).await?;
         self.show(election.id(), Some(&caller)).await
     }
@@ -240,7 +249,15 @@ impl ElectionsApi {
     #[oai(path = "/elections/:id/close", method = "post", operation_id = "closeElection")]
     async fn close(&self, headers: &HeaderMap, id: Path<String>, body: Json<Close>) -> Result<Json<NotedElection>, Problem> {
         let (caller, election) = self.0.access.require_confirmed_manager(headers, &id).await?;
-        self.0.elections.close(election.id(), body.publish.unwrap_or(true)).await?;
+        let (id, publishes) = (election.id(), body.publish.unwrap_or(true));
+        if !publishes {
+            refuse_in_meetings(&election, "a result is published as soon as it is counted")?;
+        }
+        match (election.is_meeting(), election.meeting_id()) {
+            (true, _) => self.0.meetings.close(id).await?,
+            (_, Some(_)) => self.0.meetings.close_vote(id).await?,
+            _ => self.0.elections.close(id, publishes).await?,
+        }
         self.show(election.id(), Some(&caller)).await
     }
 
@@ -250,6 +267,7 @@ impl ElectionsApi {
     #[oai(path = "/elections/:id/publish-result", method = "post", operation_id = "publishResult")]
     async fn publish_result(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<NotedElection>, Problem> {
         let (caller, election) = self.0.access.require_confirmed_manager(headers, &id).await?;
+        refuse_meeting(&election)?;
         self.0.elections.publish_result(election.id()).await?;
         self.show(election.id(), Some(&caller)).await
     }
@@ -261,7 +279,11 @@ impl ElectionsApi {
     async fn cancel(&self, headers: &HeaderMap, id: Path<String>, body: Json<Cancel>) -> Result<Json<NotedElection>, Problem> {
         let (caller, election) = self.0.access.require_confirmed_manager(headers, &id).await?;
         let id = election.id();
-        self.0.elections.cancel(id, body.0.reason).await?;
+        if election.is_meeting() {
+            self.0.meetings.cancel(&election, body.0.reason).await?;
+        } else {
+            self.0.elections.cancel(id, body.0.reason).await?;
+        }
         self.show(id, Some(&caller)).await
     }
 }
@@ -272,6 +294,28 @@ enum DraftDeleted {
     /// Deleted.
     #[oai(status = 204)]
     NoContent,
+}
+
+/// Refuses a meeting and its votes, with advice on what applies to them.
+pub(super) fn refuse_in_meetings(election: &ElectionState, advice: &str) -> Result<(), Problem> {
+    if is_listed(election) { Ok(()) } else { Err(Problem::new(Code::NotInAMeeting, format!("in a meeting, {advice}"))) }
+}
+
+/// Refuses a meeting where a route is about options, ballots or a result.
+pub(super) fn refuse_meeting(election: &ElectionState) -> Result<(), Problem> {
+    if election.is_meeting() {
+        refuse_in_meetings(election, "each vote has its own options and result: use its id")
+    } else {
+        Ok(())
+    }
+}
+
+/// Refuses a vote where a route would publish or open it.
+fn refuse_vote(election: &ElectionState) -> Result<(), Problem> {
+    match election.meeting_id() {
+        Some(meeting) => refuse_in_meetings(election, &format!("open a vote with `POST /meetings/{meeting}/votes/{{vote}}/open`")),
+        None => Ok(()),
+    }
 }
 
 /// Returns the time when an election entered `phase`.
@@ -319,7 +363,8 @@ impl ElectionsApi {
     ) -> Result<Json<Vec<NotedListItem>>, Problem> {
         let state = self.0.ledgers.chains().snapshot();
         let run = self.0.access.run_by(caller).await?;
-        let mut visible: Vec<_> = state.elections().filter(|election| is_visible(election, run.has(election.id()))).collect();
+        let mut visible: Vec<_> =
+            state.elections().filter(|election| is_listed(election) && is_visible(election, run.has(election.id()))).collect();
         visible.sort_by_key(|election| (start_of(election), &election.definition().title));
         let mut items = Vec::new();
         for election in visible {
@@ -364,7 +409,10 @@ impl ElectionsApi {
         };
         let counted = status.record.as_ref().and_then(|record| record.counted.as_ref());
         let turnout = Turnout::of(election);
-        let hands_out_links = managed && election.phase() == Phase::Draft && !caller.is_some_and(Caller::is_program);
+        let hands_out_links = managed
+            && election.phase() == Phase::Draft
+            && election.meeting_id().is_none()
+            && !caller.is_some_and(Caller::is_program);
         let link = |name: &str| hands_out_links.then(|| self.0.elections.trustee_link(id, name));
         let disclosure = managed.then(|| Disclosure::of(election)).flatten();
         let notes = self.notes(election, disclosure.clone()).await;
@@ -438,6 +486,19 @@ impl ElectionsApi {
     fn charter(
         &self,
         id: ElectionId,
+        new: NewCharter,
+        before: Option<&ElectionState>,
+        earlier: &[Audience],
+    ) -> Result<(Charter, Vec<Audience>), Problem> {
+        let (charter, audiences) = self.requested_charter(id, new, before, earlier)?;
+        charter.check()?;
+        Ok((charter, audiences))
+    }
+
+    /// Like [`Self::charter`], but its terms are not checked yet, so that those of a meeting or a vote can be added.
+    pub(super) fn requested_charter(
+        &self,
+        id: ElectionId,
         NewCharter { mut election, notes }: NewCharter,
         before: Option<&ElectionState>,
         earlier: &[Audience],
@@ -450,9 +511,7 @@ impl ElectionsApi {
         let names = audiences.iter().map(|audience| audience.name.clone()).collect();
         let Charter { definition, terms } = Charter::from(self.definition(id, election, before)?).with_questions(names, questions);
         let terms = terms.with_paper(notes.paper.map(Into::into)).with_proxies(notes.proxies.map(Into::into));
-        let charter = Charter { definition, terms };
-        charter.check()?;
-        Ok((charter, audiences))
+        Ok((Charter { definition, terms }, audiences))
     }
 
     fn definition(&self, id: ElectionId, new: NewElection, before: Option<&ElectionState>) -> Result<ElectionDefinition, Problem> {

@@ -59,7 +59,7 @@ impl FillApi {
     /// roll, as atomically as an import. Later changes to the source do not change this roll.
     #[oai(path = "/elections/:id/roll/fill", method = "post", operation_id = "fillRoll")]
     async fn fill(&self, headers: &HeaderMap, id: Path<String>, body: Json<RollSource>) -> Result<Json<RollFilled>, Problem> {
-        let (_, election) = self.0.access.require_confirmed_manager(headers, &id).await?;
+        let (_, election) = self.0.access.require_confirmed_roll_manager(headers, &id).await?;
         check_changeable(&election)?;
         let source = self.source(headers, body.0).await?;
         if source.list.voters.is_empty() {
@@ -76,7 +76,7 @@ impl FillApi {
     /// For those who run the election. Changes nothing.
     #[oai(path = "/elections/:id/roll/fill/preview", method = "post", operation_id = "previewFill")]
     async fn preview(&self, headers: &HeaderMap, id: Path<String>, body: Json<RollSource>) -> Result<Json<RollFilled>, Problem> {
-        let (_, election) = self.0.access.require_manager(headers, &id).await?;
+        let (_, election) = self.0.access.require_roll_manager(headers, &id).await?;
         let source = self.source(headers, body.0).await?;
         let (difference, total) = self.0.rolls.preview_fill(&election, &source.list, source.unlisted).await?;
         Ok(Json(filled(&source, &difference, total)))
@@ -95,7 +95,7 @@ impl FillApi {
         columns: Query<Option<String>>,
         body: Removal,
     ) -> Result<Json<VotersRemoved>, Problem> {
-        let (_, election) = self.0.access.require_confirmed_manager(headers, &id).await?;
+        let (_, election) = self.0.access.require_confirmed_roll_manager(headers, &id).await?;
         let (labels, findings) = self.labels(body, headers, columns.0.as_deref()).await?;
         let (Difference { removed, mut absent, .. }, total) = self.0.rolls.remove(&election, &labels).await?;
         note_about(&format!("{removed} removed"));
@@ -137,7 +137,7 @@ impl FillApi {
                 Ok(Source { list: self.0.members.voters(groups).await?, skipped: 0, unlisted, name: "the member list".to_owned() })
             }
             (None, Some(id)) => {
-                let id = self.0.access.require_manager(headers, &id).await?.1.id();
+                let id = self.0.access.require_roll_manager(headers, &id).await?.1.id();
                 let (list, skipped) = self.0.rolls.as_list(id).await?;
                 Ok(Source { list, skipped, unlisted, name: format!("election {id}") })
             }

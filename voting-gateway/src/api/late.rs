@@ -34,7 +34,7 @@ impl LateApi {
         columns: Query<Option<String>>,
         body: VoterList,
     ) -> Result<Json<LateRequest>, Problem> {
-        let (caller, election) = self.0.access.require_manager(headers, &id).await?;
+        let (caller, election) = self.0.access.require_roll_manager(headers, &id).await?;
         let (reading, _) = read_list(&self.0, body, headers, columns.0.as_deref()).await?;
         if !reading.issues.is_empty() {
             return Err(refused_list(&reading.issues));
@@ -52,7 +52,7 @@ impl LateApi {
     /// For those who run the election. Includes answered requests.
     #[oai(path = "/elections/:id/late-voters", method = "get", operation_id = "listLateRequests")]
     async fn list(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<LateRequests>, Problem> {
-        let (caller, election) = self.0.access.require_manager(headers, &id).await?;
+        let (caller, election) = self.0.access.require_roll_manager(headers, &id).await?;
         let requests = self.0.rolls.late_requests(election.id()).await?;
         let shown = requests.into_iter().map(|request| self.show(&election, &caller.account, request));
         Ok(Json(LateRequests { requests: shown.collect() }))
@@ -77,7 +77,7 @@ impl LateApi {
 
 impl LateApi {
     async fn answer(&self, headers: &HeaderMap, id: &str, number: u32, agrees: bool) -> Result<Json<LateRequest>, Problem> {
-        let (caller, election) = self.0.access.require_confirmed_manager(headers, id).await?;
+        let (caller, election) = self.0.access.require_confirmed_roll_manager(headers, id).await?;
         let request = self.0.rolls.answer_late_voters(election.id(), &caller.account, number, agrees).await?;
         Ok(Json(self.show(&election, &caller.account, request)))
     }

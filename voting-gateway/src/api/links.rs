@@ -38,7 +38,7 @@ impl LinksApi {
         after: Query<Option<String>>,
         limit: Query<Option<usize>>,
     ) -> Result<Json<VotingLinkPage>, Problem> {
-        let (_, election) = self.0.access.require_confirmed_manager(headers, &id).await?;
+        let (_, election) = self.0.access.require_confirmed_roll_manager(headers, &id).await?;
         let election = election.id();
         let limit = page_len(limit.0);
         let page = self.0.rolls.page(election, after.as_deref(), limit).await?;
@@ -70,7 +70,7 @@ impl LinksApi {
     /// For those who run the election. Reports how many voters get their link by mail, and how many need a letter.
     #[oai(path = "/elections/:id/reach", method = "get", operation_id = "getReach")]
     async fn reach(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<VoterReach>, Problem> {
-        let (_, election) = self.0.access.require_manager(headers, &id).await?;
+        let (_, election) = self.0.access.require_roll_manager(headers, &id).await?;
         Ok(Json(reach_model(self.0.rolls.reach(election.id(), self.0.mail.can_send().await?).await?)))
     }
 
@@ -80,7 +80,7 @@ impl LinksApi {
     /// bounces or whose link is replaced afterwards needs a new letter.
     #[oai(path = "/elections/:id/letters", method = "put", operation_id = "noteLetters")]
     async fn letters(&self, headers: &HeaderMap, id: Path<String>, body: Json<LettersOut>) -> Result<Json<VoterReach>, Problem> {
-        let (_, election) = self.0.access.require_manager(headers, &id).await?;
+        let (_, election) = self.0.access.require_roll_manager(headers, &id).await?;
         Ok(Json(reach_model(self.0.rolls.mark_letters(election.id(), body.out, self.0.mail.can_send().await?).await?)))
     }
 }

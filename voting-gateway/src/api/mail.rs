@@ -50,7 +50,7 @@ impl MailApi {
     /// For those who run the election. Also returns the mail settings and the voters whom mail does not reach.
     #[oai(path = "/elections/:id/mailings", method = "get", operation_id = "listMailings")]
     async fn list(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<Mailings>, Problem> {
-        let (_, election) = self.0.access.require_manager(headers, &id).await?;
+        let (_, election) = self.0.access.require_roll_manager(headers, &id).await?;
         let id = election.id();
         let voters = self.0.rolls.len(id).await?;
         // Use the cached directory: clients poll this route during a mailing.
@@ -77,7 +77,7 @@ impl MailApi {
     /// a mail twice, unless a server fails while sending it.
     #[oai(path = "/elections/:id/mailings", method = "post", operation_id = "sendMailing")]
     async fn send(&self, headers: &HeaderMap, id: Path<String>, body: Json<NewMailing>) -> Result<MailingResponse, Problem> {
-        let (caller, election) = self.0.access.require_manager(headers, &id).await?;
+        let (caller, election) = self.0.access.require_roll_manager(headers, &id).await?;
         self.0.mail.current().await?.check_can_send()?;
         let NewMailing { kind, language, words, hours_before_end } = body.0;
         let kind = Kind::from(kind);
@@ -118,7 +118,7 @@ impl MailApi {
         id: Path<String>,
         body: Json<MailSettingsModel>,
     ) -> Result<Json<MailSettingsModel>, Problem> {
-        let (_, election) = self.0.access.require_manager(headers, &id).await?;
+        let (_, election) = self.0.access.require_roll_manager(headers, &id).await?;
         let settings = MailSettings { recorded: body.recorded, language: body.language.into() };
         if settings.recorded {
             self.0.mail.current().await?.check_can_send()?;
@@ -134,7 +134,7 @@ impl MailApi {
     #[oai(path = "/mail-words", method = "get", operation_id = "getMailWords")]
     async fn words(&self, headers: &HeaderMap, election: Query<Option<String>>) -> Result<Json<Vec<UsualWords>>, Problem> {
         let election = match election.as_deref() {
-            Some(id) => Some(self.0.access.require_manager(headers, id).await?.1),
+            Some(id) => Some(self.0.access.require_roll_manager(headers, id).await?.1),
             None => self.0.access.signed_in(headers).await.map(|_| None)?,
         };
         let kinds = [MailKind::Invitation, MailKind::Reminder, MailKind::Correction, MailKind::Result];
@@ -155,7 +155,7 @@ impl MailApi {
     /// For those who run the election. Renders the mail for one voter, with a dummy link.
     #[oai(path = "/elections/:id/mailings/preview", method = "post", operation_id = "previewMail")]
     async fn preview(&self, headers: &HeaderMap, id: Path<String>, body: Json<MailDraft>) -> Result<Json<MailPreview>, Problem> {
-        let (caller, election) = self.0.access.require_manager(headers, &id).await?;
+        let (caller, election) = self.0.access.require_roll_manager(headers, &id).await?;
         let Letter { address: to, subject, text, html, .. } = self.draft(&caller, &election, body.0).await?;
         Ok(Json(MailPreview { to, subject, text, html }))
     }
@@ -165,7 +165,7 @@ impl MailApi {
     /// For those who run the election. The mail is sent at once, with a dummy link.
     #[oai(path = "/elections/:id/mailings/test", method = "post", operation_id = "testMail")]
     async fn test(&self, headers: &HeaderMap, id: Path<String>, body: Json<MailDraft>) -> Result<Json<MailTested>, Problem> {
-        let (caller, election) = self.0.access.require_manager(headers, &id).await?;
+        let (caller, election) = self.0.access.require_roll_manager(headers, &id).await?;
         self.0.mail.current().await?.check_can_send()?;
         let to = address_of(&caller).ok_or(Code::NoAddress)?;
         let letter = self.draft(&caller, &election, body.0).await?;
@@ -197,7 +197,7 @@ impl MailApi {
         limit: Query<Option<usize>>,
         unsent: Query<Option<bool>>,
     ) -> Result<Json<MailingPage>, Problem> {
-        let (_, election) = self.0.access.require_manager(headers, &id).await?;
+        let (_, election) = self.0.access.require_roll_manager(headers, &id).await?;
         let id = election.id();
         let mailing = self.0.mail.mailing(id, *number).await?.ok_or(Code::UnknownMailing)?;
         let limit = page_len(limit.0);
@@ -228,7 +228,7 @@ impl MailApi {
     /// For those who run the election. The remaining mails are not sent.
     #[oai(path = "/elections/:id/mailings/:number/stop", method = "post", operation_id = "stopMailing")]
     async fn stop(&self, headers: &HeaderMap, id: Path<String>, number: Path<u32>) -> Result<Json<MailingModel>, Problem> {
-        let (_, election) = self.0.access.require_manager(headers, &id).await?;
+        let (_, election) = self.0.access.require_roll_manager(headers, &id).await?;
         self.change(election.id(), *number, |mailing| {
             if mailing.state == MailingState::Going {
                 mailing.state = MailingState::Stopped;
@@ -249,7 +249,7 @@ impl MailApi {
         number: Path<u32>,
         body: Json<SendAgain>,
     ) -> Result<Json<MailingModel>, Problem> {
-        let (_, election) = self.0.access.require_manager(headers, &id).await?;
+        let (_, election) = self.0.access.require_roll_manager(headers, &id).await?;
         self.0.mail.current().await?.check_can_send()?;
         let known = self.0.mail.mailing(election.id(), *number).await?;
         check_phase(known.ok_or(Code::UnknownMailing)?.kind, &election)?;

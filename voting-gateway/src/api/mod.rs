@@ -3,6 +3,7 @@
 //! The doc comments of handlers and models become the OpenAPI description.
 
 mod account;
+mod agenda;
 mod approvals;
 mod audiences;
 mod audit;
@@ -18,6 +19,7 @@ mod late;
 mod links;
 mod mail;
 mod mail_server;
+mod meetings;
 mod members;
 pub(crate) mod models;
 mod network;
@@ -58,7 +60,7 @@ pub(crate) type Api = (
     (network::NetworkApi, copy::CopyApi),
     (trustees::TrusteesApi, secrecy::SecrecyApi),
     (links::LinksApi, files::FilesApi),
-    helpers::HelpersApi,
+    (helpers::HelpersApi, meetings::MeetingsApi, agenda::AgendaApi),
     people::PeopleApi,
     (mail::MailApi, mail_server::MailServerApi, trustee_mail::TrusteeMailApi),
     roll::RollApi,
@@ -85,7 +87,7 @@ pub(crate) fn all(state: &GatewayState) -> Api {
         (network::NetworkApi(state.clone()), copy::CopyApi(state.clone())),
         (trustees::TrusteesApi(state.clone()), secrecy::SecrecyApi(state.clone())),
         (links::LinksApi(state.clone()), files::FilesApi(state.clone())),
-        helpers::HelpersApi(state.clone()),
+        (helpers::HelpersApi(state.clone()), meetings::MeetingsApi(state.clone()), agenda::AgendaApi(state.clone())),
         people::PeopleApi(state.clone()),
         (mail::MailApi(state.clone()), mail_server::MailServerApi(state.clone()), trustee_mail::TrusteeMailApi(state.clone())),
         roll::RollApi(state.clone()),

@@ -30,6 +30,7 @@ pub(crate) struct Noted<Model, N>(pub(crate) Model, pub(crate) N);
 pub(crate) type NotedElection = Noted<Election, ElectionNotes>;
 pub(crate) type NotedListItem = Noted<ElectionListItem, ListItemNotes>;
 pub(crate) type NotedNewElection = Noted<NewElection, NewElectionNotes>;
+pub(crate) type NotedNewVote = Noted<NewVote, NewVoteNotes>;
 pub(crate) type NotedResult = Noted<ElectionResult, ResultNotes>;
 pub(crate) type NotedReceipt = Noted<ReceiptModel, BallotNotes>;
 pub(crate) type NotedStatus = Noted<BallotStatus, BallotNotes>;
@@ -62,6 +63,12 @@ impl Notes for NewElectionNotes {
     }
 }
 
+impl Notes for NewVoteNotes {
+    fn merge_inner(registry: &mut Registry) {
+        NewElectionNotes::merge_inner(registry);
+    }
+}
+
 impl Notes for ResultNotes {
     fn merge_inner(registry: &mut Registry) {
         move_properties(registry, &ContestResultNotes::name(), &ContestResult::name());
@@ -78,10 +85,21 @@ impl Notes for EventNotes {
 
 impl ParseFromJSON for NotedNewElection {
     fn parse_from_json(value: Option<Value>) -> ParseResult<Self> {
-        let (election, notes) = NewCharter::split(value.unwrap_or_default());
+        Self::parse_parts(NewCharter::split(value.unwrap_or_default()))
+    }
+}
+
+impl ParseFromJSON for NotedNewVote {
+    fn parse_from_json(value: Option<Value>) -> ParseResult<Self> {
+        Self::parse_parts(NewVoteCharter::split(value.unwrap_or_default()))
+    }
+}
+
+impl<Model: ParseFromJSON, N: Notes + ParseFromJSON> Noted<Model, N> {
+    fn parse_parts((model, notes): (Value, Value)) -> ParseResult<Self> {
         Ok(Self(
-            NewElection::parse_from_json(Some(election)).map_err(ParseError::propagate)?,
-            NewElectionNotes::parse_from_json(Some(notes)).map_err(ParseError::propagate)?,
+            Model::parse_from_json(Some(model)).map_err(ParseError::propagate)?,
+            N::parse_from_json(Some(notes)).map_err(ParseError::propagate)?,
         ))
     }
 }

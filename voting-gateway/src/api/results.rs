@@ -19,6 +19,7 @@ use voting_core::state::{ElectionState, Position};
 use voting_core::tally::ContestReport;
 use voting_core::time::Timestamp;
 
+use super::elections::refuse_meeting;
 use super::models::{
     BallotNotes, CandidateResult, ContestResult, ContestResultNotes, ElectionResult, Event, EventNotes, Noted, NotedEvents,
     NotedResult, PairsModel, PaperShare, ResultNotes, RollModel, RoundModel, TieModel, VerdictModel, VoteRecord, WithdrawalModel,
@@ -50,6 +51,7 @@ impl ResultsApi {
         votes: Query<Option<usize>>,
         votes_after: Query<Option<String>>,
     ) -> Result<Json<NotedResult>, Problem> {
+        refuse_meeting(&*self.0.ledgers.election(&id, false)?)?;
         let election = self.visible(headers, &id, Viewer::sees_results).await?;
         let after = votes_after.as_deref().map(cursor::parse).transpose()?;
         let mut result = result_model(&election);
@@ -101,9 +103,16 @@ impl ResultsApi {
     /// The file lets `voting verify` check the election offline; docs/SPEC.md defines it. The bundle of a sealed election is
     /// public. That of an open election reveals the result, so it needs the same permission. It ends at the newest block. With
     /// `short=true`, the bundle of an archived election ends soon after its result, and does not grow with the ledger.
+    ///
+    /// A vote has the bundle of its meeting. That is public, except while it would show how an unfinished vote by name stands.
     #[oai(path = "/elections/:id/bundle", method = "get", operation_id = "getBundle")]
     async fn bundle(&self, headers: &HeaderMap, id: Path<String>, short: Query<Option<bool>>) -> Result<Attachment<Body>, Problem> {
-        let election = self.visible(headers, &id, Viewer::sees_ballots).await?;
+        let mut election = self.0.ledgers.meeting_of(&self.0.ledgers.election(&id, false)?);
+        if election.is_meeting() {
+            self.0.meetings.check_bundle_is_public(&election)?;
+        } else {
+            election = self.visible(headers, &id, Viewer::sees_ballots).await?;
+        }
         let body = self.0.ledgers.bundle(election.id(), short.unwrap_or(false)).await?;
         let name = format!("election-{}.bundle", election.id());
         Ok(Attachment::new(body).attachment_type(AttachmentType::Attachment).filename(name))

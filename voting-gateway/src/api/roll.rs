@@ -36,7 +36,7 @@ impl RollApi {
         columns: Query<Option<String>>,
         body: VoterList,
     ) -> Result<Json<ListReview>, Problem> {
-        let election = self.0.access.require_manager(headers, &id).await?.1.id();
+        let election = self.0.access.require_roll_manager(headers, &id).await?.1.id();
         let (list, window) = read_list(&self.0, body, headers, columns.0.as_deref()).await?;
         let difference = self.0.rolls.preview_import(election, &list.list, &Progress::default()).await?;
         Ok(Json(review(list, window, difference).await?))
@@ -47,7 +47,7 @@ impl RollApi {
     /// For those who run the election. Works on any gateway.
     #[oai(path = "/elections/:id/voters/progress", method = "get", operation_id = "getImportProgress")]
     async fn progress(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<ImportProgress>, Problem> {
-        let (_, election) = self.0.access.require_manager(headers, &id).await?;
+        let (_, election) = self.0.access.require_roll_manager(headers, &id).await?;
         let (done, of) = self.0.rolls.import_progress(election.id()).await?.unwrap_or_default();
         Ok(Json(ImportProgress { done, of }))
     }
@@ -63,7 +63,7 @@ impl RollApi {
         label: Path<String>,
         body: Json<VoterFacts>,
     ) -> Result<Json<VoterItem>, Problem> {
-        let (_, election) = self.0.access.require_confirmed_manager(headers, &id).await?;
+        let (_, election) = self.0.access.require_confirmed_roll_manager(headers, &id).await?;
         note_about(&account_id(&label));
         let VoterFacts { name, weight, email, language, postal, undeliverable } = body.0;
         let correction = Correction { name, weight, email, language, postal, undeliverable, has_new_link: false };
@@ -81,7 +81,7 @@ impl RollApi {
         id: Path<String>,
         label: Path<String>,
     ) -> Result<Json<VoterStruckOut>, Problem> {
-        let (_, election) = self.0.access.require_manager(headers, &id).await?;
+        let (_, election) = self.0.access.require_roll_manager(headers, &id).await?;
         note_about(&account_id(&label));
         let total = self.0.rolls.strike_out(election.id(), &label).await?;
         Ok(Json(VoterStruckOut { total }))
@@ -92,7 +92,7 @@ impl RollApi {
     /// For those who run the election. The voter's earlier links stop working.
     #[oai(path = "/elections/:id/voters/:label/link", method = "post", operation_id = "replaceLink")]
     async fn link(&self, headers: &HeaderMap, id: Path<String>, label: Path<String>) -> Result<Json<VotingLink>, Problem> {
-        let election = self.0.access.require_confirmed_manager(headers, &id).await?.1.id();
+        let election = self.0.access.require_confirmed_roll_manager(headers, &id).await?.1.id();
         note_about(&account_id(&label));
         let correction = Correction { has_new_link: true, ..Correction::default() };
         let voter = self.0.rolls.correct_voter(election, &label, &correction).await?;

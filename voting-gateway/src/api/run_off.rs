@@ -6,7 +6,7 @@ use poem_openapi::param::Path;
 use poem_openapi::payload::Json;
 use voting_core::election::MAX_TITLE_BYTES;
 
-use super::elections::ElectionsApi;
+use super::elections::{ElectionsApi, refuse_in_meetings};
 use super::models::{NewRunOff, NotedElection, RunOffChoice, RunOffOffer, RunOffOffers};
 use crate::audit::note_about;
 use crate::elections::run_off::{Offer, offers};
@@ -45,6 +45,7 @@ impl RunOffApi {
     #[oai(path = "/elections/:id/run-off", method = "post", operation_id = "createRunOff")]
     async fn create(&self, headers: &HeaderMap, id: Path<String>, body: Json<NewRunOff>) -> Result<Json<NotedElection>, Problem> {
         let (caller, earlier) = self.0.access.require_confirmed_manager(headers, &id).await?;
+        refuse_in_meetings(&earlier, "a run-off is called with `POST /meetings/{id}/votes/{vote}/repeat`")?;
         let NewRunOff { contest, keep, title } = body.0;
         let run_off = self.0.elections.choose_run_off(&earlier, contest, keep)?;
         let (definition, language) = (earlier.definition(), self.0.mail.current().await?.language());
@@ -62,7 +63,7 @@ impl RunOffApi {
 }
 
 /// Returns the question with the number of the round that follows the election titled `earlier`.
-fn next_title(earlier: &str, question: &str, language: Language) -> String {
+pub(super) fn next_title(earlier: &str, question: &str, language: Language) -> String {
     let is_round = |round: &u8| Language::ALL.into_iter().any(|language| round_title(question, *round, language) == earlier);
     round_title(question, (2..u8::MAX).find(is_round).map_or(2, |round| round + 1), language)
 }

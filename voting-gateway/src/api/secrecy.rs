@@ -46,7 +46,7 @@ impl SecrecyApi {
         #[oai(name = "If-Match")] if_match: Header<Option<String>>,
         body: Json<NewTerms>,
     ) -> Result<Json<SecrecyModel>, Problem> {
-        let (caller, draft) = self.0.access.require_manager(headers, &id).await?;
+        let (caller, draft) = self.0.access.require_roll_manager(headers, &id).await?;
         if expected_context(if_match.0.as_deref())?.is_some_and(|expected| expected != draft.context()) {
             return Err(Problem::draft_changed(draft.context()));
         }

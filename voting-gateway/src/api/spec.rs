@@ -19,7 +19,7 @@ Verifiable elections that need no trusted server. Errors are application/problem
 - Times are RFC 3339 in UTC. Ids, hashes and keys are lower-case hexadecimal. Numbers are integers.
 - An access token lasts 10 minutes. A refresh token lasts 12 hours and works once. Signed requests, such as ballots and
   trustees' steps, need no session.
-- Every request is safe to retry. `POST /elections` needs an `Idempotency-Key` for that, or it creates a second draft. A repeated
+- Every request is safe to retry. Creating an election, a meeting or a vote needs an `Idempotency-Key` for that. A repeated
   step returns the current state or 409.
 - A request may still take effect after a proxy's 502 or 504, and after 503 `no_quorum`, `queue_unavailable` or `timeout`.
 - Send a long list with `Prefer: respond-async` (RFC 7240). Unless it is done after a second, or after `wait` seconds, the request
@@ -34,7 +34,7 @@ Verifiable elections that need no trusted server. Errors are application/problem
 These are the defaults. Operators can change the numbers of connections and WebSockets, and programs that embed the gateway
 configure it with `voting_gateway::Limits`.
 
-- A body may have 64 KiB, a ballot 192 KiB and an organiser's list 128 MiB. Bounces and other bodies under `/elections` may have
+- A body may have 64 KiB, a ballot 192 KiB and an organiser's list 128 MiB. Bounces and other bodies under `/elections` and `/meetings` may have
   4 MiB. Larger ones get 413. JSON that is nested deeper than 32 levels gets 400.
 - An uploaded photo may have 20 MB, a PDF 10 MB and a statement 20,000 bytes. All stored files together may have 1 GB.
 - Request headers may have 16 KiB, or they get 431. A client that does not send them within 10 s is disconnected.
@@ -42,6 +42,7 @@ configure it with `voting_gateway::Limits`.
   gets 503 `timeout`. A job gets that only after five minutes without progress.
 - A gateway takes 2,000 connections, and 1,000 from one address unless that is a trusted proxy. It closes further ones, and
   keeps none alive above half the limit.
+- Connections that follow a meeting, and further ones from their address, have a limit of their own: 10,000 in all.
 - A connection is closed when it is idle for 150 s, which is longer than proxies keep theirs, or when a response stays unread
   for 120 s.
 - A gateway takes 10,000 WebSockets, and 1,000 from one address. Further ones get 429.
@@ -88,6 +89,8 @@ const SESSION_OPTIONAL: &[&str] = &[
     "requestApproval",
     "pollApproval",
     "listElections",
+    "listMeetings",
+    "getMeeting",
     "getElection",
     "getElectionProof",
     "getSecrecy",

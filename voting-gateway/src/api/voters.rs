@@ -50,7 +50,7 @@ impl VotersApi {
         columns: Query<Option<String>>,
         body: VoterList,
     ) -> Result<Json<VotersAdded>, Problem> {
-        let (_, election) = self.0.access.require_confirmed_manager(headers, &id).await?;
+        let (_, election) = self.0.access.require_confirmed_roll_manager(headers, &id).await?;
         check_changeable(&election)?;
         let (reading, _) = read_list(&self.0, body, headers, columns.0.as_deref()).await?;
         if !reading.issues.is_empty() {
@@ -98,7 +98,7 @@ impl VotersApi {
         id: Path<String>,
         body: Json<NewCredentials>,
     ) -> Result<Json<CredentialsAdded>, Problem> {
-        let (_, election) = self.0.access.require_confirmed_manager(headers, &id).await?;
+        let (_, election) = self.0.access.require_confirmed_roll_manager(headers, &id).await?;
         let voters = check_credentials(body.0)?;
         let ImportSummary { added, already, total, .. } = self.0.elections.enrol_credentials(&election, voters).await?;
         Ok(Json(CredentialsAdded { added, already, roll_size: total }))
@@ -110,7 +110,7 @@ impl VotersApi {
     /// can certify a key in the name of an absent voter.
     #[oai(path = "/elections/:id/roll/freeze", method = "post", operation_id = "freezeRoll")]
     async fn freeze(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<FrozenRoll>, Problem> {
-        let (_, before) = self.0.access.require_confirmed_manager(headers, &id).await?;
+        let (_, before) = self.0.access.require_confirmed_roll_manager(headers, &id).await?;
         let election = self.0.rolls.freeze(&before).await?;
         let root = election.frozen_roll().ok_or_else(|| Problem::internal("the frozen roll has no root"))?;
         Ok(Json(FrozenRoll { roll_size: election.roll_size(), root: root.to_string() }))

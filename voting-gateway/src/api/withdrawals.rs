@@ -6,6 +6,7 @@ use poem_openapi::param::Path;
 use poem_openapi::payload::Json;
 use voting_core::state::ElectionState;
 
+use super::elections::refuse_meeting;
 use super::models::{NewWithdrawal, WithdrawalRequest, WithdrawalRequests};
 use crate::accounts::Account;
 use crate::elections::withdrawals::Withdrawal;
@@ -29,6 +30,7 @@ impl WithdrawalsApi {
         body: Json<NewWithdrawal>,
     ) -> Result<Json<WithdrawalRequest>, Problem> {
         let (caller, election) = self.0.access.require_manager(headers, &id).await?;
+        refuse_meeting(&election)?;
         let NewWithdrawal { contest, option, reason } = body.0;
         let request =
             self.0.elections.request_withdrawal(&election, &caller.account, Withdrawal { contest, option, reason }).await?;

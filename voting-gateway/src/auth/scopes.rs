@@ -18,6 +18,11 @@ pub(crate) fn scope_of(operation: &str) -> Option<TokenScope> {
         "getTrusteeMail" | "setTrusteeMail" => TokenScope::Mail,
         "publishElection" | "closeCeremonyPhase" | "freezeRoll" | "openElection" | "prolongElection" | "closeElection"
         | "publishResult" | "cancelElection" => TokenScope::Run,
+        "listMeetings" | "getMeeting" => TokenScope::Read,
+        "createMeeting" | "replaceMeeting" => TokenScope::Drafts,
+        "announceMeeting" | "openMeeting" | "closeMeeting" | "createVote" | "openVote" | "closeVote" | "cancelVote"
+        | "repeatVote" => TokenScope::Run,
+        "listVoteNames" => TokenScope::Rolls,
         "getPaper" | "listPaperVersions" => TokenScope::Read,
         "listPaperVoters" => TokenScope::Rolls,
         "markPaper" | "unmarkPaper" | "settlePaper" => TokenScope::Run,

@@ -35,7 +35,7 @@ impl Elections {
     /// `audiences` describes those that the charter names. The charter's term for the key is ignored.
     pub(crate) async fn create(&self, charter: Charter, audiences: &[Audience]) -> Result<(), Problem> {
         self.rolls.draft_audiences(charter.definition.id, audiences, None).await?;
-        let is_short = charter.definition.is_mixed();
+        let is_short = charter.definition.is_mixed() || charter.terms.quorum().is_some();
         self.define_new(self.with_ceremony(charter, is_short, None).await?).await
     }
 
@@ -115,16 +115,20 @@ impl Elections {
     }
 
     /// Puts a charter on the ledger if `check` accepts the election's state, and the authorities can read it.
-    pub(super) async fn define(
+    pub(crate) async fn define(
         &self,
         charter: Charter,
         check: impl Fn(Option<&ElectionState>) -> Result<(), Problem>,
     ) -> Result<(), Problem> {
-        let id = charter.definition.id;
+        self.prepare(&charter).await?;
+        self.ledgers.act_if(charter.definition.id, charter.into_act(), check).await
+    }
+
+    /// Checks a charter that is about to go on the ledger, and keeps the files that it names.
+    pub(crate) async fn prepare(&self, charter: &Charter) -> Result<(), Problem> {
         charter.check()?;
-        self.files.keep_for(&charter).await?;
-        self.check_format(id, charter.format()).await?;
-        self.ledgers.act_if(id, charter.into_act(), check).await
+        self.files.keep_for(charter).await?;
+        self.check_format(charter.definition.id, charter.format()).await
     }
 
     /// Returns the charter of an election that makes its own key, if it is sealed.
@@ -138,7 +142,7 @@ impl Elections {
         let is_short = match definition.secrecy {
             Secrecy::Open => false,
             // Nobody sees this ceremony, so it is no reason for a newer format.
-            Secrecy::Sealed(_) if is_server_alone(&definition) => definition.is_mixed(),
+            Secrecy::Sealed(_) if is_server_alone(&definition) => definition.is_mixed() || terms.quorum().is_some(),
             Secrecy::Sealed(_) => is_short,
         };
         let key_terms = if is_short { Terms::short_ceremony() } else { Terms::default() };
@@ -227,8 +231,12 @@ fn check_authorities(members: &[Member], format: u8, trusts_unheard: bool) -> Re
     if lagging.is_empty() {
         return Ok(());
     }
+    let features = match format {
+        2 => "secret rankings, the short ceremony, shared keys, paper ballots and a question's further rules",
+        _ => "meetings and proxies",
+    };
     let detail = format!(
-        "secret rankings, the short ceremony, shared keys, paper ballots and a question's further rules need format version {format} \
+        "{features} need format version {format} \
          on every authority, but {}: ask the operator to upgrade them, or set up the election without these",
         lagging.join(", ")
     );

@@ -4,6 +4,8 @@
 //! [weights](crate::weights) can give votes away too. The scheduler does not publish such a result: an organiser sees it first
 //! and decides.
 //!
+//! A meeting's votes are exempt. Many are unanimous, and the meeting cannot go on until it has heard the result.
+//!
 //! Each question is examined with those who answered it online. The tellers' figures are public, so paper ballots hide nobody.
 
 use std::collections::BTreeMap;
@@ -52,7 +54,10 @@ impl Disclosure {
     /// Examines a sealed election between decryption and publication. Returns `None` at other times, or if nothing is revealed.
     pub(crate) fn of(election: &ElectionState) -> Option<Self> {
         let definition = election.definition();
-        if definition.secrecy.trustees().is_none() || !matches!(election.phase(), Phase::Closed | Phase::Tallied) {
+        if definition.secrecy.trustees().is_none()
+            || election.meeting_id().is_some()
+            || !matches!(election.phase(), Phase::Closed | Phase::Tallied)
+        {
             return None;
         }
         let tallies = election.tally()?.0.iter().zip(&definition.contests).enumerate();

@@ -185,6 +185,7 @@ pub(super) fn lacks_only_server(election: &ElectionState) -> bool {
 pub(super) fn has_nothing_to_count(election: &ElectionState) -> bool {
     let has_no_paper = election.paper().is_none_or(|paper| paper.is_settled() && paper.counted() == 0);
     election.phase() == Phase::Closed
+        && !election.is_meeting()
         && election.voted() == 0
         && has_no_paper
         && election.definition().secrecy.level() == SecrecyLevel::Secret

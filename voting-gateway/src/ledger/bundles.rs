@@ -46,7 +46,7 @@ impl Ledgers {
             let state = replica.state();
             let anchor = archive.as_ref().map(|archive| archive.anchor().clone()).or_else(|| Anchor::at(&state, id));
             let (election, anchor) = state.election(id).zip(anchor).ok_or(Refusal::UnknownElection { election: id })?;
-            if let Some(closed) = election.closed_height() {
+            if let Some(closed) = state.votes_of(election).chain([election]).filter_map(|one| one.closed_height()).max() {
                 self.require_safe(id, closed).await?;
             }
             let last = chain.ledger.block(anchor.height).await.map_err(Problem::internal)?;

@@ -7,6 +7,7 @@ mod copied;
 pub(crate) mod cursor;
 mod epochs;
 pub(crate) mod events;
+pub(crate) mod members;
 mod receipts;
 mod replaced;
 pub(crate) mod restores;

@@ -89,6 +89,11 @@ impl Ledgers {
         self.waits.ballot
     }
 
+    /// Returns a meeting's votes as they are now. Other elections have none.
+    pub(crate) fn votes_of(&self, meeting: &ElectionState) -> Vec<Arc<ElectionState>> {
+        self.chains.of(meeting.id()).replica.state().votes_of(meeting).cloned().collect()
+    }
+
     /// Looks up an election. Whether a caller may see drafts is for `Access` to decide.
     pub(crate) fn election(&self, id: &str, sees_drafts: bool) -> Result<Arc<ElectionState>, Problem> {
         let known: ElectionId = id.parse().map_err(|_| unknown_election(id))?;

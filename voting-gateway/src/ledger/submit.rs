@@ -161,6 +161,15 @@ impl Ledgers {
         Err(Problem::new(Code::ActSequence, "others act on this election at the same time; look at it again and retry"))
     }
 
+    /// Returns the refusal that an officer's act would meet in this replica's state. Nothing is submitted.
+    pub(crate) fn rehearse(&self, election: ElectionId, act: Act) -> Result<Option<Refusal>, Problem> {
+        let (state, officer) = (self.chains.of(election).replica.state(), &self.signers.officer);
+        let sequence = state.election(election).map_or(0, |election| election.acts().len()) as u32 + 1;
+        let entry = Entry::act(OfficerAct { chain: state.chain(), election, sequence, act, officer: officer.public() }, officer);
+        let entry = VerifiedEntry::verify(entry.to_bytes(), state.chain())?;
+        Ok(state.could_follow_at(BlockHash::GENESIS, self.clock.now(), &entry).err())
+    }
+
     /// Brings an election into a phase by an officer's act; see [`Self::step_to`].
     pub(crate) async fn advance(&self, election: ElectionId, to: Phase) -> Result<(), Problem> {
         self.step_to(election, to, self.act(election, Act::Advance { to })).await

@@ -14,6 +14,11 @@ pub(crate) fn is_visible(election: &ElectionState, sees_drafts: bool) -> bool {
     election.was_announced() || (sees_drafts && election.cancel_reason() != Some(DELETED_REASON))
 }
 
+/// Whether it belongs in lists of elections. Meetings have their own, which includes their votes.
+pub(crate) fn is_listed(election: &ElectionState) -> bool {
+    !election.is_meeting() && election.meeting_id().is_none()
+}
+
 /// Returns the problem for an election that does not exist, or that the caller may not see.
 pub(crate) fn unknown_election(id: &str) -> Problem {
     Problem::new(Code::UnknownElection, format!("there is no election `{}`", id.chars().take(64).collect::<String>()))

@@ -24,6 +24,11 @@ impl Live {
         }
     }
 
+    /// Returns once the gateway shuts down, so that requests that wait for news do not hold it up.
+    pub(crate) async fn stopping(&self) {
+        let _ = self.stop.subscribe().wait_for(|stops| *stops).await; // the sender is ours
+    }
+
     /// Disconnects every client and waits until all sockets are closed.
     pub(crate) async fn stop(&self) {
         self.stop.send_replace(true);

@@ -25,7 +25,7 @@ use crate::accounts::Account;
 use crate::codes::Code;
 use crate::ledger::chains::Snapshot;
 use crate::ledger::events::{self, BallotEvent};
-use crate::ledger::visibility::{Turnout, is_visible};
+use crate::ledger::visibility::{Turnout, is_listed, is_visible};
 use crate::limits::MAX_CHANNELS;
 use crate::network::status::block_model;
 
@@ -363,9 +363,9 @@ impl Hub {
         let lists = self.lists.iter().map(|drafts| Channel::Elections { drafts: drafts.clone() });
         let runs = |list: &Channel| {
             let follower = self.topics.get(list).and_then(|topic| topic.subscribers.iter().next());
-            follower.and_then(|client| self.clients.get(client)).is_some_and(|client| client.viewer.runs(election.id()))
+            follower.and_then(|client| self.clients.get(client)).is_some_and(|client| client.viewer.runs(election))
         };
-        lists.filter(|list| is_visible(election, false) || runs(list)).collect()
+        lists.filter(|list| is_listed(election) && (is_visible(election, false) || runs(list))).collect()
     }
 
     /// Marks an election's figures as changed.

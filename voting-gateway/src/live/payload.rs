@@ -18,7 +18,7 @@ use crate::api::result_model;
 use crate::ledger::chains::Snapshot;
 use crate::ledger::cursor;
 use crate::ledger::events::BallotEvent;
-use crate::ledger::visibility::{Turnout, counted_voters};
+use crate::ledger::visibility::{Turnout, counted_voters, is_listed};
 
 /// Converts a model into the `data` of a frame.
 pub(super) fn json(model: &impl ToJSON) -> Value {
@@ -37,15 +37,16 @@ pub(super) fn ballots(ballots: &[(Position, BallotEvent)], total: Option<u64>) -
 
 /// The elections that a viewer sees.
 pub(super) fn elections(state: &Snapshot, viewer: &Viewer) -> Value {
-    let elections = state.elections().filter(|election| viewer.sees(election)).map(|election| LiveElection {
-        id: election.id().to_string(),
-        title: election.definition().title.clone(),
-        phase: election.phase().to_string(),
-        start_date: election.definition().opens_at.to_string(),
-        end_date: election.closes_at().to_string(),
-        roll_size: election.roll_size(),
-        voted: Turnout::of(election).voted,
-    });
+    let elections =
+        state.elections().filter(|election| is_listed(election) && viewer.sees(election)).map(|election| LiveElection {
+            id: election.id().to_string(),
+            title: election.definition().title.clone(),
+            phase: election.phase().to_string(),
+            start_date: election.definition().opens_at.to_string(),
+            end_date: election.closes_at().to_string(),
+            roll_size: election.roll_size(),
+            voted: Turnout::of(election).voted,
+        });
     json(&LiveElections { elections: elections.collect() })
 }
 

@@ -2,12 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use voting_api::NO_START;
 use voting_core::election::{Phase, ResultVisibility, Timing};
 use voting_core::state::ElectionState;
 
 use super::Letter;
 use super::service::Mail;
-use super::template::{Kind, Language, Period, Template, Values};
+use super::template::{Kind, Language, Period, Template, Values, meeting_values};
 use crate::ledger::restores;
 use crate::roll::Voter;
 
@@ -31,7 +32,11 @@ pub(super) fn code_of(mail: &Mail, election: &ElectionState, label: &str) -> Opt
 
 /// Returns the kind whose default template a mail has. Once ballots may be lost, a reminder must say so: its reader may have voted.
 pub(crate) fn wording(kind: Kind, election: &ElectionState) -> Kind {
-    if kind == Kind::Reminder && restores::may_have_lost_ballots(election) { Kind::Restored } else { kind }
+    match kind {
+        Kind::Invitation | Kind::Reminder if election.is_meeting() => Kind::Meeting,
+        Kind::Reminder if restores::may_have_lost_ballots(election) => Kind::Restored,
+        _ => kind,
+    }
 }
 
 /// Composes a mail in the voter's language, from a custom template or the default one.
@@ -94,7 +99,12 @@ fn with_link(
         ("code", code_of(mail, election, &voter.label).unwrap_or_default()),
         ("code_page", page(mail, "/vote")),
     ]);
-    values.extend(period.values(mail.post().zone(), language));
+    values.extend(if election.is_meeting() {
+        let start = Some(definition.opens_at).filter(|start| *start != NO_START);
+        meeting_values(start, period.is_open, mail.post().zone(), language)
+    } else {
+        period.values(mail.post().zone(), language)
+    });
     values.extend(access_code.map(|code| ("access_code", code)));
     write(wording(kind, election), words, language, &values, (&voter.name, voter.mail_address().unwrap_or_default()))
 }

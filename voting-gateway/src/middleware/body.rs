@@ -113,7 +113,7 @@ fn max_body(path: &str, limits: Limits) -> usize {
         FileKind::Photo.max_bytes()
     } else if path.starts_with("/votes/") {
         limits.ballot_body_bytes
-    } else if path.starts_with("/elections") || path == "/bounces" {
+    } else if path.starts_with("/elections") || path.starts_with("/meetings") || path == "/bounces" {
         limits.list_body_bytes
     } else {
         limits.body_bytes

@@ -14,6 +14,7 @@ use voting_core::state::ElectionState;
 
 use super::directory::stamp;
 use super::{READ_BATCH_LEN, page};
+use crate::ledger::members::roll_id;
 use crate::weights::{Exposure, Weights};
 
 /// Far more weighted, sealed elections than are ever prepared or open at one time.
@@ -60,12 +61,12 @@ impl RollWeights {
         let mut known = slot.lock().await;
         let now = match known.as_ref() {
             Some(Reading { stamp: None, declared, .. }) if *declared == election.roll() && is_fixed(election) => None,
-            _ => Some(stamp(store, election.id()).await?),
+            _ => Some(stamp(store, roll_id(election)).await?),
         };
         let reading = match known.take_if(|known| known.stamp == now) {
             Some(current) => known.insert(current),
             None => {
-                let voters = Arc::new(read(store, election.id()).await?);
+                let voters = Arc::new(read(store, roll_id(election)).await?);
                 known.insert(Reading { declared: election.roll(), stamp: now, voters, exposure: None })
             }
         };

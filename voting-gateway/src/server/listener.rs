@@ -23,7 +23,7 @@ use tracing::debug;
 use voting_cluster::shutdown;
 
 use super::proxies::{self, Proxies};
-use super::slots::{Slot, SlotPool};
+use super::slots::{Seat, Slot, SlotPool};
 use super::stream::{RequestCounters, TimeoutStream};
 use crate::limits::{IDLE_TIMEOUT, MAX_HEADER_BYTES, SHUTDOWN_TIMEOUT};
 use crate::problem::{self, Problem};
@@ -46,6 +46,7 @@ pub async fn serve(listener: TcpListener, state: GatewayState, mut stop: watch::
     let endpoint: Arc<BoxEndpoint<'static>> = Arc::new(router::build(&state));
     let proxies = Arc::new(state.config.proxies.clone());
     let pool = SlotPool::new("http_connections", limits.connections, limits.connections_per_address);
+    let hall = SlotPool::new("meeting_connections", limits.sockets, limits.sockets);
     let mut connections = JoinSet::new();
     let audit = tokio::spawn(network::watch(Arc::clone(&state.monitor), Arc::clone(&state.audit), stop.clone()));
     loop {
@@ -65,10 +66,16 @@ pub async fn serve(listener: TcpListener, state: GatewayState, mut stop: watch::
         // Close a connection over the limit at once: a response would use the resources that the limit protects. A proxy serves
         // many clients, so it has no per-address limit.
         let caller = Some(remote.ip()).filter(|address| !state.config.proxies.include(*address));
-        let Some(slot) = pool.acquire(caller) else { continue };
+        // When a vote opens, every phone in a hall connects again at the same moment.
+        let Some(slot) = pool.acquire(caller).or_else(|| hall.acquire_another(caller)) else { continue };
         let _ = stream.set_nodelay(true); // a failure only adds latency
-        let server =
-            Server { endpoint: Arc::clone(&endpoint), proxies: Arc::clone(&proxies), local, header_timeout: limits.header_timeout };
+        let server = Server {
+            endpoint: Arc::clone(&endpoint),
+            proxies: Arc::clone(&proxies),
+            hall: Arc::clone(&hall),
+            local,
+            header_timeout: limits.header_timeout,
+        };
         connections.spawn(server.connection(stream, remote, stop.clone(), slot));
     }
     drop(listener);
@@ -88,6 +95,8 @@ pub(crate) async fn serve_without_listener(state: GatewayState, stop: watch::Rec
 struct Server {
     endpoint: Arc<BoxEndpoint<'static>>,
     proxies: Arc<Proxies>,
+    /// The pool of the connections that follow a meeting.
+    hall: Arc<SlotPool>,
     /// The listening address.
     local: SocketAddr,
     header_timeout: Duration,
@@ -112,7 +121,7 @@ impl Server {
                 remote = SocketAddr::new(caller, 0);
                 // The client may itself be a proxy.
                 if !self.proxies.include(caller) {
-                    slot = slot.and_then(|slot| slot.assign_to(caller));
+                    slot = slot.and_then(|slot| slot.assign_to(caller)).or_else(|| self.hall.acquire_another(Some(caller)));
                 }
             }
         }
@@ -130,16 +139,17 @@ impl Server {
         read: Vec<u8>,
         stop: &mut watch::Receiver<bool>,
     ) -> hyper::Result<()> {
-        let Self { endpoint, proxies, local, header_timeout } = self;
-        let (requests, slot) = (Arc::new(RequestCounters::default()), Arc::new(slot));
+        let Self { endpoint, proxies, hall, local, header_timeout } = self;
+        let (requests, seat) = (Arc::new(RequestCounters::default()), Seat::new(slot, hall));
         let stream = TimeoutStream::new(stream, read, header_timeout, Arc::clone(&requests));
         let service = service_fn(move |request: hyper::Request<hyper::body::Incoming>| {
             requests.received();
             let caller = SocketAddr::new(proxies.caller(peer.ip(), request.headers()), peer.port());
             let addresses = (LocalAddr(Addr::SocketAddr(local)), RemoteAddr(Addr::SocketAddr(caller)));
-            let (endpoint, requests, slot) = (Arc::clone(&endpoint), Arc::clone(&requests), Arc::clone(&slot));
+            let (endpoint, requests, seat) = (Arc::clone(&endpoint), Arc::clone(&requests), seat.clone());
             async move {
-                let request = Request::from((request, addresses.0, addresses.1, Scheme::HTTP));
+                let mut request = Request::from((request, addresses.0, addresses.1, Scheme::HTTP));
+                request.extensions_mut().insert(seat.clone());
                 // A separate task confines a panic to this request.
                 let mut response = match tokio::spawn(async move { endpoint.call(request).await }).await {
                     Ok(Ok(response)) => response,
@@ -151,7 +161,7 @@ impl Server {
                     let is_early = EARLY_STATUSES.contains(&response.status());
                     requests.responded(is_early);
                     // Browsers keep several connections open. Idle ones must not crowd out new clients.
-                    if is_early || slot.is_scarce() {
+                    if is_early || seat.is_scarce() {
                         response.headers_mut().insert(CONNECTION, HeaderValue::from_static("close"));
                     }
                 }
@@ -192,7 +202,8 @@ mod tests {
         let (ours, theirs) = tokio::io::duplex(WINDOW);
         let endpoint = Arc::new(poem::endpoint::make_sync(move |_| vec![0u8; bytes].into_response()).boxed());
         let local = SocketAddr::from(([127, 0, 0, 1], 1));
-        let server = Server { endpoint, proxies: Arc::default(), local, header_timeout: Duration::from_secs(10) };
+        let hall = SlotPool::new("hall", 0, 0);
+        let server = Server { endpoint, proxies: Arc::default(), hall, local, header_timeout: Duration::from_secs(10) };
         let slot = pool.acquire(Some(local.ip())).unwrap();
         tokio::spawn(async move {
             let (_running, stop) = watch::channel(false);

@@ -50,6 +50,37 @@ impl Slot {
     }
 }
 
+/// The slot of an HTTP connection, which its requests carry as an extension.
+///
+/// The members of a meeting share one address, and each keeps a request open. Their connections move to a pool of their own, the
+/// *hall*, where they neither reach the limit for that address nor crowd out other clients.
+#[derive(Clone)]
+pub(crate) struct Seat {
+    slot: Arc<Mutex<Slot>>,
+    hall: Arc<SlotPool>,
+}
+
+impl Seat {
+    pub(crate) fn new(slot: Slot, hall: Arc<SlotPool>) -> Self {
+        Self { slot: Arc::new(Mutex::new(slot)), hall }
+    }
+
+    /// See [`Slot::is_scarce`].
+    pub(crate) fn is_scarce(&self) -> bool {
+        self.slot.lock().is_scarce()
+    }
+
+    /// Moves the connection to the hall, if there is room.
+    pub(crate) fn move_to_hall(&self) {
+        let mut slot = self.slot.lock();
+        if !Arc::ptr_eq(&slot.pool, &self.hall)
+            && let Some(in_hall) = self.hall.acquire(slot.address)
+        {
+            *slot = in_hall;
+        }
+    }
+}
+
 impl SlotPool {
     pub(crate) fn new(gauge: &'static str, max: usize, max_per_address: usize) -> Arc<Self> {
         Arc::new(Self { taken: Mutex::default(), in_use: watch::Sender::new(0), max, max_per_address, gauge })
@@ -64,6 +95,15 @@ impl SlotPool {
         }
         self.change(1);
         Some(Slot { pool: Arc::clone(self), address })
+    }
+
+    /// Like [`Self::acquire`], but only for an address that has a slot here already. A proxy may be passing on any of them.
+    pub(crate) fn acquire_another(self: &Arc<Self>, address: Option<IpAddr>) -> Option<Slot> {
+        let has_one = match address {
+            Some(address) => self.taken.lock().contains_key(&limit_key(address)),
+            None => *self.in_use.borrow() > 0,
+        };
+        if has_one { self.acquire(address) } else { None }
     }
 
     fn take(&self, taken: &mut HashMap<IpAddr, usize>, address: Option<IpAddr>) -> bool {

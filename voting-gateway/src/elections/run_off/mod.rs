@@ -72,6 +72,11 @@ impl Elections {
         self.ledgers.chains().election(self.current_run_off_id(earlier, contest)?)
     }
 
+    /// Returns the id for asking all of a vote's questions again. It is that of a run-off for a contest that cannot exist.
+    pub(crate) fn repetition_id(&self, earlier: ElectionId) -> Option<ElectionId> {
+        self.current_run_off_id(earlier, u16::MAX)
+    }
+
     fn current_run_off_id(&self, earlier: ElectionId, contest: u16) -> Option<ElectionId> {
         let is_usable = |id: &ElectionId| self.ledgers.chains().election(*id).is_none_or(|found| found.phase() != Phase::Cancelled);
         (0..=u16::MAX).map(|attempt| self.run_off_id(earlier, contest, attempt)).find(is_usable)
@@ -95,7 +100,8 @@ impl Elections {
         Ok(())
     }
 
-    fn run_off_charter(
+    /// Returns a run-off's charter, without a term for the key.
+    pub(crate) fn run_off_charter(
         &self,
         earlier: &ElectionState,
         run_off: &RunOff,

@@ -108,6 +108,40 @@ Falls der Link nicht funktioniert, öffnen Sie {code_page} und geben Sie diesen 
 Wenn Sie eine Frage haben, antworten Sie einfach.
 
 {organiser}"),
+        (Kind::Meeting, Language::En) => ("{title}: your link for the meeting", "
+Hello {name},
+
+You are invited to this meeting: {title}
+
+{period}
+
+This is your personal link. Use it to check in and to vote, in the hall or from home. It works for every vote of the meeting, and you need no password.
+
+{link}
+
+If the link does not work, go to {code_page} and type this access code:
+{access_code}
+
+Please keep this mail to yourself: whoever has the link or the code can vote in your place. If you have a question, just reply.
+
+{organiser}"),
+        (Kind::Meeting, Language::De) => ("{title}: Ihr Link zur Versammlung", "
+Guten Tag {name},
+
+Sie sind zu dieser Versammlung eingeladen: {title}
+
+{period}
+
+Das ist Ihr persönlicher Link. Damit melden Sie sich an und stimmen ab, im Saal oder von zu Hause. Er gilt für alle Abstimmungen der Versammlung. Ein Passwort brauchen Sie nicht.
+
+{link}
+
+Falls der Link nicht funktioniert, öffnen Sie {code_page} und geben Sie diesen Zugangscode ein:
+{access_code}
+
+Bitte geben Sie diese Mail nicht weiter: Wer den Link oder den Code hat, kann an Ihrer Stelle abstimmen. Wenn Sie eine Frage haben, antworten Sie einfach.
+
+{organiser}"),
         (Kind::Correction, Language::En) => ("{title}: your link has changed", "
 Hello {name},
 

@@ -17,7 +17,7 @@ use thiserror::Error;
 use voting_core::text::{TextError, check_line};
 
 pub(crate) use fill::Values;
-pub(crate) use period::Period;
+pub(crate) use period::{Period, meeting_values};
 pub(crate) use time::format_time;
 
 /// Longest subject in bytes.
@@ -35,6 +35,8 @@ pub(crate) enum Kind {
     Reminder,
     /// The reminder's default text after a restore: your vote may be lost. No mailing is stored with this kind.
     Restored,
+    /// The default text of invitations and reminders for a meeting. No mailing is stored with this kind.
+    Meeting,
     /// Your link has changed.
     Correction,
     /// Your vote is recorded.
@@ -109,7 +111,7 @@ impl Kind {
     /// Returns the placeholders that this kind of mail supports.
     pub(crate) const fn placeholders(self) -> &'static [&'static str] {
         match self {
-            Self::Invitation | Self::Reminder | Self::Restored | Self::Correction => {
+            Self::Invitation | Self::Reminder | Self::Restored | Self::Meeting | Self::Correction => {
                 &["name", "title", "link", "access_code", "code_page", "period", "opens", "closes", "organiser"]
             }
             Self::Recorded => &["name", "title", "link", "code", "organiser"],
@@ -160,10 +162,11 @@ impl Template {
 mod tests {
     use super::*;
 
-    const KINDS: [Kind; 9] = [
+    const KINDS: [Kind; 10] = [
         Kind::Invitation,
         Kind::Reminder,
         Kind::Restored,
+        Kind::Meeting,
         Kind::Correction,
         Kind::Recorded,
         Kind::Result,

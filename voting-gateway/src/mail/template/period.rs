@@ -36,3 +36,22 @@ impl Period {
         [("period", sentence), ("opens", opens), ("closes", closes)]
     }
 }
+
+/// Returns the same values for a meeting, which may have a planned start.
+pub(crate) fn meeting_values(start: Option<Timestamp>, is_open: bool, zone: Tz, language: Language) -> [(&'static str, String); 3] {
+    use Language::{De, En};
+    let start = start.map(|start| format_time(start, zone, language));
+    let sentence = match (&start, is_open, language) {
+        (_, true, En) => "The meeting has begun.".to_owned(),
+        (_, true, De) => "Die Versammlung hat begonnen.".to_owned(),
+        (Some(start), false, En) => format!("The meeting begins on {start}."),
+        (Some(start), false, De) => format!("Die Versammlung beginnt am {start}."),
+        (None, false, En) => "You can check in as soon as the chair opens the meeting.".to_owned(),
+        (None, false, De) => "Anmelden können Sie sich, sobald die Versammlung eröffnet ist.".to_owned(),
+    };
+    let (opens, closes) = match language {
+        En => ("the start of the meeting", "the end of the meeting"),
+        De => ("Beginn der Versammlung", "Ende der Versammlung"),
+    };
+    [("period", sentence), ("opens", start.unwrap_or_else(|| opens.to_owned())), ("closes", closes.to_owned())]
+}

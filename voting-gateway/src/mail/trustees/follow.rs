@@ -13,7 +13,11 @@ use crate::problem::Problem;
 
 /// Whether an election is in a phase in which it can wait for a trustee who is a person. It is cheap.
 pub(crate) fn may_wait_for_people(election: &ElectionState) -> bool {
-    matches!(election.phase(), Phase::Draft | Phase::Ready | Phase::Closed) && turn::people(election).next().is_some()
+    let can_wait = match election.phase() {
+        Phase::Draft | Phase::Ready => election.meeting_id().is_none(), // a vote gets its key from its meeting
+        phase => phase == Phase::Closed,
+    };
+    can_wait && turn::people(election).next().is_some()
 }
 
 impl Mail {

@@ -1,0 +1,211 @@
+//! Routes for the votes of a meeting.
+
+use std::sync::Arc;
+
+use poem::http::HeaderMap;
+use poem_openapi::param::{Header, Path};
+use poem_openapi::payload::Json;
+use poem_openapi::{ApiResponse, OpenApi};
+use voting_core::election::{Charter, Phase, Secrecy};
+use voting_core::ids::{ElectionId, PartitionId};
+use voting_core::state::ElectionState;
+
+use super::elections::ElectionsApi;
+use super::meetings::as_meeting;
+use super::models::{
+    Cancel, MeetingVote, NewCharter, NewElection, NewVote, NewVoteCharter, Noted, NotedNewVote, OpenVote, RepeatVote, SecrecyRule,
+    VoteNames, VoteTime,
+};
+use super::run_off::next_title;
+use crate::audit::note_about;
+use crate::auth::caller::Caller;
+use crate::ledger::visibility::unknown_election;
+use crate::limits::MAX_UNCONFIRMED_VOTERS;
+use crate::meetings::vote_model;
+use crate::problem::Problem;
+use crate::secrets::random_bytes;
+use crate::state::GatewayState;
+
+pub(crate) struct AgendaApi(pub(super) GatewayState);
+
+/// A vote was set up.
+#[derive(ApiResponse)]
+enum CreateResponse {
+    /// Set up.
+    #[oai(status = 201)]
+    Created(Json<MeetingVote>),
+}
+
+#[OpenApi]
+impl AgendaApi {
+    /// Create a vote
+    ///
+    /// For those who run the meeting. By default it is called at once, which fixes who is entitled. That needs the quorum, and no
+    /// other vote in progress. The agenda of an announced meeting is public. `DELETE /elections/{vote}` takes an item off it.
+    #[oai(path = "/meetings/:id/votes", method = "post", operation_id = "createVote")]
+    async fn create(
+        &self,
+        headers: &HeaderMap,
+        id: Path<String>,
+        /// Makes the request safe to repeat, as when creating an election.
+        #[oai(name = "Idempotency-Key")]
+        key: Header<Option<String>>,
+        body: Json<NotedNewVote>,
+    ) -> Result<CreateResponse, Problem> {
+        let (caller, meeting) = self.chair(headers, &id).await?;
+        let Noted(vote, notes) = body.0;
+        let (when, chain) = (vote.when.unwrap_or_default(), PartitionId::of_election(meeting.id()));
+        let new = NewVoteCharter { vote, notes };
+        if when != VoteTime::Later {
+            check_confirmed(&caller, &meeting)?;
+        }
+        let id = match key.0.as_deref() {
+            Some(key) => {
+                let check = |id| self.charter(id, &meeting, new.clone()).map(drop);
+                self.0.access.id_for_key(&caller, key, &(meeting.id(), &new), chain, check).await?
+            }
+            None => ElectionId::on_chain(chain, random_bytes().map_err(Problem::internal)?),
+        };
+        self.0.meetings.create_vote(&meeting, self.charter(id, &meeting, new)?, when).await?;
+        note_about(&format!("vote {id}"));
+        Ok(CreateResponse::Created(self.show(id)?))
+    }
+
+    /// Open or call a vote
+    ///
+    /// For those who run the meeting. Calls a vote that is on the agenda or open ahead. With `ahead`, it only opens the vote for
+    /// ballots, which every member may then cast.
+    #[oai(path = "/meetings/:id/votes/:vote/open", method = "post", operation_id = "openVote")]
+    async fn open(
+        &self,
+        headers: &HeaderMap,
+        id: Path<String>,
+        vote: Path<String>,
+        body: Json<OpenVote>,
+    ) -> Result<Json<MeetingVote>, Problem> {
+        let (meeting, vote) = self.chaired(headers, &id, &vote).await?;
+        self.0.meetings.open_vote(&meeting, &vote, body.ahead.unwrap_or(false)).await?;
+        self.show(vote.id())
+    }
+
+    /// Close a vote
+    ///
+    /// For those who run the meeting. Also decrypts, counts and publishes it, even if it is unanimous or has few ballots. If it has
+    /// to wait for paper or for trustees, `waiting_for` says so, and the gateway finishes later by itself. A secret vote in which
+    /// nobody voted is cancelled. The result is at `/elections/{vote}/results`.
+    #[oai(path = "/meetings/:id/votes/:vote/close", method = "post", operation_id = "closeVote")]
+    async fn close(&self, headers: &HeaderMap, id: Path<String>, vote: Path<String>) -> Result<Json<MeetingVote>, Problem> {
+        let (_, vote) = self.chaired(headers, &id, &vote).await?;
+        self.0.meetings.close_vote(vote.id()).await?;
+        self.show(vote.id())
+    }
+
+    /// Cancel a vote
+    ///
+    /// For those who run the meeting. The reason is public.
+    #[oai(path = "/meetings/:id/votes/:vote/cancel", method = "post", operation_id = "cancelVote")]
+    async fn cancel(
+        &self,
+        headers: &HeaderMap,
+        id: Path<String>,
+        vote: Path<String>,
+        body: Json<Cancel>,
+    ) -> Result<Json<MeetingVote>, Problem> {
+        let (_, vote) = self.chaired(headers, &id, &vote).await?;
+        self.0.meetings.cancel_vote(vote.id(), body.0.reason).await?;
+        self.show(vote.id())
+    }
+
+    /// Repeat a vote, or call its run-off
+    ///
+    /// For those who run the meeting, once the vote is published or cancelled. `GET /elections/{vote}/run-off` lists the run-offs on
+    /// offer; if there are none, `all` asks the same again. The new vote is called at once. Repeating the request returns it, unless
+    /// it was cancelled.
+    #[oai(path = "/meetings/:id/votes/:vote/repeat", method = "post", operation_id = "repeatVote")]
+    async fn repeat(
+        &self,
+        headers: &HeaderMap,
+        id: Path<String>,
+        vote: Path<String>,
+        body: Json<RepeatVote>,
+    ) -> Result<Json<MeetingVote>, Problem> {
+        let (meeting, earlier) = self.chaired(headers, &id, &vote).await?;
+        let language = self.0.mail.current().await?.language();
+        let title = |subject: &str| next_title(&earlier.definition().title, subject, language);
+        let id = self.0.meetings.repeat_vote(&meeting, &earlier, body.0, title).await?;
+        note_about(&format!("vote {id}"));
+        self.show(id)
+    }
+
+    /// List how each member voted
+    ///
+    /// For those who run the meeting, once a vote by name is published. Paper ballots are not listed.
+    #[oai(path = "/meetings/:id/votes/:vote/names", method = "get", operation_id = "listVoteNames")]
+    async fn names(&self, headers: &HeaderMap, id: Path<String>, vote: Path<String>) -> Result<Json<VoteNames>, Problem> {
+        let (caller, meeting) = self.chair(headers, &id).await?;
+        let members = self.0.meetings.names(&meeting, &*self.vote_of(&meeting, &vote)?).await?;
+        if members.len() > MAX_UNCONFIRMED_VOTERS {
+            caller.check_confirmed()?;
+        }
+        Ok(Json(VoteNames { members }))
+    }
+}
+
+impl AgendaApi {
+    async fn chair(&self, headers: &HeaderMap, id: &str) -> Result<(Caller, Arc<ElectionState>), Problem> {
+        let (caller, meeting) = self.0.access.require_manager(headers, id).await?;
+        Ok((caller, as_meeting(meeting)?))
+    }
+
+    /// Returns a meeting and one of its votes, if the caller may now act on them.
+    async fn chaired(
+        &self,
+        headers: &HeaderMap,
+        id: &str,
+        vote: &str,
+    ) -> Result<(Arc<ElectionState>, Arc<ElectionState>), Problem> {
+        let (caller, meeting) = self.chair(headers, id).await?;
+        check_confirmed(&caller, &meeting)?;
+        let vote = self.vote_of(&meeting, vote)?;
+        Ok((meeting, vote))
+    }
+
+    fn vote_of(&self, meeting: &ElectionState, id: &str) -> Result<Arc<ElectionState>, Problem> {
+        let vote = self.0.ledgers.election(id, true)?;
+        if vote.meeting_id() == Some(meeting.id()) { Ok(vote) } else { Err(unknown_election(id)) }
+    }
+
+    fn show(&self, id: ElectionId) -> Result<Json<MeetingVote>, Problem> {
+        Ok(Json(vote_model(&*self.0.meetings.current(id)?)))
+    }
+
+    fn charter(&self, id: ElectionId, meeting: &ElectionState, new: NewVoteCharter) -> Result<Charter, Problem> {
+        let NewVoteCharter { vote: NewVote { title, contests, secret, paper, revote, .. }, notes } = new;
+        let secrecy = &meeting.definition().secrecy;
+        if secret == Some(true) && *secrecy == Secrecy::Open {
+            return Err(Problem::invalid_field("secret", "this meeting has no key, so its votes are by name"));
+        }
+        let first = contests.first().ok_or_else(|| Problem::invalid_field("contests", "a vote needs a question"))?;
+        let title = title.filter(|title| !title.trim().is_empty()).unwrap_or_else(|| first.title.clone());
+        let election =
+            NewElection { title, contests: Some(contests), revote, secrecy: Some(SecrecyRule::Open), ..NewElection::default() };
+        let mut new = NewCharter::from(election);
+        (new.notes.contests, new.notes.paper) = (notes.contests, paper);
+        let (mut charter, _) = ElectionsApi(self.0.clone()).requested_charter(id, new, None, &[])?;
+        if let Some(at) = charter.terms.questions().iter().position(|question| question.audience.is_some()) {
+            let reason = "in a meeting, a question cannot be limited to some of the members";
+            return Err(Problem::invalid_field(format!("contests[{at}].audience"), reason));
+        }
+        if secret != Some(false) {
+            charter.definition.secrecy = secrecy.clone();
+        }
+        let charter = meeting.vote_charter(charter);
+        charter.check()?;
+        Ok(charter)
+    }
+}
+
+/// Asks for a second factor only outside the session. Opening the meeting took one, and a hall must not wait for the next.
+fn check_confirmed(caller: &Caller, meeting: &ElectionState) -> Result<(), Problem> {
+    if meeting.phase() == Phase::Open { Ok(()) } else { caller.check_confirmed() }
+}

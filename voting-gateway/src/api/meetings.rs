@@ -1,0 +1,233 @@
+//! Routes that set up, run and follow meetings.
+
+use std::sync::Arc;
+
+use bytes::Bytes;
+use poem::http::HeaderMap;
+use poem::{IntoResponse, Request, Response};
+use poem_openapi::param::{Header, Path, Query};
+use poem_openapi::payload::{Json, Payload};
+use poem_openapi::registry::{MetaSchemaRef, Registry};
+use poem_openapi::types::Type as _;
+use poem_openapi::{ApiResponse, OpenApi};
+use voting_core::election::Charter;
+use voting_core::ids::ElectionId;
+use voting_core::state::ElectionState;
+use voting_core::time::Timestamp;
+
+use super::elections::ElectionsApi;
+use super::models::{Meeting, MeetingList, NewCharter, NewElection, NewMeeting, SecrecyRule, TimingRule};
+use crate::accounts::Role;
+use crate::codes::Code;
+use crate::ledger::visibility::is_visible;
+use crate::limits::MAX_MEETING_WAIT;
+use crate::meetings::Interest;
+use crate::problem::Problem;
+use crate::secrets::random_bytes;
+use crate::server::slots::Seat;
+use crate::state::GatewayState;
+
+pub(crate) struct MeetingsApi(pub(super) GatewayState);
+
+/// A meeting was set up.
+#[derive(ApiResponse)]
+enum CreateResponse {
+    /// Set up, as a draft.
+    #[oai(status = 201)]
+    Created(MeetingJson),
+}
+
+/// A meeting.
+#[derive(ApiResponse)]
+enum MeetingResponse {
+    /// The meeting as it is now.
+    #[oai(status = 200)]
+    Ok(MeetingJson),
+}
+
+#[OpenApi]
+impl MeetingsApi {
+    /// List meetings
+    ///
+    /// Lists every announced meeting. Organisers also see their own drafts, and administrators see all drafts.
+    #[oai(path = "/meetings", method = "get", operation_id = "listMeetings")]
+    async fn list(&self, headers: &HeaderMap) -> Result<Json<MeetingList>, Problem> {
+        let caller = self.0.access.caller(headers).await?;
+        let run = self.0.access.run_by(caller.as_ref()).await?;
+        let mut meetings = self.0.meetings.list(|meeting| is_visible(meeting, run.has(meeting.id())));
+        meetings.sort_by_cached_key(|meeting| {
+            let start = meeting.opened_at.as_ref().or(meeting.starts_at.as_ref()).and_then(|time| time.parse().ok());
+            (start.unwrap_or(Timestamp::MAX), meeting.title.clone())
+        });
+        Ok(Json(MeetingList { meetings }))
+    }
+
+    /// Create a meeting
+    ///
+    /// For organisers and administrators. It starts as a draft. Its roll, links, mail, helpers and trustees are managed like an
+    /// election's, under `/elections/{id}`. So is deleting its draft, or cancelling it.
+    #[oai(path = "/meetings", method = "post", operation_id = "createMeeting")]
+    async fn create(
+        &self,
+        headers: &HeaderMap,
+        /// Makes the request safe to repeat, as when creating an election.
+        #[oai(name = "Idempotency-Key")]
+        key: Header<Option<String>>,
+        body: Json<NewMeeting>,
+    ) -> Result<CreateResponse, Problem> {
+        let caller = self.0.access.require_any(headers, &[Role::Admin, Role::Organiser]).await?;
+        let (new, chain) = (body.0, self.0.monitor.least_busy_chain());
+        let id = match key.0.as_deref() {
+            Some(key) => self.0.access.id_for_key(&caller, key, &new, chain, |id| self.charter(id, &new, None).map(drop)).await?,
+            None => ElectionId::on_chain(chain, random_bytes().map_err(Problem::internal)?),
+        };
+        if self.0.ledgers.chains().election(id).is_none() {
+            let charter = self.charter(id, &new, None)?;
+            self.0.access.set_organiser(id, &caller).await?;
+            self.0.elections.create(charter, &[]).await?;
+        }
+        // The draft may have been deleted since the first attempt.
+        self.0.access.election_for(Some(&caller), &id.to_string()).await?;
+        Ok(CreateResponse::Created(MeetingJson(self.0.meetings.view(id)?.json())))
+    }
+
+    /// Get a meeting, or wait for it to change
+    ///
+    /// An announced meeting is public. With `after`, the request waits up to 25 s for a later change to the meeting's phase, its
+    /// votes or their phases, and then returns the meeting either way. A whole hall may do so from one address.
+    #[oai(path = "/meetings/:id", method = "get", operation_id = "getMeeting")]
+    async fn get(
+        &self,
+        request: &Request,
+        id: Path<String>,
+        /// The `height` of the last response.
+        after: Query<Option<u64>>,
+        /// Whether a change of attendance or turnout also ends the wait, after a quarter of a second at the earliest.
+        turnout: Query<Option<bool>>,
+    ) -> Result<MeetingResponse, Problem> {
+        // Most callers are phones, whose sessions need not be looked up.
+        let meeting = match self.0.ledgers.election(&id, false) {
+            Ok(public) => public,
+            Err(_) => self.0.access.election_for(self.0.access.caller(request.headers()).await?.as_ref(), &id).await?,
+        };
+        let meeting = as_meeting(meeting)?;
+        if let Some(seat) = request.extensions().get::<Seat>().filter(|_| !meeting.phase().is_finished()) {
+            seat.move_to_hall();
+        }
+        // A request that waits must not keep an old state in memory.
+        let id = meeting.id();
+        drop(meeting);
+        if let Some(after) = after.0 {
+            let interest = if turnout.unwrap_or(false) { Interest::Turnout } else { Interest::Agenda };
+            tokio::select! {
+                changed = self.0.meetings.changed(id, after, interest) => changed?,
+                () = tokio::time::sleep(MAX_MEETING_WAIT) => {}
+                () = self.0.live.stopping() => {}
+            }
+        }
+        self.show(id)
+    }
+
+    /// Replace a meeting's draft
+    ///
+    /// For those who run the meeting, until it is announced. Its roll and its agenda stay.
+    #[oai(path = "/meetings/:id", method = "put", operation_id = "replaceMeeting")]
+    async fn replace(&self, headers: &HeaderMap, id: Path<String>, body: Json<NewMeeting>) -> Result<MeetingResponse, Problem> {
+        let meeting = as_meeting(self.0.access.require_manager(headers, &id).await?.1)?;
+        let charter = self.charter(meeting.id(), &body, Some(&meeting))?;
+        self.0.elections.replace_draft(&meeting, charter, &[], None).await?;
+        self.show(meeting.id())
+    }
+
+    /// Announce a meeting
+    ///
+    /// For those who run the meeting. Fixes its rules and its roll. Links then work, proxies can be granted, and votes can be opened
+    /// ahead. If it has trustees, the first call starts their key ceremony, and a second call after it announces the meeting.
+    #[oai(path = "/meetings/:id/announce", method = "post", operation_id = "announceMeeting")]
+    async fn announce(&self, headers: &HeaderMap, id: Path<String>) -> Result<MeetingResponse, Problem> {
+        let id = self.confirmed(headers, &id).await?;
+        self.0.meetings.announce(id).await?;
+        self.show(id)
+    }
+
+    /// Open a meeting
+    ///
+    /// For those who run the meeting. Members can then check in, and votes can be called. A draft is announced first.
+    #[oai(path = "/meetings/:id/open", method = "post", operation_id = "openMeeting")]
+    async fn open(&self, headers: &HeaderMap, id: Path<String>) -> Result<MeetingResponse, Problem> {
+        let id = self.confirmed(headers, &id).await?;
+        self.0.meetings.open(id).await?;
+        self.show(id)
+    }
+
+    /// Close a meeting
+    ///
+    /// For those who run the meeting, when no vote is in progress. Cancels the votes that were never called, even if they have
+    /// ballots from ahead of the meeting. The meeting is published as soon as its last vote is counted.
+    #[oai(path = "/meetings/:id/close", method = "post", operation_id = "closeMeeting")]
+    async fn close(&self, headers: &HeaderMap, id: Path<String>) -> Result<MeetingResponse, Problem> {
+        let id = self.confirmed(headers, &id).await?;
+        self.0.meetings.close(id).await?;
+        self.show(id)
+    }
+}
+
+impl MeetingsApi {
+    async fn confirmed(&self, headers: &HeaderMap, id: &str) -> Result<ElectionId, Problem> {
+        Ok(as_meeting(self.0.access.require_confirmed_manager(headers, id).await?.1)?.id())
+    }
+
+    fn show(&self, id: ElectionId) -> Result<MeetingResponse, Problem> {
+        Ok(MeetingResponse::Ok(MeetingJson(self.0.meetings.view(id)?.json())))
+    }
+
+    fn charter(&self, id: ElectionId, new: &NewMeeting, before: Option<&ElectionState>) -> Result<Charter, Problem> {
+        let NewMeeting { title, description, starts_at, quorum, proxies, trustees, secrecy } = new.clone();
+        if let Some(Err(error)) = starts_at.as_deref().map(str::parse::<Timestamp>) {
+            return Err(Problem::invalid_field("starts_at", error));
+        }
+        let quorum = quorum.unwrap_or_default().quorum().map_err(|error| Problem::invalid_at("quorum", error.to_string()))?;
+        let mut new = NewCharter::from(NewElection {
+            title,
+            description,
+            start_date: starts_at.unwrap_or_default(),
+            // An election needs a contest. `into_meeting` replaces it.
+            candidates: Some(vec!["Present".to_owned()]),
+            timing: Some(TimingRule::Officer),
+            // The office's trustees would have to be in the hall for every secret vote, so they are not the default here.
+            secrecy: secrecy.or_else(|| trustees.is_none().then_some(SecrecyRule::Secret)),
+            sealing: trustees,
+            ..NewElection::default()
+        });
+        new.notes.proxies = proxies;
+        let charter = ElectionsApi(self.0.clone()).requested_charter(id, new, before, &[])?.0.into_meeting(quorum);
+        charter.check()?;
+        Ok(charter)
+    }
+}
+
+/// Refuses an election that is no meeting.
+pub(super) fn as_meeting(election: Arc<ElectionState>) -> Result<Arc<ElectionState>, Problem> {
+    if election.is_meeting() { Ok(election) } else { Err(Problem::new(Code::NoMeeting, "this is not a meeting")) }
+}
+
+/// The JSON of a [`Meeting`], which all requests share.
+struct MeetingJson(Bytes);
+
+impl Payload for MeetingJson {
+    const CONTENT_TYPE: &'static str = <Json<Meeting> as Payload>::CONTENT_TYPE;
+
+    fn schema_ref() -> MetaSchemaRef {
+        Meeting::schema_ref()
+    }
+
+    fn register(registry: &mut Registry) {
+        Meeting::register(registry);
+    }
+}
+
+impl IntoResponse for MeetingJson {
+    fn into_response(self) -> Response {
+        Response::builder().content_type(<Self as Payload>::CONTENT_TYPE).body(self.0)
+    }
+}

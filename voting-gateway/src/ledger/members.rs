@@ -1,0 +1,20 @@
+//! Finds voters, keys and ballots where a meeting keeps them for its votes, or where a proxy stands between key and voter.
+
+use std::sync::Arc;
+
+use voting_core::ids::ElectionId;
+use voting_core::state::ElectionState;
+
+use super::service::Ledgers;
+
+impl Ledgers {
+    /// Returns the election that has the roll and the keys of this one: a vote's meeting, or else the election itself.
+    pub(crate) fn meeting_of(&self, election: &Arc<ElectionState>) -> Arc<ElectionState> {
+        election.meeting_id().and_then(|id| self.chains.election(id)).unwrap_or_else(|| Arc::clone(election))
+    }
+}
+
+/// Returns the id under which an election's voters have their labels, pseudonyms and access codes. A vote uses its meeting's.
+pub(crate) fn roll_id(election: &ElectionState) -> ElectionId {
+    election.meeting_id().unwrap_or_else(|| election.id())
+}

@@ -1,0 +1,139 @@
+//! Tells a hall full of phones when its meeting changes.
+//!
+//! A meeting's description is built and serialised once for each change, and shared by all requests. Of the requests that wait,
+//! only one follows the ledger; the others sleep until it has news for them. When it ends, the next takes its place. So a block of
+//! ballots wakes one request instead of thousands, and a meeting that nobody follows costs nothing.
+
+use std::num::NonZeroUsize;
+use std::sync::{Arc, OnceLock};
+use std::time::Duration;
+
+use bytes::Bytes;
+use lru::LruCache;
+use parking_lot::Mutex;
+use poem_openapi::types::ToJSON as _;
+use tokio::sync::watch;
+use voting_api::Meeting;
+use voting_core::ids::{ElectionId, Height};
+use voting_core::state::ElectionState;
+
+use super::service::Meetings;
+use super::view::{agenda_height, meeting_model};
+use crate::problem::Problem;
+
+/// Far more meetings than one gateway has in session. A feed that drops out goes on for the requests that have it.
+const MAX_FEEDS: NonZeroUsize = NonZeroUsize::new(256).expect("not zero");
+/// How long a request waits for attendance and turnout at least, so that a rush at the door costs four responses a second.
+const TURNOUT_PAUSE: Duration = Duration::from_millis(250);
+
+/// The changes that a request waits for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Interest {
+    /// Phases, votes and calls.
+    Agenda,
+    /// Also attendance and turnout.
+    Turnout,
+}
+
+/// A meeting as it has been since the height in its model.
+pub(crate) struct View {
+    pub(crate) model: Meeting,
+    json: OnceLock<Bytes>,
+}
+
+impl View {
+    pub(crate) fn json(&self) -> Bytes {
+        self.json.get_or_init(|| self.model.to_json_string().into()).clone()
+    }
+}
+
+/// The feeds of the meetings that were asked for last.
+pub(super) struct Feeds(Mutex<LruCache<ElectionId, Arc<Feed>>>);
+
+impl Feeds {
+    pub(super) fn new() -> Self {
+        Self(Mutex::new(LruCache::sparse(MAX_FEEDS)))
+    }
+
+    fn of(&self, meeting: ElectionId) -> Arc<Feed> {
+        Arc::clone(self.0.lock().get_or_insert(meeting, Arc::default))
+    }
+}
+
+#[derive(Default)]
+struct Feed {
+    /// The newest view, and the height up to which it is known to hold.
+    latest: Mutex<Option<(Arc<View>, Height)>>,
+    /// The heights of the last changes, by [`Interest`].
+    agenda: watch::Sender<u64>,
+    turnout: watch::Sender<u64>,
+    /// Held by the request that follows the ledger.
+    follower: tokio::sync::Mutex<()>,
+}
+
+impl Meetings {
+    /// Returns a meeting as it is now.
+    pub(crate) fn view(&self, id: ElectionId) -> Result<Arc<View>, Problem> {
+        self.refresh(id, &self.feeds.of(id))
+    }
+
+    /// Describes every meeting. It leaves the feeds alone, which a long list would push out.
+    pub(crate) fn list(&self, is_shown: impl Fn(&ElectionState) -> bool) -> Vec<Meeting> {
+        let (snapshot, mut meetings) = (self.ledgers.chains().snapshot(), Vec::new());
+        for state in snapshot.states() {
+            let shown = state.elections().filter(|election| election.is_meeting() && is_shown(election));
+            meetings.extend(shown.map(|meeting| meeting_model(state, meeting)));
+        }
+        meetings
+    }
+
+    /// Returns once a meeting has changed after the height `after`, which may be never.
+    pub(crate) async fn changed(&self, id: ElectionId, after: u64, interest: Interest) -> Result<(), Problem> {
+        let feed = self.feeds.of(id);
+        self.refresh(id, &feed)?;
+        let turnout = async {
+            tokio::time::sleep(TURNOUT_PAUSE).await;
+            passes(&feed.turnout, after).await;
+        };
+        tokio::select! {
+            biased;
+            () = passes(&feed.agenda, after) => Ok(()),
+            () = turnout, if interest == Interest::Turnout => Ok(()),
+            outcome = self.follow(id, &feed) => outcome,
+        }
+    }
+
+    /// Keeps a feed up to date, once no other request does.
+    async fn follow(&self, id: ElectionId, feed: &Feed) -> Result<(), Problem> {
+        let _alone = feed.follower.lock().await;
+        let mut heights = self.ledgers.chains().of(id).replica.heights();
+        loop {
+            heights.mark_unchanged();
+            self.refresh(id, feed)?;
+            heights.changed().await.map_err(Problem::internal)?;
+        }
+    }
+
+    fn refresh(&self, id: ElectionId, feed: &Feed) -> Result<Arc<View>, Problem> {
+        let state = self.ledgers.chains().of(id).replica.state();
+        let mut latest = feed.latest.lock();
+        if let Some((view, _)) = latest.as_ref().filter(|(_, known_until)| *known_until >= state.height()) {
+            return Ok(Arc::clone(view));
+        }
+        let meeting = state.election(id).ok_or_else(|| Problem::no_election(id))?;
+        let (model, agenda) = (meeting_model(&state, meeting), agenda_height(&state, meeting).0);
+        let still_holds =
+            |view: &Arc<View>| agenda <= view.model.height && view.model == Meeting { height: view.model.height, ..model.clone() };
+        let unchanged = latest.take().map(|(view, _)| view).filter(still_holds);
+        let view = unchanged.unwrap_or_else(|| Arc::new(View { model, json: OnceLock::new() }));
+        *latest = Some((Arc::clone(&view), state.height()));
+        for (sender, height) in [(&feed.agenda, agenda), (&feed.turnout, view.model.height)] {
+            sender.send_if_modified(|known| std::mem::replace(known, height) != height);
+        }
+        Ok(view)
+    }
+}
+
+async fn passes(heights: &watch::Sender<u64>, after: u64) {
+    let _ = heights.subscribe().wait_for(|height| *height > after).await; // the sender is ours
+}

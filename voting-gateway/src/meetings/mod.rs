@@ -1,0 +1,16 @@
+//! Meetings and their votes: docs/SPEC.md, section 23.
+//!
+//! On the ledger, a meeting and each of its votes is an election. So this module only takes them through their phases, and tells
+//! the hall about it. Rolls, trustees, ballots and counts are those of any election.
+
+mod feed;
+mod names;
+mod repeats;
+mod service;
+mod session;
+mod view;
+mod votes;
+
+pub(crate) use feed::Interest;
+pub(crate) use service::Meetings;
+pub(crate) use view::vote_model;

@@ -1,0 +1,115 @@
+//! What everybody may know about a meeting.
+
+use voting_api::{HeadcountModel, Meeting, MeetingVote, NO_START, QuorumStatus, VoteObstacle};
+use voting_core::election::{Phase, Secrecy, SecrecyLevel};
+use voting_core::ids::Height;
+use voting_core::state::{ActRecord, Call, ElectionState, LedgerState, QuorumCount, VoteState};
+
+use crate::ledger::visibility::{counted_voters, is_visible};
+
+/// Describes a meeting in this state of its chain.
+pub(super) fn meeting_model(state: &LedgerState, meeting: &ElectionState) -> Meeting {
+    let (definition, attendance) = (meeting.definition(), meeting.attendance());
+    let votes = || state.votes_of(meeting).filter(|vote| is_visible(vote, true));
+    let current = votes().filter_map(|vote| Some((call_of(vote)?.position, vote.id()))).max();
+    Meeting {
+        id: meeting.id().to_string(),
+        title: definition.title.clone(),
+        description: definition.description.clone(),
+        starts_at: (definition.opens_at != NO_START).then(|| definition.opens_at.to_string()),
+        opened_at: entered_at(meeting, Phase::Open),
+        closed_at: entered_at(meeting, Phase::Closed),
+        phase: meeting.phase().to_string(),
+        can_be_secret: definition.secrecy != Secrecy::Open,
+        proxies: meeting.terms().proxies().map(Into::into),
+        quorum_rule: meeting.terms().quorum().unwrap_or_default().into(),
+        roll: roll_of(meeting),
+        present: attendance.present().into(),
+        represented: attendance.represented().into(),
+        quorum: meeting.quorum().map(quorum_status).unwrap_or_default(),
+        current: current.map(|(_, id)| id.to_string()),
+        votes: votes().map(|vote| vote_model(vote)).collect(),
+        height: state.height().0,
+    }
+}
+
+/// Describes a vote, without its result.
+pub(crate) fn vote_model(vote: &ElectionState) -> MeetingVote {
+    let call = call_of(vote);
+    MeetingVote {
+        id: vote.id().to_string(),
+        title: vote.definition().title.clone(),
+        phase: vote.phase().to_string(),
+        secret: vote.definition().secrecy != Secrecy::Open,
+        prepared: vote.vote().is_some_and(VoteState::is_prepared),
+        follows: vote.terms().vote().and_then(|term| term.follows).map(|id| id.to_string()),
+        ahead: vote.phase() == Phase::Open && call.is_none(),
+        called_at: call.map(|call| call.timestamp.to_string()),
+        closed_at: entered_at(vote, Phase::Closed),
+        present: call.map(|call| call.present.into()),
+        represented: call.map(|call| call.represented.into()),
+        entitled: call.map(|_| roll_of(vote)),
+        quorum: call.map(|call| quorum_status(call.quorum)),
+        voted: if vote.phase() == Phase::Cancelled { 0 } else { counted_voters(vote) },
+        waiting_for: obstacle(vote),
+        cancel_reason: vote.cancel_reason().map(str::to_owned),
+    }
+}
+
+/// Returns the height of the last change that every phone must learn of: to a phase, to the agenda, or a call.
+pub(super) fn agenda_height(state: &LedgerState, meeting: &ElectionState) -> Height {
+    let votes = state.votes_of(meeting).flat_map(|vote| [last_step(vote), call_of(vote).map(|call| call.position.height)]);
+    votes.chain([last_step(meeting)]).flatten().max().unwrap_or(Height(0))
+}
+
+/// Returns the height at which a draft was last changed, or at which the election entered its phase. A counted vote is published a
+/// moment later, so that phase is not worth waking a hall for.
+fn last_step(election: &ElectionState) -> Option<Height> {
+    let acts = election.acts();
+    let act = match election.phase() {
+        Phase::Draft => acts.last(),
+        Phase::Tallied => first_act_in(election, Phase::Closed),
+        phase => acts.iter().rev().take_while(|act| act.phase == phase).last(),
+    };
+    act.map(|act| act.position.height)
+}
+
+/// Returns what keeps a closed vote from being counted.
+pub(super) fn obstacle(vote: &ElectionState) -> Option<VoteObstacle> {
+    if vote.phase() != Phase::Closed {
+        return None;
+    }
+    if vote.awaits_paper() {
+        return Some(VoteObstacle::Paper);
+    }
+    let trustees = vote.definition().secrecy.trustees().filter(|_| vote.tally().is_none())?;
+    if vote.voted() < trustees.min_ballots {
+        return Some(VoteObstacle::Ballots);
+    }
+    (vote.definition().secrecy.level() == SecrecyLevel::Guarded).then_some(VoteObstacle::Trustees)
+}
+
+pub(super) fn is_called(vote: &ElectionState) -> bool {
+    call_of(vote).is_some()
+}
+
+fn call_of(vote: &ElectionState) -> Option<&Call> {
+    vote.vote()?.call()
+}
+
+fn roll_of(election: &ElectionState) -> HeadcountModel {
+    let voters = election.roll_size();
+    HeadcountModel { voters, weight: election.roll_weight().unwrap_or(voters) }
+}
+
+fn quorum_status(count: QuorumCount) -> QuorumStatus {
+    QuorumStatus { counted: count.counted.into(), needed: count.needed.into(), met: count.is_met() }
+}
+
+fn first_act_in(election: &ElectionState, phase: Phase) -> Option<&ActRecord> {
+    election.acts().iter().find(|act| act.phase == phase)
+}
+
+fn entered_at(election: &ElectionState, phase: Phase) -> Option<String> {
+    first_act_in(election, phase).map(|act| act.timestamp.to_string())
+}

@@ -1,0 +1,104 @@
+//! Takes a meeting's votes through their phases. A step that another chair has just taken counts as done.
+//!
+//! ```text
+//!  on the agenda ─▶ open ahead ─▶ called ─▶ closed ─▶ tallied ─▶ published ─▶ repeat
+//! ```
+//!
+//! A vote can begin at any of the first three.
+
+use voting_api::VoteTime;
+use voting_core::election::{Charter, Phase, Secrecy};
+use voting_core::entry::Act;
+use voting_core::ids::ElectionId;
+use voting_core::state::{ElectionState, Refusal};
+
+use super::service::Meetings;
+use super::view::is_called;
+use crate::codes::Code;
+use crate::problem::Problem;
+
+impl Meetings {
+    /// Sets up a vote, unless it exists. A sealed charter gets the meeting's trustees and key.
+    pub(crate) async fn create_vote(&self, meeting: &ElectionState, charter: Charter, when: VoteTime) -> Result<(), Problem> {
+        let (id, charter) = (charter.definition.id, meeting.vote_charter(charter));
+        let exists = || self.ledgers.chains().election(id).is_some();
+        if exists() {
+            return Ok(());
+        }
+        let is_new = |before: Option<&ElectionState>| before.map_or(Ok(()), |_| Err(Code::ChangedMeanwhile.into()));
+        let outcome = match when {
+            VoteTime::Later => self.elections.define(charter, is_new).await,
+            VoteTime::Now | VoteTime::Ahead => self.open_with(meeting, charter, when == VoteTime::Ahead, is_new).await,
+        };
+        if exists() { Ok(()) } else { outcome }
+    }
+
+    /// Opens a vote that is on the agenda, or calls one that is open ahead.
+    pub(crate) async fn open_vote(&self, meeting: &ElectionState, vote: &ElectionState, is_ahead: bool) -> Result<(), Problem> {
+        let id = vote.id();
+        let is_done = |now: &ElectionState| now.phase() == Phase::Open && (is_ahead || is_called(now));
+        let outcome = match vote.phase() {
+            _ if is_done(vote) => Ok(()),
+            Phase::Draft => {
+                let is_unchanged = |now: Option<&ElectionState>| match now {
+                    Some(now) if now.phase() == Phase::Draft && now.context() == vote.context() => Ok(()),
+                    _ => Err(Code::ChangedMeanwhile.into()),
+                };
+                self.open_with(meeting, meeting.vote_charter(vote.charter()), is_ahead, is_unchanged).await
+            }
+            Phase::Open => self.act_now(id, Act::CallVote, |_| Ok(())).await,
+            phase => Err(Refusal::Phase { phase, action: "opening the vote" }.into()),
+        };
+        if is_done(&*self.current(id)?) { Ok(()) } else { outcome }
+    }
+
+    async fn open_with(
+        &self,
+        meeting: &ElectionState,
+        charter: Charter,
+        is_ahead: bool,
+        check: impl Fn(Option<&ElectionState>) -> Result<(), Problem>,
+    ) -> Result<(), Problem> {
+        self.elections.prepare(&charter).await?;
+        let Charter { definition, terms } = charter;
+        if definition.secrecy != Secrecy::Open {
+            self.elections.check_countable(meeting).await?;
+        }
+        self.act_now(definition.id, Act::OpenVote { definition, terms, is_ahead }, check).await
+    }
+
+    /// Carries out an act that opens or calls a vote, unless the authorities would hold it back in the hope of more members. The
+    /// chair would wait for nothing, or be surprised by a vote that opens later.
+    async fn act_now(
+        &self,
+        id: ElectionId,
+        act: Act,
+        check: impl Fn(Option<&ElectionState>) -> Result<(), Problem>,
+    ) -> Result<(), Problem> {
+        match self.ledgers.rehearse(id, act.clone())? {
+            Some(Refusal::EmptyRoll) => Err(Problem::new(Code::EmptyRoll, "nobody has checked in, so nobody could vote")),
+            Some(refusal) if !refusal.is_permanent() => Err(refusal.into()),
+            // This replica may lag, so the authorities judge the rest.
+            _ => self.ledgers.act_if(id, act, check).await,
+        }
+    }
+
+    /// Closes a vote, and publishes its result. If that needs paper or trustees, the scheduler does the rest.
+    pub(crate) async fn close_vote(&self, id: ElectionId) -> Result<(), Problem> {
+        let before = self.current(id)?;
+        // A secret vote without ballots is cancelled when it closes.
+        let is_done = |now: &ElectionState| now.phase().is_finished() && now.closed_height().is_some();
+        if is_done(&before) {
+            return Ok(());
+        }
+        let outcome = self.elections.close(id, true).await;
+        if is_done(&*self.current(id)?) { Ok(()) } else { outcome }
+    }
+
+    /// Ends a vote without a result.
+    pub(crate) async fn cancel_vote(&self, id: ElectionId, reason: String) -> Result<(), Problem> {
+        let is_cancelled = || self.ledgers.chains().election(id).is_some_and(|vote| vote.phase() == Phase::Cancelled);
+        let outcome = if is_cancelled() { Ok(()) } else { self.elections.cancel(id, reason).await };
+        if is_cancelled() { Ok(()) } else { outcome }
+    }
+}

@@ -1,0 +1,371 @@
+//! Meetings and their votes, from the draft to the record. `attendance.rs` tests who may vote in them.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use reqwest::Method;
+use serde_json::{Value, json};
+use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
+use tokio::net::TcpStream;
+use voting_core::codec::Canonical as _;
+use voting_core::crypto::HashRng;
+use voting_core::election::Phase;
+use voting_core::entry::{Entry, TrusteeAct};
+use voting_core::state::ElectionState;
+use voting_core::verify::{Options, verify};
+use voting_gateway::mail::MailAccountSettings;
+use voting_gateway::testing::smtp::MailServer;
+use voting_gateway::{Config, Limits, Role};
+
+use crate::organisers::someone;
+use crate::support::mailing::{post, until};
+use crate::support::{Gateway, key_of, marks, roomy};
+
+/// The members. Each has the key with their index.
+const MEMBERS: [&str; 3] = ["alice", "bob", "carol"];
+const TRUSTEE: u64 = 900;
+
+/// A meeting that Olga, an organiser, has set up.
+struct Hall {
+    gateway: Gateway,
+    chair: String,
+    id: String,
+}
+
+#[track_caller]
+fn ok((status, body): (u16, Value)) -> Value {
+    assert!(matches!(status, 200 | 201 | 204), "{status}: {body}");
+    body
+}
+
+#[track_caller]
+fn code((status, body): (u16, Value)) -> String {
+    assert!((400..500).contains(&status), "{status}: {body}");
+    body["code"].as_str().unwrap().to_owned()
+}
+
+fn id_of(model: &Value) -> String {
+    model["id"].as_str().unwrap().to_owned()
+}
+
+fn motion(title: &str) -> Value {
+    let majority = json!({"numerator": 1, "denominator": 2, "comparison": "more-than", "base": "present"});
+    json!([{"title": title, "motion": true, "required_majority": majority}])
+}
+
+impl Hall {
+    async fn draft(gateway: Gateway, mut new: Value) -> Self {
+        let chair = someone(&gateway, "olga", Role::Organiser).await;
+        new["title"] = "Annual meeting".into();
+        let id = id_of(&ok(gateway.post("/meetings", Some(&chair), new).await));
+        let hall = Self { gateway, chair, id };
+        let voters = MEMBERS.map(|name| json!({"email": format!("{name}@example.com"), "name": name}));
+        ok(hall.office(&hall.id, "voters", json!({"voters": voters})).await);
+        hall
+    }
+
+    async fn post(&self, route: &str, body: Value) -> (u16, Value) {
+        self.gateway.post(&format!("/meetings/{}/{route}", self.id), Some(&self.chair), body).await
+    }
+
+    async fn step(&self, route: &str) -> Value {
+        ok(self.post(route, json!({})).await)
+    }
+
+    async fn office(&self, id: &str, route: &str, body: Value) -> (u16, Value) {
+        self.gateway.post(&format!("/elections/{id}/{route}"), Some(&self.chair), body).await
+    }
+
+    async fn public(&self, path: &str) -> (u16, Value) {
+        self.gateway.get(path, None).await
+    }
+
+    async fn shown(&self, query: &str) -> Value {
+        ok(self.public(&format!("/meetings/{}{query}", self.id)).await)
+    }
+
+    async fn certify_all(&self) {
+        for (number, name) in (0..).zip(MEMBERS) {
+            self.gateway.certify(&self.id, &self.gateway.login(name).await, &key_of(number)).await;
+        }
+    }
+
+    async fn check_in(&self, name: &str) {
+        ok(self.post("check-in", json!({"label": format!("{name}@example.com")})).await);
+    }
+
+    async fn open_with_everybody(&self) {
+        self.step("open").await;
+        self.certify_all().await;
+        for name in MEMBERS {
+            self.check_in(name).await;
+        }
+    }
+
+    async fn ask(&self, vote: Value) -> String {
+        id_of(&ok(self.post("votes", vote).await))
+    }
+
+    fn state(&self, id: &str) -> Arc<ElectionState> {
+        Arc::clone(self.gateway.network.replica().state().election(id.parse().unwrap()).unwrap())
+    }
+
+    async fn cast(&self, vote: &str, member: u64, option: u16) {
+        let (key, selections) = (key_of(member), marks(&[option]));
+        let ballot = match self.state(vote).sealer() {
+            Some(sealer) => sealer.seal(key.public(), 1, &selections, &mut HashRng::new(&member.to_le_bytes())).unwrap().cast(&key),
+            None => self.gateway.ballot(vote, &key, 1, selections).await,
+        };
+        ok(self.gateway.cast(vote, &ballot).await);
+    }
+
+    /// Closes a vote, and returns the votes of each option and whether the first has won.
+    async fn close(&self, vote: &str) -> (Vec<u64>, bool) {
+        assert_eq!(self.step(&format!("votes/{vote}/close")).await["phase"], "published");
+        let result = ok(self.public(&format!("/elections/{vote}/results")).await);
+        let options = result["contests"][0]["options"].as_array().unwrap();
+        (options.iter().map(|option| option["votes"].as_u64().unwrap()).collect(), options[0]["elected"] == true)
+    }
+
+    /// The trustee does all that is due.
+    async fn visit(&self, id: &str) {
+        let (key, chain) = (key_of(TRUSTEE), self.gateway.network.replica().state().chain());
+        while !self.state(id).duties().is_empty() {
+            for step in self.state(id).steps_of(&key, &mut HashRng::new(b"trustee"), &mut |_, _| {}).unwrap() {
+                let entry = Entry::trustee(TrusteeAct { chain, election: id.parse().unwrap(), step, trustee: key.public() }, &key);
+                let entry = data_encoding::BASE64.encode(&entry.to_canonical());
+                ok(self.gateway.post(&format!("/elections/{id}/trustees"), None, json!({"entry": entry})).await);
+            }
+        }
+    }
+
+    async fn bundle(&self, id: &str) -> reqwest::Response {
+        self.gateway.send(Method::GET, &format!("/elections/{id}/bundle"), None, None).await
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_meeting_runs_from_its_agenda_to_a_record_that_verifies() {
+    let hall = Hall::draft(Gateway::start().await, json!({"quorum": {"members": 2}})).await;
+    let accounts = hall.ask(json!({"contests": motion("Accounts"), "secret": false, "when": "later"})).await;
+    let candidates = json!([{"name": "Ada"}, {"name": "Grace"}, {"name": "Alan"}]);
+    let contests = json!([{"title": "Treasurer", "method": "plurality", "majority": "simple", "options": candidates}]);
+    let treasurer = hall.ask(json!({"contests": contests, "when": "later"})).await;
+    let unused = hall.ask(json!({"contests": motion("Any other business"), "when": "later"})).await;
+    assert_eq!(code(hall.public(&format!("/meetings/{}", hall.id)).await), "unknown_election");
+    assert_eq!(code(hall.public(&format!("/elections/{unused}")).await), "unknown_election");
+
+    // Carol cannot come, and votes ahead.
+    assert_eq!(
+        (&hall.step("announce").await["phase"], &hall.step("announce").await["phase"]),
+        (&json!("scheduled"), &json!("scheduled"))
+    );
+    assert_eq!(ok(hall.public(&format!("/elections/{unused}")).await)["meeting"], hall.id);
+    assert_eq!(ok(hall.public("/elections").await), json!([]));
+    assert_eq!(ok(hall.public("/meetings").await)["meetings"][0]["votes"][1]["secret"], true);
+    hall.certify_all().await;
+    assert_eq!(ok(hall.post(&format!("votes/{accounts}/open"), json!({"ahead": true})).await)["ahead"], true);
+    hall.cast(&accounts, 2, 0).await;
+    assert_eq!(code(hall.public(&format!("/elections/{accounts}/results")).await), "results_hidden");
+    assert_eq!(hall.bundle(&hall.id).await.status(), 403, "it would show Carol's vote");
+
+    hall.step("open").await;
+    hall.check_in("alice").await;
+    let (status, refused) = hall.post(&format!("votes/{accounts}/open"), json!({})).await;
+    assert!(status == 409 && refused["detail"].as_str().unwrap().contains("it needs 2 members"), "{refused}");
+    hall.check_in("bob").await;
+    let called = hall.step(&format!("votes/{accounts}/open")).await;
+    assert_eq!(
+        (&called["prepared"], &called["present"]["voters"], &called["entitled"]["voters"]),
+        (&json!(true), &json!(2), &json!(3))
+    );
+    assert_eq!(code(hall.post(&format!("votes/{treasurer}/open"), json!({})).await), "vote_in_progress");
+    assert_eq!(code(hall.post("close", json!({})).await), "vote_in_progress");
+    hall.cast(&accounts, 0, 0).await;
+    hall.cast(&accounts, 1, 1).await;
+    let names = format!("/meetings/{}/votes/{accounts}/names", hall.id);
+    assert_eq!(code(hall.gateway.get(&names, Some(&hall.chair)).await), "wrong_phase");
+    assert_eq!(hall.close(&accounts).await, (vec![2, 1], true));
+    let bob = json!({"label": "bob@example.com", "name": "bob", "by_proxy": false, "choices": ["Against"]});
+    assert_eq!(ok(hall.gateway.get(&names, Some(&hall.chair)).await)["members"][1], bob);
+
+    // Nobody has a majority, and two chairs call the run-off at once. Its result is unanimous, and is published all the same.
+    assert_eq!(hall.step(&format!("votes/{treasurer}/open")).await["prepared"], true);
+    hall.cast(&treasurer, 0, 0).await;
+    hall.cast(&treasurer, 1, 1).await;
+    assert_eq!(hall.close(&treasurer).await, (vec![1, 1, 0], false));
+    let (repeat, top_two) = (format!("votes/{treasurer}/repeat"), json!({"keep": "top-two"}));
+    let (one, other) = tokio::join!(hall.post(&repeat, top_two.clone()), hall.post(&repeat, top_two));
+    let (run_off, same) = (ok(one), ok(other));
+    assert_eq!(
+        (&run_off["id"], &run_off["title"], &run_off["follows"]),
+        (&same["id"], &json!("Treasurer (round 2)"), &json!(treasurer))
+    );
+    let run_off = id_of(&run_off);
+    hall.cast(&run_off, 0, 0).await;
+    hall.cast(&run_off, 1, 0).await;
+    assert_eq!(hall.close(&run_off).await, (vec![2, 0], true));
+
+    // Nobody votes on a motion from the floor, so it is asked again. One vote is not a majority of the two who are present.
+    let floor = hall.ask(json!({"contests": motion("Adjourn")})).await;
+    let empty = hall.step(&format!("votes/{floor}/close")).await;
+    assert_eq!((&empty["phase"], &empty["prepared"]), (&json!("cancelled"), &json!(false)));
+    let again = id_of(&ok(hall.post(&format!("votes/{floor}/repeat"), json!({"keep": "all"})).await));
+    hall.cast(&again, 0, 0).await;
+    assert_eq!(hall.close(&again).await, (vec![1, 0], false));
+
+    let (closed, repeated) = (hall.step("close").await, hall.step("close").await);
+    assert_eq!(
+        (&closed["phase"], &closed["current"], &repeated["phase"]),
+        (&json!("published"), &json!(again), &json!("published"))
+    );
+    assert_eq!(hall.state(&unused).phase(), Phase::Cancelled);
+    let bundle = hall.bundle(&run_off).await;
+    assert!(bundle.headers()["content-disposition"].to_str().unwrap().contains(&hall.id));
+    let report = verify(bundle.bytes().await.unwrap().as_ref(), &Options::default());
+    assert!(report.failure.is_none(), "{:?}", report.failure);
+    hall.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_vote_that_waits_for_trustees_is_published_after_them_and_then_its_meeting() {
+    let trustees = json!({"min_ballots": 2, "trustees": [{"name": "Tess", "key": key_of(TRUSTEE).public()}]});
+    let hall = Hall::draft(Gateway::start().await, json!({"trustees": trustees})).await;
+    assert_eq!(hall.step("announce").await["phase"], "ready");
+    hall.visit(&hall.id).await;
+    hall.open_with_everybody().await;
+    let mut votes = Vec::new();
+    for (ballots, obstacle) in [(1, "ballots"), (2, "trustees")] {
+        let vote = hall.ask(json!({"contests": motion("Expel")})).await;
+        for member in 0..ballots {
+            hall.cast(&vote, member, 0).await;
+        }
+        assert_eq!(hall.step(&format!("votes/{vote}/close")).await["waiting_for"], obstacle);
+        votes.push(vote);
+    }
+    let closed = hall.step("close").await;
+    assert_eq!((&closed["phase"], &closed["votes"][0]["phase"]), (&json!("closed"), &json!("cancelled")));
+    hall.visit(&votes[1]).await;
+    let over = until("the meeting ends", async || Some(hall.shown("").await).filter(|now| now["phase"] == "published")).await;
+    assert_eq!(over["votes"][1]["phase"], "published");
+    hall.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_hall_behind_one_address_waits_for_the_question_but_not_for_each_arrival() {
+    let limits = Limits { connections_per_address: 8, ..roomy().limits };
+    let hall = Hall::draft(Gateway::with(Config { limits, ..roomy() }, |_| {}).await, json!({"secrecy": "open"})).await;
+    let height = hall.step("open").await["height"].clone();
+    let mut phones = Vec::new();
+    for _ in 0..40 {
+        let mut phone = TcpStream::connect(hall.gateway.address).await.unwrap();
+        let request = format!("GET /meetings/{}?after={height} HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n", hall.id);
+        // The chair's page comes first, as it would in a hall.
+        if phones.is_empty() {
+            hall.shown("").await;
+        }
+        phone.write_all(request.as_bytes()).await.unwrap();
+        phones.push(phone);
+    }
+    let turnout = format!("?after={height}&turnout=true");
+    let (projector, ()) = tokio::join!(hall.shown(&turnout), hall.check_in("alice"));
+    assert_eq!(projector["present"]["voters"], 1);
+    let vote = hall.ask(json!({"contests": motion("Adjourn")})).await;
+    for mut phone in phones {
+        let mut response = String::new();
+        phone.read_to_string(&mut response).await.unwrap();
+        assert!(response.contains(&format!(r#""current":"{vote}""#)), "{response}");
+    }
+    // A phone that slept through it catches up at once.
+    assert_eq!(hall.shown(&format!("?after={height}")).await["current"], vote);
+    hall.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_vote_has_the_team_of_its_meeting_and_refuses_what_belongs_to_that() {
+    let hall = Hall::draft(Gateway::start().await, json!({"secrecy": "open"})).await;
+    hall.step("open").await;
+    assert_eq!(code(hall.post("votes", json!({"contests": motion("Early")})).await), "empty_roll");
+    hall.check_in("alice").await;
+    let limited = json!([{"title": "Discharge", "motion": true, "audience": {"groups": [], "except": ["bob@example.com"]}}]);
+    for (vote, field) in [
+        (json!({"contests": []}), "contests"),
+        (json!({"contests": motion("Secret"), "secret": true}), "secret"),
+        (json!({"contests": limited}), "contests[0].audience"),
+    ] {
+        assert_eq!(hall.post("votes", vote).await.1["field"], field);
+    }
+
+    let ask = async || {
+        let request = hall.gateway.http.post(hall.gateway.url(&format!("/meetings/{}/votes", hall.id))).bearer_auth(&hall.chair);
+        let response = request.header("idempotency-key", "one").json(&json!({"contests": motion("Adjourn")})).send().await.unwrap();
+        id_of(&response.json().await.unwrap())
+    };
+    let vote = ask().await;
+    assert_eq!(ask().await, vote);
+    for (id, route, body) in [
+        (&vote, "voters", json!({"voters": [{"email": "dan@example.com"}]})),
+        (&vote, "mailings", json!({"kind": "invitation"})),
+        (&vote, "publish", json!({})),
+        (&vote, "run-off", json!({"contest": 0, "keep": "all"})),
+        (&hall.id, "publish-result", json!({})),
+        (&hall.id, "prolong", json!({"end_date": "2099-01-01T00:00:00Z"})),
+    ] {
+        assert_eq!(code(hall.office(id, route, body).await), "not_in_a_meeting", "{route}");
+    }
+
+    let (hugo, path) = (someone(&hall.gateway, "hugo", Role::Organiser).await, format!("/elections/{vote}/run-off"));
+    assert_eq!(code(hall.gateway.get(&path, Some(&hugo)).await), "unknown_election");
+    let helpers = Some(json!({"helpers": ["hugo@example.com"]}));
+    ok(hall.gateway.ask(Method::PUT, &format!("/elections/{}/helpers", hall.id), Some(&hall.chair), helpers).await);
+    ok(hall.gateway.get(&path, Some(&hugo)).await);
+
+    code(hall.office(&hall.id, "cancel", json!({"reason": "x".repeat(100_000)})).await);
+    assert_eq!(hall.state(&vote).phase(), Phase::Open, "a refused request cancels nothing");
+    ok(hall.office(&hall.id, "cancel", json!({"reason": "Fire alarm"})).await);
+    assert_eq!(hall.state(&vote).phase(), Phase::Cancelled);
+    hall.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_draft_can_be_replaced_and_deleted_with_its_agenda() {
+    let hall = Hall::draft(Gateway::start().await, json!({})).await;
+    let (vote, path) = (hall.ask(json!({"contests": motion("Accounts"), "when": "later"})).await, format!("/meetings/{}", hall.id));
+    let new = json!({"title": "Spring meeting", "proxies": {"most_held": 2}});
+    let replaced = ok(hall.gateway.ask(Method::PUT, &path, Some(&hall.chair), Some(new)).await);
+    assert_eq!((&replaced["proxies"]["most_held"], &replaced["roll"]["voters"]), (&json!(2), &json!(3)));
+    assert_eq!(replaced["votes"][0]["id"], vote);
+    ok(hall.gateway.ask(Method::DELETE, &format!("/elections/{}", hall.id), Some(&hall.chair), None).await);
+    assert_eq!(ok(hall.gateway.get("/meetings", Some(&hall.chair)).await), json!({"meetings": []}));
+    hall.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_invitation_names_the_meeting_and_its_start() {
+    let server = MailServer::start();
+    let post = post(&server, &MailAccountSettings::default(), Duration::from_secs(300));
+    let hall = Hall::draft(Gateway::with_post(roomy(), post, |_| {}).await, json!({"starts_at": "2099-05-04T17:00:00Z"})).await;
+    hall.step("announce").await;
+    ok(hall.office(&hall.id, "mailings", json!({"kind": "invitation"})).await);
+    let invitation = async || server.taken().into_iter().find(|mail| mail.to.contains("carol"));
+    let mail = until("an invitation", invitation).await;
+    let message = mail_parser::MessageParser::default().parse(mail.data.as_bytes()).unwrap();
+    assert_eq!(message.subject(), Some("Annual meeting: your link for the meeting"));
+    assert!(message.body_text(0).unwrap().contains("The meeting begins on Monday, 4 May 2099"), "{}", mail.data);
+    hall.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_demonstration_has_one_meeting_in_session() {
+    let gateway = Gateway::without_accounts(voting_cluster::EmbeddedConfig::default(), |backend| {
+        voting_gateway::GatewayState::new(backend, roomy())
+    });
+    let gateway = gateway.await;
+    for _ in 0..2 {
+        voting_gateway::demo::seed(&gateway.state).await.unwrap();
+    }
+    let meetings = ok(gateway.get("/meetings", None).await)["meetings"].as_array().unwrap().clone();
+    let [meeting] = meetings.as_slice() else { panic!("{meetings:?}") };
+    assert_eq!((&meeting["phase"], &meeting["votes"][1]["prepared"]), (&json!("open"), &json!(true)));
+    gateway.stop().await;
+}
