@@ -49,8 +49,8 @@
 //! | transport | `server`, `router`, `middleware` |
 //! | handlers and background tasks | `api`, `live`, `pages`, `scheduler`, `backup`, `demo` |
 //! | composition | `state`, `config` |
-//! | services | `access`, `auth`, `mail`, `meetings`, `elections`, `roll`, `proposals`, `boards`, `network`, `accounts`, `ledger`, `audit` |
-//! | tables and helpers | `limits`, `problem`, `store`, `secrets`, `buckets`, `weights`, `meter` |
+//! | services | `access`, `auth`, `mail`, `attendance`, `meetings`, `elections`, `roll`, `proposals`, `boards`, `network`, `accounts`, `ledger`, `audit` |
+//! | tables and helpers | `limits`, `problem`, `store`, `secrets`, `buckets`, `weights`, `table`, `meter` |
 
 // A problem ends its request, so boxing it would gain nothing.
 #![allow(clippy::result_large_err)]
@@ -61,6 +61,7 @@ mod access;
 pub mod accounts;
 pub mod api;
 mod assembly;
+mod attendance;
 pub mod audit;
 mod auth;
 pub mod backup;
@@ -93,6 +94,7 @@ mod secrets;
 mod server;
 mod state;
 mod store;
+mod table;
 #[cfg(feature = "testing")]
 pub mod testing;
 mod weights;

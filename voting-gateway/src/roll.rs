@@ -23,6 +23,7 @@ mod letters;
 mod links;
 mod list;
 mod max_weight;
+mod named;
 mod pending;
 mod plan;
 mod progress;

@@ -14,6 +14,7 @@ use voting_core::seams::{BallotQueue, Clock, Ledger, Store};
 
 use crate::access::Access;
 use crate::accounts::{AccountError, PasswordRule, People, Role};
+use crate::attendance::Door;
 use crate::audit::{AuditLog, Trail};
 use crate::auth::policy::SignIn;
 use crate::auth::{Auth, Site};
@@ -104,6 +105,7 @@ pub struct Inner {
     pub(crate) audit: Arc<AuditLog>,
     pub(crate) auth: Arc<Auth>,
     pub(crate) boards: Boards,
+    pub(crate) door: Door,
     pub(crate) elections: Arc<Elections>,
     pub(crate) files: Arc<Files>,
     pub(crate) jobs: Jobs,
@@ -184,6 +186,7 @@ impl GatewayState {
             access: Access::new(store(), clock(), secret, people.clone(), auth.clone(), ledgers.clone(), rolls.clone()),
             audit: Arc::new(AuditLog::new(audit, clock())),
             boards: Boards::new(store(), ledgers.clone(), config.witnesses.clone()),
+            door: Door::new(ledgers.clone(), rolls.clone()),
             meetings: Meetings::new(ledgers.clone(), rolls.clone(), elections.clone()),
             jobs: Jobs::new(store()),
             monitor: Arc::new(Monitor::new(config.name.clone(), clock(), ledgers.clone())),

@@ -4,6 +4,7 @@
 mod account;
 mod api;
 mod assets;
+mod attendance;
 mod audiences;
 mod audit;
 mod auth;

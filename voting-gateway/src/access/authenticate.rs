@@ -54,14 +54,14 @@ impl Access {
     /// Authenticates a voter by key proof.
     pub(crate) fn authenticate_key(&self, proof: &KeyProof) -> Result<Caller, Problem> {
         let KeyProof { election, key, .. } = proof;
-        let known = self.ledgers.election(&election.to_string(), false)?;
+        let known = self.ledgers.meeting_of(&self.ledgers.election(&election.to_string(), false)?);
         // Look up the key first, so that unknown keys cost no signature verification.
         let (pseudonym, _) = known.voter_of_key(key).ok_or(Code::UnknownVoterKey)?;
         if !proof.verify() {
             return Err(Code::UnknownVoterKey.into());
         }
         let expires_at = self.clock.now().saturating_add(REFRESH_TTL);
-        Ok(Caller::stateless(Account::of_key(*election, key, pseudonym), expires_at))
+        Ok(Caller::stateless(Account::of_key(known.id(), key, pseudonym), expires_at))
     }
 
     /// Authenticates a token for live updates, which only read.

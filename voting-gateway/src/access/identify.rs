@@ -22,6 +22,8 @@ impl Access {
         if account.identities.is_empty() {
             return Ok(());
         }
+        let meeting = election.meeting_id().and_then(|id| self.ledgers.chains().election(id));
+        let election = meeting.as_deref().unwrap_or(election);
         let mut labels = self.matching_labels(account, election).await?;
         if let Some(bound) = account.bound_labels.get(&election.id()) {
             labels.retain(|label| label == bound);

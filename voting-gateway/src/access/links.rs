@@ -9,6 +9,7 @@ use crate::auth::caller::Caller;
 use crate::auth::device::Device;
 use crate::auth::sessions::REFRESH_TTL;
 use crate::codes::Code;
+use crate::ledger::members::roll_id;
 use crate::ledger::visibility::is_visible;
 use crate::problem::Problem;
 use crate::roll::{AccessCode, CodeOwner};
@@ -55,8 +56,10 @@ impl Access {
         max_searched: usize,
     ) -> Result<Caller, Problem> {
         let state = self.ledgers.chains().snapshot();
+        let election = election.map(|id| state.election(id).map_or(id, |known| roll_id(known)));
         let mut elections: Vec<_> = state
             .elections()
+            .filter(|known| known.meeting_id().is_none()) // a vote has no codes of its own
             .filter(|known| election.is_none_or(|election| election == known.id()) && is_visible(known, false))
             .map(|known| (matches!(known.phase(), Phase::Scheduled | Phase::Open), known.closes_at(), known.id()))
             .collect();

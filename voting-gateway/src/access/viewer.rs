@@ -82,7 +82,7 @@ impl Viewer {
             return is_counted && self.runs(election);
         }
         self.account.as_ref().is_some_and(|account| {
-            let pseudonym = account.pseudonym_in(secret, election.id());
+            let pseudonym = account.pseudonym_in(secret, roll_id(election));
             pseudonym.and_then(|pseudonym| election.voter(&pseudonym)).is_some_and(|record| record.counted.is_some())
         })
     }

@@ -12,6 +12,7 @@ use super::models::{AudienceList, AudienceSize, ContestAudience, EntitlementMode
 use super::voters::parse_key;
 use crate::codes::Code;
 use crate::elections::disclosure::MIN_ANONYMOUS_BALLOTS;
+use crate::ledger::members::roll_id;
 use crate::problem::Problem;
 use crate::roll::{CountedAudience, min_audience};
 use crate::state::GatewayState;
@@ -50,7 +51,7 @@ impl AudiencesApi {
         let (election, voter, label) = match key.0 {
             Some(key) => {
                 let election = self.0.ledgers.election(&id, false)?;
-                let found = election.voter_of_key(&parse_key(&key)?);
+                let found = self.0.ledgers.meeting_of(&election).voter_of_key(&parse_key(&key)?);
                 let (voter, _) = found.ok_or_else(|| Problem::new(Code::NotOnRoll, "no voter has this key"))?;
                 (election, voter, None)
             }
@@ -58,19 +59,18 @@ impl AudiencesApi {
                 let mut account = self.0.access.signed_in(headers).await?.account;
                 let election = self.0.ledgers.election(&id, false)?;
                 self.0.access.identify(&mut account, &election).await?;
-                let voter = self.0.access.pseudonym_of(&account, election.id()).ok_or(Code::NotOnRoll)?;
-                let label = account.label_in(election.id()).map(str::to_owned);
+                let voter = self.0.access.pseudonym_of(&account, roll_id(&election)).ok_or(Code::NotOnRoll)?;
+                let label = account.label_in(roll_id(&election)).map(str::to_owned);
                 (election, voter, label)
             }
         };
+        let meeting = self.0.ledgers.meeting_of(&election);
         let entitlement = match label {
-            Some(label) => {
-                self.0.rolls.voter(election.id(), &label).await?.map(|found| self.0.rolls.entitlement(&election, &found))
-            }
-            None if election.phase().is_finished() && !election.terms().audiences().is_empty() => {
+            Some(label) => self.0.rolls.voter(meeting.id(), &label).await?.map(|found| self.0.rolls.entitlement(&election, &found)),
+            None if meeting.phase().is_finished() && !election.terms().audiences().is_empty() => {
                 return Err(Problem::new(Code::WrongPhase, "the election is over: only its bundle has the entitlement of a key"));
             }
-            None => election.entitlement_of(&voter),
+            None => meeting.entitlement_of(&voter),
         };
         Ok(Json(entitlement_model(&election, &voter, entitlement.ok_or(Code::NotOnRoll)?)))
     }

@@ -1,5 +1,7 @@
 //! Routes that list, set up and run elections.
 
+use std::sync::Arc;
+
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use poem::http::HeaderMap;
@@ -8,12 +10,13 @@ use poem_openapi::payload::Json;
 use poem_openapi::{ApiResponse, OpenApi};
 use voting_core::codec::Canonical as _;
 use voting_core::count::{QuorumOf, Settings, Ties};
+use voting_core::crypto::PublicKey;
 use voting_core::election::{
     Charter, Contest, ContestOption, CountMethodId, DefinitionError, ElectionDefinition, Majority, Order, Phase, ResultVisibility,
     RevoteRule, Secrecy, Thresholds, Timing, Trustees,
 };
 use voting_core::ids::{Digest, ElectionId};
-use voting_core::state::{ElectionState, VoterRecord};
+use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
 
 use super::models::{
@@ -29,6 +32,7 @@ use crate::auth::caller::Caller;
 use crate::codes::Code;
 use crate::demo;
 use crate::elections::disclosure::Disclosure;
+use crate::ledger::members::{own_ballot, own_key};
 use crate::ledger::restores;
 use crate::ledger::visibility::{Turnout, is_listed, is_visible};
 use crate::problem::Problem;
@@ -53,8 +57,10 @@ enum CreateResponse {
 struct VoterStatus {
     /// Their weight, if they are on the roll.
     weight: Option<u64>,
-    record: Option<VoterRecord>,
-    /// Whether they have a ballot that counts, and may be told so.
+    key: Option<PublicKey>,
+    /// The sequence of their counted ballot, if they have cast it themselves.
+    sequence: Option<u32>,
+    /// Whether they have cast a ballot that counts, and may be told so.
     has_voted: bool,
 }
 
@@ -341,19 +347,21 @@ pub(super) fn expected_context(if_match: Option<&str>) -> Result<Option<Digest>,
 }
 
 impl ElectionsApi {
-    async fn status(&self, caller: Option<&Caller>, election: &ElectionState) -> Result<VoterStatus, Problem> {
+    async fn status(&self, caller: Option<&Caller>, election: &Arc<ElectionState>) -> Result<VoterStatus, Problem> {
         let account = self.0.access.identified(caller.map(|caller| caller.account.clone()), election).await?;
         let account = account.as_ref();
-        let pseudonym = account.and_then(|account| self.0.access.pseudonym_of(account, election.id()));
-        let record = pseudonym.and_then(|pseudonym| election.voter(&pseudonym));
-        let counted = record.as_ref().and_then(|record| record.counted.as_ref());
-        let has_voted = counted.is_some_and(|ballot| self.0.ledgers.is_safe(election.id(), ballot.position.height));
-        let weighs = record.as_ref().map(|record| record.weight);
-        let Some(label) = account.and_then(|account| account.label_in(election.id())) else {
-            return Ok(VoterStatus { weight: weighs, record, has_voted }); // signed in by key proof, or not a voter here
+        let meeting = self.0.ledgers.meeting_of(election);
+        let pseudonym = account.and_then(|account| self.0.access.pseudonym_of(account, meeting.id()));
+        let key = pseudonym.and_then(|pseudonym| own_key(&meeting, &pseudonym));
+        let ballot = pseudonym.and_then(|pseudonym| own_ballot(election, &pseudonym));
+        let has_voted = ballot.as_ref().is_some_and(|ballot| self.0.ledgers.is_safe(election.id(), ballot.position.height));
+        let sequence = ballot.map(|ballot| ballot.sequence);
+        let weighs = pseudonym.and_then(|pseudonym| meeting.voter(&pseudonym)).map(|record| record.weight);
+        let Some(label) = account.and_then(|account| account.label_in(meeting.id())) else {
+            return Ok(VoterStatus { weight: weighs, key, sequence, has_voted }); // signed in by key proof, or not a voter here
         };
-        let entitled = self.0.rolls.voter(election.id(), label).await?;
-        Ok(VoterStatus { weight: entitled.map(|entitled| weighs.unwrap_or(entitled.weight)), record, has_voted })
+        let entitled = self.0.rolls.voter(meeting.id(), label).await?;
+        Ok(VoterStatus { weight: entitled.map(|entitled| weighs.unwrap_or(entitled.weight)), key, sequence, has_voted })
     }
 
     async fn items(
@@ -407,7 +415,6 @@ impl ElectionsApi {
         } else {
             Vec::new()
         };
-        let counted = status.record.as_ref().and_then(|record| record.counted.as_ref());
         let turnout = Turnout::of(election);
         let hands_out_links = managed
             && election.phase() == Phase::Draft
@@ -455,8 +462,8 @@ impl ElectionsApi {
             eligible: status.is_eligible(),
             managed,
             my_weight: status.weight,
-            my_key: status.record.as_ref().map(|record| record.key.to_string()),
-            my_sequence: counted.map(|ballot| ballot.sequence),
+            my_key: status.key.map(|key| key.to_string()),
+            my_sequence: status.sequence,
             reason: reason(caller, &status, election).map(word),
         };
         Ok(Json(Noted(shown, notes)))

@@ -5,6 +5,7 @@
 mod account;
 mod agenda;
 mod approvals;
+mod attendance;
 mod audiences;
 mod audit;
 mod auth;
@@ -54,7 +55,7 @@ pub(crate) type Api = (
     audit::AuditApi,
     (auth::AuthApi, sign_in::SignInApi, approvals::ApprovalsApi, account::AccountApi, factors::FactorsApi, providers::ProvidersApi),
     (elections::ElectionsApi, run_off::RunOffApi),
-    (voters::VotersApi, audiences::AudiencesApi),
+    (voters::VotersApi, audiences::AudiencesApi, attendance::AttendanceApi),
     votes::VotesApi,
     results::ResultsApi,
     (network::NetworkApi, copy::CopyApi),
@@ -81,7 +82,7 @@ pub(crate) fn all(state: &GatewayState) -> Api {
             providers::ProvidersApi(state.clone()),
         ),
         (elections::ElectionsApi(state.clone()), run_off::RunOffApi(state.clone())),
-        (voters::VotersApi(state.clone()), audiences::AudiencesApi(state.clone())),
+        (voters::VotersApi(state.clone()), audiences::AudiencesApi(state.clone()), attendance::AttendanceApi(state.clone())),
         votes::VotesApi(state.clone()),
         results::ResultsApi(state.clone()),
         (network::NetworkApi(state.clone()), copy::CopyApi(state.clone())),

@@ -57,10 +57,11 @@ impl ResultsApi {
         let mut result = result_model(&election);
         let limit = votes.unwrap_or(0).min(MAX_PAGE_LEN);
         if limit > 0 {
+            let meeting = self.0.ledgers.meeting_of(&election);
             let scan = self
                 .0
                 .ledgers
-                .scan(&election, after, limit, |position, at, entry| vote_records(&election, position, at, entry))
+                .scan(&election, after, limit, |position, at, entry| vote_records(&election, &meeting, position, at, entry))
                 .await?;
             result.0.votes = scan.found.into_iter().flatten().collect();
             result.0.votes_next = Some(cursor::format(scan.until));
@@ -159,9 +160,15 @@ impl ResultsApi {
 }
 
 /// Returns one vote per mark of a ballot, or `None` if the entry is not a voter's current ballot.
-fn vote_records(election: &ElectionState, position: Position, at: Timestamp, entry: &Entry) -> Option<Vec<VoteRecord>> {
+fn vote_records(
+    election: &ElectionState,
+    meeting: &ElectionState,
+    position: Position,
+    at: Timestamp,
+    entry: &Entry,
+) -> Option<Vec<VoteRecord>> {
     let Entry::Cast(signed) = entry else { return None };
-    let (pseudonym, record) = election.voter_of_key(&signed.ballot.voter)?;
+    let (pseudonym, record) = election.voter_of_ballot(meeting, &signed.ballot)?;
     record.counted.filter(|counted| counted.position == position)?;
     let vote = |contest: usize, option: String| VoteRecord {
         election_id: election.id().to_string(),

@@ -13,6 +13,7 @@ use voting_core::state::ElectionState;
 use super::models::{CertifiedKey, CredentialsAdded, FrozenRoll, NewCredentials, NewKey, VoterItem, VoterPage, VotersAdded};
 use super::upload::{VoterList, read_list};
 use crate::codes::Code;
+use crate::ledger::members::{has_attendance, own_key, roll_id};
 use crate::limits::{MAX_UNCONFIRMED_VOTERS, page_len};
 use crate::problem::{LineError, Problem};
 use crate::roll::columns::{Weight, display_address};
@@ -78,7 +79,7 @@ impl VotersApi {
         if after.is_some() || limit > MAX_UNCONFIRMED_VOTERS {
             caller.check_confirmed()?;
         }
-        let page = self.0.rolls.search(election.id(), search.0.as_deref(), after.0.as_deref(), limit).await?;
+        let page = self.0.rolls.search(roll_id(&election), search.0.as_deref(), after.0.as_deref(), limit).await?;
         Ok(Json(VoterPage {
             total: page.total,
             found: search.0.map(|_| page.found),
@@ -120,11 +121,11 @@ impl VotersApi {
     ///
     /// For voters on the roll. The key then signs the ballot, which needs no session. A voter who moves to another device sends a
     /// new key. It replaces the old one if no ballot is recorded yet, or if the election lets voters vote again. After 409
-    /// `key_replaced`, generate a new key.
+    /// `key_replaced`, generate a new key. A key that is certified for a meeting signs the ballots of all its votes.
     #[oai(path = "/elections/:id/key", method = "post", operation_id = "certifyKey")]
     async fn key(&self, headers: &HeaderMap, id: Path<String>, body: Json<NewKey>) -> Result<KeyResponse, Problem> {
         let mut caller = self.0.access.signed_in(headers).await?;
-        let election = self.0.ledgers.election(&id, false)?;
+        let election = self.0.ledgers.meeting_of(&self.0.ledgers.election(&id, false)?);
         let key = parse_key(&body.key)?;
         self.0.access.identify(&mut caller.account, &election).await?;
         let label = caller.account.label_in(election.id()).ok_or(Code::NotOnRoll)?;
@@ -144,10 +145,10 @@ impl VotersApi {
 
 /// Describes a voter to those who run the election.
 pub(super) fn voter_model(state: &GatewayState, election: &ElectionState, voter: Voter) -> VoterItem {
-    let pseudonym = state.rolls.pseudonym(election.id(), &voter.label);
+    let pseudonym = state.rolls.pseudonym(roll_id(election), &voter.label);
     let record = election.voter(&pseudonym);
     VoterItem {
-        certified: record.is_some(),
+        certified: if has_attendance(election) { own_key(election, &pseudonym).is_some() } else { record.is_some() },
         has_voted: record.is_some_and(|record| record.counted.is_some())
             || election.paper().is_some_and(|paper| paper.is_marked(&pseudonym)),
         label: voter.label,

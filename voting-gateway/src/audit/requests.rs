@@ -38,7 +38,7 @@ pub(crate) async fn audited(log: &AuditLog, method: &Method, path: &str, request
 
 /// Whether the path is a voter's action. These are never logged with an account, whatever its roles.
 fn is_voter_action(path: &str) -> bool {
-    path.starts_with("/votes/") || path.ends_with("/key") || path.ends_with("/challenges")
+    path.starts_with("/votes/") || ["/key", "/challenges", "/attendance"].iter().any(|end| path.ends_with(end))
 }
 
 /// Returns the method and the path, with unusual or overlong segments masked.

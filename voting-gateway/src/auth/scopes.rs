@@ -26,6 +26,7 @@ pub(crate) fn scope_of(operation: &str) -> Option<TokenScope> {
         "getPaper" | "listPaperVersions" => TokenScope::Read,
         "listPaperVoters" => TokenScope::Rolls,
         "markPaper" | "unmarkPaper" | "settlePaper" => TokenScope::Run,
+        "listMeetingMembers" | "listProxies" | "setProxy" | "checkIn" | "checkOut" => TokenScope::Rolls,
         "readAuditLog" => TokenScope::Audit,
         _ => return None,
     })

@@ -1,11 +1,11 @@
 //! Reading and writing the lists of those who get a key.
 
 use voting_api::ListFinding;
-use voting_core::text::cell_of;
 
 use super::error::ListError;
 use crate::mail::Recipient;
 use crate::roll;
+use crate::table::table;
 
 /// Returns voters who have nothing but a label: `0001`, `0002` and so on.
 #[must_use]
@@ -62,18 +62,6 @@ pub(super) fn list_of(voters: &[Recipient]) -> String {
         [label, name, address, language, postal, format!("{number:04}.key")]
     };
     table(["label", "name", "email", "language", "postal_address", "file"], (1..).zip(voters).map(row))
-}
-
-/// Formats a CSV table.
-pub(super) fn table<const N: usize>(headings: [&str; N], rows: impl IntoIterator<Item = [String; N]>) -> String {
-    let rows = rows.into_iter().map(|row| row.map(|text| cell(&text)));
-    std::iter::once(headings.map(str::to_owned)).chain(rows).map(|row| row.join(",") + "\r\n").collect()
-}
-
-/// Escapes a cell, so that a spreadsheet sees neither a formula nor a separator in it.
-fn cell(text: &str) -> String {
-    let text = cell_of(text);
-    if text.contains([',', ';', '\t', '"', '\n', '\r']) { format!("\"{}\"", text.replace('"', "\"\"")) } else { text }
 }
 
 #[cfg(test)]

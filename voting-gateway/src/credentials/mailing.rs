@@ -27,12 +27,12 @@ use voting_core::election::{Phase, Timing};
 
 use super::error::CredentialError;
 use super::folder::CredentialFolder;
-use super::list::table;
 use super::sent::{LogEntry, SentLog};
 use crate::mail::cause::Cause;
 use crate::mail::doubts::{Doubts, Others, Refusal, Verdict};
 use crate::mail::quota::DAY;
 use crate::mail::{CustomTemplate, Invitation, Letter, Post, PostError, Recipient};
+use crate::table::table;
 
 /// Number of attempts for an e-mail that the mail server defers.
 const MAX_ATTEMPTS: u32 = 8;

@@ -5,14 +5,14 @@ use std::time::Duration;
 
 use tokio::time::Instant;
 use voting_cluster::EntryStatus;
-use voting_core::ballot::SignedBallot;
-use voting_core::crypto::PublicKey;
+use voting_core::ballot::{Ballot, SignedBallot};
 use voting_core::entry::Entry;
 use voting_core::ids::BallotHash;
 use voting_core::state::{ElectionState, Position, Refusal};
 
 use super::service::Elections;
 use crate::codes::Code;
+use crate::ledger::members::proxy_of;
 use crate::problem::Problem;
 
 /// What became of a ballot that was not refused.
@@ -51,14 +51,15 @@ impl Elections {
             return Err(Problem::new(Code::InvalidSignature, reason));
         }
         // Voters' keys are public. If forged ballots were charged too, anyone could use up a voter's limit.
-        self.check_rate(&signed.ballot.voter)?;
+        self.check_rate(&signed.ballot, proxy_of(&election, signed.ballot.sequence))?;
         // The proofs take milliseconds to verify. Check them after the signature, so that only the voter can cause that work.
         if election.sealed().is_some() { check_seal(election, signed).await } else { Ok(signed) }
     }
 
-    /// Checks the rate of ballots and challenges that name `voter`.
-    pub(super) fn check_rate(&self, voter: &PublicKey) -> Result<(), Problem> {
-        if self.ballot_rates.take_one(voter) {
+    /// Checks the rate of ballots and challenges under a ballot's key. One key signs for all votes of a meeting and for all
+    /// proxies that its voter holds, so each of those has its own limit.
+    pub(super) fn check_rate(&self, ballot: &Ballot, proxy: u32) -> Result<(), Problem> {
+        if self.ballot_rates.take_one(&(ballot.election, ballot.voter, proxy)) {
             return Ok(());
         }
         Err(Problem::too_many("too many ballots under this key; wait a minute", Duration::from_secs(60)))
@@ -67,8 +68,8 @@ impl Elections {
     /// Converts the authorities' refusal. For `already_voted`, adds the earlier ballot and its time from the replica.
     fn refusal(&self, entry: &Entry, code: &str, reason: String) -> Problem {
         if let Entry::Cast(signed) = entry
-            && let Some(election) = self.ledgers.chains().election(signed.ballot.election)
-            && let Err(refusal @ Refusal::AlreadyVoted { .. }) = election.check_ballot(&signed.ballot)
+            && let state = self.ledgers.chains().of(signed.ballot.election).replica.state()
+            && let Err(refusal @ Refusal::AlreadyVoted { .. }) = state.check_ballot(&signed.ballot)
         {
             return refusal.into();
         }

@@ -15,7 +15,7 @@ impl Elections {
     /// Submits a trustee's act or a voter's challenge, and returns where it was recorded.
     pub(crate) async fn record(&self, verified: VerifiedEntry) -> Result<Position, Problem> {
         if let Entry::Challenge(signed) = verified.entry() {
-            self.check_rate(&signed.content.ballot.voter)?;
+            self.check_rate(&signed.content.ballot, 0)?; // nothing checks the proxy that a challenged ballot names
         }
         let verified = Arc::new(verified);
         self.ledgers.check_entry(&verified).await?;

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use tokio::sync::{Notify, Semaphore};
 use voting_core::crypto::PublicKey;
+use voting_core::ids::ElectionId;
 use voting_core::seams::{Clock, Store};
 
 use super::custody::Custody;
@@ -28,8 +29,8 @@ pub(crate) struct Elections {
     pub(super) rolls: Arc<Rolls>,
     pub(super) proposals: Arc<Proposals>,
     pub(super) files: Arc<Files>,
-    /// Ballots and challenges, by the voter's key.
-    pub(super) ballot_rates: Buckets<PublicKey>,
+    /// Ballots and challenges, by election, the voter's key and the number of the proxy.
+    pub(super) ballot_rates: Buckets<(ElectionId, PublicKey, u32)>,
     pub(super) custody: Custody,
     /// Wakes the server's work as a trustee, if this gateway is on duty.
     pub(super) work_for_server: Notify,

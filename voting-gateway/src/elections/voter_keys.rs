@@ -67,30 +67,6 @@ impl Elections {
         unreachable!("the last attempt returns")
     }
 
-    /// Certifies those of `voters` who have no key yet.
-    ///
-    /// The ledger takes all voters of an entry, or none. So if a concurrent request certifies some first, the rest are submitted
-    /// again. Each round has fewer voters.
-    async fn certify_missing(&self, election: ElectionId, mut voters: Vec<CertifiedVoter>) -> Result<(), Problem> {
-        let mut heights = self.ledgers.chains().of(election).replica.heights();
-        let is_missing = |voter: &CertifiedVoter| {
-            self.ledgers.chains().election(election).is_none_or(|now| now.voter(&voter.pseudonym).is_none())
-        };
-        loop {
-            voters.retain(is_missing);
-            let Err(problem) = self.ledgers.certify(election, &voters).await else { return Ok(()) };
-            // The ledger counts an entry's voters before it looks for duplicates.
-            if !problem.is(Code::AlreadyCertified) && !problem.is(Code::RollFull) {
-                return Err(problem);
-            }
-            // The refusal can arrive before the block that caused it.
-            let overtaken = heights.wait_for(|_| !voters.iter().all(is_missing));
-            if !matches!(timeout(self.ledgers.act_wait(), overtaken).await, Ok(Ok(_))) {
-                return Err(problem);
-            }
-        }
-    }
-
     /// Puts voters who have made their keys offline on the roll, and certifies those keys.
     pub(crate) async fn enrol_credentials(
         &self,
@@ -121,7 +97,7 @@ impl Elections {
                 voters.push(CertifiedVoter { pseudonym, key, weight: self.rolls.entitlement(&election, &voter).to_certified() });
             }
         }
-        self.certify_missing(id, voters).await.map_err(|problem| match Code::parse(problem.code()) {
+        self.ledgers.certify_missing(id, voters).await.map_err(|problem| match Code::parse(problem.code()) {
             Some(Code::RollFrozen) => Problem::new(
                 Code::RollFrozen,
                 "the roll was frozen meanwhile: these credentials stand on the list, and none of those that are new can vote",

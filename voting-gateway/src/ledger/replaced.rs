@@ -16,6 +16,7 @@ impl Ledgers {
         let mut replaced = BTreeSet::new();
         let Some(election) = self.chains.election(id) else { return Ok(replaced) };
         let Some(paper) = election.paper().filter(|paper| paper.replaced() > 0) else { return Ok(replaced) };
+        let meeting = self.meeting_of(&election);
         let mut by_block: BTreeMap<_, Vec<Position>> = BTreeMap::new();
         for ballot in ballots {
             by_block.entry(ballot.height).or_default().push(*ballot);
@@ -26,7 +27,7 @@ impl Ledgers {
             let is_replaced = |ballot: &Position| {
                 let entry = finalized.block.entries.get(ballot.index as usize).map(|bytes| Entry::from_canonical(bytes.as_slice()));
                 let Some(Ok(Entry::Cast(signed))) = entry else { return false };
-                election.voter_of_key(&signed.ballot.voter).is_some_and(|(voter, _)| paper.has_replaced_ballot(&voter))
+                election.voter_of_ballot(&meeting, &signed.ballot).is_some_and(|(voter, _)| paper.has_replaced_ballot(&voter))
             };
             replaced.extend(ballots.into_iter().filter(is_replaced));
         }

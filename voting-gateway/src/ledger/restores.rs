@@ -7,6 +7,8 @@ use voting_core::state::{ElectionState, Restore};
 
 /// More ballots than one voter casts between two restores.
 const SEQUENCES_PER_RESTORE: u32 = 100_000;
+/// The same where a voter has only 4,095 sequence numbers, because the rest names a proxy.
+const SPLIT_SEQUENCES_PER_RESTORE: u32 = 100;
 
 /// Whether voters of this election may have to vote again.
 pub(crate) fn may_have_lost_ballots(election: &ElectionState) -> bool {
@@ -19,7 +21,8 @@ pub(crate) fn may_have_lost_ballots(election: &ElectionState) -> bool {
 /// override the voter's new ballot, unless the new one has a higher number.
 pub(crate) fn least_sequence(election: &ElectionState) -> Option<u32> {
     let restores = u32::try_from(election.restores().len()).unwrap_or(u32::MAX);
-    (restores > 0 && election.definition().revote == RevoteRule::LastCounts).then(|| restores.saturating_mul(SEQUENCES_PER_RESTORE))
+    let step = if election.terms().allow_proxy_ballots() { SPLIT_SEQUENCES_PER_RESTORE } else { SEQUENCES_PER_RESTORE };
+    (restores > 0 && election.definition().revote == RevoteRule::LastCounts).then(|| restores.saturating_mul(step))
 }
 
 /// Lists the restores that any of these elections records, each once, the oldest first.

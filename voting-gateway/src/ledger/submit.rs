@@ -38,7 +38,7 @@ impl Ledgers {
         loop {
             let state = replica.state();
             let election = state.election(ballot.election).ok_or(Refusal::UnknownElection { election: ballot.election })?;
-            let refusal = match election.check_ballot(ballot) {
+            let refusal = match state.check_ballot(ballot) {
                 Ok(()) => return Ok(Arc::clone(election)),
                 Err(refusal) => refusal,
             };
@@ -217,6 +217,29 @@ impl Ledgers {
             }
         }
         Ok(())
+    }
+
+    /// Certifies those of `voters` who have no key yet.
+    ///
+    /// The ledger takes all voters of an entry, or none. So if a concurrent request certifies some first, the rest are submitted
+    /// again. Each round has fewer voters.
+    pub(crate) async fn certify_missing(&self, election: ElectionId, mut voters: Vec<CertifiedVoter>) -> Result<(), Problem> {
+        let mut heights = self.chains.of(election).replica.heights();
+        let is_missing =
+            |voter: &CertifiedVoter| self.chains.election(election).is_none_or(|now| now.voter(&voter.pseudonym).is_none());
+        loop {
+            voters.retain(is_missing);
+            let Err(problem) = self.certify(election, &voters).await else { return Ok(()) };
+            // The ledger counts an entry's voters before it looks for duplicates.
+            if !problem.is(Code::AlreadyCertified) && !problem.is(Code::RollFull) {
+                return Err(problem);
+            }
+            // The refusal can arrive before the block that caused it.
+            let overtaken = heights.wait_for(|_| !voters.iter().all(is_missing));
+            if !matches!(timeout(self.waits.act, overtaken).await, Ok(Ok(_))) {
+                return Err(problem);
+            }
+        }
     }
 
     /// Gives a voter another key and returns once that is final.

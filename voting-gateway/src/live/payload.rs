@@ -18,6 +18,7 @@ use crate::api::result_model;
 use crate::ledger::chains::Snapshot;
 use crate::ledger::cursor;
 use crate::ledger::events::BallotEvent;
+use crate::ledger::members::roll_id;
 use crate::ledger::visibility::{Turnout, counted_voters, is_listed};
 
 /// Converts a model into the `data` of a frame.
@@ -111,7 +112,7 @@ pub(super) fn phase(election: &ElectionState, phase: Phase, position: Position, 
 /// The ballots of an account that count.
 pub(super) fn own_votes(state: &Snapshot, secret: &[u8; 32], account: &Account) -> Value {
     let votes = state.elections().filter_map(|election| {
-        let counted = election.voter(&account.pseudonym_in(secret, election.id())?)?.counted?;
+        let counted = election.voter(&account.pseudonym_in(secret, roll_id(election))?)?.counted?;
         Some(own_vote_model(election, counted.position, counted.timestamp, counted.hash))
     });
     json(&LiveOwnVotes { voted: votes.collect() })

@@ -26,6 +26,7 @@ use super::template::{Kind, Language};
 use super::trustees::{self, TurnMail};
 use super::{Letter, PostError, compose};
 use crate::accounts::is_placeholder;
+use crate::ledger::members::own_ballot;
 use crate::problem::Problem;
 use crate::secrets::{random_bytes, sha256_hex};
 use crate::store::{Pager, from_json, to_json};
@@ -200,7 +201,7 @@ impl Sender {
         while let Some(page) = all.page().await? {
             for (key, found) in page {
                 let pseudonym: Option<Pseudonym> = key.path().strip_prefix(CERTIFIED_PREFIX).and_then(|text| text.parse().ok());
-                let counted = pseudonym.and_then(|pseudonym| election.voter(&pseudonym)?.counted);
+                let counted = pseudonym.and_then(|pseudonym| own_ballot(election, &pseudonym));
                 let certified: CertifiedVoter = from_json(&found.value)?;
                 let Some(ballot) = counted.filter(|ballot| certified.told != Some(ballot.hash)) else { continue };
                 let notice = Notice::Recorded { election: election.id(), label: certified.label.clone(), language };

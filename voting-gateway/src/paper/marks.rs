@@ -9,21 +9,19 @@ use voting_core::state::{ElectionState, PaperState};
 
 use super::service::{Paper, paper_of};
 use crate::codes::Code;
+use crate::ledger::members::roll_id;
 use crate::problem::{LineError, Problem};
-use crate::roll::{AccessCode, CodeOwner, Voter};
+use crate::roll::Voter;
 
 /// The most unknown voters that a refusal names.
 const MAX_NAMED: usize = 100;
-
-/// A voter, or the reason why a code or a label belongs to none.
-type Found = Result<Voter, (Code, String)>;
 
 impl Paper {
     /// Marks voters as having voted on paper. If one of them is unknown, nobody is marked.
     pub(crate) async fn mark(&self, election: &ElectionState, named: PaperVoters) -> Result<PaperMarks, Problem> {
         let (id, voters) = (election.id(), self.find_all(election, named).await?);
         let mark_of = |voter: &Voter| PaperMark {
-            pseudonym: self.rolls.pseudonym(id, &voter.label),
+            pseudonym: self.rolls.pseudonym(roll_id(election), &voter.label),
             entitlement: self.rolls.entitlement(election, voter).to_certified(),
         };
         let marks: Vec<_> = voters.iter().map(mark_of).collect();
@@ -45,7 +43,7 @@ impl Paper {
         let (id, voters) = (election.id(), self.find_all(election, named).await?);
         let mut changed = 0;
         for Voter { label, .. } in &voters {
-            let voter = self.rolls.pseudonym(id, label);
+            let voter = self.rolls.pseudonym(roll_id(election), label);
             let taken = self.take(id, |paper| Ok(paper.is_marked(&voter).then_some(PaperStep::Unmark { voter }))).await?;
             changed += u64::from(taken.is_some());
         }
@@ -81,9 +79,9 @@ impl Paper {
         let (mut voters, mut seen, mut unknown) = (Vec::new(), BTreeSet::new(), Vec::new());
         for (at, text) in codes.iter().chain(&labels).enumerate() {
             let found = if at < codes.len() {
-                self.by_code(election.id(), text).await?
+                self.rolls.by_code(roll_id(election), text).await?
             } else {
-                self.by_label(election.id(), text).await?
+                self.rolls.by_label(roll_id(election), text).await?
             };
             match found {
                 Ok(voter) => voters.extend(seen.insert(voter.label.clone()).then_some(voter)),
@@ -97,27 +95,5 @@ impl Paper {
         let problem =
             Problem::new(*code, format!("{} of the {given} voters could not be found, so nothing was changed", unknown.len()));
         Err(problem.with_lines(unknown.into_iter().take(MAX_NAMED).map(|(_, error)| error).collect()))
-    }
-
-    async fn by_code(&self, id: ElectionId, scanned: &str) -> Result<Found, Problem> {
-        let mut reason = Code::PaperCodeMistyped;
-        for code in AccessCode::readings(scanned) {
-            match self.rolls.owner_of(id, code).await? {
-                CodeOwner::Voter(voter) => return Ok(Ok(*voter)),
-                CodeOwner::Replaced => return Ok(Err((Code::PaperCodeReplaced, Code::PaperCodeReplaced.detail().to_owned()))),
-                CodeOwner::Nobody => reason = Code::PaperCodeUnknown,
-            }
-        }
-        Ok(Err((reason, reason.detail().to_owned())))
-    }
-
-    async fn by_label(&self, id: ElectionId, label: &str) -> Result<Found, Problem> {
-        // Addresses are on the roll in lower case.
-        for spelling in [label.trim().to_owned(), label.trim().to_lowercase()] {
-            if let Some(voter) = self.rolls.voter(id, &spelling).await? {
-                return Ok(Ok(voter));
-            }
-        }
-        Ok(Err((Code::UnknownVoter, format!("`{}` is not on the roll", label.chars().take(80).collect::<String>()))))
     }
 }

@@ -7,6 +7,7 @@ use voting_api::{PaperFilter, PaperVersion, PaperVoter, PaperVoterPage};
 use voting_core::state::ElectionState;
 
 use super::service::{Paper, paper_of};
+use crate::ledger::members::roll_id;
 use crate::limits::MAX_PAGE_LEN;
 use crate::problem::Problem;
 use crate::roll::Voter;
@@ -21,7 +22,7 @@ impl Paper {
         after: Option<&str>,
         limit: usize,
     ) -> Result<PaperVoterPage, Problem> {
-        let (id, paper) = (election.id(), paper_of(election)?);
+        let (id, paper) = (roll_id(election), paper_of(election)?);
         let is_shown = |label: &str| match filter {
             PaperFilter::All => true,
             PaperFilter::Marked => paper.is_marked(&self.rolls.pseudonym(id, label)),
@@ -36,7 +37,7 @@ impl Paper {
         paper_of(election)?;
         let (mut versions, mut after) = (BTreeMap::<Vec<u16>, PaperVersion>::new(), None::<String>);
         loop {
-            let page = self.rolls.page(election.id(), after.as_deref(), MAX_PAGE_LEN).await?;
+            let page = self.rolls.page(roll_id(election), after.as_deref(), MAX_PAGE_LEN).await?;
             let Some((last, _)) = page.last() else { break };
             after = Some(last.clone());
             for (_, voter) in &page {
@@ -54,7 +55,7 @@ impl Paper {
     pub(super) fn describe(&self, election: &ElectionState, voters: Vec<Voter>) -> Result<Vec<PaperVoter>, Problem> {
         let paper = paper_of(election)?;
         let describe = |voter: Voter| {
-            let pseudonym = self.rolls.pseudonym(election.id(), &voter.label);
+            let pseudonym = self.rolls.pseudonym(roll_id(election), &voter.label);
             let has_ballot = election.voter(&pseudonym).is_some_and(|record| record.counted.is_some());
             PaperVoter {
                 contests: self.contests_of(election, &voter),

@@ -22,6 +22,7 @@ use super::service::Rolls;
 use super::{Change, PATH_PREFIX, Voter, find, len, tag};
 use crate::codes::Code;
 use crate::jobs;
+use crate::ledger::members::roll_id;
 use crate::problem::Problem;
 use crate::store::{BUCKETS, Pager, from_json};
 
@@ -74,7 +75,7 @@ impl Rolls {
         if election.phase().is_finished() {
             return on_roll; // the ledger no longer knows the audiences
         }
-        election.entitlement_of(&self.pseudonym(election.id(), &voter.label)).unwrap_or(on_roll)
+        election.entitlement_of(&self.pseudonym(roll_id(election), &voter.label)).unwrap_or(on_roll)
     }
 
     /// Returns the audiences of a draft that is about to be replaced, as far as the store has them.

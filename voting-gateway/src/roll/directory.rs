@@ -30,6 +30,8 @@ pub(crate) struct Person {
     /// The sort key: the folded name, or else the label.
     name: Box<str>,
     pub(super) label: Box<str>,
+    /// Whether the sort key is a name.
+    is_named: bool,
     /// The mail address, if it is not the label.
     pub(super) email: Option<Box<str>>,
     pub(super) contact: ContactMethod,
@@ -60,9 +62,10 @@ pub(crate) struct Page {
 impl Person {
     fn of(voter: Voter) -> Self {
         let (contact, mark) = (ContactMethod::of(&voter), LetterMark::of(&voter));
-        let name = folded(if voter.name.is_empty() { &voter.label } else { &voter.name }).into_boxed_str();
+        let is_named = !voter.name.is_empty();
+        let name = folded(if is_named { &voter.name } else { &voter.label }).into_boxed_str();
         let email = voter.email.filter(|email| !email.is_empty() && *email != voter.label).map(String::into_boxed_str);
-        Self { name, label: voter.label.into_boxed_str(), email, contact, mark }
+        Self { name, label: voter.label.into_boxed_str(), is_named, email, contact, mark }
     }
 
     fn cursor(&self) -> String {
@@ -85,6 +88,12 @@ impl Directory {
     /// Labels of those whom mail does not reach, in order of name.
     pub(crate) fn unreached(&self) -> impl Iterator<Item = &str> {
         self.people.iter().filter(|person| person.contact == ContactMethod::Letter).map(|person| &*person.label)
+    }
+
+    /// Labels of those whose name has all of these folded words, in order of name.
+    pub(super) fn named<'a>(&'a self, words: &'a [String]) -> impl Iterator<Item = &'a str> {
+        let has_words = |person: &&Person| person.is_named && words.iter().all(|word| person.name.contains(word.as_str()));
+        self.people.iter().filter(has_words).map(|person| &*person.label)
     }
 
     async fn read(store: &dyn Store, election: ElectionId, stamp: Vec<Option<u64>>) -> Result<Self, StoreError> {

@@ -1,0 +1,212 @@
+//! Routes for attendance and proxies: those of the door and the office, and those of members.
+
+use std::sync::Arc;
+
+use data_encoding::HEXLOWER;
+use poem::http::HeaderMap;
+use poem_openapi::param::{Path, Query};
+use poem_openapi::payload::{Json, PlainText};
+use poem_openapi::{ApiResponse, Enum, OpenApi, ResponseContent};
+use voting_core::crypto::Signature;
+use voting_core::entry::{AttendanceChange, AttendanceStep};
+use voting_core::ids::Pseudonym;
+use voting_core::state::ElectionState;
+
+use super::models::{DoorRequest, Holders, MeetingMember, MeetingMembers, NewProxy, SignedStep, Standing, StepChange};
+use super::voters::parse_key;
+use crate::attendance::sheet;
+use crate::auth::caller::Caller;
+use crate::codes::Code;
+use crate::ledger::members::has_attendance;
+use crate::limits::MAX_UNCONFIRMED_VOTERS;
+use crate::problem::Problem;
+use crate::roll::Voter;
+use crate::state::GatewayState;
+
+pub(crate) struct AttendanceApi(pub(super) GatewayState);
+
+/// The format of a list of members.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum)]
+#[oai(rename_all = "lowercase")]
+enum MembersFormat {
+    Json,
+    Csv,
+}
+
+#[derive(ResponseContent)]
+enum MembersContent {
+    Json(Json<MeetingMembers>),
+    #[oai(content_type = "text/csv; charset=utf-8")]
+    Csv(PlainText<String>),
+}
+
+/// A list of members.
+#[derive(ApiResponse)]
+enum MembersResponse {
+    /// The members, or the attendance sheet.
+    #[oai(status = 200)]
+    Listed(MembersContent),
+}
+
+#[OpenApi]
+impl AttendanceApi {
+    /// List a meeting's members
+    ///
+    /// For those who run the meeting. Sorted by name. A search returns at most 200 members. Without one, it returns them all.
+    #[oai(path = "/meetings/:id/members", method = "get", operation_id = "listMeetingMembers")]
+    async fn members(
+        &self,
+        headers: &HeaderMap,
+        id: Path<String>,
+        /// Words that must all occur in the label, the name or the e-mail address.
+        q: Query<Option<String>>,
+        /// `csv` returns the attendance sheet. Default: `json`.
+        format: Query<Option<MembersFormat>>,
+    ) -> Result<MembersResponse, Problem> {
+        let (caller, meeting) = self.managed_meeting(headers, &id).await?;
+        let search = q.as_deref().filter(|search| !search.trim().is_empty());
+        let limit = match search {
+            Some(_) => MAX_UNCONFIRMED_VOTERS,
+            None => usize::try_from(self.0.rolls.len(meeting.id()).await?).map_err(Problem::internal)?.max(1),
+        };
+        if limit > MAX_UNCONFIRMED_VOTERS {
+            caller.check_confirmed()?;
+        }
+        let members = self.0.door.members(&meeting, search, limit).await?;
+        Ok(MembersResponse::Listed(if format.0 == Some(MembersFormat::Csv) {
+            let first = self.0.rolls.page(meeting.id(), None, 1).await?;
+            MembersContent::Csv(PlainText(sheet(members, first.first().map_or(0, |(_, voter)| voter.decimals))))
+        } else {
+            MembersContent::Json(Json(MeetingMembers { members }))
+        }))
+    }
+
+    /// Check a member in
+    ///
+    /// For those who run the meeting, while it is open. The member need not have used their link. It is safe to repeat.
+    #[oai(path = "/meetings/:id/check-in", method = "post", operation_id = "checkIn")]
+    async fn check_in(
+        &self,
+        headers: &HeaderMap,
+        id: Path<String>,
+        body: Json<DoorRequest>,
+    ) -> Result<Json<MeetingMember>, Problem> {
+        let (_, meeting) = self.managed_meeting(headers, &id).await?;
+        Ok(Json(self.0.door.pass(&meeting, body.0, AttendanceChange::Arrive).await?))
+    }
+
+    /// Check a member out
+    ///
+    /// For those who run the meeting, while it is open. The member stays entitled in a vote that is already called. It is safe to
+    /// repeat.
+    #[oai(path = "/meetings/:id/check-out", method = "post", operation_id = "checkOut")]
+    async fn check_out(
+        &self,
+        headers: &HeaderMap,
+        id: Path<String>,
+        body: Json<DoorRequest>,
+    ) -> Result<Json<MeetingMember>, Problem> {
+        let (_, meeting) = self.managed_meeting(headers, &id).await?;
+        Ok(Json(self.0.door.pass(&meeting, body.0, AttendanceChange::Leave).await?))
+    }
+
+    /// List proxies
+    ///
+    /// For those who run the meeting or election. Lists the members who have granted a proxy, sorted by name.
+    #[oai(path = "/elections/:id/proxies", method = "get", operation_id = "listProxies")]
+    async fn proxies(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<MeetingMembers>, Problem> {
+        let (caller, election) = self.0.access.require_manager(headers, &id).await?;
+        let members = self.0.door.grantors(&self.0.ledgers.meeting_of(&election)).await?;
+        if members.len() > MAX_UNCONFIRMED_VOTERS {
+            caller.check_confirmed()?;
+        }
+        Ok(Json(MeetingMembers { members }))
+    }
+
+    /// Record a written proxy
+    ///
+    /// For those who run the meeting or election, from its announcement until it closes. The proxy replaces the member's earlier
+    /// one. Without a `holder`, that one is revoked. Ballots that its holder has already cast stay. It is safe to repeat.
+    #[oai(path = "/elections/:id/proxies", method = "post", operation_id = "setProxy")]
+    async fn set_proxy(&self, headers: &HeaderMap, id: Path<String>, body: Json<NewProxy>) -> Result<Json<MeetingMember>, Problem> {
+        let (_, election) = self.0.access.require_manager(headers, &id).await?;
+        let election = self.0.ledgers.meeting_of(&election);
+        election.terms().proxies().ok_or(Code::NoProxies)?;
+        Ok(Json(self.0.door.set_proxy(&election, body.0).await?))
+    }
+
+    /// Get a member's standing
+    ///
+    /// For those on the roll of a meeting, or of an election with proxies. Says whether they are checked in, whose proxies they
+    /// hold, and which ballots they may cast now.
+    #[oai(path = "/elections/:id/me", method = "get", operation_id = "getStanding")]
+    async fn standing(&self, headers: &HeaderMap, id: Path<String>) -> Result<Json<Standing>, Problem> {
+        let (election, member) = self.member(headers, &id).await?;
+        Ok(Json(self.0.door.standing(election.id(), member).await?))
+    }
+
+    /// Find a holder for one's proxy
+    ///
+    /// For those on the roll of a meeting or election with proxies. Returns at most ten other members.
+    #[oai(path = "/elections/:id/holders", method = "get", operation_id = "listHolders")]
+    async fn holders(
+        &self,
+        headers: &HeaderMap,
+        id: Path<String>,
+        /// At least two letters of a name, or a member's whole address or number.
+        q: Query<Option<String>>,
+    ) -> Result<Json<Holders>, Problem> {
+        let (election, member) = self.member(headers, &id).await?;
+        election.terms().proxies().ok_or(Code::NoProxies)?;
+        Ok(Json(Holders { members: self.0.door.holders(election.id(), &member, q.as_deref().unwrap_or_default()).await? }))
+    }
+
+    /// Check in or out, or grant or revoke a proxy
+    ///
+    /// For those on the roll of a meeting, or of an election with proxies. The step is signed with the member's certified key.
+    /// It is safe to repeat. After 409 `step_sequence`, get the standing and sign the step again.
+    #[oai(path = "/elections/:id/attendance", method = "post", operation_id = "takeAttendanceStep")]
+    async fn step(&self, headers: &HeaderMap, id: Path<String>, body: Json<SignedStep>) -> Result<Json<Standing>, Problem> {
+        let (election, member) = self.member(headers, &id).await?;
+        let step = parse_step(self.0.rolls.pseudonym(election.id(), &member.label), &body)?;
+        self.0.door.take_signed(&election, step).await?;
+        Ok(Json(self.0.door.standing(election.id(), member).await?))
+    }
+}
+
+impl AttendanceApi {
+    async fn managed_meeting(&self, headers: &HeaderMap, id: &str) -> Result<(Caller, Arc<ElectionState>), Problem> {
+        let (caller, meeting) = self.0.access.require_manager(headers, id).await?;
+        if meeting.is_meeting() { Ok((caller, meeting)) } else { Err(Problem::new(Code::NoMeeting, "this is not a meeting")) }
+    }
+
+    /// Returns the meeting or the election with proxies, and the caller's entry on its roll.
+    async fn member(&self, headers: &HeaderMap, id: &str) -> Result<(Arc<ElectionState>, Voter), Problem> {
+        let mut account = self.0.access.signed_in(headers).await?.account;
+        let election = self.0.ledgers.meeting_of(&self.0.ledgers.election(id, false)?);
+        if !has_attendance(&election) {
+            return Err(Code::NoProxies.into());
+        }
+        self.0.access.identify(&mut account, &election).await?;
+        let pseudonym = self.0.access.pseudonym_of(&account, election.id()).ok_or(Code::NotOnRoll)?;
+        let member = self.0.door.member(election.id(), &pseudonym, account.label_in(election.id())).await?;
+        Ok((election, member))
+    }
+}
+
+fn parse_step(member: Pseudonym, step: &SignedStep) -> Result<AttendanceStep, Problem> {
+    let invalid = |detail: &str| Problem::new(Code::InvalidRequest, detail);
+    let change = match (step.change, &step.holder) {
+        (StepChange::Grant, Some(holder)) => {
+            AttendanceChange::Grant { holder: holder.parse().map_err(|_| invalid("`holder` is not a pseudonym"))? }
+        }
+        (StepChange::Grant, None) => return Err(invalid("a grant needs a `holder`")),
+        (_, Some(_)) => return Err(invalid("only a grant has a `holder`")),
+        (StepChange::Arrive, None) => AttendanceChange::Arrive,
+        (StepChange::Leave, None) => AttendanceChange::Leave,
+        (StepChange::Revoke, None) => AttendanceChange::Revoke,
+    };
+    let signature = HEXLOWER.decode(step.signature.as_bytes()).ok().and_then(|bytes| bytes.try_into().ok());
+    let signature = Signature(signature.ok_or_else(|| invalid("`signature` is not 128 hexadecimal digits"))?);
+    Ok(AttendanceStep { member, sequence: step.sequence, change, signed: Some((parse_key(&step.key)?, signature)) })
+}

@@ -1,0 +1,100 @@
+//! Describes the members to the door and the office, and writes the attendance sheet.
+
+use voting_api::{MeetingMember, MemberName, MemberStep, Presence, StepChange};
+use voting_core::entry::AttendanceChange;
+use voting_core::state::{ElectionState, StepRecord};
+
+use super::service::Door;
+use crate::problem::Problem;
+use crate::roll::Voter;
+use crate::table::table;
+
+impl Door {
+    /// Returns the first `limit` members who match `search`, sorted by name.
+    pub(crate) async fn members(
+        &self,
+        election: &ElectionState,
+        search: Option<&str>,
+        limit: usize,
+    ) -> Result<Vec<MeetingMember>, Problem> {
+        self.describe_all(election, self.rolls.search(election.id(), search, None, limit).await?.voters).await
+    }
+
+    /// Returns the members who have granted a proxy, sorted by name.
+    pub(crate) async fn grantors(&self, election: &ElectionState) -> Result<Vec<MeetingMember>, Problem> {
+        let (id, attendance) = (election.id(), election.attendance());
+        let has_granted = |label: &str| attendance.member(&self.rolls.pseudonym(id, label)).is_some_and(|it| it.proxy.is_some());
+        let limit = attendance.members().count().max(1);
+        self.describe_all(election, self.rolls.search_among(id, &has_granted, None, None, limit).await?.voters).await
+    }
+
+    pub(super) async fn describe(&self, election: &ElectionState, voter: Voter) -> Result<MeetingMember, Problem> {
+        let (attendance, member) = (election.attendance(), self.rolls.pseudonym(election.id(), &voter.label));
+        let attendee = attendance.member(&member);
+        let holder = match attendee.and_then(|attendee| attendee.proxy.as_ref()) {
+            Some(proxy) => self.labels.voter(election.id(), &proxy.holder).await?,
+            None => None,
+        };
+        let steps = attendee.into_iter().flat_map(|attendee| attendee.steps.iter());
+        Ok(MeetingMember {
+            label: voter.label,
+            name: voter.name,
+            weight: voter.weight,
+            status: match attendee {
+                Some(attendee) if attendee.is_present => Presence::Present,
+                _ if attendance.is_represented(&member) => Presence::Represented,
+                _ => Presence::Absent,
+            },
+            holder: holder.map(|Voter { label, name, .. }| MemberName { label, name }),
+            holds: attendee.map_or(0, |attendee| attendee.holds.len() as u32),
+            steps: steps.filter_map(step_model).collect(),
+        })
+    }
+
+    async fn describe_all(&self, election: &ElectionState, voters: Vec<Voter>) -> Result<Vec<MeetingMember>, Problem> {
+        let mut members = Vec::with_capacity(voters.len());
+        for voter in voters {
+            members.push(self.describe(election, voter).await?);
+        }
+        Ok(members)
+    }
+}
+
+/// Formats the attendance sheet as CSV. `decimals` are those of the roll's weights.
+pub(crate) fn sheet(members: Vec<MeetingMember>, decimals: u8) -> String {
+    let row = |member: MeetingMember| {
+        let times = |change: StepChange| {
+            let times = member.steps.iter().filter(|step| step.change == change).map(|step| step.at.as_str());
+            times.collect::<Vec<_>>().join(" ")
+        };
+        let (arrived, left) = (times(StepChange::Arrive), times(StepChange::Leave));
+        let status = match member.status {
+            Presence::Present => "present",
+            Presence::Represented => "represented",
+            Presence::Absent => "absent",
+        };
+        let (holder, holder_name) = member.holder.map(|holder| (holder.label, holder.name)).unwrap_or_default();
+        let (weight, holds) = (in_votes(member.weight, decimals), member.holds.to_string());
+        [member.label, member.name, weight, status.to_owned(), arrived, left, holder, holder_name, holds]
+    };
+    let headings = ["label", "name", "weight", "status", "arrived", "left", "holder", "holder_name", "proxies_held"];
+    // Without the byte order mark, Excel garbles names that are not ASCII.
+    format!("\u{feff}{}", table(headings, members.into_iter().map(row)))
+}
+
+/// Writes a weight as the roll's list had it: 125 with one decimal is `12.5`.
+fn in_votes(weight: u64, decimals: u8) -> String {
+    let (unit, width) = (10u64.saturating_pow(u32::from(decimals)), usize::from(decimals));
+    if decimals == 0 { weight.to_string() } else { format!("{}.{:0width$}", weight / unit, weight % unit) }
+}
+
+fn step_model(step: &StepRecord) -> Option<MemberStep> {
+    let change = match step.change {
+        AttendanceChange::Arrive => StepChange::Arrive,
+        AttendanceChange::Leave => StepChange::Leave,
+        AttendanceChange::Grant { .. } => StepChange::Grant,
+        AttendanceChange::Revoke => StepChange::Revoke,
+        _ => return None,
+    };
+    Some(MemberStep { change, at: step.timestamp.to_string(), signed: step.is_signed })
+}

@@ -1,0 +1,31 @@
+//! The service that records who attends, and who holds whose proxy.
+
+use std::sync::Arc;
+
+use voting_core::ids::ElectionId;
+use voting_core::state::ElectionState;
+
+use super::batch::Queues;
+use super::labels::Labels;
+use crate::ledger::Ledgers;
+use crate::problem::Problem;
+use crate::roll::Rolls;
+
+/// Carries out what the door, the office and members do about attendance and proxies. Whether they may is for its callers to check.
+pub(crate) struct Door {
+    pub(super) ledgers: Arc<Ledgers>,
+    pub(super) rolls: Arc<Rolls>,
+    pub(super) queues: Arc<Queues>,
+    pub(super) labels: Labels,
+}
+
+impl Door {
+    pub(crate) fn new(ledgers: Arc<Ledgers>, rolls: Arc<Rolls>) -> Self {
+        Self { queues: Arc::new(Queues::new(Arc::clone(&ledgers))), labels: Labels::new(Arc::clone(&rolls)), ledgers, rolls }
+    }
+
+    /// Returns the newest state of an election.
+    pub(super) fn election(&self, id: ElectionId) -> Result<Arc<ElectionState>, Problem> {
+        self.ledgers.chains().election(id).ok_or_else(|| Problem::no_election(id))
+    }
+}
