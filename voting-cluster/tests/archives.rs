@@ -126,6 +126,32 @@ async fn a_start_writes_the_archives_that_it_cannot_use_and_no_others() {
 }
 
 #[tokio::test]
+async fn a_meeting_and_its_votes_are_archived_and_skipped_together() {
+    use voting_core::count::MajorityBase;
+    use voting_core::election::Phase;
+    use voting_core::entry::AttendanceChange;
+    use voting_core::testing::meetings;
+
+    let (mut meeting, disk) = (meetings::announce(TestChain::new(4), meetings::charter(1)).unwrap(), Arc::<Disk>::default());
+    meeting.advance(Phase::Open).and_then(|()| meeting.attend(0..4, AttendanceChange::Arrive)).unwrap();
+    let vote = meeting.ask(meeting.motion(2, false, MajorityBase::Present), false).unwrap();
+    meeting.cast_in(vote, (0, 0), 0).and_then(|()| meeting.conclude(vote)).unwrap();
+    assert_eq!(archived(start(&meeting.chain, &disk).await.0.replica()), []);
+    meeting.advance(Phase::Closed).and_then(|()| meeting.advance(Phase::Published)).unwrap();
+    let both = [meeting.id, vote];
+    let written_by_a_start = async || {
+        assert_eq!(archived(start(&meeting.chain, &disk).await.0.replica()), both);
+        disk.take_written()
+    };
+    assert_eq!(written_by_a_start().await, both);
+    assert_eq!(written_by_a_start().await, []);
+    for lost in both {
+        disk.files.files().remove(&lost);
+        assert_eq!(written_by_a_start().await, both);
+    }
+}
+
+#[tokio::test]
 async fn a_full_disk_keeps_elections_in_memory_until_there_is_room() {
     let (chain, disk) = (history(), Arc::new(Disk { is_full: true.into(), ..Disk::default() }));
     let (follower, _folder) = start(&chain, &disk).await;

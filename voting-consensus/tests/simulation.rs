@@ -11,7 +11,7 @@ use voting_consensus::sim::{
 use voting_core::epoch::{QuorumRule, Timers};
 
 /// The faults and lies that must each occur at least ten times.
-const KINDS: [&str; 45] = [
+const KINDS: [&str; 49] = [
     "message lost",
     "message doubled",
     "message delayed past others",
@@ -56,6 +56,10 @@ const KINDS: [&str; 45] = [
     "change in the elections' ledger",
     "accusation in the elections' ledger",
     "step of a trustee",
+    "check-in against opening",
+    "two chairs at once",
+    "holder against member",
+    "revoking against casting",
     "test of a seal",
 ];
 

@@ -33,6 +33,7 @@ use voting_core::time::Timestamp;
 use voting_core::{Canonical, ChainId, Ranking};
 
 use super::entries::entries_of;
+use super::meeting;
 use super::rng::Rng;
 use super::time::true_time;
 
@@ -85,6 +86,8 @@ struct Fixture {
     mixes: [Vec<Entry>; 2],
     /// Ballots and a late certification for the election with audiences. Some ballots answer other people's questions.
     by_audience: Vec<Entry>,
+    /// The charter that the meeting's votes copy.
+    motion: Charter,
 }
 
 static FIXTURE: LazyLock<Fixture> = LazyLock::new(|| {
@@ -98,17 +101,18 @@ static FIXTURE: LazyLock<Fixture> = LazyLock::new(|| {
         chain.open_election(&fixed, 3)?;
         let (chain, mixes) = closed_rankings(chain)?;
         let (chain, by_audience) = with_statutes(chain)?;
+        let (chain, motion) = meeting::add(chain)?;
         let open = SealedChain::open_on(chain, &sealed(3), 5)?;
         let yes = [Selection::Marks(vec![0])];
         let votes = (0..5).map(|voter| open.cast(voter, 1, &yes));
         let ballots = votes.chain((0..3).map(|voter| open.challenge(voter, 2, &yes))).collect();
         let ready = SealedChain::ready(open.chain, &sealed(4), 5)?;
-        Ok::<_, Refusal>((ready.chain, open.dealers, ballots, mixes, by_audience))
+        Ok::<_, Refusal>((ready.chain, open.dealers, ballots, mixes, by_audience, motion))
     };
     let authorities = (0..AUTHORITIES).map(authority_key).collect();
     match begin() {
-        Ok((chain, trustees, sealed, mixes, by_audience)) => {
-            Fixture { chain, control: control.clone(), authorities, trustees, sealed, mixes, by_audience }
+        Ok((chain, trustees, sealed, mixes, by_audience, motion)) => {
+            Fixture { chain, control: control.clone(), authorities, trustees, sealed, mixes, by_audience, motion }
         }
         Err(refusal) => unreachable!("the ledger takes what every run begins with: {refusal}"),
     }
@@ -183,6 +187,16 @@ impl Elections {
         Tip { hash, state: self.state.clone() }
     }
 
+    /// Returns the two entries of a race in the meeting, with its name.
+    pub(super) fn race(&self, rng: &mut Rng) -> Option<(&'static str, Vec<Arc<VerifiedEntry>>)> {
+        let (name, entries) = meeting::race(&self.state, (&FIXTURE.chain, &FIXTURE.motion), rng)?;
+        Some((name, entries.iter().filter_map(|entry| self.register.add(entry)).collect()))
+    }
+
+    pub(super) fn check_meeting(&self) -> Result<(), String> {
+        meeting::check(&self.state)
+    }
+
     /// Begins a block. `timestamp` must be later than this state's time.
     pub(super) fn draft(&self, parent: BlockHash, timestamp: Timestamp, view: View) -> Option<BlockDraft> {
         // The fixture already has blocks, so its heights differ from the run's.
@@ -213,7 +227,8 @@ pub(super) fn vote(register: &Register, voter: u64) -> Option<Arc<VerifiedEntry>
 /// Returns a random entry, based on one node's state of the elections.
 pub(super) fn random_entry(elections: &Elections, now: Timestamp, rng: &mut Rng) -> Option<Arc<VerifiedEntry>> {
     let state = &elections.state;
-    let others: Vec<&Arc<ElectionState>> = state.elections().filter(|election| election.id() != FIXTURE.control.id).collect();
+    let others: Vec<&Arc<ElectionState>> =
+        state.elections().filter(|election| election.id() != FIXTURE.control.id && !meeting::includes(election)).collect();
     let election = *others.get(rng.below(others.len().max(1) as u64) as usize)?;
     let awaits_trustees = election.phase() == Phase::Ready && election.sealed().is_some();
     let entry = match rng.below(20) {

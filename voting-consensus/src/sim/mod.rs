@@ -29,6 +29,7 @@ mod faults;
 mod generate;
 mod invariants;
 mod limits;
+mod meeting;
 mod network;
 mod node;
 mod page;

@@ -184,6 +184,9 @@ impl World {
             if !self.nodes[node].finalize(&finalized.block, self.now) && !lies {
                 self.checker.violate("what is final is valid", format!("node {node}, height {}", header.height));
             }
+            if !lies {
+                self.check_meeting(node);
+            }
             self.fold_trace(&header.hash().0);
             self.trace(|world| EventKind::Final {
                 node: world.name(node),

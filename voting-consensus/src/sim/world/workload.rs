@@ -62,6 +62,7 @@ impl World {
 
     /// Submits a random entry, based on this node's state.
     pub(super) fn submit_random_entry(&mut self, node: usize, heard_by: u64) {
+        self.submit_race(node, heard_by);
         let mut rng = self.rng(&[12, node as u64]);
         let here = &self.nodes[node];
         let Some(entry) = elections::random_entry(&here.finalized.elections, here.agreed_time(self.now), &mut rng) else { return };
@@ -69,6 +70,27 @@ impl World {
         let entry = Register::number(&entry);
         self.submissions.others.push(entry);
         self.offer(entry, heard_by);
+    }
+
+    /// Sometimes starts a race in the meeting. Each of its two entries reaches every other node.
+    fn submit_race(&mut self, node: usize, heard_by: u64) {
+        const EVERY_OTHER: u64 = u64::MAX / 3;
+        let mut rng = self.rng(&[44, node as u64]);
+        let race = rng.chance(250).then(|| self.nodes[node].finalized.elections.race(&mut rng));
+        let Some((name, entries)) = race.flatten() else { return };
+        self.note_fault(name);
+        for (entry, nodes) in entries.iter().zip([EVERY_OTHER, !EVERY_OTHER]) {
+            let entry = Register::number(entry);
+            self.submissions.others.push(entry);
+            self.offer(entry, heard_by & nodes);
+        }
+    }
+
+    /// Checks the meeting in a node's final state.
+    pub(super) fn check_meeting(&mut self, node: usize) {
+        if let Err(detail) = self.nodes[node].finalized.elections.check_meeting() {
+            self.checker.violate("a meeting counts each entitled member once", detail);
+        }
     }
 
     fn offer(&mut self, entry: u64, heard_by: u64) {
