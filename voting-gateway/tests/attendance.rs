@@ -220,7 +220,7 @@ async fn a_member_checked_in_at_the_door_brings_a_key_later_and_votes_if_present
     let by_key = voting_api::proofs::proof(vote.parse().unwrap(), &ann.key);
     for token in [&ann.token, &by_key] {
         let seen = ok(hall.gateway.get(&format!("/elections/{vote}"), Some(token)).await);
-        assert_eq!((&seen["has_voted"], &seen["my_key"]), (&json!(true), &json!(ann.key.public().to_string())));
+        assert_eq!((&seen["hasVoted"], &seen["my_key"]), (&json!(true), &json!(ann.key.public().to_string())));
         assert_eq!(ok(hall.gateway.get(&format!("/elections/{vote}/entitlement"), Some(token)).await)["weight"], 1);
         assert_eq!(ok(hall.read("/me", token).await)["name"], "Ann Lee");
     }
@@ -290,7 +290,7 @@ async fn proxies_work_in_an_ordinary_election() {
 
     let ben = hall.member(1).await;
     let seen = ok(hall.read("", &ben.token).await);
-    assert_eq!((&seen["has_voted"], &seen["my_sequence"], &seen["reason"]), (&json!(false), &Value::Null, &Value::Null));
+    assert_eq!((&seen["hasVoted"], &seen["my_sequence"], &seen["reason"]), (&json!(false), &Value::Null, &Value::Null));
     ok(hall.cast(&hall.id, &ben, 0, 1).await);
     assert_eq!(code(hall.cast(&hall.id, &ann, 1, 2).await), "voted_in_person");
     ok(hall.step(&hall.member(2).await, AttendanceChange::Revoke).await);
