@@ -46,7 +46,7 @@ configure it with `voting_gateway::Limits`.
 - A connection is closed when it is idle for 150 s, which is longer than proxies keep theirs, or when a response stays unread
   for 120 s.
 - A gateway takes 10,000 WebSockets, and 1,000 from one address. Further ones get 429.
-- A voter's key may send 10 ballots a minute. Further ones get 429.
+- A voter's key may send 10 ballots a minute in each election or vote, and as many for each proxy. Further ones get 429.
 - Each gateway allows 20 wrong passwords a minute per address. After five for one account, each address has one attempt a minute
   at it. A device that has signed in before answers only for its own failures. Further attempts get 429.
 - After five wrong one-time codes, delays double from 30 seconds to a day. Passkeys and recovery codes still work.
