@@ -1,5 +1,5 @@
 /** All the questions of a vote on one page, for a member and those whom they represent. A choice and a press cast them. */
-import { type FormEvent, useRef, useState } from 'react';
+import { type FormEvent, type ReactNode, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { currentContests } from 'voting-sdk/api/elections';
 import type { Election } from 'voting-sdk/api/types';
@@ -19,9 +19,11 @@ interface BallotFormProps {
   /** Whether an open vote lists its voters' names, as in a meeting. */
   isByName: boolean;
   onCast: (ballots: FilledBallot[]) => void;
+  /** Shown below the button as soon as the ballots are filled in. */
+  children: (ballots: FilledBallot[]) => ReactNode;
 }
 
-export function BallotForm({ election, mandates, isByName, onCast }: BallotFormProps) {
+export function BallotForm({ election, mandates, isByName, onCast, children }: BallotFormProps) {
   const t = useTranslations('phone.form');
   const form = useRef<HTMLFormElement>(null);
   const [answers, setAnswers] = useState<Answers>({});
@@ -31,12 +33,12 @@ export function BallotForm({ election, mandates, isByName, onCast }: BallotFormP
   const contests = currentContests(election).map((contest, place) => ({ ...contest, ...orders[place] }));
   const isSeveral = mandates.length > 1;
   const sheets = sheetsOf(mandates, isSame && isSeveral);
+  const ballots = ballotsOf(contests, sheets, answers);
   const others = mandates.flatMap((mandate) => mandate.for ?? []);
   const showsNames = isByName && !election.sealing;
 
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    const ballots = ballotsOf(contests, sheets, answers);
     setChecked(ballots === null);
     if (ballots) {
       onCast(ballots);
@@ -49,57 +51,62 @@ export function BallotForm({ election, mandates, isByName, onCast }: BallotFormP
   };
 
   return (
-    <form ref={form} className="stack" noValidate onSubmit={submit}>
-      {election.description && <p>{linked(election.description)}</p>}
-      {showsNames && (
-        <Notice tone="warning" title={t('byName')}>
-          <p>{t('byNameBody')}</p>
-        </Notice>
-      )}
-      {others.length > 0 && <p>{t(others.length < mandates.length ? 'forSelfAnd' : 'forOthers', { names: others.join(', ') })}</p>}
-      {isSeveral && (
-        <label className="check">
-          <input type="checkbox" checked={isSame} onChange={(event) => setSame(event.target.checked)} />
-          {t('same')}
-        </label>
-      )}
-      {sheets.map((sheet, at) => {
-        const name = sheet.mandates[0]?.for;
-        const whose = sheets.length > 1 ? (name === undefined ? t('own') : t('of', { name })) : undefined;
-        return (
-          <section key={sheet.name} className="stack" aria-label={whose}>
-            {whose && <h3>{whose}</h3>}
-            {contests.map((contest, place) => {
-              if (!asks(sheet, place)) return null;
-              const draft = draftIn(answers, sheet, contest, place);
-              return (
-                <div key={fieldOf(sheet, place)} className="stack-tight">
-                  {(contests.length > 1 || contest.title !== election.title) && <p className="notice-title">{contest.title}</p>}
-                  {at === 0 && <Wording contest={contest} />}
-                  {name === undefined && (
-                    <QuestionTerms election={election} contest={contest} isAsked={sheet.mandates[0]?.contests[place] ?? false} />
-                  )}
-                  <ContestField
-                    contest={contest}
-                    draft={draft}
-                    issue={isChecked ? issueIn(contest, draft) : null}
-                    onChange={(next) => setAnswers((before) => ({ ...before, [fieldOf(sheet, place)]: next }))}
-                  />
-                </div>
-              );
-            })}
-          </section>
-        );
-      })}
-      <div>
-        <Button type="submit" variant="primary" large className="stretch">
-          {isSeveral || others.length > 0 ? t('castSeveral', { count: mandates.length }) : t('cast')}
-        </Button>
-      </div>
-      <div className="small muted stack-tight">
-        <p>{t(election.revote === 'last-counts' ? 'revote' : 'once')}</p>
-        {!showsNames && <Secrecy election={election} />}
-      </div>
-    </form>
+    <div className="stack">
+      <form ref={form} className="stack" noValidate onSubmit={submit}>
+        {election.description && <p>{linked(election.description)}</p>}
+        {showsNames && (
+          <Notice tone="warning" title={t('byName')}>
+            <p>{t('byNameBody')}</p>
+          </Notice>
+        )}
+        {others.length > 0 && (
+          <p>{t(others.length < mandates.length ? 'forSelfAnd' : 'forOthers', { names: others.join(', ') })}</p>
+        )}
+        {isSeveral && (
+          <label className="check">
+            <input type="checkbox" checked={isSame} onChange={(event) => setSame(event.target.checked)} />
+            {t('same')}
+          </label>
+        )}
+        {sheets.map((sheet, at) => {
+          const name = sheet.mandates[0]?.for;
+          const whose = sheets.length > 1 ? (name === undefined ? t('own') : t('of', { name })) : undefined;
+          return (
+            <section key={sheet.name} className="stack" aria-label={whose}>
+              {whose && <h3>{whose}</h3>}
+              {contests.map((contest, place) => {
+                if (!asks(sheet, place)) return null;
+                const draft = draftIn(answers, sheet, contest, place);
+                return (
+                  <div key={fieldOf(sheet, place)} className="stack-tight">
+                    {(contests.length > 1 || contest.title !== election.title) && <p className="notice-title">{contest.title}</p>}
+                    {at === 0 && <Wording contest={contest} />}
+                    {name === undefined && (
+                      <QuestionTerms election={election} contest={contest} isAsked={sheet.mandates[0]?.contests[place] ?? false} />
+                    )}
+                    <ContestField
+                      contest={contest}
+                      draft={draft}
+                      issue={isChecked ? issueIn(contest, draft) : null}
+                      onChange={(next) => setAnswers((before) => ({ ...before, [fieldOf(sheet, place)]: next }))}
+                    />
+                  </div>
+                );
+              })}
+            </section>
+          );
+        })}
+        <div>
+          <Button type="submit" variant="primary" large className="stretch">
+            {isSeveral || others.length > 0 ? t('castSeveral', { count: mandates.length }) : t('cast')}
+          </Button>
+        </div>
+        <div className="small muted stack-tight">
+          <p>{t(election.revote === 'last-counts' ? 'revote' : 'once')}</p>
+          {!showsNames && <Secrecy election={election} />}
+        </div>
+      </form>
+      {ballots && children(ballots)}
+    </div>
   );
 }

@@ -1,15 +1,18 @@
 /** A member's part in one vote: the form while a ballot is due, then what became of each ballot. */
-import { useEffect, useRef, useState } from 'react';
+import { lazy, Suspense, useEffect, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Election } from 'voting-sdk/api/types';
-import { isSettled, type SlotState } from 'voting-sdk/meeting/castings';
+import { contentOf, isSettled, type SlotState } from 'voting-sdk/meeting/castings';
 import { isDue, isRenewable, type Mandate, type Standing } from 'voting-sdk/meeting/standing';
+import { withTexts } from '../../../i18n/sections';
 import { BallotCode } from '../../../ui/BallotCode';
 import { Button } from '../../../ui/Button';
 import { Notice } from '../../../ui/Notice';
 import { BallotForm } from './BallotForm';
 import { useRefusalText } from './parts';
 import { type Seat, useCastings } from './seat';
+
+const SealCheck = lazy(() => withTexts('sealed', () => import('./SealCheck')));
 
 interface BallotsProps {
   seat: Seat;
@@ -71,7 +74,18 @@ export function Ballots({ seat, standing, vote, election, mandates, isByName }: 
               seat.castings.cast(election, ballots, standing.key);
               setChanging(false);
             }}
-          />
+          >
+            {([ballot, another]) =>
+              election.sealing &&
+              !isCasting &&
+              ballot &&
+              !another && (
+                <Suspense key={contentOf(election, ballot, standing.key)}>
+                  <SealCheck castings={seat.castings} election={election} ballot={ballot} certified={standing.key} />
+                </Suspense>
+              )
+            }
+          </BallotForm>
         </div>
       )}
       {renewable.length > 0 && !isChanging && !isCasting && (

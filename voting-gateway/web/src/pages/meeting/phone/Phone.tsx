@@ -1,9 +1,11 @@
 /** A member's page for a meeting. Their voting link leads here. */
+import { useEffect, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { enterWith } from 'voting-sdk/vote/enter';
 import { Link } from 'wouter';
 import { wallet } from '../../../services/wallet';
 import { session, useAccount } from '../../../session';
+import { Skeleton } from '../../../ui/Skeleton';
 import type { Meeting } from '../api';
 import { CodeForm } from './CodeForm';
 import { MeetingPage } from './MeetingPage';
@@ -13,9 +15,12 @@ import { useOwnSeat } from './seat';
 export default function Phone() {
   const t = useTranslations('phone');
   const account = useAccount();
+  // A sign-in empties the cache of responses after this render, so the page starts afresh in the next one.
+  const [shownTo, setShownTo] = useState(account?.id);
+  useEffect(() => setShownTo(account?.id), [account?.id]);
+  if (shownTo !== account?.id) return <Skeleton />;
   return (
-    // Signing in empties the cache of responses, so the page starts afresh.
-    <MeetingPage key={account?.id}>
+    <MeetingPage>
       {(meeting) => (
         <>
           {account && (account.election_id ?? meeting.id) === meeting.id ? (

@@ -67,7 +67,7 @@ interface ChallengeOfferProps {
  * Shows the ballot code, which commits this device to the ballot's content. Every voter sees it before choosing whether to
  * challenge: a device that knew the choice earlier could cheat those who do not.
  */
-function ChallengeOffer({ ballot, certified, onTest }: ChallengeOfferProps) {
+export function ChallengeOffer({ ballot, certified, onTest }: ChallengeOfferProps) {
   const t = useTranslations();
   const [asks, setAsks] = useState(false);
   return (
@@ -113,7 +113,7 @@ interface SealTestProps {
 }
 
 /** Shows the outcome of a challenge. The ballot is void, so its code and choices may appear together. */
-function SealTest({ election, cast, onRetry, onAgain }: SealTestProps) {
+export function SealTest({ election, cast, onRetry, onAgain }: SealTestProps) {
   const t = useTranslations('sealed.vote');
   const box = useRef<HTMLDivElement>(null);
   const isDone = cast.at === 'tested' || cast.problem !== null;

@@ -1,0 +1,285 @@
+// A member's side of a meeting: the phone, the shared tablet, and proxies there and in an ordinary election.
+import assert from 'node:assert/strict';
+import { after, before, it } from 'node:test';
+import { setTimeout as pause } from 'node:timers/promises';
+import { audit } from './audit.mjs';
+import { openDetails, openWindow, startApp, startBrowser, sticksOut } from './harness.mjs';
+import { officeAt } from './office.mjs';
+
+let app, browser, office;
+before(async () => {
+  [app, browser] = await Promise.all([startApp(), startBrowser()]);
+  office = await officeAt(app.url);
+});
+after(async () => {
+  await browser?.close();
+  await app?.stop();
+});
+
+const POLL_MS = 100;
+const NAMES = ['Ada', 'Bob', 'Cem', 'Dee', 'Eva'];
+const labelOf = (name) => `${name.toLowerCase()}@example.org`;
+const VOTERS = NAMES.map((name) => ({ email: labelOf(name), name }));
+
+async function announce(title) {
+  const { id } = await office.api('POST', '/meetings', { title, proxies: { most_held: 2 } });
+  await office.api('POST', `/elections/${id}/voters`, { voters: VOTERS });
+  while ((await office.api('POST', `/meetings/${id}/announce`)).phase !== 'scheduled') await pause(POLL_MS);
+  const links = await office.links(id);
+  const post = (path, body) => office.api('POST', `/meetings/${id}${path}`, body);
+  return {
+    id,
+    post,
+    linkOf: (name) => links[labelOf(name)],
+    codeOf: (name) => links[labelOf(name)].split('#')[1],
+    checkIn: (name) => post('/check-in', { label: labelOf(name) }),
+    ask: async (title, rules, contest = { motion: true }) =>
+      (await post('/votes', { contests: [{ title, ...contest }], ...rules })).id,
+    async close(vote) {
+      await post(`/votes/${vote}/close`, {});
+      await office.until(vote, ({ phase }) => phase === 'published');
+    },
+  };
+}
+
+async function countOf(vote) {
+  const [{ options }] = (await office.api('GET', `/elections/${vote}/results`)).contests;
+  return Object.fromEntries(options.map(({ name, votes }) => [name, votes]));
+}
+
+/** Opens a phone that notes in `window.said` what screen readers are told. */
+async function phoneAt(t, path) {
+  const phone = await openWindow(browser, app.url, { viewport: { width: 360, height: 740 } });
+  t.after(() => phone.context.close());
+  await phone.context.addInitScript(() => {
+    window.said = new Set();
+    const note = () => window.said.add(document.querySelector('.frame > [role=status].visually-hidden')?.textContent);
+    new MutationObserver(note).observe(document, { subtree: true, childList: true, characterData: true });
+  });
+  await phone.page.goto(path);
+  return phone;
+}
+
+async function hears(page, text) {
+  while (!(await page.evaluate((wanted) => window.said.has(wanted), text))) await pause(POLL_MS);
+}
+const sees = (page, text) => page.locator('main').getByText(text, { exact: true }).waitFor();
+const press = (page, name) => page.getByRole('button', { name, exact: true }).click();
+const tick = (within, name) => within.getByRole('radio', { name, exact: true }).check();
+
+async function grant(page, name) {
+  await page.getByText('Ask another member to vote for you').click();
+  await page.getByLabel('Their name').fill(name);
+  await press(page, `Give my proxy to ${name}`);
+}
+
+it('a member votes ahead, checks in, casts in two taps, catches up, and keeps the receipts', async (t) => {
+  const meeting = await announce('Annual meeting');
+  const early = await meeting.ask(
+    'Chair',
+    { when: 'ahead', secret: false },
+    { method: 'instant-runoff', options: [{ name: 'North' }, { name: 'South' }] },
+  );
+  const { page, context, faults } = await phoneAt(t, meeting.linkOf('Ada'));
+  await sees(page, 'The meeting has not started yet');
+  assert.equal(new URL(page.url()).pathname, `/app/meetings/${meeting.id}`);
+  await sees(page, 'This vote is by name');
+  await press(page, 'Cast my vote');
+  await sees(page, 'Choose an answer to go on.');
+  await page.getByRole('button', { name: /South/ }).click();
+  await press(page, 'Cast my vote');
+  await sees(page, 'You have voted');
+
+  await meeting.post('/open');
+  await press(page, 'Check in');
+  await sees(page, 'Waiting for the next vote');
+  await hears(page, 'You have checked in.');
+  await meeting.post(`/votes/${early}/open`, {});
+  await meeting.close(early);
+  assert.equal((await countOf(early)).South, 1);
+
+  // The others only attend: a secret vote needs enough entitled members.
+  for (const name of NAMES.slice(1)) await meeting.checkIn(name);
+  const budget = await meeting.ask('Approve the budget', { secret: true });
+  await tick(page, 'For');
+  assert.equal(await page.getByText('This vote is by name').count(), 0);
+  await hears(page, 'Voting is open: Approve the budget');
+  await audit(page, 'the question');
+  assert.deepEqual(await sticksOut(page), []);
+
+  // The phone commits to a ballot before it knows whether that will be tested or cast.
+  const shownCode = () => page.getByRole('region', { name: 'Approve the budget' }).locator('[data-code]').getAttribute('data-code');
+  const tested = await shownCode();
+  await openDetails(page);
+  await press(page, 'Check that this device is honest');
+  await page.getByRole('dialog').getByRole('button', { name: 'Open this ballot' }).click();
+  await press(page, 'Vote now');
+  await page.getByText('Technical details').waitFor();
+  const sealed = await shownCode();
+  assert.notEqual(sealed, tested);
+  await press(page, 'Cast my vote');
+  await sees(page, 'You have voted');
+  assert.equal((await office.api('GET', `/ballots/${sealed}`)).status, 'final');
+
+  await context.setOffline(true);
+  await meeting.post(`/votes/${budget}/cancel`, { reason: 'Withdrawn' });
+  const fees = await meeting.ask('Raise the fees', { secret: false });
+  await context.setOffline(false);
+  await page.getByRole('heading', { name: 'Raise the fees' }).waitFor();
+  await tick(page, 'Against');
+
+  // The ballot is recorded, but the phone never hears of it and is reloaded.
+  await page.route('**/ballots/**', (route) => route.abort());
+  await page.route('**/votes/*', async (route) => {
+    await route.fetch();
+    await route.abort();
+  });
+  await press(page, 'Cast my vote');
+  await sees(page, 'We don’t know yet whether your vote has arrived');
+  await office.until(fees, ({ voted }) => voted === 1);
+  await meeting.close(fees);
+  await page.unrouteAll();
+  await page.reload();
+  await page.getByRole('region', { name: 'Raise the fees' }).getByText('Your receipt').click();
+  await sees(page, 'This browser has checked the proof.');
+  assert.deepEqual(await countOf(fees), { For: 0, Against: 1 });
+
+  const older = page.getByRole('region', { name: 'Earlier votes' });
+  await older.getByText('Approve the budget').click();
+  await older.getByText('Your receipt').click();
+  await older.getByText('This browser has checked the proof.').waitFor();
+  await audit(page, 'results and receipts');
+
+  await press(page, 'Check out');
+  await page.getByRole('button', { name: 'Check in' }).waitFor();
+  await meeting.ask('Adjourn', { secret: false });
+  await sees(page, 'You were not checked in when it opened.');
+  await page.getByText('Show my code at the door').click();
+  await meeting.post('/check-in', { code: await page.locator('main p.mono').innerText() });
+  await sees(page, 'You are checked in.');
+  assert.deepEqual(faults, []);
+});
+
+it('a holder casts one ballot for each member, the same or not, until a proxy is revoked', async (t) => {
+  const meeting = await announce('Owners’ meeting');
+  const { page: bob } = await phoneAt(t, meeting.linkOf('Bob'));
+  await grant(bob, 'Ada');
+  await bob.getByRole('button', { name: 'Revoke my proxy' }).waitFor();
+  await office.api('POST', `/elections/${meeting.id}/proxies`, { member: labelOf('Cem'), holder: labelOf('Ada') });
+  const { page: dee } = await phoneAt(t, meeting.linkOf('Dee'));
+  await grant(dee, 'Ada');
+  await sees(dee, 'This member cannot hold any more proxies. Choose someone else.');
+
+  await meeting.post('/open');
+  await meeting.checkIn('Ada');
+  const { page: ada, faults } = await phoneAt(t, meeting.linkOf('Ada'));
+  const roof = await meeting.ask('Mend the roof', { secret: true });
+  await tick(ada, 'For');
+  await press(ada, 'Cast 3 ballots');
+  await sees(ada, 'You have also voted for Bob, Cem.');
+  await sees(ada, 'Receipt for Cem');
+  await meeting.close(roof);
+  assert.deepEqual(await countOf(roof), { For: 3, Against: 0 });
+  await hears(ada, 'The result is ready: Mend the roof');
+
+  await press(bob, 'Revoke my proxy');
+  await sees(bob, 'Ask another member to vote for you');
+  const lift = await meeting.ask('Build a lift', { secret: false });
+  await ada.getByLabel('The same for all').uncheck();
+  await tick(ada.getByRole('region', { name: 'Your own ballot' }), 'For');
+  await tick(ada.getByRole('region', { name: 'Ballot for Cem' }), 'Against');
+  await audit(ada, 'separate ballots');
+  await press(ada, 'Cast 2 ballots');
+  await sees(ada, 'You have also voted for Cem.');
+  await meeting.close(lift);
+  const { members } = await office.api('GET', `/meetings/${meeting.id}/votes/${lift}/names`);
+  const voted = members
+    .filter(({ choices }) => choices.length > 0)
+    .map(({ name, by_proxy, choices }) => [name, by_proxy, ...choices]);
+  assert.deepEqual(voted.sort(), [
+    ['Ada', false, 'For'],
+    ['Cem', true, 'Against'],
+  ]);
+  assert.deepEqual(faults, []);
+});
+
+it('a shared tablet forgets each voter, who can go on voting on their phone', async (t) => {
+  const meeting = await announce('Club night');
+  await meeting.post('/open');
+  const { page: phone } = await phoneAt(t, `/app/meetings/${meeting.id}`);
+  await phone.getByLabel('Access code').fill(meeting.codeOf('Ada'));
+  await phone.keyboard.press('Enter');
+  await press(phone, 'Check in');
+  await sees(phone, 'You are checked in.');
+  await meeting.checkIn('Bob');
+  const boat = await meeting.ask('Buy a boat', { secret: false });
+
+  const { page: tablet, context, faults } = await phoneAt(t, `/app/meetings/${meeting.id}/tablet`);
+  await tablet.clock.install();
+  const field = tablet.getByLabel('Access code');
+  const vote = async (name, answer) => {
+    assert.equal(await field.inputValue(), '');
+    await field.fill(meeting.codeOf(name));
+    await field.press('Enter');
+    await tablet.getByRole('radio', { name: answer, exact: true }).waitFor();
+    assert.equal(await tablet.getByRole('radio', { checked: true }).count(), 0);
+    await tick(tablet, answer);
+    await press(tablet, 'Cast my vote');
+    await sees(tablet, 'You have voted');
+  };
+  await vote('Ada', 'For');
+  await press(tablet, 'Finish');
+  await vote('Bob', 'Against');
+  await sees(tablet, 'You will be signed out after 20 seconds without activity.');
+  while (!(await field.isVisible())) await tablet.clock.fastForward(20_000);
+
+  const stored = await tablet.evaluate(async () => [
+    ...Object.keys(localStorage),
+    ...Object.keys(sessionStorage),
+    ...(await indexedDB.databases()).map(({ name }) => name),
+  ]);
+  assert.deepEqual(
+    stored.filter((name) => !/genesis|device/.test(name)),
+    [],
+  );
+  assert.deepEqual(await context.cookies(), []);
+  await meeting.close(boat);
+  assert.deepEqual(await countOf(boat), { For: 1, Against: 1 });
+
+  await meeting.ask('Name the boat', { secret: false });
+  await phone.getByRole('heading', { name: 'Name the boat' }).waitFor();
+  await tick(phone, 'For');
+  await press(phone, 'Cast my vote');
+  await sees(phone, 'You have voted');
+  assert.deepEqual(faults, []);
+});
+
+it('in an ordinary election, a holder votes for a member, whose own ballot replaces that one', async (t) => {
+  const id = await office.open(
+    await office.draft('Treasurer', { secrecy: 'open', revote: 'first-counts', proxies: { most_held: 1 } }, VOTERS),
+  );
+  const links = await office.links(id);
+  const { page: cem } = await phoneAt(t, links[labelOf('Cem')]);
+  await cem.getByRole('link', { name: 'Ask another member to vote for you' }).click();
+  await cem.getByRole('heading', { name: 'Proxies' }).waitFor();
+  await grant(cem, 'Dee');
+  await cem.getByRole('button', { name: 'Revoke my proxy' }).waitFor();
+
+  const { page: dee, faults } = await phoneAt(t, links[labelOf('Dee')]);
+  await dee.getByRole('link', { name: 'Cast the ballot for the member you represent' }).click();
+  await sees(dee, 'You are voting for Cem.');
+  await tick(dee, 'Ada');
+  await audit(dee, 'a ballot by proxy');
+  await press(dee, 'Cast this ballot');
+  await sees(dee, 'You have voted for Cem');
+
+  await cem.reload();
+  await sees(cem, 'Your proxy has voted for you. If you vote yourself, your ballot replaces theirs.');
+  await tick(cem, 'Bob');
+  await press(cem, 'Cast my vote');
+  await sees(cem, 'Your receipt');
+  await office.api('POST', `/elections/${id}/close`);
+  await office.until(id, ({ phase }) => phase === 'tallied' || phase === 'published');
+  assert.deepEqual(await countOf(id), { Ada: 0, Bob: 1 });
+  assert.deepEqual(faults, []);
+});
