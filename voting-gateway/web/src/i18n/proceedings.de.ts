@@ -77,6 +77,7 @@ export default {
     unfinished: 'Diese Abstimmung hat noch kein Ergebnis.',
     names: 'So haben die Mitglieder abgestimmt',
     member: 'Mitglied',
+    label: 'Adresse oder Nummer',
     choice: 'Stimme',
     abstained: 'Enthaltung',
     byProxy: '{name} (in Vollmacht)',

@@ -18,6 +18,7 @@ import { useSentence } from '../result/Sentences';
 import { summarize } from '../result/summary';
 import { useRuleName } from '../result/useRuleName';
 import { outcomeQuery } from './outcome';
+import { needsSubtitles } from './titles';
 
 interface VoteResultProps {
   /** The id of a vote that is published. */
@@ -40,7 +41,7 @@ export function VoteResult({ vote, mostBars = Infinity }: VoteResultProps) {
                 key={place}
                 contest={contest}
                 definition={currentContests(election)[place]}
-                isNamed={contest.title !== election.title}
+                isNamed={needsSubtitles(election)}
                 mostBars={mostBars}
               />
             ))}

@@ -16,6 +16,7 @@ import { Sentences } from '../../result/Sentences';
 import { useInvalid } from '../../result/useInvalid';
 import type { Meeting, MeetingVote } from '../api';
 import { outcomeQuery } from '../outcome';
+import { needsSubtitles } from '../titles';
 import { hasQuorumRule, useCounts } from '../useCounts';
 import { namesQuery } from './service';
 
@@ -112,7 +113,7 @@ function Figures({ election, result }: { election: Election; result: ElectionRes
           contest={contest}
           definition={currentContests(election)[place]}
           invalid={invalid[place]}
-          heading={contest.title === election.title ? 'none' : 'h3'}
+          heading={needsSubtitles(election) ? 'h3' : 'none'}
           final
           withWording
         />
@@ -138,11 +139,12 @@ function Names({ meeting, election }: { meeting: string; election: Election }) {
         <Table
           label={`${t('names')}: ${election.title}`}
           caption={t('names')}
-          columns={[t('member'), ...questions]}
+          columns={[t('member'), t('label'), ...questions]}
           rows={members.map(({ label, name, by_proxy: isByProxy, choices }) => ({
             key: label,
             cells: [
               isByProxy ? t('byProxy', { name: name || label }) : name || label,
+              label,
               ...choices.map((choice) => choice || t('abstained')),
             ],
           }))}

@@ -56,7 +56,11 @@ function Join({ id }: { id: string }) {
       <QrCode text={`${HOME}/vote/${id}`} label={t('joinCode')} />
       <p>{t('joinHow')}</p>
       {/* An access code names its meeting, so the address to type can be short. */}
-      <p className="screen-address">{`${HOME}/vote`.replace(/^https:\/\//, '')}</p>
+      <p className="screen-address">
+        {HOME.replace(/^https?:\/\//, '')}
+        <wbr />
+        /vote
+      </p>
     </>
   );
 }

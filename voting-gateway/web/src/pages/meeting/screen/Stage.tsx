@@ -9,6 +9,7 @@ import { formatDateTime } from '../../../ui/format';
 import { useRegion } from '../../../ui/hooks';
 import { useRuleName } from '../../result/useRuleName';
 import { currentVote, type Meeting, type MeetingVote } from '../api';
+import { needsSubtitles } from '../titles';
 import { VoteResult } from '../VoteResult';
 
 /** More bars would be too small to read. The sentence names every winner. */
@@ -104,7 +105,7 @@ function Questions({ vote }: { vote: MeetingVote }) {
   if (!data) return null;
   return currentContests(data).map((contest, place) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: a contest is identified by its place.
-    <Question key={place} contest={contest} isNamed={contest.title !== vote.title} />
+    <Question key={place} contest={contest} isNamed={needsSubtitles(data)} />
   ));
 }
 

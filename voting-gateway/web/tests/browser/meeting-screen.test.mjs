@@ -1,0 +1,290 @@
+// A meeting as the hall sees it on the projector, and as its minutes record it. The chair and the members use the API.
+//
+//   SHOTS  a folder for a picture of each page
+import assert from 'node:assert/strict';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { after, before, it } from 'node:test';
+import { audit } from './audit.mjs';
+import { applicationAt, freePort, openWindow, PEOPLE, signIn, startBrowser, startOn, sticksOut } from './harness.mjs';
+import { officeAt } from './office.mjs';
+import { loadPackage } from './package.mjs';
+
+const PROJECTOR = { viewport: { width: 1920, height: 1080 } };
+const PHONE = { viewport: { width: 390, height: 844 } };
+
+const labelOf = (member) => `member${member}@example.org`;
+const ROLL = Array.from({ length: 12 }, (_, at) => ({ email: labelOf(at + 1), name: `Member ${at + 1}` }));
+const [HOLDER, ABSENT] = [1, 12];
+/** The eight ballots of each vote: those of members 1 to 7, and the one that the holder casts by proxy. */
+const BALLOTS = [1, 2, 3, 4, 5, 6, 7, ABSENT];
+
+const FEE = 'Raise the annual fee to 60 euros';
+const CHAIR = 'Who is to chair the board?';
+const UNUSED = 'Sell the boathouse';
+
+const folder = mkdtempSync(join(tmpdir(), 'voting-screen-'));
+const data = join(folder, 'data');
+let port, gateway, app, browser, office, sdk, id, links, screen, faults, fee;
+
+const chair = (path, body = {}) => office.api('POST', `/meetings/${id}${path}`, body);
+const motion = (title, rest) => ({ title, method: 'plurality', motion: true, ...rest });
+const named = (...names) => names.map((name) => ({ name }));
+const shows = (place, text) => place.getByText(text).first().waitFor();
+const asks = (title) => screen.getByRole('heading', { level: 2, name: title }).waitFor();
+
+async function door(way, ...members) {
+  for (const member of members) await chair(`/${way}`, { label: labelOf(member) });
+}
+
+const members = new Map();
+async function cast(vote, member, choice) {
+  const caster = member === ABSENT ? HOLDER : member;
+  if (!members.has(caster)) members.set(caster, await new sdk.Client(app.url).asMember(app.url + links[labelOf(caster)]));
+  const self = members.get(caster);
+  const proxy = member === ABSENT ? (await self.standing()).holds[0].number : 0;
+  await (await self.voter(vote.id, proxy)).cast([choice]);
+}
+
+async function elect(vote, names) {
+  for (const [at, name] of names.entries()) await cast(vote, BALLOTS[at], sdk.Choice.one(name));
+  await shows(screen, '8 of 8 have voted');
+  await chair(`/votes/${vote.id}/close`);
+}
+
+/** Returns each term of a description list with its description. */
+const factsIn = (place) =>
+  place
+    .locator('dt')
+    .evaluateAll((terms) => Object.fromEntries(terms.map((term) => [term.textContent, term.nextElementSibling.textContent])));
+
+const rowsIn = (table) =>
+  table.locator('tbody tr').evaluateAll((rows) => rows.map((row) => [...row.cells].map((cell) => cell.textContent)));
+
+async function picture(page, name) {
+  if (process.env.SHOTS)
+    await page.screenshot({ path: join(process.env.SHOTS, `${name}.png`), fullPage: true, animations: 'disabled' });
+}
+
+/** Waits until nothing on the projector is cut off. */
+async function fits(name) {
+  await screen.waitForFunction(() =>
+    [...document.querySelectorAll('.fitted')].every((box) => box.firstChild.offsetHeight <= box.clientHeight),
+  );
+  await picture(screen, name);
+}
+
+before(async () => {
+  port = await freePort();
+  [gateway, browser, sdk] = await Promise.all([startOn(data, port), startBrowser(), loadPackage(folder)]);
+  app = await applicationAt(gateway.url);
+  office = await officeAt(app.url);
+  ({ id } = await office.api('POST', '/meetings', {
+    title: 'Annual meeting of the rowing club',
+    quorum: { of_members: { numerator: 1, denominator: 2, comparison: 'more-than' } },
+    proxies: { most_held: 2 },
+  }));
+  await office.api('POST', `/elections/${id}/voters`, { voters: ROLL });
+  const majority = { numerator: 2, denominator: 3, comparison: 'at-least', base: 'present' };
+  await chair('/votes', { contests: [motion(UNUSED)], when: 'later' });
+  fee = await chair('/votes', { contests: [motion(FEE, { required_majority: majority })], secret: false, when: 'later' });
+  await chair('/announce');
+  links = await office.links(id);
+  ({ page: screen, faults } = await openWindow(browser, app.url, PROJECTOR));
+});
+after(async () => {
+  await browser?.close();
+  app?.stop();
+  await gateway?.stop();
+  rmSync(folder, { recursive: true, force: true });
+});
+
+it('says how to join, without an account or navigation', async () => {
+  await screen.goto(`/app/meetings/${id}/screen`);
+  await screen.getByRole('img', { name: 'QR code for joining the meeting' }).waitFor();
+  await shows(screen, `${new URL(app.url).host}/vote`);
+  await shows(screen, FEE);
+  assert.equal(await screen.locator('a, button, nav').count(), 0);
+  await fits('welcome');
+});
+
+it('follows the attendance up to the quorum', async () => {
+  await office.api('POST', `/elections/${id}/proxies`, { member: labelOf(ABSENT), holder: labelOf(HOLDER) });
+  await chair('/open');
+  await door('check-in', 1, 2, 3, 4, 5);
+  await shows(screen, 'No quorum 6 of the 7 members needed');
+  await door('check-in', 6, 7);
+  await shows(screen, 'Quorum met 8 members, 7 needed');
+  assert.deepEqual(await factsIn(screen), { Present: '7', 'By proxy': '1', Members: '12' });
+});
+
+it('shows the question and its turnout, and catches up after the server is killed', async () => {
+  const { Choice } = sdk;
+  await chair(`/votes/${fee.id}/open`);
+  await asks(FEE);
+  await shows(screen, 'Needs at least two thirds of the members present or represented');
+  for (const member of [1, 2, ABSENT]) await cast(fee, member, Choice.for);
+  await shows(screen, '3 of 8 have voted');
+  await fits('question');
+  await audit(screen, 'a question on the projector');
+
+  await gateway.kill();
+  await shows(screen, 'No connection to the server');
+  gateway = await startOn(data, port);
+  office = await officeAt(app.url);
+  await screen.getByText('No connection to the server').waitFor({ state: 'hidden' });
+
+  for (const [member, choice] of [
+    [3, Choice.for],
+    [4, Choice.for],
+    [5, Choice.against],
+    [6, Choice.abstain],
+  ])
+    await cast(fee, member, choice);
+  await shows(screen, '7 of 8 have voted');
+  assert.doesNotMatch(await screen.locator('body').innerText(), /Member \d|Against/);
+
+  // Five of the six votes cast would carry it, but five of the eight members do not.
+  await chair(`/votes/${fee.id}/close`);
+  await shows(screen, 'Rejected: 5 for, 1 against, 1 abstention.');
+  assert.deepEqual(await screen.locator('.bar-line').allTextContents(), ['For5', 'Against1', 'Abstentions1']);
+  await fits('result');
+  await audit(screen, 'a result on the projector');
+});
+
+it('shows that the quorum is lost when the holder of a proxy leaves', async () => {
+  await door('check-out', HOLDER);
+  await shows(screen, 'No quorum 6 of the 7 members needed');
+  await assert.rejects(chair('/votes', { contests: [motion('Adjourn')] }), /inquorate/);
+  await fits('no-quorum');
+  await door('check-in', HOLDER);
+  await shows(screen, 'Quorum met');
+});
+
+it('shows a secret election without a majority, and its run-off', async () => {
+  const contest = { title: CHAIR, method: 'plurality', options: named('Ada', 'Ben', 'Cleo'), majority: 'simple' };
+  const first = await chair('/votes', { contests: [contest] });
+  await asks(CHAIR);
+  await shows(screen, 'Secret vote');
+  await shows(screen, 'Cleo');
+  await fits('candidates');
+  await elect(first, ['Ada', 'Ada', 'Ada', 'Ada', 'Ben', 'Ben', 'Ben', 'Cleo']);
+  await shows(screen, 'No option has the majority that it needs, so nobody is elected.');
+  await fits('no-majority');
+
+  const second = await chair(`/votes/${first.id}/repeat`, { keep: 'top-two' });
+  await shows(screen, '0 of 8 have voted');
+  await shows(screen, 'Ben');
+  assert.deepEqual(await screen.getByRole('listitem').allTextContents(), ['Ada', 'Ben']);
+  await elect(second, ['Ada', 'Ada', 'Ada', 'Ben', 'Ben', 'Ben', 'Ben', 'Ben']);
+  await shows(screen, 'Ben is elected.');
+  await fits('elected');
+});
+
+it('shrinks a long question until it fits, and says why it was cancelled', async () => {
+  const title = `Which of these <b>boats</b> ${'shall the club buy before the next season begins, and '.repeat(4)}keep?`;
+  const options = named(...Array.from({ length: 24 }, (_, at) => `Boat number ${at + 1}`));
+  const vote = await chair('/votes', { contests: [{ title, method: 'plurality', options }] });
+  await asks(title);
+  await shows(screen, 'Boat number 24');
+  await fits('long');
+  await chair(`/votes/${vote.id}/cancel`, { reason: 'The mover withdrew it.' });
+  await shows(screen, 'Reason: The mover withdrew it.');
+});
+
+it('leads to the minutes once the meeting is closed', async () => {
+  await chair('/close');
+  await asks('The meeting is closed');
+  await screen.getByRole('img', { name: 'QR code for the minutes' }).waitFor();
+  await fits('closed');
+  assert.deepEqual(faults, []);
+});
+
+it('has public minutes with each vote in the order of its call, and no names', async () => {
+  const { context, page, faults } = await openWindow(browser, app.url, PHONE);
+  await page.goto(`/app/meetings/${id}/minutes`);
+  const [first, second, third, fourth] = [1, 2, 3, 4].map((number) =>
+    page.getByRole('region', { name: new RegExp(`^${number}\\. `) }),
+  );
+
+  await shows(first, 'Rejected: 5 for, 1 against, 1 abstention.');
+  await shows(first, 'Needs at least two thirds of the members present or represented');
+  await shows(first, 'Percentages are of the 8 votes of the members who were present');
+  const { Time: time, ...facts } = await factsIn(first);
+  assert.match(time, /\d\d:\d\d to \d\d:\d\d$/);
+  assert.deepEqual(facts, {
+    Present: '7',
+    'Represented by proxy': '1',
+    'Entitled to vote': '8',
+    Quorum: 'Quorum met: 8 members, 7 needed',
+    Voted: '7',
+  });
+  await shows(second, 'Nobody is elected.');
+  await shows(third, 'Ben is elected.');
+  await shows(fourth, 'This vote was cancelled.');
+  assert.deepEqual(await page.locator('.minutes-marks').allTextContents(), [
+    'Vote by name',
+    'Secret vote · From the floor',
+    'Secret vote · From the floor · Follows vote 2',
+    'Secret vote · From the floor',
+  ]);
+  await page.getByRole('listitem').filter({ hasText: UNUSED }).waitFor();
+
+  await shows(page, `${app.url}/elections/${id}/bundle`);
+  assert.equal((await fetch(`${app.url}/elections/${id}/bundle`)).status, 200);
+  assert.doesNotMatch(await page.locator('main').innerText(), /Member \d|Attendance list/);
+  assert.deepEqual(await sticksOut(page), []);
+  await picture(page, 'minutes-phone');
+  assert.deepEqual(faults, []);
+  await context.close();
+});
+
+it('gives organisers the names of a vote by name, and the attendance list as a sheet of its own', async () => {
+  const { context, page, faults } = await openWindow(browser, app.url);
+  await signIn(page, PEOPLE.admin, `/app/meetings/${id}/minutes`);
+  const names = page.getByRole('table', { name: 'How members voted' });
+  await names.waitFor();
+  assert.deepEqual(Object.fromEntries((await rowsIn(names)).map(([name, , choice]) => [name, choice])), {
+    ...Object.fromEntries([1, 2, 3, 4].map((member) => [`Member ${member}`, 'For'])),
+    'Member 5': 'Against',
+    'Member 6': 'Abstained',
+    'Member 12 (by proxy)': 'For',
+  });
+  await shows(page, 'Ben is elected.');
+  await audit(page, 'the minutes');
+  await picture(page, 'minutes');
+
+  await page.emulateMedia({ media: 'print' });
+  assert.equal(await page.getByRole('button').count(), 0);
+  await picture(page, 'minutes-print');
+  await page.emulateMedia({ media: 'screen' });
+  await page.getByLabel('Include the names').uncheck();
+  await names.waitFor({ state: 'detached' });
+
+  await page.getByRole('link', { name: 'Attendance list' }).click();
+  await shows(page, '7 of 12 members checked in, and 1 granted a proxy.');
+  const list = page.getByRole('table');
+  const rows = await rowsIn(list);
+  assert.deepEqual(
+    rows.map(([name]) => name),
+    BALLOTS.map((member) => `Member ${member}`),
+  );
+  assert.match(rows[0].at(-1), /Arrived\*\n.*Left\*\n.*Arrived\*$/);
+  assert.equal(rows.at(-1)[2], 'Member 1');
+  await audit(page, 'the attendance list');
+  await picture(page, 'attendance');
+  await page.getByLabel('Include members who stayed away').check();
+  await list.getByRole('row', { name: /Member 11 .*Absent/ }).waitFor();
+
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: 'Download as CSV' }).click(),
+  ]);
+  assert.match(readFileSync(await download.path(), 'utf8'), /member12@example\.org/);
+  await page.setViewportSize(PHONE.viewport);
+  assert.deepEqual(await sticksOut(page), []);
+  await picture(page, 'attendance-phone');
+  assert.deepEqual(faults, []);
+  await context.close();
+});
